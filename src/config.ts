@@ -28,8 +28,8 @@ import {
 } from './parse-settings.ts';
 import { completeDatabaseAddress } from './projections/postgres/address.ts';
 import { roles, settings } from './settings.ts';
-import { parseOutsideSources } from './trackers/sources/outside-source.ts';
-import type { OutsideSource } from './trackers/sources/outside-source.ts';
+import { parseOutsideSources } from './outside-sources.ts';
+import type { OutsideSource } from './outside-sources.ts';
 import type { LogEngine, Role, Setting, SettingName } from './settings.ts';
 
 /** The settings of the operator. Only this file reads the environment. */

@@ -1,7 +1,6 @@
 import { resolve } from 'node:path';
 import type { Handle } from './events/ids.ts';
-import { parseTrustedProxies } from './gateway/http/client-address.ts';
-import { parseOrigin, parsePublicUrl } from './gateway/http/origins.ts';
+import { parseOrigin, parsePublicUrl, parseTrustedProxies } from './gateway/http/asker.ts';
 import { limits } from './limits.ts';
 import { logLevels } from './logger.ts';
 import { parseDatabaseAddress } from './projections/postgres/address.ts';

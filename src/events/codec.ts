@@ -1,9 +1,7 @@
 import { limits } from '../limits.ts';
-import type { EventDefinition } from './types/definition.ts';
+import type { DomainEvent, EventDefinition, EventType, EventTypes } from './event-types.ts';
 import { LogCorrupt } from './event-log.ts';
 import type { NewCommit, NonEmpty, RecordedCommit, StreamHead } from './event-log.ts';
-import { eventTypes } from '../network/events.ts';
-import type { DomainEvent, EventType, EventTypes } from '../network/events.ts';
 import type { CommandId, StreamName } from './ids.ts';
 
 // THE STORAGE FORMAT. A commit is JSON in UTF-8, without spaces:
@@ -20,41 +18,43 @@ export function recordedCommitOf(
   stream: StreamName,
   after: StreamHead | undefined,
   { time, metadata, events }: NewCommit,
+  types: EventTypes,
 ): RecordedCommit {
   const firstVersion = after === undefined ? 0 : after.version + 1;
   const predecessor = after === undefined ? null : after.position.commit;
-  const own = events.map(normalised) as unknown as NonEmpty<DomainEvent>;
+  const own = events.map((event) => normalised(event, types)) as unknown as NonEmpty<DomainEvent>;
   // Two literals instead of a spread, which would cost as much as encoding.
   if (metadata === undefined) return { commit, stream, firstVersion, predecessor, time, events: own };
   const { commandId, fingerprint } = metadata;
   return { commit, stream, firstVersion, predecessor, time, metadata: { commandId, fingerprint }, events: own };
 }
 
-function normalised(event: DomainEvent): DomainEvent {
-  const definition = definitionOf(event.type);
+function normalised(event: DomainEvent, types: EventTypes): DomainEvent {
+  const definition = definitionOf(event.type, types);
   return definition.fromFields(definition.toFields(event));
 }
 
 /** `reserve`: bytes to leave free before the JSON, for an adapter to fill. */
-export function encodeCommit(commit: UnnumberedCommit, reserve = 0): Buffer {
+export function encodeCommit(commit: UnnumberedCommit, types: EventTypes, reserve = 0): Buffer {
   const { stream, firstVersion, predecessor, time, metadata, events } = commit;
   const command = metadata ? [metadata.commandId, metadata.fingerprint] : null;
-  const json = JSON.stringify([envelopeVersion, stream, firstVersion, predecessor, time, command, events.map(encodeEvent)]);
+  const rows = events.map((event) => encodeEvent(event, types));
+  const json = JSON.stringify([envelopeVersion, stream, firstVersion, predecessor, time, command, rows]);
   const bytes = Buffer.allocUnsafe(reserve + Buffer.byteLength(json));
   bytes.write(json, reserve);
   return bytes;
 }
 
 /** One event as it stands in a commit: its type, the version of its shape, its fields. */
-export function encodeEvent(event: DomainEvent): unknown[] {
-  const definition = definitionOf(event.type);
+export function encodeEvent(event: DomainEvent, types: EventTypes): unknown[] {
+  const definition = definitionOf(event.type, types);
   const row: unknown[] = [event.type, definition.oldest?.(event).version ?? definition.version];
   for (const field of definition.toFields(event)) row.push(field);
   return row;
 }
 
 /** Reads what `encodeCommit` wrote, also in an older version. @throws {LogCorrupt} for anything else; the message holds no content. */
-export function decodeCommit(bytes: Uint8Array, commit: number, types: EventTypes = eventTypes): RecordedCommit {
+export function decodeCommit(bytes: Uint8Array, commit: number, types: EventTypes): RecordedCommit {
   let envelope: unknown;
   try {
     envelope = JSON.parse((Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength)).toString());
@@ -66,7 +66,7 @@ export function decodeCommit(bytes: Uint8Array, commit: number, types: EventType
 }
 
 /** The same for JSON that is parsed already. @throws {LogCorrupt} */
-export function decodeEnvelope(envelope: unknown, commit: number, types: EventTypes = eventTypes): RecordedCommit {
+export function decodeEnvelope(envelope: unknown, commit: number, types: EventTypes): RecordedCommit {
   // Every subscriber decodes the whole log. So fields are read by index: to destructure the array costs as much as parsing it.
   const refuse = (what: string): never => {
     throw new LogCorrupt(`commit ${commit}: ${what}`);
@@ -117,7 +117,7 @@ function decodeEvent(row: unknown, types: EventTypes, commit: number, index: num
   return definition.fits(fields) ? definition.fromFields(fields) : refuse(`(${type}) has fields of the wrong shape`);
 }
 
-function definitionOf(type: EventType, types = eventTypes): Omit<EventDefinition<DomainEvent, readonly unknown[]>, 'personal'> {
+function definitionOf(type: EventType, types: EventTypes): Omit<EventDefinition<DomainEvent, readonly unknown[]>, 'personal'> {
   return types[type];
 }
 
@@ -132,4 +132,15 @@ function isCount(value: unknown): value is number {
 
 function isCommand(value: unknown): value is [string, string] {
   return Array.isArray(value) && value.length === 2 && typeof value[0] === 'string' && typeof value[1] === 'string';
+}
+
+/** Since which generation nodes can read this event. */
+export function generationOf(event: DomainEvent, types: EventTypes): number {
+  const definition: Pick<EventDefinition<DomainEvent, readonly unknown[]>, 'oldest' | 'generation'> = types[event.type];
+  return definition.oldest?.(event).generation ?? definition.generation;
+}
+
+/** The newest generation that a node with these events can read. */
+export function newestGeneration(types: EventTypes): number {
+  return Math.max(...Object.values(types).map(({ generation }) => generation));
 }

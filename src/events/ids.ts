@@ -4,14 +4,10 @@ import { limits } from '../limits.ts';
 import type { Random } from '../random.ts';
 
 declare const brand: unique symbol;
-type Branded<Base, Name extends string> = Base & { readonly [brand]: Name };
+export type Branded<Base, Name extends string> = Base & { readonly [brand]: Name };
 
 /** UUIDv5 of a handle in the log's name space. So the stream of a user follows from the handle, and the first to register it owns the stream. */
 export type UserId = Branded<string, 'UserId'>;
-/** UUIDv7: carries the time it was made. */
-export type PostId = Branded<string, 'PostId'>;
-/** UUIDv7: operators name a report by it. */
-export type ReportId = Branded<string, 'ReportId'>;
 /** 1 to 30 of a-z 0-9 _; never renamed, never given again. */
 export type Handle = Branded<string, 'Handle'>;
 /** 1 to 100 printable characters, chosen by the client or made by the gateway. */
@@ -40,20 +36,12 @@ export function parseUserId(text: string): UserId | undefined {
   return uuid.test(text) ? (text as UserId) : undefined;
 }
 
-export function parsePostId(text: string): PostId | undefined {
-  return uuid7.test(text) ? (text as PostId) : undefined;
-}
-
 export function parseCommandId(text: string): CommandId | undefined {
   return commandIdPattern.test(text) ? (text as CommandId) : undefined;
 }
 
 export function parseRunId(text: string): RunId | undefined {
-  return uuid7.test(text) ? (text as RunId) : undefined;
-}
-
-export function parseReportId(text: string): ReportId | undefined {
-  return uuid7.test(text) ? (text as ReportId) : undefined;
+  return isTimedId(text) ? (text as RunId) : undefined;
 }
 
 export function parseLogId(text: string): LogId | undefined {
@@ -74,27 +62,17 @@ export function userOfStream(stream: StreamName): UserId | undefined {
   return userStream.exec(stream)?.[1] as UserId | undefined;
 }
 
-export function newPostId(clock: Clock, random: Random): PostId {
-  return uuidV7({ msecs: clock.now(), random: random.bytes(16) }) as PostId;
+/** UUIDv7: it begins with the time when it was made. */
+export function newTimedId(clock: Clock, random: Random): string {
+  return uuidV7({ msecs: clock.now(), random: random.bytes(16) });
 }
 
-/** In the ids of posts that were imported, and whose file did not say when they were written. */
-export const timeOfUndatedPosts = Date.UTC(2020, 0, 1);
-/** By how much the clock of a node may have been wrong that made an id. */
-const clockErrorMaxMs = 24 * 3_600_000;
-
-/** When a post was written: its id says so for one that was imported long after that. `recorded`: when the log got it. In milliseconds since the epoch. */
-export function timeOfPost(id: PostId, recorded: number): number {
-  const written = Number.parseInt(id.slice(0, 8) + id.slice(9, 13), 16);
-  return written === timeOfUndatedPosts || recorded - written < clockErrorMaxMs ? recorded : written;
+export function isTimedId(text: string): boolean {
+  return uuid7.test(text);
 }
 
 export function newRunId(clock: Clock, random: Random): RunId {
-  return uuidV7({ msecs: clock.now(), random: random.bytes(16) }) as RunId;
-}
-
-export function newReportId(clock: Clock, random: Random): ReportId {
-  return uuidV7({ msecs: clock.now(), random: random.bytes(16) }) as ReportId;
+  return newTimedId(clock, random) as RunId;
 }
 
 export function newCommandId(random: Random): CommandId {

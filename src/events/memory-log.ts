@@ -1,16 +1,26 @@
 import type { Random } from '../random.ts';
-import { elementsFrom, takeBatch } from './batches.ts';
-import type { SizedCommit } from './batches.ts';
+import { createCommitFeed, elementsFrom, takeBatch } from './commit-feed.ts';
+import type { SizedCommit } from './commit-feed.ts';
 import { encodeCommit, recordedCommitOf } from './codec.ts';
-import { createCommitFeed } from './commit-feed.ts';
-import { assertOfLog, LogUnavailable, WrongExpectedVersion } from './event-log.ts';
+import {
+  LogUnavailable,
+  WrongExpectedVersion,
+  assertOfLog,
+  assertSize,
+  assertWellFormed,
+  headAfter,
+  headsOf,
+  inChain,
+  isExpected,
+} from './event-log.ts';
 import type { EventLog, ExpectedVersion, NewCommit, NonEmpty, StreamHead } from './event-log.ts';
 import { newLogId, newNamespace } from './ids.ts';
 import type { LogId, StreamName } from './ids.ts';
 import { lastPositionOf } from './position.ts';
-import { assertSize, assertWellFormed, headAfter, headsOf, inChain, isExpected } from './stream-chain.ts';
+import type { EventTypes } from './event-types.ts';
 
 export interface MemoryLogOptions {
+  readonly eventTypes: EventTypes;
   readonly random: Random;
   /** Instead of a new one. */
   readonly id?: LogId;
@@ -19,6 +29,7 @@ export interface MemoryLogOptions {
 
 /** A log for tests and simulations: it lives as long as the object. */
 export function createMemoryLog(options: MemoryLogOptions): EventLog {
+  const { eventTypes } = options;
   const id = options.id ?? newLogId(options.random);
   const all: SizedCommit[] = [];
   const streams = new Map<StreamName, SizedCommit[]>();
@@ -32,8 +43,8 @@ export function createMemoryLog(options: MemoryLogOptions): EventLog {
     const before = heads.get(stream);
     if (!isExpected(expected, before)) throw new WrongExpectedVersion(stream);
     const chain = inChain(before, commits, (commit, after, index) => {
-      const recorded = recordedCommitOf(all.length + 1 + index, stream, after, commit);
-      const bytes = encodeCommit(recorded).length;
+      const recorded = recordedCommitOf(all.length + 1 + index, stream, after, commit, eventTypes);
+      const bytes = encodeCommit(recorded, eventTypes).length;
       assertSize(stream, bytes);
       return { recorded, bytes, head: headAfter(id, recorded) };
     });

@@ -80,3 +80,22 @@ export function numberOf(position: Position): string {
 export function positionOfNumber(logId: LogId, text: string): Position | undefined {
   return /^[1-9]\d{17}$/.test(text) ? positionOf(logId, BigInt(text) - numberOfStart) : undefined;
 }
+
+/** `placeOf` as a plain number, for folding many events: exact below 8 * 10^12 commits. */
+export function placeOfEvent(commit: number, index: number): number {
+  return commit * limits.eventsPerCommitMax + index;
+}
+
+/** A place as SQL takes it. */
+export function placeText(position: Position): string {
+  return placeOf(position).toString();
+}
+
+export function positionOrNull(logId: LogId, place: string | null): Position | null {
+  return place === null ? null : positionOf(logId, place);
+}
+
+/** The commit that a place stands in. */
+export function commitOfPlace(place: string): number {
+  return Number(BigInt(place) / BigInt(limits.eventsPerCommitMax));
+}

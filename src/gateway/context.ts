@@ -1,28 +1,25 @@
-import type { CommandClient } from '../actors/client/command-client.ts';
+import type { CommandClient } from '../actors/command-client.ts';
 import type { Member } from '../actors/cluster/members.ts';
 import type { Clock } from '../clock.ts';
-import type { LogId, UserId } from '../events/ids.ts';
+import type { CommandId, LogId, UserId } from '../events/ids.ts';
 import type { Position } from '../events/position.ts';
 import type { Logger } from '../logger.ts';
 import type { Metrics } from '../metrics.ts';
-import type { ReadModel } from '../network/read-model.ts';
 import type { CaughtUp } from '../projections/runner/caught-up.ts';
 import type { ProjectionStatus } from '../projections/runner/statuses.ts';
 import type { Random } from '../random.ts';
-import type { Source, SourceName } from '../trackers/message.ts';
-import type { TrackerStore } from '../trackers/store.ts';
 import type { ErrorMask } from './error-mask.ts';
-import type { LiveFeed } from '../network/timelines/pushes/live-feed.ts';
 import type { PushCounts } from './live/push-counts.ts';
 import type { Throughput } from './live/throughput.ts';
-import type { TimelinePages } from '../network/timelines/memory/timeline-pages.ts';
-import { Loaders } from '../network/loaders.ts';
-import type { MachineRoom } from './machine-room/machine-room.ts';
 import type { Operators } from './operators.ts';
-import type { ReadMarks } from '../network/notifications/read-marks.ts';
 import type { AttemptLimits } from './attempts/attempt-limits.ts';
 import type { Passwords } from './sessions/passwords.ts';
 import type { Sessions, SignedIn } from './sessions/sessions.ts';
+import type { Command, Made, Rejection } from '../actors/decider.ts';
+import { parseCommandId } from '../events/ids.ts';
+import { limits } from '../limits.ts';
+import { apiError, badUserInput, retryAfterMs } from './errors.ts';
+import type { Database } from '../projections/postgres/database.ts';
 
 /** What lives as long as the gateway. */
 export interface GatewayServices {
@@ -32,21 +29,14 @@ export interface GatewayServices {
   /** The end of the log now, or undefined while it is empty (`EventLog.tail`). */
   logTail(): Promise<Position | undefined>;
   readonly commands: CommandClient;
-  readonly readModel: ReadModel;
+  readonly database: Database;
   readonly caughtUp: CaughtUp;
-  readonly timelinePages: Pick<TimelinePages, 'home' | 'public' | 'profiles' | 'mostFollowed'>;
-  readonly liveFeed: LiveFeed;
   readonly throughput: Throughput;
   readonly pushCounts: PushCounts;
   readonly sessions: Sessions;
-  readonly readMarks: ReadMarks;
-  readonly trackers: TrackerStore;
-  /** Undefined for a source that the operator has not allowed. */
-  readonly trackerSources: (name: SourceName) => Source | undefined;
   readonly passwords: Passwords;
   readonly attempts: AttemptLimits;
   readonly cluster: ClusterView;
-  readonly machineRoom: MachineRoom;
   readonly operators: Operators;
   /** Where people reach the gateway, if the operator has said it. */
   readonly publicUrl?: string | undefined;
@@ -56,6 +46,8 @@ export interface GatewayServices {
   readonly metrics: Metrics;
   /** One for the whole gateway, so that an outage is logged once. */
   readonly maskError: ErrorMask;
+  /** Makes `loaders` of an operation: what the application reads for one viewer, and remembers until the answer. */
+  createLoaders?(viewerId: UserId | null): unknown;
 }
 
 /** The system as this gateway sees it. */
@@ -67,12 +59,12 @@ export interface ClusterView {
 }
 
 /** What lives as long as one operation. Queries, mutations and each execution of a subscription have the same. */
-export interface Context {
+export interface GatewayContext {
   readonly services: GatewayServices;
   readonly session: SignedIn | null;
   readonly viewerId: UserId | null;
   readonly asker: Asker;
-  readonly loaders: Loaders;
+  readonly loaders: unknown;
 }
 
 /** Where a client is, and where it finds us. */
@@ -85,7 +77,59 @@ export interface Asker {
   readonly publicUrl: string;
 }
 
-export function createContext(services: GatewayServices, session: SignedIn | null, asker: Asker): Context {
+export function createContext(services: GatewayServices, session: SignedIn | null, asker: Asker): GatewayContext {
   const viewerId = session?.userId ?? null;
-  return { services, session, viewerId, asker, loaders: new Loaders(services, viewerId) };
+  return { services, session, viewerId, asker, loaders: services.createLoaders?.(viewerId) };
+}
+
+/** What became of a command. Every other end is thrown. */
+export type CommandResult =
+  | ({
+      readonly accepted: true;
+      readonly position: Position;
+      readonly commandId: CommandId;
+      readonly repeated: boolean;
+    } & Made)
+  | { readonly accepted: false; readonly rejection: Rejection; readonly commandId: CommandId };
+
+/** @throws UNAUTHENTICATED */
+export function viewerOf(context: GatewayContext): UserId {
+  if (context.viewerId === null) throw apiError('UNAUTHENTICATED');
+  return context.viewerId;
+}
+
+/**
+ * Sends a command to the actor of a user, by default the viewer's.
+ * @throws TIMEOUT when the outcome is unknown. The error names the `commandId`, with which the client may repeat the command.
+ * @throws OVERLOADED when the command had no effect: the actor is busy, its node leaves, or the log takes nothing (a full disk).
+ */
+export async function sendCommand(
+  context: GatewayContext,
+  command: Command,
+  chosenId: string | null | undefined,
+  userId: UserId = viewerOf(context),
+): Promise<CommandResult> {
+  const { answer, commandId } = await context.services.commands.send(userId, command, parseChosenId(chosenId));
+  switch (answer.outcome) {
+    case 'accepted':
+      return { accepted: true, ...answer, commandId };
+    case 'rejected':
+      // Resolvers have checked that other users exist. So it is the viewer who does not, as after a restore of an older backup.
+      if (answer.rejection === 'user-not-found') throw apiError('UNAUTHENTICATED');
+      return { accepted: false, rejection: answer.rejection, commandId };
+    case 'overloaded':
+      throw apiError('OVERLOADED', 'Too much is waiting for this account. Try again.', { commandId, retryAfterMs: answer.retryAfterMs });
+    case 'unavailable':
+      throw apiError('OVERLOADED', 'Nothing can be written at the moment, and nothing was. Try again.', { commandId, retryAfterMs });
+    case 'unknown':
+      throw apiError('TIMEOUT', undefined, { commandId });
+  }
+}
+
+/** @throws BAD_USER_INPUT */
+export function parseChosenId(text: string | null | undefined): { commandId?: CommandId } {
+  if (text === null || text === undefined) return {};
+  const commandId = parseCommandId(text);
+  if (commandId === undefined) throw badUserInput(`A commandId has 1 to ${limits.commandIdLengthMax} printable characters.`);
+  return { commandId };
 }

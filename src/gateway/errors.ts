@@ -1,7 +1,5 @@
 import { GraphQLError } from 'graphql';
-import type { Rejection } from '../network/commands.ts';
 import { limits } from '../limits.ts';
-import { keywordLengthMax, keywordsMax } from '../trackers/matcher.ts';
 
 /** When to try again after OVERLOADED, unless an actor named a better time. */
 export const retryAfterMs = 1_000;
@@ -61,47 +59,4 @@ export function hasCode(error: unknown, code: ErrorCode): boolean {
 
 export function statusOf(code: unknown): number {
   return isErrorCode(code) ? errors[code].status : errors.BAD_USER_INPUT.status;
-}
-
-/** What the actors may refuse. A rejection without a sentence does not compile. */
-const rejectionMessages = {
-  'handle-taken': 'This handle is taken.',
-  'account-suspended': 'This account is suspended.',
-  'cannot-follow-self': 'Nobody can follow themselves.',
-  'cannot-block-self': 'Nobody can block themselves.',
-  'cannot-mute-self': 'Nobody can mute themselves.',
-  'user-not-found': 'There is no such user.',
-  'post-not-found': 'There is no such post.',
-  'not-the-author': 'Only its author can delete a post.',
-  'post-empty': 'A post needs some text.',
-  'post-too-long': `A post has at most ${limits.postGraphemesMax} characters, and ${limits.postBytesMax} bytes.`,
-  'command-id-reused': 'This command id was used for something else.',
-} satisfies Record<Rejection, string>;
-
-/** Every code of `userErrors`: rejections, and what the gateway refuses before it asks an actor. */
-const userErrorMessages = {
-  ...rejectionMessages,
-  blocked: 'One of the two blocks the other.',
-  'handle-invalid': `A handle has 1 to ${limits.handleLengthMax} of the letters a to z, digits and underscores.`,
-  'registration-closed': 'New accounts cannot be opened at the moment.',
-  'password-too-short': `A password has at least ${limits.passwordLengthMin} characters.`,
-  'wrong-credentials': 'Handle or password are wrong.',
-  'track-invalid': `A tracker has 1 to ${keywordsMax} keywords, each with a letter or digit and at most ${keywordLengthMax} characters.`,
-  'source-not-allowed': 'The operator has configured no such source.',
-  'too-many-trackers': `At most ${limits.trackersPerUserMax} of your trackers can run: stop another one first.`,
-  'tracker-not-found': 'You have no such tracker.',
-} as const;
-export type UserErrorCode = keyof typeof userErrorMessages;
-
-export interface UserError {
-  readonly code: UserErrorCode;
-  readonly message: string;
-  readonly field: readonly string[] | null;
-}
-
-/** `field`: the path of the input that it is about. */
-export function userError(code: UserErrorCode, ...field: string[]): UserError {
-  // Whoever is signed in is asked for the password alone.
-  const message = code === 'wrong-credentials' && field.length > 0 ? 'This password is wrong.' : userErrorMessages[code];
-  return { code, message, field: field.length > 0 ? field : null };
 }

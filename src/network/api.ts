@@ -1,7 +1,6 @@
-import { machineRoom } from '../gateway/machine-room/resolvers.ts';
+import { cluster, machineRoom } from './machine-room/api.ts';
 import { accounts } from './accounts/api.ts';
 import { blocks } from './blocks/api.ts';
-import { cluster } from '../gateway/resolvers/cluster.ts';
 import { follows } from './follows/api.ts';
 import { node, typeOfNode } from './node-api.ts';
 import { posts } from './posts/api.ts';
@@ -10,15 +9,16 @@ import { reactions } from './reactions/api.ts';
 import { reports } from './reports/api.ts';
 import { search, typeOfFound } from './search/api.ts';
 import { sessions } from './accounts/sessions-api.ts';
-import { statistics } from '../gateway/resolvers/statistics.ts';
+import { statistics } from './statistics/api.ts';
 import { threads } from './threads/api.ts';
 import { timelines } from './timelines/api.ts';
-import type { Resolvers } from '../gateway/graphql/resolver.ts';
-import { trackers } from '../gateway/trackers/resolvers.ts';
+import type { Api, Resolvers } from '../gateway/graphql/schema.ts';
+import { trackers } from './trackers/api.ts';
 import { users } from './accounts/users-api.ts';
+import { readSchemaText } from './schema.ts';
 
 /** One file for each concern, with all its queries, mutations, subscriptions and fields of types. A new concern is a file and a line here. */
-export const resolvers: readonly Resolvers[] = [
+const resolvers: readonly Resolvers[] = [
   accounts,
   blocks,
   cluster,
@@ -38,5 +38,9 @@ export const resolvers: readonly Resolvers[] = [
   users,
 ];
 
-/** Says what a row is, where the schema leaves it open. */
-export const typeResolvers = { Node: typeOfNode, SearchResult: typeOfFound } as const;
+export const networkApi: Api = {
+  // Relay takes a schema only if `node` has one argument. Other clients may pass `atLeast` too, as to every query.
+  typeDefs: readSchemaText().replace('node(id: ID!)', 'node(id: ID!, atLeast: Position)'),
+  resolvers,
+  typeResolvers: { Node: typeOfNode, SearchResult: typeOfFound },
+};

@@ -1,30 +1,27 @@
-import { account } from './accounts/commands.ts';
+import { account, refusalOf } from './accounts/commands.ts';
 import { blocks } from './blocks/commands.ts';
-import type { CommandEntry } from '../actors/user/concern.ts';
 import { follows } from './follows/commands.ts';
 import { posts } from './posts/commands.ts';
 import { reactions } from './reactions/commands.ts';
 import { reports } from './reports/commands.ts';
+import type { ActorState } from '../actors/decider.ts';
+import { deciderOf } from '../actors/decider.ts';
+import type { PostId } from './posts/ids.ts';
 
-/** What users can do, by concern. */
-export const concerns = [account, follows, posts, blocks, reactions, reports] as const;
+/** What users can do. Snapshots keep sets in this order, so a new concern goes to the end. */
+const concerns = [account, follows, posts, blocks, reactions, reports] as const;
 type Concern = (typeof concerns)[number];
 
-/** A wish of a user. */
-export type Command = NonNullable<ReturnType<Concern['commands'][number]['parse']>>;
+/** What a user's decisions depend on, and nothing else: no name, no text, no password hash. */
+export type UserState = ActorState & AllOf<Concern['initial']>;
+type AllOf<Union> = (Union extends unknown ? (each: Union) => void : never) extends (all: infer All) => void ? All : never;
 
-const commonRejections = ['user-not-found', 'command-id-reused'] as const;
+export const decider = deciderOf<UserState>(concerns, refusalOf);
 
-/** The decider's no: the user's doing, never an exception. The gateway maps each to a message. */
-export type Rejection = Concern['rejections'][number] | (typeof commonRejections)[number];
-export const rejections: readonly Rejection[] = [...concerns.flatMap((concern) => concern.rejections), ...commonRejections];
-
-type AnyEntry = CommandEntry<Command, unknown, Rejection>;
-export const entries: readonly AnyEntry[] = concerns.flatMap((concern): readonly AnyEntry[] => concern.commands);
-const entriesByType = new Map<string, AnyEntry>(entries.map((entry) => [entry.type, entry]));
-
-export function entryOf(command: Command): AnyEntry;
-export function entryOf(command: { readonly type?: unknown }): AnyEntry | undefined;
-export function entryOf(command: { readonly type?: unknown }): AnyEntry | undefined {
-  return entriesByType.get(command.type as string);
+declare module '../registered.ts' {
+  interface Registered {
+    command: NonNullable<ReturnType<Concern['commands'][number]['parse']>>;
+    rejection: Concern['rejections'][number];
+    made: { readonly postId?: PostId };
+  }
 }

@@ -1,5 +1,4 @@
 import type { LogId } from '../events/ids.ts';
-import { findCheckpoint } from '../projections/runner/checkpoints.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import { findGoneEntries, readHomeChangesHandOver, readHomeHandOver, readPublicHandOver, readUserHandOver } from './timelines/hand-over.ts';
 import { readHomeTimeline } from './timelines/home.ts';
@@ -11,17 +10,16 @@ import { searchUsers } from './search/search-users.ts';
 import { readAncestors, readThread } from './threads/queries.ts';
 import { readHashtagTimeline, readMarkedPosts, readPublicTimeline, readReplies, readUserTimelines } from './timelines/queries.ts';
 import { findCredentials, findUserByHandle, findUsersById } from './accounts/queries.ts';
-import { findRunsById, readRuns } from '../projections/statistics/queries/runs.ts';
-import { readTotals } from '../projections/statistics/queries/totals.ts';
-import { positionOrNull } from '../projections/places.ts';
+import { findRunsById, readRuns, readTotals } from '../projections/statistics/queries.ts';
 import { forNobody } from './posts/wanted-post.ts';
 import type { ReadModel } from './read-model.ts';
-import { liveSchemas } from '../projections/projection.ts';
+import { projections } from './tables.ts';
+import { positionsOf } from '../projections/runner/checkpoints.ts';
 
 /** Each method is one statement, so that it is one snapshot. @throws {DatabaseUnavailable} from all of them. */
 export function createReadModel(database: Database, logId: LogId): ReadModel {
   return {
-    position: async (projection) => positionOrNull(logId, (await findCheckpoint(database, liveSchemas[projection]))?.place ?? null),
+    ...positionsOf(database, logId, projections),
     usersById: (ids) => findUsersById(database, ids),
     userByHandle: (handle) => findUserByHandle(database, handle),
     credentials: (handle) => findCredentials(database, handle),

@@ -1,9 +1,10 @@
-import { parsePostId, userIdOf } from '../events/ids.ts';
+import { parsePostId } from './posts/ids.ts';
+import { userIdOf } from '../events/ids.ts';
 import type { UserId } from '../events/ids.ts';
 import type { PostRow } from './read-model.ts';
-import type { Context } from '../gateway/context.ts';
+import type { Context } from './context.ts';
 import { readHandle } from './names.ts';
-import { loadOrWait } from '../gateway/read-your-writes.ts';
+import { loadOrWait } from './context.ts';
 
 // What a command is about is looked up before it is sent: actors know nothing of other users.
 

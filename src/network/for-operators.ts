@@ -1,4 +1,6 @@
-import type { Handle, PostId, ReportId, UserId } from '../events/ids.ts';
+import type { Handle, UserId } from '../events/ids.ts';
+import type { PostId } from './posts/ids.ts';
+import type { ReportId } from './reports/events.ts';
 import type { Session } from '../projections/postgres/database.ts';
 
 // What operators read, on the command line: everything, whoever is hidden from whom.

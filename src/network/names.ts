@@ -3,7 +3,7 @@ import { limits } from '../limits.ts';
 import { hasMoreGraphemes, isVisible } from '../visible-text.ts';
 import { handleMeantBy } from '../words/handles.ts';
 import { badUserInput } from '../gateway/errors.ts';
-import { checkStorable } from '../gateway/storable-text.ts';
+import { checkStorable } from './payloads.ts';
 
 /** Line breaks, other controls, and what changes the direction of text: a name must not affect the text beside it. */
 const unfitForName = /[\p{Cc}\p{Zl}\p{Zp}\u202A-\u202E\u2066-\u2069]/u;

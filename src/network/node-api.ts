@@ -1,13 +1,15 @@
 import { Kind } from 'graphql';
 import type { FragmentDefinitionNode, GraphQLResolveInfo, SelectionNode } from 'graphql';
-import { parsePostId, parseRunId, parseUserId } from '../events/ids.ts';
-import type { NotificationRow, PostRow, ProjectionName, RunRow, UserRow } from './read-model.ts';
+import { parsePostId } from './posts/ids.ts';
+import { parseRunId, parseUserId } from '../events/ids.ts';
+import type { NotificationRow, PostRow, UserRow } from './read-model.ts';
+import type { ProjectionName } from '../projections/projection.ts';
+import type { RunRow } from '../projections/statistics/queries.ts';
 import type { KeptMessage, TrackerRow } from '../trackers/store.ts';
-import type { Context } from '../gateway/context.ts';
-import { findTracked } from '../gateway/trackers/find.ts';
+import type { AtLeast, Context } from './context.ts';
+import { findTracked } from './trackers/find.ts';
 import { findNotification } from './notifications/api.ts';
-import { waitForAtLeast } from '../gateway/read-your-writes.ts';
-import type { AtLeast } from '../gateway/read-your-writes.ts';
+import { waitForAtLeast } from './context.ts';
 
 type Node = UserRow | PostRow | RunRow | NotificationRow | TrackerRow | KeptMessage;
 type Fragments = Readonly<Record<string, FragmentDefinitionNode>>;

@@ -1,14 +1,15 @@
-import type { Handle, PostId, RunId, UserId } from '../events/ids.ts';
+import type { Handle, RunId, UserId } from '../events/ids.ts';
+import type { PostId } from './posts/ids.ts';
 import type { Position } from '../events/position.ts';
 import type { Credentials } from './accounts/credentials.ts';
-import type { FindMostFollowed } from '../projections/most-followed.ts';
+import type { FindMostFollowed } from './search/most-followed.ts';
 import type { WantedPost } from './posts/wanted-post.ts';
 import type { CountsOfPost, PostCounts, UserCounts } from './counts.ts';
+import type { Page, PageRange } from '../projections/pages.ts';
+import type { ProjectionName } from '../projections/projection.ts';
+import type { RunRow } from '../projections/statistics/queries.ts';
 
 // What can be read: the queries that the gateway asks. Rows are plain and immutable; times are milliseconds since the epoch.
-
-export const projectionNames = ['network', 'statistics'] as const;
-export type ProjectionName = (typeof projectionNames)[number];
 
 export interface UserRow extends UserCounts {
   readonly id: UserId;
@@ -78,40 +79,6 @@ export interface NotificationRow {
   readonly postId: PostId | null;
   readonly createdAt: number;
   readonly position: Position;
-}
-
-export interface RunRow {
-  readonly id: RunId;
-  readonly label: string;
-  readonly startedAt: number;
-  /** Null while it is open. */
-  readonly endedAt: number | null;
-  readonly position: Position;
-  readonly amount: number;
-  readonly elapsedSeconds: number;
-  readonly byType: readonly {
-    readonly type: string;
-    readonly amount: number;
-    readonly perSecond: number;
-    readonly peakPerSecond: number;
-  }[];
-}
-
-/** Part of a list that stands newest first. `after` and `before` are exclusive, in the sense of Relay: after = older. */
-export interface PageRange {
-  readonly after?: Position;
-  readonly before?: Position;
-  /** `first`: from the newest on; `last`: from the oldest on. Rows come newest first in both cases. */
-  readonly take: 'first' | 'last';
-  readonly count: number;
-}
-
-export interface Page<Row> {
-  readonly rows: readonly Row[];
-  readonly hasNextPage: boolean;
-  readonly hasPreviousPage: boolean;
-  /** The state that the page was read at, from the same snapshot; null before the first event. */
-  readonly position: Position | null;
 }
 
 /** What is best among all that was found, the best first. */

@@ -1,8 +1,11 @@
-import type { Handle, LogId, PostId, UserId } from '../events/ids.ts';
+import type { Handle, LogId, UserId } from '../events/ids.ts';
+import type { PostId } from './posts/ids.ts';
 import { positionOf } from '../events/position.ts';
 import type { Rows } from '../projections/pages.ts';
 import type { PostCounts, UserCounts } from './counts.ts';
 import type { PostRow, UserRow } from './read-model.ts';
+import type { CursorKind } from '../gateway/connections.ts';
+import { Edge } from '../gateway/connections.ts';
 
 // Counts and times come as text, like every 64-bit integer.
 
@@ -106,3 +109,8 @@ export const entryRows: Rows<EntryColumns, PostRow> = {
     return { ...post, entry: { position: positionOf(logId, found.place), repostedBy: found.reposted_by } };
   },
 };
+
+/** The edge of a post, the same from a query and from a push. It stands where the post does, or where it was reposted, liked or bookmarked. */
+export function postEdge(kind: CursorKind, row: PostRow): Edge<PostRow> {
+  return new Edge(kind, row.entry?.position ?? row.position, row.id, row);
+}

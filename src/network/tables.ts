@@ -13,6 +13,10 @@ import { replies } from './threads/table.ts';
 import { reports } from './reports/table.ts';
 import { postWords, userWords } from './search/tables.ts';
 import { users } from './accounts/table.ts';
+import type { Projection } from '../projections/projection.ts';
+import { live, tablesVersion } from './live-schema.ts';
+import type { NonEmpty } from '../events/event-log.ts';
+import { statisticsProjection } from '../projections/statistics/projection.ts';
 
 const tables = [
   users,
@@ -39,7 +43,14 @@ const tables = [
 /** Users, the graph between them, posts and what people do with them: what timelines join, so one projection and one checkpoint. */
 export const networkProjection = projectionOf({
   name: 'network',
-  version: 4,
+  schema: live,
+  formerSchemas: ['network', 'network2', 'network3'],
+  version: tablesVersion,
   tables,
   cleanUp: departuresOf(tables),
 });
+
+/** All read models that a node of the network has. */
+export const projections: NonEmpty<Projection> = [networkProjection, statisticsProjection];
+
+export const projectionNames = projections.map(({ name }) => name);

@@ -4,6 +4,7 @@ import type { Logger } from '../logger.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import { findLostEnd } from '../projections/runner/checkpoints.ts';
 import type { Transport } from '../transport/transport.ts';
+import type { Projection } from '../projections/projection.ts';
 
 /** How often commands look again at a log that has lost its end: somebody may have brought it back. */
 const lookAgainMs = 1_000;
@@ -14,6 +15,7 @@ const unknownStepMs = 20;
 
 export interface LogEndPorts {
   readonly log: EventLog;
+  readonly projections: readonly Projection[];
   readonly database: Database;
   readonly transport: Pick<Transport, 'losses'>;
   readonly clock: Clock;
@@ -38,10 +40,10 @@ export class LogEnd {
 
   /** What is wrong and how to mend it; undefined while the log is whole. @throws {DatabaseUnavailable} @throws {LogUnavailable} */
   async look(): Promise<string | undefined> {
-    const { log, database, transport, clock, logger } = this.#ports;
+    const { log, database, projections, transport, clock, logger } = this.#ports;
     const losses = transport.losses();
     const before = this.#problem;
-    this.#problem = (await findLostEnd(database, log))?.message;
+    this.#problem = (await findLostEnd(database, log, projections))?.message;
     this.#lossesSeen = losses;
     this.#seenAt = clock.monotonicMs();
     if (this.#problem !== undefined && before === undefined) logger.error({ problem: this.#problem }, 'commands are refused');

@@ -1,16 +1,15 @@
 import type { Membership } from '../actors/cluster/members.ts';
-import { entries } from '../network/commands.ts';
 import type { Config } from '../config.ts';
 import { folderBytes } from '../disk/disk-space.ts';
 import type { EventLog } from '../events/event-log.ts';
 import type { Readiness } from '../gateway/http/server.ts';
 import type { Metrics } from '../metrics.ts';
-import { projectionNames } from '../network/read-model.ts';
 import type { Role } from '../settings.ts';
 import { startMetricsServer } from './metrics-server.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
+import type { Application } from './application.ts';
 
-interface MeasuredNode {
+interface MeasuredNode extends Pick<Application, 'decider' | 'projections'> {
   readonly metrics: Metrics;
   readonly roles: readonly Role[];
   readonly log: EventLog;
@@ -22,27 +21,23 @@ interface MeasuredNode {
 
 /** Fills the metrics of a node, and serves them on a port of their own where one is configured. */
 export async function showMetrics({ host, metricsPort: port }: Config, node: MeasuredNode, stack: ShutdownStack): Promise<void> {
-  await declareSeries(node.metrics, node.roles);
+  await declareSeries(node);
   node.metrics.beforePage(() => lookUp(node));
   if (port !== undefined) await startMetricsServer({ host, port }, node, stack);
 }
 
 /** Creates each series with 0. Otherwise a rate would miss its first event. */
-async function declareSeries(metrics: Metrics, roles: readonly Role[]): Promise<void> {
-  const { commands, graphqlErrors, logInAttempts, projectedEvents, pushes, subscribers } = metrics;
+async function declareSeries({ metrics, roles, decider, projections }: MeasuredNode): Promise<void> {
+  const { commands, graphqlErrors, logInAttempts, projectedEvents } = metrics;
   if (roles.includes('actors')) {
-    for (const { type } of entries) for (const outcome of ['accepted', 'rejected']) commands.inc({ command: type, outcome }, 0);
+    for (const type of decider.entries.keys()) for (const outcome of ['accepted', 'rejected']) commands.inc({ command: type, outcome }, 0);
   }
-  if (roles.includes('projections')) for (const projection of projectionNames) projectedEvents.inc({ projection }, 0);
+  if (roles.includes('projections')) for (const { name: projection } of projections) projectedEvents.inc({ projection }, 0);
   if (!roles.includes('gateway')) return;
   // Loaded only here: it brings GraphQL.
   const { errorCodes } = await import('../gateway/errors.ts');
   for (const code of errorCodes) graphqlErrors.inc({ code }, 0);
   for (const outcome of ['succeeded', 'wrong-credentials', 'rate-limited']) logInAttempts.inc({ outcome }, 0);
-  for (const field of ['homeTimeline', 'userTimeline', 'publicTimeline', 'hashtagTimeline', 'throughput']) {
-    pushes.inc({ field }, 0);
-    subscribers.inc({ field }, 0);
-  }
 }
 
 /** Values that nobody counts. They are looked up for each page. */

@@ -1,5 +1,5 @@
-import type { CommandClient } from '../actors/client/command-client.ts';
-import { createCommandClient } from '../actors/client/send-with-retries.ts';
+import type { CommandClient } from '../actors/command-client.ts';
+import { createCommandClient } from '../actors/command-client.ts';
 import type { Membership } from '../actors/cluster/members.ts';
 import type { ActorHost } from '../actors/runtime/host.ts';
 import type { Clock } from '../clock.ts';
@@ -14,13 +14,12 @@ import type { Logger } from '../logger.ts';
 import type { Metrics } from '../metrics.ts';
 import { createMetrics } from '../metrics.ts';
 import type { Database } from '../projections/postgres/database.ts';
-import { networkProjection } from '../network/tables.ts';
 import { readProjectionStatuses } from '../projections/runner/statuses.ts';
 import type { Random } from '../random.ts';
 import { systemRandom } from '../random.ts';
 import type { Role } from '../settings.ts';
-import { startActivityReports } from '../transport/activity-reports.ts';
-import { startMeters } from '../transport/meter-reports.ts';
+import { startActivityReports } from '../meters/activity-reports.ts';
+import { startMeters } from '../meters/meter-reports.ts';
 import type { Transport } from '../transport/transport.ts';
 import { joinCluster } from './join-cluster.ts';
 import type { LaunchedDatabase } from './launch-database.ts';
@@ -32,9 +31,8 @@ import type { ReadSide } from './read-side.ts';
 import { openReadSide } from './read-side.ts';
 import { createReadiness } from './readiness.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
-import { startTrackers } from './start-trackers.ts';
 import { startActors } from './start-actors.ts';
-import type { startGateway } from './start-gateway.ts';
+import type { Application } from './application.ts';
 
 // A node is one process of Starling. It may have every part of the system, or some of them, as its roles say.
 //
@@ -50,6 +48,7 @@ export interface Node {
   readonly roles: readonly Role[];
   /** Milliseconds since the epoch. */
   readonly startedAt: number;
+  readonly directory: DataDirectory;
   readonly log: EventLog;
   /** The same log, where it is in the data directory of this node. */
   readonly embeddedLog: LmdbEventLog | undefined;
@@ -84,13 +83,14 @@ export interface NodeOptions {
 }
 
 /** Starts each part after those that it needs. When one fails, stop `stack`. */
-export async function startNode(config: Config, options: NodeOptions): Promise<Node> {
+export async function startNode(application: Application, config: Config, options: NodeOptions): Promise<Node> {
   const { roles, directory, logger, stack } = options;
+  const { eventTypes, decider, projections } = application;
   const [clock, random, metrics] = [systemClock, systemRandom, createMetrics({ process: true })];
   const [id, startedAt] = [Buffer.from(random.bytes(6)).toString('hex'), clock.now()];
-  const loadingGateway = roles.includes('gateway') ? loadGateway() : undefined;
+  const loadingGateway = roles.includes('gateway') ? loadGateway(application) : undefined;
 
-  const { log, embeddedLog, logStopped, space } = await openLog(config, directory, { clock, random, logger, metrics }, stack);
+  const { log, embeddedLog, logStopped, space } = await openLog(config, directory, { eventTypes, clock, random, logger, metrics }, stack);
 
   const transport = await openTransport(config, { nodeId: id, clock, random, logger, metrics }, stack);
   const meters = startMeters({ transport, space, nodeId: id, clock });
@@ -100,15 +100,31 @@ export async function startNode(config: Config, options: NodeOptions): Promise<N
   let actors: ActorHost | undefined;
   const describe = () => actors ?? { activeActors: 0, commandsAnswered: 0 };
   const membership = await joinCluster(
+    application,
     { node: { id, name: config.name, pid: process.pid, roles, startedAt }, transport, space, clock, logger, metrics, describe },
     stack,
   );
-  const ports = { nodeId: id, log, transport, space, meters, membership, clock, random, logger, metrics };
+  const ports = {
+    eventTypes,
+    decider,
+    projections,
+    directory,
+    nodeId: id,
+    log,
+    transport,
+    space,
+    meters,
+    membership,
+    clock,
+    random,
+    logger,
+    metrics,
+  };
 
   // Before the actors: a database that has more than the log is refused before anything is appended.
   const readSide = options.database && (await openReadSide(await options.database.target, readSidePorts(), stack));
 
-  if (readSide && roles.includes('projections')) startTrackers(config, { ...ports, ...readSide }, stack);
+  if (readSide && roles.includes('projections')) await application.startWorkers?.({ ...ports, ...readSide }, config, stack);
 
   if (roles.includes('actors')) actors = await startActors(config, directory, ports, stack);
   // An embedded log is opened once, and was compared with the database then.
@@ -124,11 +140,12 @@ export async function startNode(config: Config, options: NodeOptions): Promise<N
 
   function readSidePorts() {
     const onApplied = (events: number) => meters.count('eventsProjected', events);
-    const isClusterUpToDate = () => (membership.understood().tables ?? 0) >= networkProjection.version;
+    const isClusterUpToDate = () => (membership.understood().tables ?? 0) >= projections[0].version;
     const { databaseConnections, natsUrl } = config;
     return {
       ...ports,
-      ...options,
+      roles,
+      ...(options.beforeServing && { beforeServing: options.beforeServing }),
       isAlone: natsUrl === undefined,
       databaseConnections,
       onApplied,
@@ -142,15 +159,17 @@ export async function startNode(config: Config, options: NodeOptions): Promise<N
       nodes: () => membership.members(),
       transport: transport.name,
       eventLog: config.logEngine,
-      projections: () => readProjectionStatuses(reading.database, log),
+      projections: () => readProjectionStatuses(reading.database, log, projections),
     };
     return { ...node, ...reading, cluster, ready };
   }
 }
 
 /** Its modules take longest to load: that begins while the other parts start. */
-function loadGateway(): Promise<typeof startGateway> {
-  const loading = import('./start-gateway.ts').then((module) => module.startGateway);
+function loadGateway(application: Application) {
+  const loading = Promise.all([import('./start-gateway.ts'), application.loadFace()]).then(([{ startGateway }, face]) =>
+    startGateway.bind(null, face),
+  );
   // When another part fails first, nobody waits for this one.
   loading.catch(() => undefined);
   return loading;

@@ -8,6 +8,7 @@ import type { Logger } from '../logger.ts';
 import type { Metrics } from '../metrics.ts';
 import type { Random } from '../random.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
+import type { EventTypes } from '../events/event-types.ts';
 
 export interface OpenedLog {
   readonly log: EventLog;
@@ -23,7 +24,7 @@ export interface OpenedLog {
 export async function openLog(
   config: Config,
   directory: DataDirectory,
-  ports: { clock: Clock; random: Random; logger: Logger; metrics: Metrics },
+  ports: { eventTypes: EventTypes; clock: Clock; random: Random; logger: Logger; metrics: Metrics },
   stack: ShutdownStack,
 ): Promise<OpenedLog> {
   let onStopped: (error: Error) => void = () => undefined;
@@ -38,7 +39,10 @@ const defaultSpace = 'starling';
 async function openEngine(
   { logEngine, natsUrl, natsFiles, logReplicas, eventStoreDbUrl, space = defaultSpace }: Config,
   directory: DataDirectory,
-  { onStopped, ...ports }: { clock: Clock; random: Random; logger: Logger; metrics: Metrics; onStopped: (error: Error) => void },
+  {
+    onStopped,
+    ...ports
+  }: { eventTypes: EventTypes; clock: Clock; random: Random; logger: Logger; metrics: Metrics; onStopped: (error: Error) => void },
 ): Promise<Pick<OpenedLog, 'log' | 'embeddedLog'>> {
   switch (logEngine) {
     case 'lmdb': {

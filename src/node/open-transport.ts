@@ -4,7 +4,7 @@ import type { Logger } from '../logger.ts';
 import type { Metrics } from '../metrics.ts';
 import type { Random } from '../random.ts';
 import { createLocalTransport } from '../transport/local-transport.ts';
-import { measureTransport } from '../transport/measured-transport.ts';
+import { measureTransport } from '../transport/transport.ts';
 import type { Transport } from '../transport/transport.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 

@@ -1,6 +1,6 @@
 import type { Clock } from '../clock.ts';
 import { limits } from '../limits.ts';
-import type { ProjectionName } from '../network/read-model.ts';
+import type { ProjectionName } from '../projections/projection.ts';
 import type { ProjectionStatus } from '../projections/runner/statuses.ts';
 
 // WHEN A READ MODEL MAY BE SHOWN, whichever node fills it. It must be complete once: it has every event that the log had when somebody first looked. From

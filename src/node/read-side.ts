@@ -5,52 +5,52 @@ import type { Logger } from '../logger.ts';
 import type { Metrics } from '../metrics.ts';
 import type { CaughtUp } from '../projections/runner/caught-up.ts';
 import { createCaughtUp } from '../projections/runner/caught-up.ts';
-import { dropOutdated, ensureLive, refuseDatabaseOfAnotherLog, refuseDatabaseOfOtherHistory } from '../projections/runner/checkpoints.ts';
-import { createReadModel } from '../network/create-read-model.ts';
+import {
+  dropOutdated,
+  ensureLive,
+  positionsOf,
+  refuseDatabaseOfAnotherLog,
+  refuseDatabaseOfOtherHistory,
+} from '../projections/runner/checkpoints.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import { explainAddress } from '../projections/postgres/failures.ts';
 import { watchDatabase } from '../projections/runner/database-watch.ts';
 import { makeMissingTables } from '../projections/runner/missing-tables.ts';
 import { leaseIdleInTransactionMs, sessionName } from '../projections/runner/lease.ts';
 import { migrate } from '../projections/migrate.ts';
-import { networkProjection } from '../network/tables.ts';
 import { openDatabase } from '../projections/postgres/pg-database.ts';
 import type { DatabaseTarget } from '../projections/postgres/address.ts';
 import type { Projection } from '../projections/projection.ts';
-import type { ProjectionName, ReadModel } from '../network/read-model.ts';
 import type { RunningProjection } from '../projections/runner/runner.ts';
 import { startProjection } from '../projections/runner/runner.ts';
-import type { ProjectionOptions } from '../projections/runner/runner-state.ts';
+import type { ProjectionOptions } from '../projections/runner/apply.ts';
 import { readProjectionStatuses } from '../projections/runner/statuses.ts';
 import type { ProjectionStatus } from '../projections/runner/statuses.ts';
-import { statisticsProjection } from '../projections/statistics/projection.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
+import type { Positions } from '../projections/runner/checkpoints.ts';
 
 /** A projection gives up a batch without an answer for this long. It holds thousands of rows, and a busy server may need some time. */
 const batchAnswerMs = 30_000;
 
-export const projections: readonly Projection[] = [networkProjection, statisticsProjection];
-
 /** What can be read, and what keeps it up to date. A node that only has actors does without. */
 export interface ReadSide {
   readonly database: Database;
-  readonly readModel: ReadModel;
+  readonly positions: Positions;
   readonly caughtUp: CaughtUp;
+  readonly projections: readonly Projection[];
   /** Those that this node runs. */
-  readonly projections: readonly RunningProjection[];
+  readonly running: readonly RunningProjection[];
 }
 
 /** How far each read model is. Of those that it fills itself a node knows more. @throws {DatabaseUnavailable} @throws {LogUnavailable} */
-export async function readStatuses(
-  { database, projections: own }: Pick<ReadSide, 'database' | 'projections'>,
-  log: EventLog,
-): Promise<readonly ProjectionStatus[]> {
-  return own.length > 0 ? Promise.all(own.map((projection) => projection.status())) : readProjectionStatuses(database, log);
+export async function readStatuses({ database, projections, running: own }: ReadSide, log: EventLog): Promise<readonly ProjectionStatus[]> {
+  return own.length > 0 ? Promise.all(own.map((projection) => projection.status())) : readProjectionStatuses(database, log, projections);
 }
 
 export interface ReadSidePorts {
   readonly nodeId: string;
   readonly log: EventLog;
+  readonly projections: readonly Projection[];
   readonly roles: readonly Role[];
   /** The most connections to PostgreSQL. */
   readonly databaseConnections: number;
@@ -71,39 +71,42 @@ export interface ReadSidePorts {
 
 /** Opens the database, brings it up to date, and runs the projections where that is this node's role. @throws {DatabaseUnavailable} with the cure. */
 export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts, stack: ShutdownStack): Promise<ReadSide> {
-  const { log, roles, clock, logger } = ports;
-  const share = shareConnections(ports.databaseConnections, roles);
+  const { log, projections, roles, clock, logger } = ports;
+  const share = shareConnections(ports);
   const database = await openDatabase(target, { logger, clock, poolSize: share.requests });
   stack.push('database', () => database.close());
   await migrate(database).catch((cause: unknown) => {
     throw 'url' in target ? explainAddress(cause) : cause;
   });
   // A replay is the cure of rows that are ahead, so a node that only runs jobs takes them.
-  if (roles.includes('actors') || roles.includes('projections')) await refuseDatabaseOfOtherHistory(database, log);
+  if (roles.includes('actors') || roles.includes('projections')) await refuseDatabaseOfOtherHistory(database, log, projections);
   else await refuseDatabaseOfAnotherLog(database, log.id);
   // A gateway may be there before whoever fills the tables. A replay is the cure of rows of another version too.
   if (roles.length > 0) for (const projection of projections) await ensureLive(database, projection, log.id);
-  if (roles.includes('projections') && ports.isClusterUpToDate()) await dropOutdated(database);
+  if (roles.includes('projections') && ports.isClusterUpToDate()) await dropOutdated(database, projections);
   await ports.beforeServing?.(database);
-  const readModel = createReadModel(database, log.id);
-  const caughtUp = createCaughtUp({ readModel, clock });
+  const positions = positionsOf(database, log.id, projections);
+  const caughtUp = createCaughtUp({ readModel: positions, clock });
   stack.push('waiting for read models', () => caughtUp.close());
   // Who waits on another node is not known here.
-  const isAwaited = (projection: ProjectionName) => !ports.isAlone || caughtUp.isAwaited(projection);
+  const isAwaited = ports.isAlone ? caughtUp.isAwaited : () => true;
   const running = roles.includes('projections')
     ? await startProjections(target, { ...ports, caughtUp, isAwaited, poolSize: share.projections }, stack)
     : [];
   const restore = async () => roles.length > 0 && makeMissingTables(database, { projections, logId: log.id, logger });
   const watch = await watchDatabase({ database, clock, logger, caughtUp, projections: running, restore });
   stack.push('watch of the database', () => watch.stop());
-  return { database, readModel, caughtUp, projections: running };
+  return { database, positions, caughtUp, projections, running };
 }
 
 /**
  * One connection listens. Projections have their own, because others see by their name whether this node lives: one each, and one at the least to
  * renew the leases beside.
  */
-function shareConnections(all: number, roles: readonly Role[]): { readonly requests: number; readonly projections: number } {
+function shareConnections({ databaseConnections: all, roles, projections }: ReadSidePorts): {
+  readonly requests: number;
+  readonly projections: number;
+} {
   const quarter = Math.max(projections.length + 1, Math.min(2 * projections.length, Math.floor(all / 4)));
   const forProjections = roles.includes('projections') ? quarter : 0;
   return { requests: all - forProjections - 1, projections: forProjections };
@@ -114,7 +117,7 @@ async function startProjections(
   ports: ReadSidePorts & Pick<ProjectionOptions, 'isAwaited'> & { readonly caughtUp: CaughtUp; readonly poolSize: number },
   stack: ShutdownStack,
 ): Promise<RunningProjection[]> {
-  const { log, logger, clock, nodeId, poolSize } = ports;
+  const { log, logger, clock, nodeId, poolSize, projections } = ports;
   const own = await openDatabase(target, {
     logger,
     clock,

@@ -3,7 +3,6 @@ import type { Clock } from '../clock.ts';
 import type { EventLog } from '../events/event-log.ts';
 import type { Logger } from '../logger.ts';
 import { findMissingRight } from '../projections/owner.ts';
-import { projectionNames } from '../network/read-model.ts';
 import type { Transport } from '../transport/transport.ts';
 import type { LogEnd } from './log-end.ts';
 import { ReadModelsReady } from './read-models-ready.ts';
@@ -43,9 +42,9 @@ export function createReadiness({ log, transport, readSide, logEnd, clock, logge
   type LogSeen = Awaited<ReturnType<typeof lookAtLog>>;
 
   /** Undefined while it does not answer, or has no tables. */
-  async function lookAtRights({ database, readModel }: ReadSide) {
+  async function lookAtRights({ database, positions, projections }: ReadSide) {
     try {
-      const [missing] = await Promise.all([findMissingRight(database), readModel.position('network')]);
+      const [missing] = await Promise.all([findMissingRight(database, projections), positions.position(projections[0]!.name)]);
       if (missing !== undefined)
         logger.error({ ...missing }, 'this role may not read a table: a replay by its owner or a superuser cures it');
       return { missing };
@@ -55,10 +54,15 @@ export function createReadiness({ log, transport, readSide, logEnd, clock, logge
   }
 
   /** Nothing can be said while the log or the database is away. */
-  async function lookAtReadModels({ database, caughtUp, projections }: ReadSide, seen: LogSeen) {
+  async function lookAtReadModels(reading: ReadSide, seen: LogSeen) {
     if (seen === undefined) return [];
-    if (!readModels.areComplete && seen.tail) await caughtUp.waitFor(projectionNames, seen.tail, completeMs);
-    const statuses = await readStatuses({ database, projections }, log).catch(() => []);
+    if (!readModels.areComplete && seen.tail)
+      await reading.caughtUp.waitFor(
+        reading.projections.map(({ name }) => name),
+        seen.tail,
+        completeMs,
+      );
+    const statuses = await readStatuses(reading, log).catch(() => []);
     return statuses.map((status) => ({ status, problem: readModels.problemOf(status, seen.tail?.commit ?? 0) }));
   }
 

@@ -1,6 +1,5 @@
 import type { Session } from './postgres/database.ts';
-import { liveSchemas } from './projection.ts';
-import type { LiveSchema } from './projection.ts';
+import type { Projection, SchemaName } from './projection.ts';
 
 /**
  * Gives the tables of a schema to the role that Starling runs as, the owner of its checkpoints. A replay or an upgrade may be run by another role, such
@@ -35,7 +34,7 @@ export async function giveToOwner(session: Session, schema: string): Promise<voi
 }
 
 /** A replay replaces these schemas, which only their owner may do. @throws {Error} with the cure. */
-export async function refuseSchemasOfOthers(session: Session, live: LiveSchema): Promise<void> {
+export async function refuseSchemasOfOthers(session: Session, live: SchemaName): Promise<void> {
   const [other] = await session.query<{ schema: string; owner: string; self: string }>({
     text: `select nspname as schema, pg_get_userbyid(nspowner) as owner, current_user as self from pg_namespace
            where nspname = any($1) and not pg_has_role(nspowner, 'usage')`,
@@ -56,7 +55,7 @@ export interface MissingRight {
 }
 
 /** The first right that this role lacks to serve requests. */
-export async function findMissingRight(session: Session): Promise<MissingRight | undefined> {
+export async function findMissingRight(session: Session, projections: readonly Projection[]): Promise<MissingRight | undefined> {
   const [missing] = await session.query<MissingRight>({
     name: 'find missing right',
     text: `select nspname || '.' || relname as table, pg_get_userbyid(relowner) as owner, current_user as role
@@ -65,7 +64,7 @@ export async function findMissingRight(session: Session): Promise<MissingRight |
              has_schema_privilege(pg_namespace.oid, 'usage')
              and has_table_privilege(pg_class.oid, case nspname when 'starling' then 'insert' else 'select' end))
            order by 1 limit 1`,
-    values: [['starling', ...Object.values(liveSchemas)]],
+    values: [['starling', ...projections.map(({ schema }) => schema)]],
   });
   return missing;
 }

@@ -1,10 +1,10 @@
 import type { LogId } from '../events/ids.ts';
 import { limits } from '../limits.ts';
-import { placeText, positionOrNull } from './places.ts';
-import { liveSchemas } from './projection.ts';
+import { placeText, positionOrNull } from '../events/position.ts';
 import { plainArray } from './postgres/array-literals.ts';
 import type { Session } from './postgres/database.ts';
-import type { Page, PageRange, ProjectionName } from '../network/read-model.ts';
+import type { Position } from '../events/position.ts';
+import type { SchemaName } from './projection.ts';
 
 // Lists stand newest first, by place. A page is read in one statement, and so in one snapshot, in three steps: which entries, their rows, their shape.
 
@@ -12,7 +12,8 @@ import type { Page, PageRange, ProjectionName } from '../network/read-model.ts';
 export interface List {
   /** Names its prepared statements. */
   readonly name: string;
-  readonly projection: ProjectionName;
+  /** The live schema of its projection. */
+  readonly schema: SchemaName;
   /** SQL of the entries that fulfil a condition on `place`. The condition may end with an order and a limit. */
   readonly entries: (condition: string) => string;
   /** SQL of the entries of a page, where one condition does not do. */
@@ -117,10 +118,10 @@ interface PageColumns {
   readonly place: string | null;
 }
 
-function pageColumns({ projection, entries }: List, { take, after, before }: PageRange): string {
+function pageColumns({ schema, entries }: List, { take, after, before }: PageRange): string {
   const beyond = take === 'first' ? after && 'place >= $1' : before && 'place <= $2';
   return `
-    (select place from starling.checkpoints where projection = '${liveSchemas[projection]}') as read_at,
+    (select place from starling.checkpoints where projection = '${schema}') as read_at,
     ${beyond ? `exists (${entries(beyond)})` : 'false'} as outside`;
 }
 
@@ -142,4 +143,21 @@ function pageOf<Found extends object, Row>(
     hasPreviousPage: take === 'first' ? outside : more,
     position: positionOrNull(logId, found[0]?.read_at ?? null),
   };
+}
+
+/** Part of a list that stands newest first. `after` and `before` are exclusive, in the sense of Relay: after = older. */
+export interface PageRange {
+  readonly after?: Position;
+  readonly before?: Position;
+  /** `first`: from the newest on; `last`: from the oldest on. Rows come newest first in both cases. */
+  readonly take: 'first' | 'last';
+  readonly count: number;
+}
+
+export interface Page<Row> {
+  readonly rows: readonly Row[];
+  readonly hasNextPage: boolean;
+  readonly hasPreviousPage: boolean;
+  /** The state that the page was read at, from the same snapshot; null before the first event. */
+  readonly position: Position | null;
 }

@@ -1,25 +1,20 @@
 import type { RecordedCommit } from '../events/event-log.ts';
-import type { EventType } from '../network/events.ts';
+import type { EventType } from '../events/event-types.ts';
 import type { Session } from './postgres/database.ts';
-import type { ProjectionName } from '../network/read-model.ts';
 
 /** The schema that a projection writes to: the live one, the shadow that a replay builds, or the one kept for a roll-back. */
-export type SchemaName = LiveSchema | `${LiveSchema}_shadow` | `${LiveSchema}_old`;
-
-/**
- * Where the live rows of each projection are. Tables of another version get another schema: so nodes of two versions work side by side during an
- * upgrade, each with its own rows.
- */
-export const liveSchemas = { network: 'network4', statistics: 'statistics' } as const satisfies Record<ProjectionName, string>;
-
-/** Rows of versions that no node of this version reads. They go once every node of the cluster has it. */
-export const outdatedSchemas = ['network', 'network2', 'network3'].flatMap((schema) => [schema, `${schema}_shadow`, `${schema}_old`]);
-
-export type LiveSchema = (typeof liveSchemas)[ProjectionName];
+export type SchemaName = string;
+export type ProjectionName = string;
 
 /** Turns events into rows. Every column derives from events alone: no serials, no `now()`, no sums of floats. */
 export interface Projection {
   readonly name: ProjectionName;
+  /** Where its live rows are. Tables of another version get another schema: so nodes of two versions work side by side, each with its own rows. */
+  readonly schema: SchemaName;
+  /** Those of earlier versions. They go once every node of the cluster has this one. */
+  readonly formerSchemas?: readonly SchemaName[];
+  /** How long it rests after a batch. By default so shortly that people notice no delay. */
+  readonly restMs?: { readonly min: number; readonly max: number };
   /** Rises with every change of tables or of their meaning: rows of another version are not compared, and not written to. */
   readonly version: number;
   readonly tables: readonly TableSql[];
@@ -60,11 +55,6 @@ export interface Loader {
 }
 
 export type WriteRows = (session: Session) => Promise<void>;
-
-/** Puts the name of the schema in the place of `schema.`. */
-export function inSchema(sql: string, schema: SchemaName): string {
-  return sql.replaceAll('schema.', `${schema}.`);
-}
 
 /** All that makes a table. */
 export function tableSql({ create, indexes, key }: TableSql): string {

@@ -1,12 +1,12 @@
 import type { Database } from '../projections/postgres/database.ts';
-import { liveSchemas } from '../projections/projection.ts';
+import { live } from '../network/live-schema.ts';
 
 /** A tracker may have kept millions of messages: others should not wait for all of them. */
 const messagesPerStep = 10_000;
 
 /** Ends the trackers of deleted accounts, and removes them with all that they kept. What a crash leaves is done the next time. */
 export async function forgetDeletedOwners(database: Database): Promise<void> {
-  const tables = ['trackers.trackers', `${liveSchemas.network}.absences`];
+  const tables = ['trackers.trackers', `${live}.absences`];
   const [made] = await database.query<{ all: boolean }>({
     text: 'select bool_and(to_regclass(name) is not null) as all from unnest($1::text[]) name',
     values: [tables],
@@ -14,7 +14,7 @@ export async function forgetDeletedOwners(database: Database): Promise<void> {
   if (!made?.all) return;
   const trackers = await database.query<{ id: string }>({
     text: `select id from trackers.trackers
-      where exists (select from ${liveSchemas.network}.absences where user_id = owner and state <> 'suspended')`,
+      where exists (select from ${live}.absences where user_id = owner and state <> 'suspended')`,
   });
   if (trackers.length === 0) return;
   const ids = [trackers.map(({ id }) => id)];

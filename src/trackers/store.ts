@@ -1,4 +1,5 @@
-import type { PostId, UserId } from '../events/ids.ts';
+import type { PostId } from '../network/posts/ids.ts';
+import type { UserId } from '../events/ids.ts';
 import { limits } from '../limits.ts';
 import type { Database, Session, Statement } from '../projections/postgres/database.ts';
 import { whenMade } from '../projections/postgres/made-tables.ts';

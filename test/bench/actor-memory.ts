@@ -2,25 +2,28 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
-import type { Command } from '../../src/network/commands.ts';
-import type { CommandEnvelope } from '../../src/actors/command-envelope.ts';
-import { commandMessage } from '../../src/actors/wire-format.ts';
-import { fingerprintOf } from '../../src/network/fingerprint.ts';
+import type { Command } from '../../src/actors/decider.ts';
+import type { CommandEnvelope } from '../../src/actors/messages.ts';
+import { commandMessage } from '../../src/actors/messages.ts';
+import { fingerprintOf } from '../../src/actors/decider.ts';
 import { startActorHost } from '../../src/actors/runtime/host.ts';
 import { createMemorySnapshots } from '../../src/actors/snapshots/snapshots.ts';
 import type { EventLog, ExpectedVersion } from '../../src/events/event-log.ts';
-import type { UserEvent } from '../../src/network/events.ts';
-import { newCommandId, newPostId, parseHandle, userIdOf, userStreamOf } from '../../src/events/ids.ts';
+import type { UserEvent } from '../../src/events/event-types.ts';
+import { newCommandId, parseHandle, userIdOf, userStreamOf } from '../../src/events/ids.ts';
+import { newPostId } from '../../src/network/posts/ids.ts';
 import type { CommandId, UserId } from '../../src/events/ids.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { createMetrics } from '../../src/metrics.ts';
 import { seededRandom } from '../../src/random.ts';
 import { createLocalTransport } from '../../src/transport/local-transport.ts';
-import { commandSubject, shardOf } from '../../src/transport/subjects.ts';
+import { commandSubject, shardOf } from '../../src/transport/transport.ts';
 import type { Message } from '../../src/transport/transport.ts';
 import { fixedMembership } from '../support/fixed-membership.ts';
 import { createSimulatedClock } from '../simulation/simulated-clock.ts';
+import { decider } from '../../src/network/commands.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 export interface ActorMemory {
   /** Mean of an idle active actor, all that goes when it is put away, remembered commands included. */
@@ -115,11 +118,11 @@ async function prolific(posts: number, pauseMs: number): Promise<World> {
 function createWorld(names: readonly string[]) {
   const random = seededRandom(1);
   const clock = createSimulatedClock();
-  const log = createMemoryLog({ random });
+  const log = createMemoryLog({ eventTypes, random });
   const heads = new Map<UserId, ExpectedVersion>();
 
   async function append(userId: UserId, event: UserEvent): Promise<void> {
-    const metadata = { commandId: newCommandId(random), fingerprint: fingerprintOf({ type: 'FollowUser', followeeId: userId }) };
+    const metadata = { commandId: newCommandId(random), fingerprint: fingerprintOf({ type: 'FollowUser', followeeId: userId }, decider) };
     const commit = { time: clock.now(), metadata, events: [event] as const };
     heads.set(userId, await log.append(userStreamOf(userId), heads.get(userId) ?? 'no-stream', commit));
   }
@@ -157,7 +160,7 @@ async function measure({ log, users, clock }: World): Promise<{ bytes: number; l
     logger: silentLogger,
     metrics: createMetrics(),
   };
-  const host = await startActorHost({ ...ports, limits });
+  const host = await startActorHost({ decider, eventTypes, ...ports, limits });
 
   const inTime = { monotonicMs: clock.monotonicMs() + 1e9, wallMs: clock.now() + 1e9 };
 
@@ -166,7 +169,7 @@ async function measure({ log, users, clock }: World): Promise<{ bytes: number; l
       const command: Command = { type: 'UnfollowUser', followeeId: '00000000-0000-5000-8000-000000000000' as UserId };
       const envelope: CommandEnvelope = { userId, commandId: 'measure' as CommandId, clientChose: false, deadline: inTime, command };
       // As over a wire: strings of the actor's own.
-      const message = JSON.parse(JSON.stringify(commandMessage([envelope]))) as Message;
+      const message = JSON.parse(JSON.stringify(commandMessage([envelope], decider))) as Message;
       const reply = await transport.request(commandSubject('s', ports.membership.nodeId, shardOf(userId)), message, { timeoutMs: 1e9 });
       if ((reply.body as { outcome?: string }[])[0]?.outcome !== 'accepted') throw new Error(`not accepted: ${JSON.stringify(reply)}`);
     }

@@ -1,13 +1,15 @@
 import { RetentionPolicy, StorageType, connect } from 'nats';
 import type { JetStreamClient, NatsConnection } from 'nats';
 import type { Membership } from '../../src/actors/cluster/members.ts';
-import type { CommandClient } from '../../src/actors/client/command-client.ts';
+import type { CommandClient } from '../../src/actors/command-client.ts';
 import type { EventLog } from '../../src/events/event-log.ts';
-import type { PostId, UserId } from '../../src/events/ids.ts';
+import type { PostId } from '../../src/network/posts/ids.ts';
+import type { UserId } from '../../src/events/ids.ts';
 import type { Transport } from '../../src/transport/transport.ts';
 import { built } from './built.ts';
 import { serveCalls } from './calls.ts';
 import { percentilesOf } from './percentiles.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 // Sends commands to a cluster as a gateway does, and does the bare equivalents with the same library from the same process.
 
@@ -63,20 +65,21 @@ const handlers = {
       await built('random.js'),
       await built('logger.js'),
     ];
-    const { newPostId } = await built('events/ids.js');
+    const { newPostId } = await built('network/posts/ids.js');
     const { openJetStreamLog } = await built('events/jetstream/log.js');
     const { connectNats } = await built('transport/nats-transport.js');
     const { startMembership } = await built('actors/cluster/membership.js');
-    const { createCommandClient } = await built('actors/client/send-with-retries.js');
-    const { commandFormats, newestFormat } = await built('actors/wire-format.js');
+    const { createCommandClient } = await built('actors/command-client.js');
+    const { decider } = await built('network/commands.js');
+    const { newestFormat } = await built('actors/messages.js');
     const ports = { clock, random, logger, space };
-    const log = await openJetStreamLog({ ...ports, servers, replicas, name: 'bench log' });
+    const log = await openJetStreamLog({ eventTypes, ...ports, servers, replicas, name: 'bench log' });
     const transport = await connectNats({ ...ports, servers, name: 'bench' });
     const membership = await startMembership({
       ...ports,
       transport,
       node: { id: `bench${process.pid}`, roles: ['gateway'], startedAt: clock.now() },
-      understands: { events: 1, messages: newestFormat(commandFormats) },
+      understands: { events: 1, messages: newestFormat(decider.formats) },
       describe: () => ({ activeActors: 0, commandsAnswered: 0 }),
     });
     // As lean as the library can be: a stack trace for each request would cost more than the request.
@@ -93,7 +96,7 @@ const handlers = {
       log,
       transport,
       membership,
-      commands: createCommandClient({ ...ports, transport, membership }),
+      commands: createCommandClient({ decider, ...ports, transport, membership }),
       bare,
       bareJetStream: bare.jetstream(),
       users: [],
@@ -206,7 +209,7 @@ async function commitBytes(): Promise<number> {
   const { log } = now();
   const { encodeCommit } = await built('events/codec.js');
   const last = await log.commitAt((await log.tail())!.position);
-  return encodeCommit(last!).length;
+  return encodeCommit(last!, eventTypes).length;
 }
 
 async function medianOf(count: number, work: (index: number) => Promise<void>): Promise<number> {

@@ -1,13 +1,15 @@
-import type { GatewayServices } from '../../src/gateway/context.ts';
+import type { NetworkServices } from '../../src/network/context.ts';
 import type { TimelinePages } from '../../src/network/timelines/memory/timeline-pages.ts';
 import type { LiveFeed } from '../../src/network/timelines/pushes/live-feed.ts';
-import type { MachineRoom } from '../../src/gateway/machine-room/machine-room.ts';
+import type { MachineRoom } from '../../src/network/machine-room/machine-room.ts';
 import type { PushCounts } from '../../src/gateway/live/push-counts.ts';
 import type { Throughput } from '../../src/gateway/live/throughput.ts';
-import type { Page, PostRow } from '../../src/network/read-model.ts';
+import type { Page } from '../../src/projections/pages.ts';
+import type { PostRow, ReadModel } from '../../src/network/read-model.ts';
 import type { Node } from '../../src/node/node.ts';
 import type { TrackerStore } from '../../src/trackers/store.ts';
 import { built } from './built.ts';
+import { isEnded } from '../../src/network/accounts/ended-sessions.ts';
 
 /** The floor of everything that goes through the gateway. */
 export interface ConstantGateway {
@@ -27,17 +29,22 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
   const { createPostgresSessions } = await built('gateway/sessions/sessions-postgres.js');
   const { createPostgresAttemptLimits } = await built('gateway/attempts/attempt-limits-postgres.js');
   const { createReadMarks } = await built('network/notifications/read-marks.js');
+  const { createLoaders } = await built('network/context.js');
+  const { networkApi } = await built('network/api.js');
   const { Operators } = await built('gateway/operators.js');
   const { createPasswords } = await built('gateway/sessions/passwords.js');
-  const { connectionOf, postEdge } = await built('gateway/relay-connections.js');
+  const { connectionOf } = await built('gateway/connections.js');
+  const { postEdge } = await built('network/rows.js');
 
   const { log, clock } = node;
   const readSide = node.readSide!;
   const { database } = readSide;
-  const sessions = createPostgresSessions({ ...node, database });
-  const services: GatewayServices = {
+  const sessions = createPostgresSessions({ isEnded, ...node, database });
+  const services: NetworkServices = {
     ...node,
     ...readSide,
+    readModel: {} as ReadModel,
+    createLoaders,
     logId: log.id,
     namespace: log.namespace,
     logTail: async () => (await log.tail())?.position,
@@ -59,7 +66,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
   };
   let connection: object | undefined;
   let payload: object | undefined;
-  const schema = createSchema();
+  const schema = createSchema(networkApi);
   attachResolvers(schema, {
     Query: { homeTimeline: () => connection },
     Mutation: { createPost: () => payload },

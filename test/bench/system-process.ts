@@ -1,6 +1,6 @@
 import type { OwnNode } from '../../src/cli/run-node.ts';
-import { liveSchemas } from '../../src/projections/projection.ts';
-import type { Page, PostRow } from '../../src/network/read-model.ts';
+import type { Page } from '../../src/projections/pages.ts';
+import type { PostRow } from '../../src/network/read-model.ts';
 import type { UserId } from '../../src/events/ids.ts';
 import { built } from './built.ts';
 import { serveCalls, tellProgress } from './calls.ts';
@@ -12,6 +12,9 @@ import { measureLogFloor } from './log-floor.ts';
 import { addSocialLife } from './social-load.ts';
 import type { Person } from './stand.ts';
 import type { SocialSizes } from './social-load.ts';
+import { eventTypes } from '../../src/network/events.ts';
+import { projections } from '../../src/network/tables.ts';
+import { isEnded } from '../../src/network/accounts/ended-sessions.ts';
 
 // The system under test: what `starling start` runs, in a process of its own, and beside its gateway one that returns constants.
 
@@ -99,7 +102,7 @@ const handlers = {
     const commits: Uint8Array[] = [];
     const reading = new AbortController();
     for await (const batch of log.subscribe('start', reading.signal)) {
-      for (const commit of batch) commits.push(encodeCommit(commit));
+      for (const commit of batch) commits.push(encodeCommit(commit, eventTypes));
       if (commits.length >= (await commitCount())) reading.abort();
     }
     return { perSecond: await measureLogFloor({ folder, commits, inFlight }) };
@@ -120,7 +123,7 @@ const handlers = {
              where $1::int is null or place % greatest(1, users / $1::int) = 0 order by place limit $1::int`,
       values: [usersMax ?? null, handles ?? null],
     });
-    const sessions = createPostgresSessions({ ...node, ...node.readSide! });
+    const sessions = createPostgresSessions({ isEnded, ...node, ...node.readSide! });
     try {
       const opened: Person[] = [];
       for (let from = 0; from < users.length; from += 64) {
@@ -147,7 +150,9 @@ const handlers = {
 
   /** Gives the constant gateway a page as long as pages are in the mean, so that both serialise as much. Returns how many entries that is. */
   async prepareConstantPage(): Promise<number> {
-    const { readModel, database } = running().node.readSide!;
+    const { database } = running().node.readSide!;
+    const { createReadModel } = await built('network/create-read-model.js');
+    const readModel = createReadModel(database, running().node.log.id);
     const users = await database.query<{ id: UserId }>({ text: 'select id from network4.users order by id limit 500' });
     const pages: Page<PostRow>[] = [];
     for (const { id } of users) pages.push(await readModel.homeTimeline(id, { take: 'first', count: 20 }));
@@ -168,7 +173,11 @@ const handlers = {
     return { seconds: (performance.now() - startedAt) / 1_000, summary };
   },
 
-  copyFloor: async (): Promise<CopyFloor> => measureCopyFloor(await findDatabase(), Object.values(liveSchemas)),
+  copyFloor: async (): Promise<CopyFloor> =>
+    measureCopyFloor(
+      await findDatabase(),
+      projections.map(({ schema }) => schema),
+    ),
 
   findDatabase,
 };

@@ -1,10 +1,11 @@
 import { setMaxListeners } from 'node:events';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { commitsPerBatchMax } from '../../src/events/batches.ts';
+import { commitsPerBatchMax } from '../../src/events/commit-feed.ts';
 import { LogUnavailable, PositionOfAnotherLog, WrongExpectedVersion } from '../../src/events/event-log.ts';
 import type { EventLog, ExpectedVersion, NewCommit, NonEmpty, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
-import type { DomainEvent } from '../../src/network/events.ts';
-import type { CommandId, LogId, PostId, StreamName, UserId } from '../../src/events/ids.ts';
+import type { DomainEvent } from '../../src/events/event-types.ts';
+import type { CommandId, LogId, StreamName, UserId } from '../../src/events/ids.ts';
+import type { PostId } from '../../src/network/posts/ids.ts';
 import { comparePositions, lastPositionOf } from '../../src/events/position.ts';
 import { limits } from '../../src/limits.ts';
 

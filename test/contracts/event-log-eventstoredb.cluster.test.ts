@@ -6,6 +6,7 @@ import { systemRandom } from '../../src/random.ts';
 import { startEsdbDouble } from '../support/esdb-protocol-double/server.ts';
 import { eventLogContract } from './event-log-contract.ts';
 import type { LogUnderTest } from './event-log-contract.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 // Client and server share this process, and each event crosses a socket: on a busy machine that takes its time.
 vi.setConfig({ testTimeout: 120_000 });
@@ -13,7 +14,7 @@ vi.setConfig({ testTimeout: 120_000 });
 const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
 
 async function logAt(url: string, space: string, close: () => Promise<void>): Promise<LogUnderTest> {
-  const open = () => openEventStoreDbLog({ url, space, ...ports });
+  const open = () => openEventStoreDbLog({ eventTypes, url, space, ...ports });
   const first = await open();
   let log = first;
   return {

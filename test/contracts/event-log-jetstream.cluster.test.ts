@@ -8,6 +8,7 @@ import { startNatsCluster } from '../support/nats-cluster.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { eventLogContract } from './event-log-contract.ts';
 import type { LogUnderTest } from './event-log-contract.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 const ports = { name: 'contract', clock: systemClock, random: systemRandom, logger: silentLogger };
 let spaces = 0;
@@ -15,7 +16,7 @@ let spaces = 0;
 async function logOn(servers: readonly string[], replicas: number): Promise<LogUnderTest> {
   spaces += 1;
   const space = `contract-${spaces}`;
-  const open = () => openJetStreamLog({ ...ports, servers, space, replicas });
+  const open = () => openJetStreamLog({ eventTypes, ...ports, servers, space, replicas });
   let log = await open();
   let other: EventLog | undefined;
   return {

@@ -6,7 +6,8 @@ import { promisify } from 'node:util';
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import { LogCorrupt, LogUnavailable, PositionOfAnotherLog } from '../../src/events/event-log.ts';
 import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
-import type { PostId, StreamName } from '../../src/events/ids.ts';
+import type { PostId } from '../../src/network/posts/ids.ts';
+import type { StreamName } from '../../src/events/ids.ts';
 import { journalFileName, logFileName, openLmdbLog, renewLogId } from '../../src/events/lmdb/log.ts';
 import type { LmdbEventLog } from '../../src/events/lmdb/log.ts';
 import { limits } from '../../src/limits.ts';
@@ -15,8 +16,9 @@ import type { Logger } from '../../src/logger.ts';
 import { systemRandom } from '../../src/random.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
-import { mainThreadCommitsMin } from '../../src/events/lmdb/journal/write-thread.ts';
-import { streamHeadsHeldMax } from '../../src/events/lmdb/stream-heads.ts';
+import { mainThreadCommitsMin } from '../../src/events/lmdb/journal.ts';
+import { streamHeadsHeldMax } from '../../src/events/lmdb/stored-log.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 const run = promisify(execFile);
 const ports = { random: systemRandom, logger: silentLogger };
@@ -33,7 +35,7 @@ const writerArguments = (directory: string, ...rest: string[]) => [
 
 const opened: LmdbEventLog[] = [];
 async function openAt(directory: string, options: { readOnly?: boolean; logger?: Logger } = {}): Promise<LmdbEventLog> {
-  const log = await openLmdbLog({ directory, ...ports, ...options });
+  const log = await openLmdbLog({ eventTypes, directory, ...ports, ...options });
   opened.push(log);
   return log;
 }
@@ -192,7 +194,7 @@ describe('durability of the LMDB log', () => {
     const log = await openAt(directory);
     const head = await log.append(stream, 'no-stream', commitOf('before'));
     await log.backup(join(copy, logFileName));
-    const id = await renewLogId({ directory: copy, ...ports });
+    const id = await renewLogId({ eventTypes, directory: copy, ...ports });
     const own = await openAt(copy);
     expect(own.id).toBe(id);
     expect(own.id).not.toBe(log.id);
@@ -292,14 +294,14 @@ describe('trouble of the LMDB log', () => {
     await run('mount', ['-t', 'tmpfs', '-o', 'size=32k', 'tmpfs', directory]);
     onTestFinished(async () => void (await run('umount', ['-l', directory])));
     await writeFile(join(directory, 'ballast'), Buffer.alloc(20 * 1024));
-    await expect(openLmdbLog({ directory, ...ports })).rejects.toThrow(/no space left for the event log: free some/);
+    await expect(openLmdbLog({ eventTypes, directory, ...ports })).rejects.toThrow(/no space left for the event log: free some/);
     await rm(join(directory, 'ballast'));
     await run('mount', ['-o', 'remount,size=4m', directory]);
     await (await openAt(directory)).close();
     // Its journal again, that a copy by hand has left out.
     await rm(join(directory, journalFileName));
     await writeFile(join(directory, 'ballast'), Buffer.alloc(3 * 1024 * 1024));
-    const opening = openLmdbLog({ directory, ...ports });
+    const opening = openLmdbLog({ eventTypes, directory, ...ports });
     await expect(opening).rejects.toThrow(LogUnavailable);
     await expect(opening).rejects.toThrow(/no space left for the event log: free some/);
     await rm(join(directory, 'ballast'));
@@ -316,7 +318,7 @@ describe('trouble of the LMDB log', () => {
       import { silentLogger } from './src/logger.ts';
       import { systemRandom } from './src/random.ts';
       if (process.getuid() === 0) process.setuid(65534);
-      await openLmdbLog({ directory: ${JSON.stringify(directory)}, random: systemRandom, logger: silentLogger })
+      await openLmdbLog({ eventTypes, directory: ${JSON.stringify(directory)}, random: systemRandom, logger: silentLogger })
         .then(() => console.log('opened'), (error) => console.log(error.code, error.message));`;
     if (root) await chmod(join(directory, '..'), 0o755);
     const { stdout } = await run(process.execPath, ['--import', 'tsx', '--input-type=module', '--eval', source]);
@@ -326,11 +328,11 @@ describe('trouble of the LMDB log', () => {
   it('a file that is no log, and one of a newer format, are refused', async () => {
     const directory = await tempDir('log');
     await writeFile(join(directory, logFileName), 'these are not the bytes of a log'.repeat(1_000));
-    await expect(openLmdbLog({ directory, ...ports })).rejects.toThrow(LogCorrupt);
+    await expect(openLmdbLog({ eventTypes, directory, ...ports })).rejects.toThrow(LogCorrupt);
     await writeFile(join(directory, logFileName), '');
-    await expect(openLmdbLog({ directory, ...ports, readOnly: true })).rejects.toThrow('no event log was begun there');
+    await expect(openLmdbLog({ eventTypes, directory, ...ports, readOnly: true })).rejects.toThrow('no event log was begun there');
     const empty = await tempDir('log');
-    await expect(openLmdbLog({ directory: empty, ...ports, readOnly: true })).rejects.toThrow('there is no event log here');
+    await expect(openLmdbLog({ eventTypes, directory: empty, ...ports, readOnly: true })).rejects.toThrow('there is no event log here');
     expect(await readdir(empty)).toEqual([]);
     const { parseAbout } = await import('../../src/events/log-about.ts');
     const about = { format: 2, id: '00000000-0000-4000-8000-000000000000', namespace: 'n' };

@@ -3,10 +3,11 @@ import type { EventLog, ExpectedVersion } from '../../src/events/event-log.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { systemRandom } from '../../src/random.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 // A process to be killed: appends to many streams at once and prints a line for each answer, `<stream> <version> <commit>`.
 const [directory = '', streams = '32', appends = 'Infinity'] = process.argv.slice(2);
-const log = await openLmdbLog({ directory, random: systemRandom, logger: silentLogger });
+const log = await openLmdbLog({ eventTypes, directory, random: systemRandom, logger: silentLogger });
 process.stdout.write('open\n');
 await Promise.all(Array.from({ length: Number(streams) }, (_, number) => appendTo(log, `stream-${number}` as StreamName)));
 await log.close();

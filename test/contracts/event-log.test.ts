@@ -4,11 +4,12 @@ import { silentLogger } from '../../src/logger.ts';
 import { systemRandom } from '../../src/random.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import { eventLogContract } from './event-log-contract.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 eventLogContract(
   'MemoryLog',
   async () => {
-    const log = createMemoryLog({ random: systemRandom });
+    const log = createMemoryLog({ eventTypes, random: systemRandom });
     return { log, reopen: () => Promise.reject(new Error('it is gone')), remove: () => log.close() };
   },
   { raceAppends: 10_000, longStream: 10_000, manyStreams: 10_000, appendsTogether: true, notPersistent: 'it lives as long as the object' },
@@ -18,7 +19,7 @@ eventLogContract(
   'LmdbLog',
   async () => {
     const directory = await makeTempDir('log');
-    const open = () => openLmdbLog({ directory: directory.path, random: systemRandom, logger: silentLogger });
+    const open = () => openLmdbLog({ eventTypes, directory: directory.path, random: systemRandom, logger: silentLogger });
     const first = await open();
     let log = first;
     return {

@@ -5,19 +5,24 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable } from '../../src/events/event-log.ts';
 import type { StreamHead } from '../../src/events/event-log.ts';
-import type { EncodedCommit } from '../../src/events/lmdb/commit-store.ts';
-import type { LogId, PostId, StreamName } from '../../src/events/ids.ts';
-import { frameAlignment } from '../../src/events/lmdb/journal/format.ts';
-import { openJournal, readJournal, journalAreaBytes } from '../../src/events/lmdb/journal/journal.ts';
-import type { Journal } from '../../src/events/lmdb/journal/journal.ts';
-import { createReadingStore, recoverFrom } from '../../src/events/lmdb/journal/recovery.ts';
-import { createJournaledStore, journalRestMs, journalRetryMs } from '../../src/events/lmdb/journal/journaled-store.ts';
-import type { LmdbStore } from '../../src/events/lmdb/store.ts';
-import { decodeStored, encodedCommit, encodeHead } from '../../src/events/lmdb/format.ts';
+import type { EncodedCommit, LmdbStore } from '../../src/events/lmdb/store.ts';
+import type { LogId, StreamName } from '../../src/events/ids.ts';
+import type { PostId } from '../../src/network/posts/ids.ts';
+import { frameAlignment, journalAreaBytes, openJournal, readJournal } from '../../src/events/lmdb/journal.ts';
+import type { Journal } from '../../src/events/lmdb/journal.ts';
+import {
+  createJournaledStore,
+  createReadingStore,
+  journalRestMs,
+  journalRetryMs,
+  recoverFrom,
+} from '../../src/events/lmdb/journaled-store.ts';
+import { decodeStored, encodedCommit, encodeHead } from '../../src/events/lmdb/store.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { createManualClock } from '../support/manual-clock.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 // The journal is a real file; the table behind it is a double, so that its writes can be held, refused, and cut off by a crash at any moment.
 
@@ -41,6 +46,7 @@ function createTable(commits: Uint8Array[] = []): Table {
   let refusal: Error | undefined;
   let indexed = 0;
   const store: LmdbStore = {
+    eventTypes,
     id: logId,
     namespace: 'n',
     about: { id: logId, namespace: 'n' },
@@ -89,7 +95,7 @@ function commitsOf(first: number, sizes: readonly number[]): EncodedCommit[] {
       ...{ commit: first + index, stream, firstVersion: first + index - 1, predecessor: first + index - 1 || null, time: 1 },
       events: [{ type: 'PostCreated', postId: '01928374-1234-7abc-8def-0123456789ab' as PostId, text: 'x'.repeat(size) }] as const,
     };
-    return encodedCommit(logId, recorded);
+    return encodedCommit(logId, recorded, eventTypes);
   });
 }
 
@@ -116,7 +122,7 @@ async function recovered(table: Table, path: string): Promise<Uint8Array[]> {
 const bytesOf = (commits: readonly EncodedCommit[]) => commits.map(({ encoded }) => encoded);
 /** To compare by: some are large. */
 const digestsOf = (stored: readonly Uint8Array[]) => stored.map((bytes) => hash('sha1', bytes));
-const numbersOf = (stored: readonly Uint8Array[]) => stored.map((bytes, index) => decodeStored(index + 1, bytes).commit);
+const numbersOf = (stored: readonly Uint8Array[]) => stored.map((bytes, index) => decodeStored(index + 1, bytes, eventTypes).commit);
 
 describe('a journaled store', () => {
   it('loses nothing that was answered, whatever is on its way when it crashes, and however often', { timeout: 120_000 }, async () => {

@@ -15,7 +15,7 @@ import type { StubbornClient } from '../support/stubborn-client.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { readWholeLog } from '../support/whole-log.ts';
-import { journalAreaBytes } from '../../src/events/lmdb/journal/journal.ts';
+import { journalAreaBytes } from '../../src/events/lmdb/journal.ts';
 
 interface Edge {
   readonly cursor: string;

@@ -2,7 +2,7 @@ import { execFile, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { readSchemaText } from '../../src/gateway/graphql/schema.ts';
+import { readSchemaText } from '../../src/network/schema.ts';
 import { endWithRunner } from '../support/end-with-runner.ts';
 import { makeFreshData } from '../support/fresh-data.ts';
 import { gql } from '../support/graphql-client.ts';

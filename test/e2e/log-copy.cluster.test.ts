@@ -11,6 +11,7 @@ import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { readWholeLog } from '../support/whole-log.ts';
 import { createWriter, handleOf } from '../integration/projections/writer.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 const users = 500;
 const postsEach = 80;
@@ -18,7 +19,7 @@ const postsEach = 80;
 /** A data directory with a log that takes a copy some time. */
 async function makeSource(path: string): Promise<void> {
   const directory = await openDataDirectory(path);
-  const log = await openLmdbLog({ directory: directory.inside('log'), random: systemRandom, logger: silentLogger });
+  const log = await openLmdbLog({ eventTypes, directory: directory.inside('log'), random: systemRandom, logger: silentLogger });
   const writer = createWriter(log);
   for (let post = 0; post <= postsEach; post += 1) {
     const all: Promise<unknown>[] = [];
@@ -89,7 +90,7 @@ test('a copy of what is lost, or onto something else, says so', async () => {
   const folder = await tempDir('copy');
   const [from, to] = [join(folder, 'from'), join(folder, 'to')];
   const directory = await openDataDirectory(from);
-  const log = await openLmdbLog({ directory: directory.inside('log'), random: systemRandom, logger: silentLogger });
+  const log = await openLmdbLog({ eventTypes, directory: directory.inside('log'), random: systemRandom, logger: silentLogger });
   const writer = createWriter(log);
   await writer.register(1);
   expect(await runStarling(['log', 'copy', from, to, '--verify'])).toMatchObject({ exitCode: 0 });

@@ -10,7 +10,7 @@ import type { CommandField, StubbornClient } from '../support/stubborn-client.ts
 // newer format, and it has only the PostgreSQL of npm.
 
 let released: Awaited<ReturnType<typeof releasedProgram>>;
-beforeAll(async () => void (released = await releasedProgram()), 300_000);
+beforeAll(async () => void (released = await releasedProgram('first')), 300_000);
 beforeEach((context) => ('missing' in released ? context.skip(released.missing) : undefined));
 
 const everything = `query ($atLeast: Position) {

@@ -26,7 +26,7 @@ let released: Awaited<ReturnType<typeof releasedProgram>>;
 let nats: NatsCluster;
 let postgres: TestPostgres;
 beforeAll(async () => {
-  released = await releasedProgram();
+  released = await releasedProgram('last');
   if ('missing' in released) return;
   [nats, postgres] = await Promise.all([startNatsCluster(), startTestPostgres()]);
 }, 300_000);

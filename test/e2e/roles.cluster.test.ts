@@ -8,6 +8,7 @@ import { startNatsServer } from '../support/nats-server.ts';
 import { startTestPostgres } from '../support/postgres.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { runStarling } from '../support/starling-process.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 const nats = { NATS_URL: 'nats://127.0.0.1:4' };
 const database = { DATABASE_URL: 'postgresql:///x?host=/nowhere' };
@@ -65,6 +66,7 @@ test('status looks at the cluster that NATS_URL names, unless a data directory i
   const server = await startNatsServer({ jetStream: true });
   onTestFinished(() => server.remove());
   const log = await openJetStreamLog({
+    eventTypes,
     servers: [server.url],
     space: 'starling',
     replicas: 1,

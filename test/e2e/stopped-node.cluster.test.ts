@@ -1,21 +1,24 @@
 import { expect, onTestFinished, test } from 'vitest';
-import type { Command } from '../../src/network/commands.ts';
-import type { Answer } from '../../src/actors/command-envelope.ts';
-import { commandFormats, commandMessage, newestFormat, readAnswerMessage } from '../../src/actors/wire-format.ts';
+import type { Command } from '../../src/actors/decider.ts';
+import type { Answer } from '../../src/actors/messages.ts';
+import { commandMessage, newestFormat, readAnswerMessage } from '../../src/actors/messages.ts';
 import { startMembership } from '../../src/actors/cluster/membership.ts';
-import { createCommandClient } from '../../src/actors/client/send-with-retries.ts';
+import { createCommandClient } from '../../src/actors/command-client.ts';
 import { systemClock } from '../../src/clock.ts';
-import { eventTypes, newestGeneration } from '../../src/network/events.ts';
-import { newCommandId, newPostId, parseHandle, userIdOf } from '../../src/events/ids.ts';
+import { eventTypes } from '../../src/network/events.ts';
+import { newestGeneration } from '../../src/events/codec.ts';
+import { newCommandId, parseHandle, userIdOf } from '../../src/events/ids.ts';
+import { newPostId } from '../../src/network/posts/ids.ts';
 import type { Handle, UserId } from '../../src/events/ids.ts';
 import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { systemRandom } from '../../src/random.ts';
 import { connectNats } from '../../src/transport/nats-transport.ts';
-import { commandSubject, shardOf } from '../../src/transport/subjects.ts';
+import { commandSubject, shardOf } from '../../src/transport/transport.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { launchStarling } from '../support/starling-process.ts';
 import { eventually } from '../support/wait-for.ts';
+import { decider } from '../../src/network/commands.ts';
 
 const space = 'starling';
 const ports = { space, clock: systemClock, random: systemRandom, logger: silentLogger };
@@ -35,7 +38,7 @@ async function startNodes() {
     ...ports,
     transport,
     node: { id: 'test', roles: ['gateway'], startedAt: systemClock.now() },
-    understands: { events: newestGeneration(eventTypes), messages: newestFormat(commandFormats) },
+    understands: { events: newestGeneration(eventTypes), messages: newestFormat(decider.formats) },
     describe: () => ({ activeActors: 0, commandsAnswered: 0 }),
   });
   onTestFinished(() => membership.stop());
@@ -50,9 +53,9 @@ async function startNodes() {
       return { id: id!, child: node.child };
     }),
   );
-  const log = await openJetStreamLog({ ...ports, servers: [nats.url], name: 'test', replicas: 1 });
+  const log = await openJetStreamLog({ eventTypes, ...ports, servers: [nats.url], name: 'test', replicas: 1 });
   onTestFinished(() => log.close());
-  return { transport, membership, log, nodes, commands: createCommandClient({ ...ports, transport, membership }) };
+  return { transport, membership, log, nodes, commands: createCommandClient({ decider, ...ports, transport, membership }) };
 }
 
 // What a gateway would never do, since it holds the node dead: it is asked all the same, before, while and after it wakes up, for as long as anybody likes.
@@ -86,9 +89,12 @@ test(
     function ask({ id }: User, command: Command): void {
       const inAMinute = systemClock.monotonicMs() + 60_000;
       const deadline = { monotonicMs: inAMinute + ahead.monotonicMs, wallMs: inAMinute + ahead.wallMs };
-      const message = commandMessage([{ userId: id, commandId: newCommandId(systemRandom), clientChose: false, deadline, command }]);
+      const message = commandMessage(
+        [{ userId: id, commandId: newCommandId(systemRandom), clientChose: false, deadline, command }],
+        decider,
+      );
       const asked = transport.request(commandSubject(space, stopped.id, shardOf(id)), message, { timeoutMs: 30_000 }).then((reply) => {
-        const read = readAnswerMessage(reply);
+        const read = readAnswerMessage(reply, decider);
         if (typeof read === 'object') answers.push(...read);
         asking.delete(asked);
       });

@@ -4,7 +4,8 @@ import type { Clock } from '../../src/clock.ts';
 import { openEventStoreDbLog } from '../../src/events/eventstoredb/log.ts';
 import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable, WrongExpectedVersion } from '../../src/events/event-log.ts';
 import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
-import type { PostId, StreamName } from '../../src/events/ids.ts';
+import type { PostId } from '../../src/network/posts/ids.ts';
+import type { StreamName } from '../../src/events/ids.ts';
 import type { Position } from '../../src/events/position.ts';
 import { limits } from '../../src/limits.ts';
 import { silentLogger } from '../../src/logger.ts';
@@ -18,6 +19,7 @@ import { createManualClock } from '../support/manual-clock.ts';
 import { eventually } from '../support/wait-for.ts';
 import { answerTimeoutMs, appendsAtOnceMax, silenceMs } from '../../src/events/eventstoredb/client.ts';
 import { backOffMinMs } from '../../src/events/eventstoredb/subscription.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 const stream = 'user-0a0a0a0a-0000-5000-8000-00000000000a' as StreamName;
 const other = 'user-0b0b0b0b-0000-5000-8000-00000000000b' as StreamName;
@@ -47,7 +49,7 @@ async function start(...store: Parameters<typeof startEsdbDouble>): Promise<Esdb
 
 async function open(options: { url?: string; space?: string; clock?: Clock } = {}): Promise<EventLog> {
   const { url = double.url, space = 'starling', clock = systemClock } = options;
-  const log = await openEventStoreDbLog({ url, space, clock, random: systemRandom, logger: silentLogger });
+  const log = await openEventStoreDbLog({ eventTypes, url, space, clock, random: systemRandom, logger: silentLogger });
   opened.push(log);
   return log;
 }

@@ -2,7 +2,8 @@ import { cp, rm } from 'node:fs/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../src/clock.ts';
 import type { NewCommit } from '../../src/events/event-log.ts';
-import type { PostId, StreamName } from '../../src/events/ids.ts';
+import type { PostId } from '../../src/network/posts/ids.ts';
+import type { StreamName } from '../../src/events/ids.ts';
 import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { systemRandom } from '../../src/random.ts';
@@ -10,6 +11,7 @@ import { startNatsCluster } from '../support/nats-cluster.ts';
 import type { NatsCluster } from '../support/nats-cluster.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 const natsStream = 'STARLING_test';
 const stream = 'user-1' as StreamName;
@@ -18,7 +20,7 @@ const commitOf = (text: string): NewCommit => ({ events: [{ type: 'PostCreated',
 
 async function open(nats: NatsCluster) {
   const ports = { name: 'test', clock: systemClock, random: systemRandom, logger: silentLogger };
-  const log = await openJetStreamLog({ ...ports, servers: nats.urls, space: 'test', replicas: 3 });
+  const log = await openJetStreamLog({ eventTypes, ...ports, servers: nats.urls, space: 'test', replicas: 3 });
   onTestFinished(() => log.close());
   return log;
 }

@@ -13,6 +13,7 @@ import { startNatsCluster } from '../support/nats-cluster.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import type { NatsServer, NatsServerOptions } from '../support/nats-server.ts';
 import { eventually } from '../support/wait-for.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 const ports = { name: 'test', clock: systemClock, random: systemRandom, logger: silentLogger };
 
@@ -23,7 +24,7 @@ async function server(options: NatsServerOptions = { jetStream: true }): Promise
 }
 
 async function open(url: string, more: Partial<JetStreamLogOptions> = {}): Promise<EventLog> {
-  const log = await openJetStreamLog({ ...ports, servers: [url], space: 'test', replicas: 1, patienceMs: 500, ...more });
+  const log = await openJetStreamLog({ eventTypes, ...ports, servers: [url], space: 'test', replicas: 1, patienceMs: 500, ...more });
   onTestFinished(() => log.close());
   return log;
 }

@@ -3,12 +3,14 @@ import type { NatsConnection, StreamConfig } from 'nats';
 import { expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../src/clock.ts';
 import type { EventLog, ExpectedVersion, NewCommit } from '../../src/events/event-log.ts';
-import type { PostId, StreamName } from '../../src/events/ids.ts';
+import type { PostId } from '../../src/network/posts/ids.ts';
+import type { StreamName } from '../../src/events/ids.ts';
 import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { systemRandom } from '../../src/random.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { eventually } from '../support/wait-for.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 const natsStream = 'STARLING_test';
 const stream = 'user-1' as StreamName;
@@ -23,6 +25,7 @@ async function setUp(config: string, jetStream = false) {
   const logger = { ...silentLogger, warn: (_: object, text: string) => void warnings.push(text) };
   const open = async (url = nats.url): Promise<EventLog> => {
     const log = await openJetStreamLog({
+      eventTypes,
       ...{ name: 'test', clock: systemClock, random: systemRandom, logger },
       ...{ servers: [url], space: 'test', replicas: 1, patienceMs: 1_000 },
     });

@@ -3,7 +3,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../src/clock.ts';
 import { AppendOutcomeUnknown, LogUnavailable, WrongExpectedVersion } from '../../src/events/event-log.ts';
 import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
-import type { PostId, StreamName } from '../../src/events/ids.ts';
+import type { PostId } from '../../src/network/posts/ids.ts';
+import type { StreamName } from '../../src/events/ids.ts';
 import { createJetStreamApi } from '../../src/events/jetstream/api.ts';
 import { createConsumerReport } from '../../src/events/jetstream/delivery/consumer-report.ts';
 import { deliver } from '../../src/events/jetstream/delivery/deliver.ts';
@@ -18,6 +19,7 @@ import type { NatsCluster } from '../support/nats-cluster.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import type { NatsServer } from '../support/nats-server.ts';
 import { eventually } from '../support/wait-for.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 const ports = { name: 'test', clock: systemClock, random: systemRandom, logger: silentLogger };
 const report = createConsumerReport(silentLogger);
@@ -28,7 +30,7 @@ const commitOf = (text: string): NewCommit => ({ events: [{ type: 'PostCreated',
 const textOf = ({ events: [event] }: RecordedCommit) => (event.type === 'PostCreated' ? event.text : '');
 
 async function open(servers: readonly string[], replicas: number): Promise<EventLog> {
-  const log = await openJetStreamLog({ ...ports, servers, space: 'test', replicas });
+  const log = await openJetStreamLog({ eventTypes, ...ports, servers, space: 'test', replicas });
   onTestFinished(() => log.close());
   return log;
 }

@@ -6,9 +6,11 @@ import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { systemRandom } from '../../src/random.ts';
 import { recover } from '../../src/actors/runtime/recovery.ts';
-import { createSnapshotKeeper } from '../../src/actors/runtime/snapshot-keeper.ts';
+import { createSnapshotKeeper } from '../../src/actors/runtime/host.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import type { NatsServer } from '../support/nats-server.ts';
+import { eventTypes } from '../../src/network/events.ts';
+import { decider } from '../../src/network/commands.ts';
 
 const open: (() => Promise<unknown>)[] = [];
 afterEach(async () => {
@@ -56,7 +58,7 @@ test('one that does not fit into a message is refused, and the one before stays'
 test('a node that takes an actor over begins with the snapshot of the other', async () => {
   const server = await start();
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
-  const log = await openJetStreamLog({ ...ports, servers: [server.url], name: 'test', space: 'test', replicas: 1 });
+  const log = await openJetStreamLog({ eventTypes, ...ports, servers: [server.url], name: 'test', space: 'test', replicas: 1 });
   open.push(() => log.close());
   const handle = parseHandle('ada')!;
   const userId = userIdOf(handle, log.namespace);
@@ -66,9 +68,9 @@ test('a node that takes an actor over begins with the snapshot of the other', as
   });
   for (let n = 0; n < 20; n++) head = await log.append(userStreamOf(userId), head, { events: [{ type: 'CommandNoted' }], time: 2 + n });
 
-  const recovery = { log, logger: silentLogger, snapshotEveryEvents: 10 };
+  const recovery = { decider, log, logger: silentLogger, snapshotEveryEvents: 10 };
   const [mine, theirs] = [await openStore(server), await openStore(server)];
-  const keeper = createSnapshotKeeper({ store: mine, everyEvents: 10, logger: silentLogger });
+  const keeper = createSnapshotKeeper({ decider, store: mine, everyEvents: 10, logger: silentLogger });
   keeper.keep(await recover(userId, { ...recovery, snapshots: mine }));
   await keeper.settled();
 

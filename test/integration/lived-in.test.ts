@@ -5,11 +5,13 @@ import type { NetworkModel } from '../../src/cli/verify/network-model.ts';
 import type { ModelPost, ModelUser } from '../../src/cli/verify/network/model-rows.ts';
 import { parseHandle, userIdOf } from '../../src/events/ids.ts';
 import type { UserId } from '../../src/events/ids.ts';
-import type { Page, PageRange, PostRow, ReadModel, UserList } from '../../src/network/read-model.ts';
+import type { Page, PageRange } from '../../src/projections/pages.ts';
+import type { PostRow, ReadModel, UserList } from '../../src/network/read-model.ts';
 import { fates } from '../support/lived-in/people.ts';
 import { readAll } from '../support/whole-log.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
+import { createReadModel } from '../../src/network/create-read-model.ts';
 
 // Every list of a system in which people have left, come back, blocked and muted each other, beside what the log says of it.
 
@@ -19,7 +21,7 @@ let readModel: ReadModel;
 beforeAll(async () => {
   system = await startWholeSystem({ livedIn: true });
   await system.caughtUp();
-  readModel = system.node.readSide!.readModel;
+  readModel = createReadModel(system.node.readSide!.database, system.node.log.id);
   model = createNetworkModel(system.node.log.namespace, createFindings(1));
   for (const commit of await readAll(system.node.log)) model.apply(commit);
 });

@@ -23,6 +23,7 @@ import { startNatsServer } from '../support/nats-server.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { createWriter, postIdOf } from './projections/writer.ts';
 import type { CopiedLog } from '../../src/events/copy/log-import.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 const ports = { random: systemRandom, logger: silentLogger };
 const quiet: JobContext = { signal: new AbortController().signal, report: () => undefined };
@@ -32,7 +33,7 @@ afterEach(async () => {
   for (const each of opened.splice(0)) await each.close();
 });
 async function open(directory: string, options: { readOnly?: boolean } = {}) {
-  const log = await openLmdbLog({ directory, ...ports, ...options });
+  const log = await openLmdbLog({ eventTypes, directory, ...ports, ...options });
   opened.push(log);
   return log;
 }
@@ -68,7 +69,7 @@ async function allOf(log: EventLog): Promise<RecordedCommit[]> {
 }
 
 async function copy(source: EventLog, directory: string, context = quiet, dense = true) {
-  const target = await openLmdbImport({ directory, source: { id: source.id, namespace: source.namespace, dense }, ...ports });
+  const target = await openLmdbImport({ eventTypes, directory, source: { id: source.id, namespace: source.namespace, dense }, ...ports });
   try {
     return await copyLog(source, target, context);
   } finally {
@@ -115,8 +116,8 @@ describe('a copy of an embedded log', () => {
     const interrupted = copy(source, to, { signal: interrupt.signal, report: () => interrupt.abort(new Error('interrupted')) });
     await expect(interrupted).rejects.toThrow('interrupted');
     const cure = /is a copy of another log that is not complete: run the same "starling log copy" once more/;
-    await expect(openLmdbLog({ directory: to, ...ports })).rejects.toThrow(cure);
-    await expect(openLmdbLog({ directory: to, ...ports, readOnly: true })).rejects.toThrow(LogUnavailable);
+    await expect(openLmdbLog({ eventTypes, directory: to, ...ports })).rejects.toThrow(cure);
+    await expect(openLmdbLog({ eventTypes, directory: to, ...ports, readOnly: true })).rejects.toThrow(LogUnavailable);
     const resumed = await copy(source, to);
     expect(resumed.commits).toBe(7_051);
     expect(resumed.copied).toBeLessThan(7_051);
@@ -133,12 +134,12 @@ describe('a copy of an embedded log', () => {
     await writer.post(1, 1);
     await writer.post(1, 2);
     await expect(copy(breaking(source), to)).rejects.toThrow('broken');
-    await expect(openLmdbLog({ directory: to, ...ports })).rejects.toThrow(/that is not complete/);
+    await expect(openLmdbLog({ eventTypes, directory: to, ...ports })).rejects.toThrow(/that is not complete/);
     await writer.post(1, 3);
     expect(await copy(source, to)).toMatchObject({ copied: 2, commits: 4 });
     expect(await copy(source, to)).toMatchObject({ copied: 0, commits: 4 });
 
-    const log = await openLmdbLog({ directory: to, ...ports });
+    const log = await openLmdbLog({ eventTypes, directory: to, ...ports });
     const stream = userStreamOf(writer.userId(1));
     await log.append(stream, await log.head(stream), { time: 1_800_000_000_000, events: [{ type: 'CommandNoted' }] });
     const upTo = (await source.tail())?.position;
@@ -151,7 +152,7 @@ describe('a copy of an embedded log', () => {
 
   test('overwrites no other log', async () => {
     const [source, to] = [await open(await tempDir('from')), await tempDir('to')];
-    const other = await openLmdbLog({ directory: to, ...ports });
+    const other = await openLmdbLog({ eventTypes, directory: to, ...ports });
     await createWriter(other).register(1);
     await other.close();
     await expect(copy(source, to)).rejects.toThrow(/holds another event log .*overwrites nothing/);
@@ -164,12 +165,17 @@ describe('a copy of an embedded log', () => {
     ['number', { commit: 5 }, /commit 2 is missing from the log: 5 stands in its place/],
     ['predecessor', { predecessor: 0 }, /it follows commit 0, but 1 is the last before it/],
   ])('stops at a broken chain: %s', async (_, broken, message) => {
-    const source = createMemoryLog({ random: seededRandom(1) });
+    const source = createMemoryLog({ eventTypes, random: seededRandom(1) });
     const writer = createWriter(source);
     await writer.register(1);
     await writer.post(1, 1);
     const [first, second] = await allOf(source);
-    const filled = await openLmdbImport({ directory: await tempDir('to'), source: { ...identityOf(source), dense: true }, ...ports });
+    const filled = await openLmdbImport({
+      eventTypes,
+      directory: await tempDir('to'),
+      source: { ...identityOf(source), dense: true },
+      ...ports,
+    });
     opened.push(filled);
     await expect(filled.append([first!, { ...second!, ...broken }])).rejects.toThrow(message);
     await expect(filled.append([{ ...second!, ...broken }])).rejects.toThrow(LogCorrupt);
@@ -178,7 +184,7 @@ describe('a copy of an embedded log', () => {
 
 describe('a copy of a log whose commits are not numbered one by one', () => {
   test('has an id of its own and numbers them anew; all else is kept', async () => {
-    const original = createMemoryLog({ random: seededRandom(1) });
+    const original = createMemoryLog({ eventTypes, random: seededRandom(1) });
     await fill(original, 20, 5_000);
     const source = spread(original);
     const to = await tempDir('to');
@@ -207,7 +213,7 @@ describe('a copy into EventStoreDB, and back', () => {
     onTestFinished(() => double.close());
     const at = { url: double.url, space: 'copy', ...from };
     const into = async (context = quiet, of = source) => {
-      const target = await openEventStoreDbImport({ ...at, source: { id: of.id, namespace: of.namespace, dense: true } });
+      const target = await openEventStoreDbImport({ eventTypes, ...at, source: { id: of.id, namespace: of.namespace, dense: true } });
       try {
         return await copyLog(of, target, context);
       } finally {
@@ -215,7 +221,7 @@ describe('a copy into EventStoreDB, and back', () => {
       }
     };
     const openCopy = async () => {
-      const log = await openEventStoreDbLog({ ...at, existing: true });
+      const log = await openEventStoreDbLog({ eventTypes, ...at, existing: true });
       opened.push(log);
       return log;
     };
@@ -270,7 +276,7 @@ describe('a copy into JetStream, and back', () => {
   afterAll(() => server.remove());
   const at = (space: string) => ({ servers: [server.url], name: 'copy', space, replicas: 1, clock: systemClock, ...ports });
   const into = async (space: string, source: EventLog, dense = true) => {
-    const target = await openJetStreamImport({ ...at(space), source: { id: source.id, namespace: source.namespace, dense } });
+    const target = await openJetStreamImport({ eventTypes, ...at(space), source: { id: source.id, namespace: source.namespace, dense } });
     try {
       return await copyLog(source, target, quiet);
     } finally {
@@ -278,7 +284,7 @@ describe('a copy into JetStream, and back', () => {
     }
   };
   const openCopy = async (space: string) => {
-    const log = await openJetStreamLog({ ...at(space), existing: true });
+    const log = await openJetStreamLog({ eventTypes, ...at(space), existing: true });
     opened.push(log);
     return log;
   };
@@ -311,7 +317,7 @@ describe('a copy into JetStream, and back', () => {
     await expect(into('part', breaking(source))).rejects.toThrow('broken');
     const unfinished = /the space "part" in JetStream is a copy of another log that is not complete/;
     await expect(openCopy('part')).rejects.toThrow(unfinished);
-    await expect(openJetStreamLog(at('part'))).rejects.toThrow(unfinished);
+    await expect(openJetStreamLog({ eventTypes, ...at('part') })).rejects.toThrow(unfinished);
     const resumed = await into('part', source);
     expect([resumed.copied < 121, resumed.commits]).toEqual([true, 121]);
     await createWriter(source).register(77);
@@ -328,11 +334,19 @@ describe('a copy into JetStream, and back', () => {
   test('stops where somebody else writes as well, and no position moves in silence', async () => {
     const source = await open(await tempDir('from'));
     await fill(source, 5, 20);
-    const target = await openJetStreamImport({ ...at('crowded'), source: { id: source.id, namespace: source.namespace, dense: true } });
+    const target = await openJetStreamImport({
+      eventTypes,
+      ...at('crowded'),
+      source: { id: source.id, namespace: source.namespace, dense: true },
+    });
     opened.push(target);
     const all = await allOf(source);
     await target.append(all.slice(0, 3));
-    const other = await openJetStreamImport({ ...at('crowded'), source: { id: source.id, namespace: source.namespace, dense: true } });
+    const other = await openJetStreamImport({
+      eventTypes,
+      ...at('crowded'),
+      source: { id: source.id, namespace: source.namespace, dense: true },
+    });
     opened.push(other);
     await other.append(all.slice(3, 4));
     await expect(target.append(all.slice(4, 5))).rejects.toThrow(/commit 4 is missing from the log: 5 stands in its place/);
@@ -340,7 +354,7 @@ describe('a copy into JetStream, and back', () => {
   });
 
   test('of a log whose commits are not numbered one by one has an id of its own', async () => {
-    const original = createMemoryLog({ random: seededRandom(1) });
+    const original = createMemoryLog({ eventTypes, random: seededRandom(1) });
     await fill(original, 5, 50);
     const source = spread(original);
     expect(await into('spread', source, false)).toMatchObject({ copied: 56 });

@@ -6,17 +6,20 @@ import { forgetDeleted } from '../../src/cli/copy/forget.ts';
 import { readCommits } from '../../src/cli/copy/read-commits.ts';
 import { openLmdbImport, openLmdbLog } from '../../src/events/lmdb/log.ts';
 import type { EventLog, RecordedCommit } from '../../src/events/event-log.ts';
-import type { CommandId, PostId, ReportId, UserId } from '../../src/events/ids.ts';
+import type { CommandId, UserId } from '../../src/events/ids.ts';
+import type { PostId } from '../../src/network/posts/ids.ts';
+import type { ReportId } from '../../src/network/reports/events.ts';
 import { userStreamOf } from '../../src/events/ids.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { networkProjection } from '../../src/network/tables.ts';
-import { liveSchemas } from '../../src/projections/projection.ts';
 import { digestTable } from '../../src/projections/replay/digest.ts';
 import { systemRandom } from '../../src/random.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { bothProjections, usePostgres } from './projections/setup.ts';
 import { createWriter, postIdOf } from './projections/writer.ts';
+import { eventTypes } from '../../src/network/events.ts';
+import { live } from '../../src/network/live-schema.ts';
 
 const postgres = usePostgres();
 const ports = { random: systemRandom, logger: silentLogger };
@@ -83,13 +86,13 @@ async function filesOf(directory: string): Promise<string> {
 describe('a copy that forgets', () => {
   test('has everything at its place, without what was written in deleted posts and by deleted accounts', async () => {
     const [from, to] = [await tempDir('from'), await tempDir('to')];
-    const source = await openLmdbLog({ directory: from, ...ports });
+    const source = await openLmdbLog({ eventTypes, directory: from, ...ports });
     onTestFinished(() => source.close());
     await fill(source);
-    const target = await openLmdbImport({ directory: to, source, ...ports });
+    const target = await openLmdbImport({ eventTypes, directory: to, source, ...ports });
     await copyLog(await forgetDeleted(source, quiet), target, quiet);
     await target.close();
-    const copied = await openLmdbLog({ directory: to, ...ports });
+    const copied = await openLmdbLog({ eventTypes, directory: to, ...ports });
     onTestFinished(() => copied.close());
 
     const [before, after] = [await allOf(source), await allOf(copied)];
@@ -108,17 +111,12 @@ describe('a copy that forgets', () => {
     const [original, forgetful] = [await postgres.project(source), await postgres.project(copied)];
     for (const { reach, database } of [original, forgetful]) {
       await reach((await source.tail())!.position);
-      await eventually(
-        async () => !(await networkProjection.cleanUp!.isNeeded(database, liveSchemas.network)),
-        'what deleted accounts had is gone',
-      );
+      await eventually(async () => !(await networkProjection.cleanUp!.isNeeded(database, live)), 'what deleted accounts had is gone');
     }
-    for (const { name, tables } of bothProjections)
+    for (const { schema, tables } of bothProjections)
       for (const { name: table } of tables) {
         if (table === 'users') continue;
-        expect(await digestTable(forgetful.database, liveSchemas[name], table)).toEqual(
-          await digestTable(original.database, liveSchemas[name], table),
-        );
+        expect(await digestTable(forgetful.database, schema, table)).toEqual(await digestTable(original.database, schema, table));
       }
     const kept = { text: 'select * from network4.users where handle = $1', values: ['user_1'] };
     expect(await forgetful.database.query(kept)).toEqual(await original.database.query(kept));

@@ -1,27 +1,28 @@
 import { expect, onTestFinished, test } from 'vitest';
-import type { Command } from '../../src/network/commands.ts';
-import { commandFormats, commandMessage, newestFormat } from '../../src/actors/wire-format.ts';
-import type { CommandFormats } from '../../src/actors/wire-format.ts';
+import type { Command, CommandFormats } from '../../src/actors/decider.ts';
+import { clocksOf, commandMessage, newestFormat } from '../../src/actors/messages.ts';
 import { startActorHost } from '../../src/actors/runtime/host.ts';
 import type { ActorHost } from '../../src/actors/runtime/host.ts';
 import { startMembership } from '../../src/actors/cluster/membership.ts';
 import { watchMembers } from '../../src/actors/cluster/watch-members.ts';
 import { createMemorySnapshots } from '../../src/actors/snapshots/snapshots.ts';
-import { createCommandClient } from '../../src/actors/client/send-with-retries.ts';
-import { clocksOf } from '../../src/actors/deadline.ts';
+import { createCommandClient } from '../../src/actors/command-client.ts';
 import { systemClock } from '../../src/clock.ts';
-import { eventTypes, newestGeneration } from '../../src/network/events.ts';
-import type { EventTypes } from '../../src/network/events.ts';
-import { newCommandId, newPostId, parseHandle, userIdOf, userStreamOf } from '../../src/events/ids.ts';
+import { eventTypes } from '../../src/network/events.ts';
+import { newestGeneration } from '../../src/events/codec.ts';
+import type { EventTypes } from '../../src/events/event-types.ts';
+import { newCommandId, parseHandle, userIdOf, userStreamOf } from '../../src/events/ids.ts';
+import { newPostId } from '../../src/network/posts/ids.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { limits } from '../../src/limits.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { createMetrics } from '../../src/metrics.ts';
 import { systemRandom } from '../../src/random.ts';
 import { connectNats } from '../../src/transport/nats-transport.ts';
-import { commandSubject, membersSubject, shardCount, shardOf } from '../../src/transport/subjects.ts';
+import { commandSubject, membersSubject, shardCount, shardOf } from '../../src/transport/transport.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { eventually } from '../support/wait-for.ts';
+import { decider } from '../../src/network/commands.ts';
 
 /** What a version of Starling knows. */
 interface Version {
@@ -29,25 +30,33 @@ interface Version {
   readonly formats: CommandFormats;
 }
 
-const today: Version = { events: eventTypes, formats: commandFormats };
+const today: Version = { events: eventTypes, formats: decider.formats };
 
 const nextGeneration = newestGeneration(eventTypes) + 1;
 
 /** The version after this one: it ends follows with an event that is new, and deletes posts by a command that is new. */
 const nextVersion: Version = {
   events: { ...eventTypes, UserUnfollowed: { ...eventTypes.UserUnfollowed, generation: nextGeneration } },
-  formats: { ...commandFormats, DeletePost: newestFormat(commandFormats) + 1 },
+  formats: { ...decider.formats, DeletePost: newestFormat(decider.formats) + 1 },
 };
 
 async function startCluster() {
   const nats = await startNatsServer();
   onTestFinished(() => nats.remove());
-  const log = createMemoryLog({ random: systemRandom });
+  const log = createMemoryLog({ eventTypes, random: systemRandom });
 
   /** A node with its own connection; both a gateway and actors, as far as commands go. */
   async function start(id: string, { events, formats }: Version = today, space = 's') {
     const metrics = createMetrics();
-    const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics, space, formats, eventTypes: events };
+    const ports = {
+      clock: systemClock,
+      random: systemRandom,
+      logger: silentLogger,
+      metrics,
+      space,
+      decider: { ...decider, formats },
+      eventTypes: events,
+    };
     const transport = await connectNats({ ...ports, servers: [nats.url], name: id });
     onTestFinished(() => transport.close());
     let host: ActorHost | undefined;
@@ -182,7 +191,7 @@ test('what a node does not understand is refused and counted, and the node goes 
   const deletePost: Command = { type: 'DeletePost', postId: newPostId(systemClock, systemRandom), authorId: userOf(name) };
   const subject = commandSubject('s', 'a', shardOf(userOf(name)));
   const ask = (message: Parameters<typeof node.transport.request>[1]) => node.transport.request(subject, message, { timeoutMs: 5_000 });
-  expect(await ask(commandMessage([{ ...envelope, command: deletePost }], nextVersion.formats))).toMatchObject({
+  expect(await ask(commandMessage([{ ...envelope, command: deletePost }], { ...decider, formats: nextVersion.formats }))).toMatchObject({
     body: { refusal: 'newer-format' },
   });
   expect(await ask({ type: 'Wish', format: 1, body: envelope })).toMatchObject({ body: { refusal: 'unknown-type' } });
@@ -193,7 +202,7 @@ test('what a node does not understand is refused and counted, and the node goes 
     node.transport.publish(membersSubject('s'), message);
   }
   await eventually(async () => (await node.metrics.malformedMessages.get()).values[0]?.value === 2, 'both are counted');
-  expect(await ask(commandMessage([envelope]))).toMatchObject({ type: 'Answer', body: [{ outcome: 'accepted' }] });
+  expect(await ask(commandMessage([envelope], decider))).toMatchObject({ type: 'Answer', body: [{ outcome: 'accepted' }] });
   expect((await node.metrics.commands.get()).values.find(({ labels }) => labels['outcome'] === 'refused')?.value).toBe(2);
 });
 

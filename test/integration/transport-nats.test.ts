@@ -7,8 +7,14 @@ import { createMetrics } from '../../src/metrics.ts';
 import { systemRandom } from '../../src/random.ts';
 import { connectNats } from '../../src/transport/nats-transport.ts';
 import type { NatsTransportOptions } from '../../src/transport/nats-transport.ts';
-import { commandSubject } from '../../src/transport/subjects.ts';
-import { MessageTooLarge, NoResponders, RequestTimeout, TransportClosed, TransportUnreachable } from '../../src/transport/transport.ts';
+import {
+  MessageTooLarge,
+  NoResponders,
+  RequestTimeout,
+  TransportClosed,
+  TransportUnreachable,
+  commandSubject,
+} from '../../src/transport/transport.ts';
 import type { Message, Transport } from '../../src/transport/transport.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { startCuttableProxy } from '../support/cuttable-proxy.ts';

@@ -11,14 +11,14 @@ import { readCommandRecords, readPushRecords } from '../../src/cli/verify/record
 import type { CommandRecord, PushRecord } from '../../src/cli/verify/records.ts';
 import { verifySystem } from '../../src/cli/verify/verify-system.ts';
 import type { EventLog, RecordedCommit } from '../../src/events/event-log.ts';
-import type { UserEvent } from '../../src/network/events.ts';
+import type { UserEvent } from '../../src/events/event-types.ts';
 import type { CommandId } from '../../src/events/ids.ts';
 import { userStreamOf } from '../../src/events/ids.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { formatPosition } from '../../src/events/position.ts';
-import { formatCursor } from '../../src/gateway/cursors.ts';
+import { formatCursor } from '../../src/gateway/connections.ts';
 import type { Position } from '../../src/events/position.ts';
-import { headAfter } from '../../src/events/stream-chain.ts';
+import { headAfter } from '../../src/events/event-log.ts';
 import type { Database } from '../../src/projections/postgres/database.ts';
 import { seededRandom } from '../../src/random.ts';
 import { forgeLog } from '../support/forged-log.ts';
@@ -26,6 +26,7 @@ import { tempDir } from '../support/temp-dir.ts';
 import { usePostgres } from './projections/setup.ts';
 import { createWriter, handleOf, postIdOf, runIdOf } from './projections/writer.ts';
 import type { Writer } from './projections/writer.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 const postgres = usePostgres();
 const quiet: JobContext = { signal: new AbortController().signal, report: () => undefined };
@@ -39,7 +40,9 @@ function faultsOf(report: Report): Partial<Record<FaultKind, number>> {
 }
 
 /** Ten users; everybody follows 0, and 1 follows 2; each has posted three times, and deleted the last; a run counts it all. */
-async function smallNetwork(log: EventLog = createMemoryLog({ random: seededRandom(1) })): Promise<{ writer: Writer; last: Position }> {
+async function smallNetwork(
+  log: EventLog = createMemoryLog({ eventTypes, random: seededRandom(1) }),
+): Promise<{ writer: Writer; last: Position }> {
   const writer = createWriter(log);
   await writer.startRun(1, 1_700_000_000_000);
   for (let user = 0; user < 10; user += 1) await writer.register(user);
@@ -282,9 +285,9 @@ describe('read models', () => {
     const { writer, last } = await smallNetwork();
     const { database, reach } = await postgres.project(writer.log);
     await reach(last);
-    await expect(verify((await smallNetwork(createMemoryLog({ random: seededRandom(2) }))).writer.log, database)).rejects.toThrow(
-      /holds the read models of the log/,
-    );
+    await expect(
+      verify((await smallNetwork(createMemoryLog({ eventTypes, random: seededRandom(2) }))).writer.log, database),
+    ).rejects.toThrow(/holds the read models of the log/);
   });
 
   test('a timeline that is out of order is noticed', async () => {

@@ -1,4 +1,4 @@
-import { readCommandMessage } from '../../src/actors/wire-format.ts';
+import { readCommandMessage } from '../../src/actors/messages.ts';
 import type { Clock } from '../../src/clock.ts';
 import type { CommandId } from '../../src/events/ids.ts';
 import type { Random } from '../../src/random.ts';
@@ -7,6 +7,7 @@ import { matches } from '../../src/transport/subject-pattern.ts';
 import type { Message, Transport } from '../../src/transport/transport.ts';
 import type { Faults } from './faulty-log.ts';
 import type { Machine } from './machine.ts';
+import { decider } from '../../src/network/commands.ts';
 
 interface Receiver {
   readonly machine: Machine;
@@ -155,7 +156,7 @@ export function createClusterNetwork(ports: { clock: Clock; random: Random; faul
 }
 
 function commandsOf(message: Message): readonly CommandId[] {
-  const envelopes = readCommandMessage(message);
+  const envelopes = readCommandMessage(message, decider);
   if (typeof envelopes === 'string') throw new Error(`a command that cannot be read: ${envelopes}`);
   return envelopes.map(({ commandId }) => commandId);
 }

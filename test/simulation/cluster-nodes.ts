@@ -1,6 +1,6 @@
-import { commandFormats, newestFormat } from '../../src/actors/wire-format.ts';
-import { createCommandClient } from '../../src/actors/client/send-with-retries.ts';
-import type { CommandClient } from '../../src/actors/client/command-client.ts';
+import { newestFormat } from '../../src/actors/messages.ts';
+import { createCommandClient } from '../../src/actors/command-client.ts';
+import type { CommandClient } from '../../src/actors/command-client.ts';
 import { beginRun, endRun } from '../../src/actors/cluster/runs.ts';
 import { startActorHost } from '../../src/actors/runtime/host.ts';
 import type { ActorHost } from '../../src/actors/runtime/host.ts';
@@ -9,7 +9,8 @@ import { startMembership } from '../../src/actors/cluster/membership.ts';
 import { createMemorySnapshots } from '../../src/actors/snapshots/snapshots.ts';
 import type { Clock } from '../../src/clock.ts';
 import type { EventLog } from '../../src/events/event-log.ts';
-import { eventTypes, newestGeneration } from '../../src/network/events.ts';
+import { eventTypes } from '../../src/network/events.ts';
+import { newestGeneration } from '../../src/events/codec.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { createMetrics } from '../../src/metrics.ts';
 import type { Metrics } from '../../src/metrics.ts';
@@ -19,6 +20,7 @@ import { createFaultyLog } from './faulty-log.ts';
 import type { Faults, LogMutant } from './faulty-log.ts';
 import { createMachine } from './machine.ts';
 import type { Machine } from './machine.ts';
+import { decider } from '../../src/network/commands.ts';
 
 export interface SimulatedNode {
   readonly id: string;
@@ -49,7 +51,7 @@ export function createNodes(ports: {
     const membership = await startMembership({
       ...shared,
       node: { id, roles: [role], startedAt: machine.clock.now() },
-      understands: { events: newestGeneration(eventTypes), messages: newestFormat(commandFormats) },
+      understands: { events: newestGeneration(eventTypes), messages: newestFormat(decider.formats) },
       describe: () => load() ?? { activeActors: 0, commandsAnswered: 0 },
     });
     return { machine, id, shared, membership };
@@ -86,6 +88,8 @@ export function createNodes(ports: {
       await membership.settled();
       const run = await beginRun({ ...shared, log, membership, label: id }).catch(() => undefined);
       host = await startActorHost({
+        decider,
+        eventTypes,
         ...shared,
         log,
         membership,
@@ -112,7 +116,7 @@ export function createNodes(ports: {
     },
     async startGateway(): Promise<SimulatedNode & { readonly commands: CommandClient }> {
       const { machine, id, shared, membership } = await begin('gateway', () => undefined);
-      return { id, machine, membership, commands: createCommandClient({ ...shared, membership }) };
+      return { id, machine, membership, commands: createCommandClient({ decider, ...shared, membership }) };
     },
   };
 }

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
-import type { Command } from '../../src/network/commands.ts';
+import type { Command } from '../../src/actors/decider.ts';
 import type { EventLog } from '../../src/events/event-log.ts';
-import { newPostId, parseHandle, runsStream, userIdOf, userStreamOf } from '../../src/events/ids.ts';
+import { newPostId } from '../../src/network/posts/ids.ts';
+import { parseHandle, runsStream, userIdOf, userStreamOf } from '../../src/events/ids.ts';
 import type { CommandId, StreamName, UserId } from '../../src/events/ids.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { seededRandom } from '../../src/random.ts';
-import { shardCount } from '../../src/transport/subjects.ts';
+import { shardCount } from '../../src/transport/transport.ts';
 import { createClusterNetwork } from './cluster-network.ts';
 import type { DeadlineMutant } from './cluster-network.ts';
 import { createNodes } from './cluster-nodes.ts';
@@ -15,6 +16,7 @@ import type { Faults, LogMutant } from './faulty-log.ts';
 import { createSimulatedClock } from './simulated-clock.ts';
 import { checkSafety } from './witness.ts';
 import type { Sent } from './witness.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 const actorNodes = 3;
 const gateways = 2;
@@ -38,7 +40,7 @@ export async function simulateCluster(seed: number, mutant?: Mutant): Promise<re
   const random = seededRandom(seed);
   const world = createSimulatedClock();
   const faults: Faults = { on: true };
-  const complete = createMemoryLog({ random });
+  const complete = createMemoryLog({ eventTypes, random });
   // Actors go other ways where the log appends one commit at a time.
   const memory = seed % 2 === 0 ? complete : oneByOne(complete);
   const lengths = new Map<StreamName, number>();

@@ -1,9 +1,8 @@
 import type { Clock } from '../../src/clock.ts';
-import { AppendOutcomeUnknown, LogUnavailable, WrongExpectedVersion } from '../../src/events/event-log.ts';
+import { AppendOutcomeUnknown, LogUnavailable, WrongExpectedVersion, headAfter } from '../../src/events/event-log.ts';
 import type { EventLog, ExpectedVersion, NewCommit, NonEmpty, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import type { Position } from '../../src/events/position.ts';
-import { headAfter } from '../../src/events/stream-chain.ts';
 import type { Random } from '../../src/random.ts';
 
 /** What is broken on purpose, to see that the simulation notices. */

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
-import { fingerprintOf } from '../../src/network/fingerprint.ts';
-import type { Command } from '../../src/network/commands.ts';
-import type { Answer } from '../../src/actors/command-envelope.ts';
-import { decide, evolve, initial } from '../../src/network/decider.ts';
-import type { UserState } from '../../src/network/decider.ts';
+import { fingerprintOf } from '../../src/actors/decider.ts';
+import type { Command } from '../../src/actors/decider.ts';
+import type { Answer } from '../../src/actors/messages.ts';
+import type { UserState } from '../../src/network/commands.ts';
 import type { EventLog, RecordedCommit } from '../../src/events/event-log.ts';
-import type { UserEvent } from '../../src/network/events.ts';
+import type { UserEvent } from '../../src/events/event-types.ts';
 import { userStreamOf } from '../../src/events/ids.ts';
 import type { CommandId, UserId } from '../../src/events/ids.ts';
 import { lastPositionOf } from '../../src/events/position.ts';
+import { decider } from '../../src/network/commands.ts';
 
 /** What a client saw: it sent a command when the stream had `commitsBefore` commits, and was answered when it had `commitsAfter`. */
 export interface Sent {
@@ -53,7 +53,7 @@ function checkStream(
 ): void {
   const explained = new Set<Sent>();
   const byId = new Map<CommandId, RecordedCommit>();
-  let state = initial(userId);
+  let state = decider.initial(userId);
   let version = -1;
 
   for (let length = 0; length <= commits.length; length++) {
@@ -73,14 +73,14 @@ function checkStream(
     assert(commit.metadata, 'a command caused it');
     const { commandId, fingerprint } = commit.metadata;
     assert(!byId.has(commandId), `${commandId} has two effects`);
-    const wishes = sent.filter((each) => each.commandId === commandId && fingerprintOf(each.command) === fingerprint);
+    const wishes = sent.filter((each) => each.commandId === commandId && fingerprintOf(each.command, decider) === fingerprint);
     assert(wishes.length > 0, `nobody wished for what ${commandId} did`);
     assert(
       wishes.some((wish) => isDecision(wish, state, commit.events as readonly UserEvent[])),
       `${commandId} was not decided on the state that its stream has`,
     );
     byId.set(commandId, commit);
-    state = (commit.events as readonly UserEvent[]).reduce(evolve, state);
+    state = (commit.events as readonly UserEvent[]).reduce(decider.evolve, state);
     version += commit.events.length;
   }
 
@@ -95,7 +95,7 @@ function checkStream(
 }
 
 function isDecision({ command, clientChose }: Sent, state: UserState, events: readonly UserEvent[]): boolean {
-  const decision = decide(command, state);
+  const decision = decider.decide(command, state);
   if (!decision.accepted) return false;
   const wanted: readonly UserEvent[] = decision.events.length === 0 && clientChose ? [{ type: 'CommandNoted' }] : decision.events;
   // The id of a post is made up for each try.
@@ -107,17 +107,17 @@ function isDecision({ command, clientChose }: Sent, state: UserState, events: re
 /** Could the answer be given at this state, in which `outcome` is the commit of the same command id, and `last` the stream's last commit? */
 function fits(log: EventLog, sent: Sent, state: UserState, outcome: RecordedCommit | undefined, last: RecordedCommit | undefined): boolean {
   const { answer, command } = sent;
-  const same = outcome?.metadata?.fingerprint === fingerprintOf(command);
+  const same = outcome?.metadata?.fingerprint === fingerprintOf(command, decider);
   if (answer.outcome === 'rejected') {
     if (outcome !== undefined) return answer.rejection === 'command-id-reused' && !same;
-    const decision = decide(command, state);
+    const decision = decider.decide(command, state);
     return !decision.accepted && decision.rejection === answer.rejection;
   }
   if (answer.outcome !== 'accepted') return false;
   const stands = outcome ?? last;
   if (stands === undefined || JSON.stringify(answer.position) !== JSON.stringify(lastPositionOf(log.id, stands))) return false;
   if (outcome === undefined) {
-    const decision = decide(command, state);
+    const decision = decider.decide(command, state);
     return !sent.clientChose && decision.accepted && decision.events.length === 0;
   }
   const created = outcome.events.find((event) => event.type === 'PostCreated');

@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
-import type { Command } from '../../src/network/commands.ts';
-import type { CommandClient } from '../../src/actors/client/command-client.ts';
+import type { Command } from '../../src/actors/decider.ts';
+import type { CommandClient } from '../../src/actors/command-client.ts';
 import { startActorHost } from '../../src/actors/runtime/host.ts';
 import { createMemorySnapshots } from '../../src/actors/snapshots/snapshots.ts';
-import { createCommandClient } from '../../src/actors/client/send-with-retries.ts';
-import { newPostId, parseHandle, userIdOf, userStreamOf } from '../../src/events/ids.ts';
-import type { CommandId, PostId, StreamName, UserId } from '../../src/events/ids.ts';
+import { createCommandClient } from '../../src/actors/command-client.ts';
+import { newPostId } from '../../src/network/posts/ids.ts';
+import { parseHandle, userIdOf, userStreamOf } from '../../src/events/ids.ts';
+import type { CommandId, StreamName, UserId } from '../../src/events/ids.ts';
+import type { PostId } from '../../src/network/posts/ids.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { createMetrics } from '../../src/metrics.ts';
@@ -18,6 +20,8 @@ import { createFaultyNetwork } from './faulty-transport.ts';
 import { createSimulatedClock } from './simulated-clock.ts';
 import { checkSafety } from './witness.ts';
 import type { Sent } from './witness.ts';
+import { eventTypes } from '../../src/network/events.ts';
+import { decider } from '../../src/network/commands.ts';
 
 const nodes = ['first', 'second'];
 const clients = 4;
@@ -37,7 +41,7 @@ export async function simulate(seed: number, mutant?: LogMutant): Promise<readon
   const random = seededRandom(seed);
   const clock = createSimulatedClock();
   const faults: Faults = { on: true };
-  const memory = createMemoryLog({ random });
+  const memory = createMemoryLog({ eventTypes, random });
   // Actors go other ways where the log appends one commit at a time.
   const truth = seed % 4 < 2 ? memory : oneByOne(memory);
   const lengths = new Map<StreamName, number>();
@@ -64,6 +68,8 @@ export async function simulate(seed: number, mutant?: LogMutant): Promise<readon
   async function startNode(node: string): Promise<() => void> {
     const way = createFaultyLog({ inner: counted, clock, random, faults, ...(mutant && { mutant }) });
     await startActorHost({
+      decider,
+      eventTypes,
       ...ports,
       log: way.log,
       transport: network.transportOf(node),
@@ -112,7 +118,7 @@ export async function simulate(seed: number, mutant?: LogMutant): Promise<readon
   }
 
   async function liveClient(name: string): Promise<void> {
-    const client = createCommandClient({ ...ports, transport: network.transportOf(name) });
+    const client = createCommandClient({ decider, ...ports, transport: network.transportOf(name) });
     for (const [user, handle] of handles.entries()) {
       if (random.float() < 0.5)
         await send(client, users[user]!, { type: 'RegisterUser', handle, name: 'x', passwordHash: name }, undefined);
@@ -141,7 +147,7 @@ export async function simulate(seed: number, mutant?: LogMutant): Promise<readon
   await Promise.race([Promise.all(lives), clock.advance(20_000)]);
   const isCertain = ({ answer }: Sent) => answer.outcome === 'accepted' || answer.outcome === 'rejected';
   const open = sent.filter((each) => !isCertain(each));
-  const client = createCommandClient({ ...ports, transport: network.transportOf('last') });
+  const client = createCommandClient({ decider, ...ports, transport: network.transportOf('last') });
   // Each node must have found its way back by itself: alone it answers everybody.
   for (const node of nodes) {
     network.sendOnlyTo(node);

@@ -1,8 +1,9 @@
-import { commandFormats, newestFormat } from '../../src/actors/wire-format.ts';
+import { clocksOf, newestFormat } from '../../src/actors/messages.ts';
 import type { Membership } from '../../src/actors/cluster/members.ts';
-import { clocksOf } from '../../src/actors/deadline.ts';
 import type { Clock } from '../../src/clock.ts';
-import { eventTypes, newestGeneration } from '../../src/network/events.ts';
+import { eventTypes } from '../../src/network/events.ts';
+import { newestGeneration } from '../../src/events/codec.ts';
+import { decider } from '../../src/network/commands.ts';
 
 /** A cluster in which nothing ever happens: this node serves everybody, until it leaves. */
 export function fixedMembership(clock: Clock, nodeId = 'only'): Membership {
@@ -19,7 +20,7 @@ export function fixedMembership(clock: Clock, nodeId = 'only'): Membership {
     isCutOff: () => false,
     isAnswering: () => true,
     lossesOf: () => 0,
-    understood: () => ({ events: newestGeneration(eventTypes), messages: newestFormat(commandFormats) }),
+    understood: () => ({ events: newestGeneration(eventTypes), messages: newestFormat(decider.formats) }),
     onChange: () => () => {},
     nextChange: () => never,
     settled: () => Promise.resolve(),

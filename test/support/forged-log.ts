@@ -4,11 +4,11 @@ import type { RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
 import type { LogId, StreamName } from '../../src/events/ids.ts';
 import { logFileName, openLmdbLog } from '../../src/events/lmdb/log.ts';
 import type { LmdbEventLog } from '../../src/events/lmdb/log.ts';
-import { openLmdbStore } from '../../src/events/lmdb/store.ts';
-import { encodedCommit } from '../../src/events/lmdb/format.ts';
+import { encodedCommit, openLmdbStore } from '../../src/events/lmdb/store.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { systemRandom } from '../../src/random.ts';
 import { tempDir } from './temp-dir.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 /** A log of exactly these commits, written behind its back; a bit of those in `damaged` is turned over. Open to read only, until the test ends. */
 export async function forgeLog(
@@ -19,9 +19,9 @@ export async function forgeLog(
 ): Promise<LmdbEventLog> {
   const directory = await tempDir('forged');
   const path = join(directory, logFileName);
-  const store = await openLmdbStore({ directory, path, readOnly: false, logger: silentLogger, aboutNew: () => about });
+  const store = await openLmdbStore({ eventTypes, directory, path, readOnly: false, logger: silentLogger, aboutNew: () => about });
   const group = commits.map((recorded) => {
-    const commit = encodedCommit(about.id, recorded);
+    const commit = encodedCommit(about.id, recorded, eventTypes);
     if (damaged.includes(recorded.commit)) commit.encoded[commit.bytes - 3]! ^= 1;
     return commit;
   });
@@ -29,7 +29,7 @@ export async function forgeLog(
   const ends = [...group.map(({ recorded, head }) => [recorded.stream, head] as const), ...wrongEnds];
   await store.write(group, { heads: ends, indexed: commits.at(-1)?.commit });
   await store.close();
-  const log = await openLmdbLog({ directory, readOnly: true, random: systemRandom, logger: silentLogger });
+  const log = await openLmdbLog({ eventTypes, directory, readOnly: true, random: systemRandom, logger: silentLogger });
   onTestFinished(() => log.close());
   return log;
 }

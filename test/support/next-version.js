@@ -1,8 +1,10 @@
 // The version of Starling after this one, for tests of upgrades: node --import next-version.js bin/starling.js … It runs the program out of its modules,
 // which can be altered, and never comes to its bundle.
 // It ends follows with an event in a new shape, which says more, by a command that older nodes do not know.
-import { commandFormats, newestFormat } from '../../dist/actors/wire-format.js';
-import { eventTypes, newestGeneration } from '../../dist/network/events.js';
+import { newestFormat } from '../../dist/actors/messages.js';
+import { newestGeneration } from '../../dist/events/codec.js';
+import { decider } from '../../dist/network/commands.js';
+import { eventTypes } from '../../dist/network/events.js';
 
 const today = eventTypes.UserUnfollowed;
 const reason = 'by choice';
@@ -14,6 +16,6 @@ Object.assign(eventTypes.UserUnfollowed, {
   upcasters: { ...today.upcasters, [today.version]: (fields) => [...fields, reason] },
 });
 
-Object.assign(commandFormats, { UnfollowUser: newestFormat(commandFormats) + 1 });
+Object.assign(decider.formats, { UnfollowUser: newestFormat(decider.formats) + 1 });
 
 await import('../../dist/main.js');

@@ -5,8 +5,8 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { extract } from 'tar';
 
-/** The version that counts as released. The project may run beside it in one cluster, and opens what it stored. */
-const releasedCommit = 'd4bf0a244d0282204acf4140b919d1f0969dcd84';
+/** What both stored is opened. Nodes of the last one may run beside ours in one cluster. */
+const releases = { first: 'd4bf0a244d0282204acf4140b919d1f0969dcd84', last: 'a881fd6e398aa44d430bfee2cdf34fb09a16d002' };
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const cache = join(root, 'node_modules/.cache/starling/released');
@@ -16,7 +16,8 @@ const run = promisify(execFile);
  * Path of the released version's `bin/starling.js`. It is built from the history of this repository, once: some 10 s.
  * `missing` says why there is none, for a test that skips.
  */
-export async function releasedProgram(): Promise<{ program: string } | { missing: string }> {
+export async function releasedProgram(release: keyof typeof releases): Promise<{ program: string } | { missing: string }> {
+  const releasedCommit = releases[release];
   const built = join(cache, releasedCommit);
   const program = join(built, 'bin/starling.js');
   if (await exists(program)) return { program };
@@ -28,7 +29,7 @@ export async function releasedProgram(): Promise<{ program: string } | { missing
   await mkdir(cache, { recursive: true });
   const folder = await mkdtemp(join(cache, 'building-'));
   try {
-    await build(folder);
+    await build(releasedCommit, folder);
     // Another process may have been faster.
     await rename(folder, built).catch(async (cause: unknown) => {
       if (!(await exists(program))) throw cause;
@@ -39,7 +40,7 @@ export async function releasedProgram(): Promise<{ program: string } | { missing
   return { program };
 }
 
-async function build(folder: string): Promise<void> {
+async function build(releasedCommit: string, folder: string): Promise<void> {
   const archive = join(folder, 'source.tar');
   await run('git', ['archive', '--output', archive, releasedCommit], { cwd: root });
   await extract({ file: archive, cwd: folder });

@@ -40,8 +40,10 @@ export const leaves = [
   'logger',
   'metrics',
   'nats',
+  'outside-sources',
   'random',
   'rarely',
+  'registered',
   'semaphore',
   'under-way',
   'version',
@@ -52,15 +54,13 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   events: [],
   media: [],
   transport: [],
-  actors: ['events', 'transport'],
+  meters: ['transport'],
+  actors: ['events', 'meters', 'transport'],
   projections: ['events'],
-  trackers: ['events', 'projections'],
-  gateway: ['actors', 'projections', 'trackers', 'transport', 'events'],
-  network: ['actors', 'events', 'gateway', 'media', 'projections', 'trackers', 'transport'],
+  trackers: ['events', 'network', 'projections'],
+  gateway: ['actors', 'meters', 'projections', 'transport', 'events'],
+  network: ['actors', 'events', 'gateway', 'media', 'meters', 'projections', 'trackers', 'transport'],
 };
-
-/** What the machine still takes from the network by itself: lists of all subjects, and never a subject. */
-const doors = /^src\/network\/[\w-]+\.ts$/;
 
 const layering: Rule = {
   name: 'who imports whom',
@@ -71,13 +71,12 @@ const layering: Rule = {
     if (!file.path.startsWith('src/')) return [];
     return imports(file)
       .filter(({ specifier }) => specifier.startsWith('.'))
-      .flatMap(({ specifier, line, isType }) => {
+      .flatMap(({ specifier, line }) => {
         const path = normalize(join(dirname(file.path), specifier));
         const [to] = unitOf(path);
         const allowed = mayImport[from];
         if (to === 'main') return [{ line, what: 'nobody imports main.ts' }];
         if (to === from || leaves.includes(to)) return [];
-        if (to === 'network' && isFolder && (isType || doors.test(path))) return [];
         if (leaves.includes(from)) return [{ line, what: `the leaf ${from} imports ${to}` }];
         if (isFolder && allowed !== undefined && !allowed.includes(to)) return [{ line, what: `${from} imports ${to}` }];
         return [];
@@ -117,8 +116,9 @@ const homes: Readonly<Record<string, RegExp>> = {
   'graphql-jit': /^src\/gateway\/graphql\/compiled-operations\.ts$/,
   'graphql-ws': /^src\/(?:gateway\/websocket\/protocol|cli\/load\/subscription|cli\/track\/public-posts)\.ts$/,
   ws: /^src\/(?:gateway\/websocket\/websocket|cli\/load\/subscription|cli\/track\/public-posts|trackers\/sources\/web-socket)\.ts$/,
-  fastify: /^src\/gateway\/(?:http|pages|rest)\/[\w-]+\.ts$/,
-  '@fastify/static': /^src\/gateway\/pages\/routes\.ts$/,
+  fastify: /^src\/(?:gateway\/http|network\/(?:media|site|rest))\/[\w-]+\.ts$/,
+  '@fastify/proxy-addr': /^src\/gateway\/http\/asker\.ts$/,
+  '@fastify/static': /^src\/network\/site\/routes\.ts$/,
   graphql: /^src\/(?:gateway\/|network\/|cli\/load\/subscription\.ts$)/,
   dataloader: /^src\/(?:gateway|network)\//,
   'lru-cache': /^src\//,
@@ -151,11 +151,10 @@ function packageOf(specifier: string): string {
     .join('/');
 }
 
-function imports(file: SourceFile): { specifier: string; line: number; isType: boolean }[] {
+function imports(file: SourceFile): { specifier: string; line: number }[] {
   return [...file.text.matchAll(/(?:\bfrom|^import|\bimport\()\s*'([^']+)'/gm)].map((match) => ({
     specifier: match[1]!,
     line: lineAt(file.text, match.index),
-    isType: file.text.startsWith('import type', file.text.lastIndexOf('import', match.index)),
   }));
 }
 

@@ -1,10 +1,11 @@
 import { join } from 'node:path';
 import type { EventLog, RecordedCommit } from '../../src/events/event-log.ts';
-import type { DomainEvent, EventType } from '../../src/network/events.ts';
+import type { DomainEvent, EventType } from '../../src/events/event-types.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import { openLmdbLog } from '../../src/events/lmdb/log.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { systemRandom } from '../../src/random.ts';
+import { eventTypes } from '../../src/network/events.ts';
 
 export interface WholeLog {
   readonly id: EventLog['id'];
@@ -17,7 +18,13 @@ export interface WholeLog {
 
 /** Reads all that stands in the log of a data directory, whether a node runs on it or not. @throws when a number or a link of a stream is missing. */
 export async function readWholeLog(dataDirectory: string): Promise<WholeLog> {
-  const log = await openLmdbLog({ directory: join(dataDirectory, 'log'), readOnly: true, random: systemRandom, logger: silentLogger });
+  const log = await openLmdbLog({
+    eventTypes,
+    directory: join(dataDirectory, 'log'),
+    readOnly: true,
+    random: systemRandom,
+    logger: silentLogger,
+  });
   try {
     const commits = await readAll(log);
     assertUnbroken(commits);

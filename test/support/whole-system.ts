@@ -9,6 +9,8 @@ import { readProjectionStatuses } from '../../src/projections/runner/statuses.ts
 import { makeFreshData } from './fresh-data.ts';
 import { makeLivedInData } from './lived-in/lived-in-data.ts';
 import { makeTempDir } from './temp-dir.ts';
+import { projections } from '../../src/network/tables.ts';
+import { networkFace } from '../../src/node/network-face.ts';
 
 export interface WholeSystem {
   readonly node: Node;
@@ -36,11 +38,16 @@ export async function startWholeSystem({
     nodes: () => node.membership.members(),
     transport: node.transport.name,
     eventLog: config.logEngine,
-    projections: () => readProjectionStatuses(readSide.database, node.log),
+    projections: () => readProjectionStatuses(readSide.database, node.log, projections),
   };
   const ready = async () => ({ ready: true, details: {} });
   const meters = { count: () => undefined, stop: async () => undefined };
-  const second = await startGateway({ ...node, ...readSide, space: node.log.id, meters, cluster, ready }, config, stack);
+  const second = await startGateway(
+    networkFace,
+    { nodeId: node.id, ...node, ...readSide, space: node.log.id, meters, cluster, ready },
+    config,
+    stack,
+  );
   return {
     node,
     urls: [node.url!, second.url],

@@ -24,8 +24,9 @@ function startNode(began: Partial<ProjectionStatus> & { end: number; at: number 
     log: { tail: async () => ({ position: positionAt(now.end), time: 0 }), ...log },
     readSide: {
       database: { query: async () => [] },
-      readModel: { position: async () => null },
-      projections: [{ status }],
+      positions: { position: async () => null },
+      projections: [{ name: 'network', schema: 'network' }],
+      running: [{ status }],
       caughtUp: { waitFor: async () => false },
     },
     transport: { connected: () => true },

@@ -64,7 +64,7 @@ describe('the style of the code', () => {
       { path: 'src/events/y.ts', text: "import { z } from '../node.ts';" },
       {
         path: 'src/actors/y.ts',
-        text: "import { decide } from '../network/decider.ts';\nimport { posts } from '../network/posts/commands.ts';",
+        text: "\nimport type { CreatePost } from '../network/posts/commands.ts';",
       },
     ];
     const places = violations(rules, bad).map(({ place, what }) => `${place} ${what}`);

@@ -1,7 +1,7 @@
 import type { RunId } from '../../events/ids.ts';
 import { isRecord } from '../../json.ts';
 import type { Message } from '../../transport/transport.ts';
-import type { Deadline } from '../deadline.ts';
+import type { Deadline } from '../messages.ts';
 
 /** What a node can read: the generations of events (`events/types/definition.ts`) and of messages (`wire-format.ts`). */
 export interface Generations {

@@ -1,7 +1,7 @@
 import type { Clock } from '../../clock.ts';
 import type { RunId } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
-import { clocksOf } from '../deadline.ts';
+import { clocksOf } from '../messages.ts';
 import type { Generations, Heartbeat, Phase } from './heartbeat.ts';
 import type { Load } from './members.ts';
 

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { shardCount } from '../../transport/subjects.ts';
+import { shardCount } from '../../transport/transport.ts';
 
 const bytesOfWeight = 4;
 

@@ -1,7 +1,7 @@
 import type { Clock } from '../../clock.ts';
 import { AppendOutcomeUnknown, WrongExpectedVersion } from '../../events/event-log.ts';
 import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit } from '../../events/event-log.ts';
-import type { RunEvent } from '../../network/events.ts';
+import type { RunEvent } from '../../events/event-types.ts';
 import { newRunId, runsStream } from '../../events/ids.ts';
 import type { RunId } from '../../events/ids.ts';
 import type { Random } from '../../random.ts';

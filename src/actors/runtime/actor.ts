@@ -1,21 +1,15 @@
 import type { Clock } from '../../clock.ts';
 import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable, WrongExpectedVersion } from '../../events/event-log.ts';
 import type { NonEmpty } from '../../events/event-log.ts';
-import type { UserEvent } from '../../network/events.ts';
+import type { UserEvent } from '../../events/event-types.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { Logger } from '../../logger.ts';
-import { isOver } from '../deadline.ts';
-import type { Answer, CommandEnvelope } from '../command-envelope.ts';
-import { ActorStream } from './actor-stream.ts';
-import type { ActorStreamPorts } from './actor-stream.ts';
-import { decideBatch, takeBatch } from './command-batch.ts';
-import type { DecidedBatch } from './command-batch.ts';
-import { acceptedAt, commitOf, decideCommand } from './decide-command.ts';
-import { findRepeated } from './find-repeated.ts';
-import { Mailbox } from './mailbox.ts';
-import { pendingCommands } from './pending-command.ts';
-import type { PendingCommand } from './pending-command.ts';
-import { hashOfCommandId } from './remembered-commands.ts';
+import { isOver } from '../messages.ts';
+import type { Answer, CommandEnvelope } from '../messages.ts';
+import { ActorStream, hashOfCommandId } from './memory.ts';
+import type { ActorStreamPorts } from './memory.ts';
+import { Mailbox, acceptedAt, commitOf, decideBatch, decideCommand, findRepeated, pendingCommands, takeBatch } from './decide.ts';
+import type { DecidedBatch, PendingCommand } from './decide.ts';
 
 // AN ACTOR carries out the commands of one user, one after the other. It decides each on what it remembers of the user's stream, appends the events,
 // and answers.
@@ -33,7 +27,7 @@ import { hashOfCommandId } from './remembered-commands.ts';
 // If nobody knows whether an append got in, the actor reads how the stream goes on. It finds the command there, or the append can no longer get in,
 // since it expects an end of the stream that is gone.
 //
-// Commands that wait together share one append where they can (`command-batch.ts`). If anything goes wrong, each is carried out alone.
+// Commands that wait together share one append where they can (`decide.ts`). If anything goes wrong, each is carried out alone.
 
 export interface ActorPorts extends ActorStreamPorts {
   readonly clock: Clock;
@@ -120,7 +114,7 @@ export class Actor {
     if (this.#ports.log.appendAll === undefined) return [this.#mailbox.take()!];
     // What was sent together arrives together, right behind the command that woke the actor.
     await Promise.resolve();
-    return takeBatch(this.#mailbox);
+    return takeBatch(this.#mailbox, this.#ports.decider);
   }
 
   /** Carries out one command. It is decided again while other writers are faster, but not for ever. */
@@ -145,11 +139,11 @@ export class Actor {
   }
 
   async #decideAndAppend({ envelope, isUnsure }: PendingCommand): Promise<Answer> {
-    const { clock, log, mayWrite } = this.#ports;
+    const { clock, log, decider, mayWrite } = this.#ports;
     const memory = await this.#stream.memory();
     const idHash = hashOfCommandId(envelope.commandId, log.namespace);
-    const repeated = findRepeated(envelope, idHash, memory, log);
-    const decided = (repeated && (await repeated)) ?? decideCommand(envelope, memory);
+    const repeated = findRepeated(envelope, idHash, memory, log, decider);
+    const decided = (repeated && (await repeated)) ?? decideCommand(envelope, memory, decider);
     if ('outcome' in decided) {
       await this.#stream.checkHead(memory);
       return decided;
@@ -157,8 +151,8 @@ export class Actor {
     if (!mayWrite(decided)) return isUnsure ? unknown : upgradeInProgress;
     // Asked right before the append: a sender that has given up may act on it.
     if (isOver(envelope.deadline, clock)) return isUnsure ? unknown : deadlinePassed;
-    const [head] = await this.#stream.append(memory, [{ commit: commitOf(envelope, decided, clock.now()), idHash }]);
-    return acceptedAt(head.position, envelope.command);
+    const [head] = await this.#stream.append(memory, [{ commit: commitOf(envelope, decided, clock.now(), decider), idHash }]);
+    return acceptedAt(head.position, envelope.command, decider);
   }
 
   /** Decides all on one state, and appends the events of all at once. Returns those to be carried out alone: all, if anything went wrong. */
@@ -173,7 +167,8 @@ export class Actor {
       else {
         // An append that gets in proves where the stream ended, also for those that append nothing.
         const heads = await this.#stream.append(memory, [first, ...others]);
-        for (const [index, { pending }] of toAppend.entries()) pending.answer(acceptedAt(heads[index]!.position, pending.envelope.command));
+        for (const [index, { pending }] of toAppend.entries())
+          pending.answer(acceptedAt(heads[index]!.position, pending.envelope.command, this.#ports.decider));
       }
       for (const { pending, answer } of answered) pending.answer(answer);
       return alone;

@@ -1,16 +1,17 @@
-import { LogUnavailable } from '../../events/event-log.ts';
+import { LogUnavailable, headAfter } from '../../events/event-log.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import { userStreamOf } from '../../events/ids.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';
-import { headAfter } from '../../events/stream-chain.ts';
 import type { Logger } from '../../logger.ts';
 import type { SnapshotStore } from '../snapshots/snapshots.ts';
-import { applyRecorded, emptyMemory, versionOf } from './actor-memory.ts';
-import type { ActorMemory } from './actor-memory.ts';
+import { applyRecorded, emptyMemory, versionOf } from './memory.ts';
+import type { ActorMemory } from './memory.ts';
 import { decodeSnapshot } from './snapshot-format.ts';
+import type { Decider } from '../decider.ts';
 
 export interface RecoveryPorts {
   readonly log: EventLog;
+  readonly decider: Decider;
   readonly snapshots: SnapshotStore;
   readonly logger: Logger;
   /** Streams shorter than this have no snapshot worth looking for. */
@@ -24,11 +25,11 @@ export interface RecoveryPorts {
 export async function recover(userId: UserId, ports: RecoveryPorts, known?: ActorMemory): Promise<ActorMemory> {
   const stream = userStreamOf(userId);
   const head = await ports.log.head(stream, { mayBeBehind: true });
-  if (head === 'no-stream') return known ?? emptyMemory(userId);
+  if (head === 'no-stream') return known ?? emptyMemory(userId, ports.decider);
   const hasSnapshot = head.version + 1 >= ports.snapshotEveryEvents;
-  const memory = known ?? (hasSnapshot ? await loadSound(userId, stream, ports) : undefined) ?? emptyMemory(userId);
+  const memory = known ?? (hasSnapshot ? await loadSound(userId, stream, ports) : undefined) ?? emptyMemory(userId, ports.decider);
   for await (const batch of ports.log.read(stream, versionOf(memory.head) + 1)) {
-    for (const commit of batch) applyRecorded(memory, commit, ports.log);
+    for (const commit of batch) applyRecorded(memory, commit, ports.log, ports.decider);
   }
   // A copy of the log that is behind its own head has answered.
   if (versionOf(memory.head) < head.version) throw new LogUnavailable(`${stream}: the log read less than its head promised`);
@@ -40,7 +41,7 @@ async function loadSound(userId: UserId, stream: StreamName, ports: RecoveryPort
   try {
     const bytes = await ports.snapshots.load(stream);
     if (bytes === undefined) return undefined;
-    const memory = decodeSnapshot(bytes, userId, ports.log);
+    const memory = decodeSnapshot(bytes, userId, ports.log, ports.decider);
     if (memory !== undefined && (await isInLog(memory, stream, ports.log))) return memory;
     ports.logger.warn({ stream }, 'a snapshot does not fit the log and is ignored');
   } catch (error) {

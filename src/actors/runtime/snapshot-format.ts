@@ -1,9 +1,9 @@
 import { crc32 } from 'node:zlib';
 import type { LogId, UserId } from '../../events/ids.ts';
-import { IdSet } from '../user/id-set.ts';
-import { initial } from '../../network/decider.ts';
-import type { ActorMemory, LogIdentity } from './actor-memory.ts';
-import { RememberedCommands } from './remembered-commands.ts';
+import { IdSet } from '../id-set.ts';
+import type { ActorMemory, LogIdentity } from './memory.ts';
+import { RememberedCommands } from './memory.ts';
+import type { ActorState, Decider } from '../decider.ts';
 
 // A SNAPSHOT: a checksum, a line of JSON, and packed sets. It is disposable: one that is not understood is ignored, and the stream is read.
 //
@@ -27,15 +27,21 @@ interface Header {
 const checksumBytes = 4;
 const lengthBytes = 4;
 
-const fields = Object.entries(initial('' as UserId)).filter(([name]) => name !== 'userId');
-const plainFields = fields.flatMap(([name, value]) => (value === undefined ? [] : [name]));
-const setFields = fields.flatMap(([name, value]) => (value === undefined ? [name] : []));
-/** The first released version reads three sets and then the remembered commands: sets that came later stand behind those. */
+/** The remembered commands stand behind so many sets, where released versions look for them. */
 const rememberedPart = 3;
 
+function fieldsOf(initial: ActorState) {
+  const fields = Object.entries(initial).filter(([name]) => name !== 'userId');
+  return {
+    plainFields: fields.flatMap(([name, value]) => (value === undefined ? [] : [name])),
+    setFields: fields.flatMap(([name, value]) => (value === undefined ? [name] : [])),
+  };
+}
+
 /** @throws when the stream is empty: there is nothing to keep. */
-export function encodeSnapshot(memory: ActorMemory): Uint8Array {
+export function encodeSnapshot(memory: ActorMemory, decider: Decider): Uint8Array {
   if (memory.head === 'no-stream') throw new TypeError('an empty stream has no snapshot');
+  const { plainFields, setFields } = fieldsOf(decider.initial(memory.state.userId));
   const state = memory.state as unknown as Readonly<Record<string, IdSet | undefined>>;
   const remembered = memory.remembered.packed();
   const parts = setFields
@@ -61,23 +67,25 @@ export function encodeSnapshot(memory: ActorMemory): Uint8Array {
 }
 
 /** What the bytes hold, or undefined when they are damaged, of another format, another log or another user. */
-export function decodeSnapshot(bytes: Uint8Array, userId: UserId, log: LogIdentity): ActorMemory | undefined {
+export function decodeSnapshot(bytes: Uint8Array, userId: UserId, log: LogIdentity, decider: Decider): ActorMemory | undefined {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (buffer.length < checksumBytes + lengthBytes) return undefined;
   if (crc32(buffer.subarray(checksumBytes)) !== buffer.readUInt32LE(0)) return undefined;
   const partsAt = checksumBytes + lengthBytes + buffer.readUInt32LE(checksumBytes);
   const header = JSON.parse(buffer.toString('utf8', checksumBytes + lengthBytes, partsAt)) as Header & Readonly<Record<string, unknown>>;
   if (header.format !== formatNow || header.logId !== log.id || header.userId !== userId) return undefined;
+  const initial = decider.initial(userId);
+  const { plainFields, setFields } = fieldsOf(initial);
   if (header.parts.length !== setFields.length + 1 || plainFields.some((name) => header[name] === undefined)) return undefined;
 
   let at = partsAt;
   // Copied, so that a set neither keeps the whole snapshot in memory nor stands at an odd address.
   const parts = header.parts.map((length) => Uint8Array.from(buffer.subarray(at, (at += length))));
-  const [remembered] = parts.splice(rememberedPart, 1);
+  const [remembered] = parts.splice(Math.min(rememberedPart, setFields.length), 1);
   const plain = plainFields.map((name) => [name, header[name]]);
   const sets = setFields.map((name, index) => [name, parts[index]!.length === 0 ? undefined : new IdSet(parts[index])]);
   return {
-    state: Object.assign(initial(userId), Object.fromEntries([...plain, ...sets])),
+    state: Object.assign(initial, Object.fromEntries([...plain, ...sets])),
     remembered: new RememberedCommands(new Uint32Array(remembered!.buffer)),
     head: { version: header.version, position: { logId: header.logId, commit: header.commit, index: header.index } },
     time: header.time,

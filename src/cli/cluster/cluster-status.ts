@@ -10,6 +10,7 @@ import { connectNats } from '../../transport/nats-transport.ts';
 import { configuredLog, openLogToRead } from '../copy/log-address.ts';
 import { logStatusOf, nodeStatusOf, problemsOf, projectionStatusOf, warningsOf } from '../jobs/status-job.ts';
 import type { NodeStatus, ReadModelStatus, StatusReport } from '../jobs/status-job.ts';
+import { network } from '../../node/network.ts';
 
 /** A cluster, seen from outside. */
 export interface ClusterReport {
@@ -46,7 +47,7 @@ export async function readClusterStatus(
     const [members, logStatus, statuses] = await Promise.all([
       watchMembers({ ...ports, transport, space }, signal),
       logStatusOf(log),
-      database ? readProjectionStatuses(database, log) : null,
+      database ? readProjectionStatuses(database, log, network.projections) : null,
     ]);
     signal.throwIfAborted();
     const nodes = members.map(nodeStatusOf);

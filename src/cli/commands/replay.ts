@@ -1,6 +1,6 @@
 import { readConfig } from '../../config.ts';
 import { requireDataDirectory } from '../../disk/data-directory.ts';
-import { projectionNames } from '../../network/read-model.ts';
+import { projectionNames } from '../../network/tables.ts';
 import type { ProjectionReplay, ReplayReport } from '../../projections/replay/replay.ts';
 import { serverSettings } from '../../settings.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';

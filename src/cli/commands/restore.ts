@@ -12,6 +12,7 @@ import { unpack } from '../backup/archive.ts';
 import { type Manifest, damaged, manifestName, verifyManifest } from '../backup/manifest.ts';
 import { savedSessionsName } from '../backup/saved-sessions.ts';
 import type { CommandContext } from '../command.ts';
+import { eventTypes } from '../../network/events.ts';
 
 export const spec: CommandSpec = {
   name: 'restore',
@@ -40,7 +41,7 @@ export async function run(given: Arguments, { terminal }: CommandContext): Promi
       manifest = await verifyManifest(folder, [logFileName, savedSessionsName]);
       const logger = createLogger(config.logLevel);
       await verifyLog(folder, manifest, logger);
-      await renewLogId({ directory: folder, random: systemRandom, logger });
+      await renewLogId({ eventTypes, directory: folder, random: systemRandom, logger });
     } catch (error) {
       // Files that were being unpacked may still appear, so the folder may not be empty at the first try.
       await rm(folder, { recursive: true, force: true, maxRetries: 5 });
@@ -64,7 +65,7 @@ export async function run(given: Arguments, { terminal }: CommandContext): Promi
 }
 
 async function verifyLog(folder: string, manifest: Manifest, logger: Logger): Promise<void> {
-  const log = await openLmdbLog({ directory: folder, readOnly: true, random: systemRandom, logger });
+  const log = await openLmdbLog({ eventTypes, directory: folder, readOnly: true, random: systemRandom, logger });
   try {
     if (log.id !== manifest.logId || log.commitCount !== manifest.commits) throw damaged('the log is not the one of the manifest');
   } finally {

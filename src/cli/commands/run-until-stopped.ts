@@ -22,7 +22,7 @@ export async function runUntilStopped(
   const config: Config = wantsDemo ? { ...configured, operators: 'everybody' } : configured;
   refuseIncompleteSettings(config);
   const logger = createLogger(config.logLevel);
-  const { keepsFiles, runNode } = await import('../run-node.ts');
+  const [{ keepsFiles }, { runNode }] = await Promise.all([import('../../node/launch.ts'), import('../run-node.ts')]);
   terminal.say(`Starling starts${keepsFiles(config, config.roles) ? ` on ${config.dataDirectory}` : ''} …`);
   const own = await runNode(config, config.roles, logger);
   const crash = watchCrashes(terminal);

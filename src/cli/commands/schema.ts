@@ -1,4 +1,4 @@
-import { readSchemaText } from '../../gateway/graphql/schema.ts';
+import { readSchemaText } from '../../network/schema.ts';
 import type { CommandContext } from '../command.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 

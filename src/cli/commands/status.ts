@@ -2,7 +2,7 @@ import { readConfig } from '../../config.ts';
 import { controlSocketOf } from '../../disk/data-directory.ts';
 import { holderOf } from '../../disk/directory-lock.ts';
 import { createLogger } from '../../logger.ts';
-import { shardCount } from '../../transport/subjects.ts';
+import { shardCount } from '../../transport/transport.ts';
 import { serverSettings } from '../../settings.ts';
 import { section, UsageError } from '../terminal/arguments.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';

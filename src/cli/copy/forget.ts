@@ -1,9 +1,10 @@
 import type { EventLog, NonEmpty, RecordedCommit } from '../../events/event-log.ts';
 import { eventTypes } from '../../network/events.ts';
-import type { DomainEvent } from '../../network/events.ts';
-import type { ReportMade } from '../../network/reports/events.ts';
+import type { DomainEvent } from '../../events/event-types.ts';
+import type { ReportId, ReportMade } from '../../network/reports/events.ts';
 import { userStreamOf } from '../../events/ids.ts';
-import type { PostId, ReportId, StreamName } from '../../events/ids.ts';
+import type { PostId } from '../../network/posts/ids.ts';
+import type { StreamName } from '../../events/ids.ts';
 import type { JobContext } from '../control/server.ts';
 import { readCommits } from './read-commits.ts';
 

@@ -13,6 +13,7 @@ import type { NatsOptions } from '../../nats/nats-connection.ts';
 import type { Random } from '../../random.ts';
 import { UsageError } from '../terminal/arguments.ts';
 import type { CopiedLog, LogImport } from '../../events/copy/log-import.ts';
+import { eventTypes } from '../../network/events.ts';
 
 /** Where a log is. `directory`: the absolute path of a data directory. `url` may have a password, so it is never shown. */
 export type LogAddress =
@@ -85,11 +86,17 @@ export async function openLogToRead(address: LogAddress, ports: LogPorts): Promi
   switch (address.engine) {
     case 'lmdb':
       await requireDataDirectory(address.directory);
-      return { log: await openLmdbLog({ directory: resolve(address.directory, logFolder), readOnly: true, ...ports }), dense: true };
+      return {
+        log: await openLmdbLog({ eventTypes, directory: resolve(address.directory, logFolder), readOnly: true, ...ports }),
+        dense: true,
+      };
     case 'jetstream':
-      return { log: await openJetStreamLog({ ...address, ...ports, replicas: 1, name: 'starling reader', existing: true }), dense: true };
+      return {
+        log: await openJetStreamLog({ eventTypes, ...address, ...ports, replicas: 1, name: 'starling reader', existing: true }),
+        dense: true,
+      };
     case 'eventstoredb':
-      return { log: await openEventStoreDbLog({ ...address, ...ports, existing: true }), dense: false };
+      return { log: await openEventStoreDbLog({ eventTypes, ...address, ...ports, existing: true }), dense: false };
   }
 }
 
@@ -99,16 +106,16 @@ export async function openLogToFill(address: LogAddress, source: CopiedLog, port
     case 'lmdb':
       return fillDirectory(address.directory, source, ports);
     case 'jetstream':
-      return openJetStreamImport({ ...address, source, ...ports, name: 'starling log copy' });
+      return openJetStreamImport({ eventTypes, ...address, source, ...ports, name: 'starling log copy' });
     case 'eventstoredb':
-      return openEventStoreDbImport({ ...address, source, ...ports });
+      return openEventStoreDbImport({ eventTypes, ...address, source, ...ports });
   }
 }
 
 async function fillDirectory(directory: string, source: CopiedLog, ports: LogPorts): Promise<LogImport> {
   const held = await openDataDirectory(directory);
   try {
-    const filled = await openLmdbImport({ directory: held.inside(logFolder), source, ...ports });
+    const filled = await openLmdbImport({ eventTypes, directory: held.inside(logFolder), source, ...ports });
     return {
       ...filled,
       async close() {

@@ -1,7 +1,9 @@
-import type { Command } from '../../network/commands.ts';
+import type { Command } from '../../actors/decider.ts';
 import type { CreatePost } from '../../network/posts/commands.ts';
-import { newPostId, parseHandle, userIdOf } from '../../events/ids.ts';
-import type { PostId, UserId } from '../../events/ids.ts';
+import { newPostId } from '../../network/posts/ids.ts';
+import { parseHandle, userIdOf } from '../../events/ids.ts';
+import type { PostId } from '../../network/posts/ids.ts';
+import type { UserId } from '../../events/ids.ts';
 import type { Node } from '../../node/node.ts';
 import type { Random } from '../../random.ts';
 import { Semaphore } from '../../semaphore.ts';

@@ -1,4 +1,4 @@
-import { isStorable } from '../../actors/user/fields.ts';
+import { isStorable } from '../../actors/decider.ts';
 import { rejectionOfPostText } from '../../network/posts/commands.ts';
 import type { PostDetails } from '../../network/posts/events.ts';
 import { limits } from '../../limits.ts';

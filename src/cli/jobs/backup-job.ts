@@ -14,6 +14,7 @@ import { JobFailed } from '../control/protocol.ts';
 import type { JobContext } from '../control/server.ts';
 import { readSideOf } from './read-side-of.ts';
 import { onlyArguments, pathArgument, switchArgument, wrong } from './job-arguments.ts';
+import { eventTypes } from '../../network/events.ts';
 
 /** Copies the sessions and the log into one file while the node works. Sessions first, so that the log has the users of all of them. */
 export async function backupJob(node: Node, given: Readonly<Record<string, unknown>>, context: JobContext): Promise<Manifest> {
@@ -52,7 +53,7 @@ export async function backupJob(node: Node, given: Readonly<Record<string, unkno
 
 /** Opens the copy as a log, to make sure that it can be restored. */
 async function describeCopy(folder: string, node: Node): Promise<Pick<Manifest, 'logId' | 'commits' | 'position'>> {
-  const copy = await openLmdbLog({ directory: folder, readOnly: true, random: node.random, logger: node.logger });
+  const copy = await openLmdbLog({ eventTypes, directory: folder, readOnly: true, random: node.random, logger: node.logger });
   try {
     const tail = await copy.tail();
     return { logId: copy.id, commits: copy.commitCount, position: tail === undefined ? null : formatPosition(tail.position) };

@@ -1,5 +1,6 @@
-import { parsePostId } from '../../events/ids.ts';
-import type { Handle, PostId } from '../../events/ids.ts';
+import { parsePostId } from '../../network/posts/ids.ts';
+import type { Handle } from '../../events/ids.ts';
+import type { PostId } from '../../network/posts/ids.ts';
 import type { Node } from '../../node/node.ts';
 import { findAuthor } from '../../network/for-operators.ts';
 import { JobFailed } from '../control/protocol.ts';

@@ -1,7 +1,6 @@
 import type { Node } from '../../node/node.ts';
-import { projections } from '../../node/read-side.ts';
+import { projectionNames, projections } from '../../network/tables.ts';
 import type { Projection } from '../../projections/projection.ts';
-import { projectionNames } from '../../network/read-model.ts';
 import type { ReplayReport } from '../../projections/replay/replay.ts';
 import { replay, rollback } from '../../projections/replay/replay.ts';
 import type { JobContext } from '../control/server.ts';

@@ -1,5 +1,5 @@
-import { parseReportId } from '../../events/ids.ts';
-import type { ReportId } from '../../events/ids.ts';
+import { parseReportId } from '../../network/reports/events.ts';
+import type { ReportId } from '../../network/reports/events.ts';
 import { positionOf } from '../../events/position.ts';
 import type { Node } from '../../node/node.ts';
 import { findReport, listReports } from '../../network/for-operators.ts';

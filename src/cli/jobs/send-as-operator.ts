@@ -1,8 +1,8 @@
-import type { Command, Rejection } from '../../network/commands.ts';
+import type { Command, Rejection } from '../../actors/decider.ts';
 import type { Handle, UserId } from '../../events/ids.ts';
 import { userIdOf } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
-import { userError } from '../../gateway/errors.ts';
+import { userError } from '../../network/payloads.ts';
 import { readHandle } from '../../network/names.ts';
 import { limits } from '../../limits.ts';
 import type { Node } from '../../node/node.ts';

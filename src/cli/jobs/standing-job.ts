@@ -1,4 +1,4 @@
-import type { Command } from '../../network/commands.ts';
+import type { Command } from '../../actors/decider.ts';
 import type { Handle, UserId } from '../../events/ids.ts';
 import type { Node } from '../../node/node.ts';
 import { JobFailed } from '../control/protocol.ts';

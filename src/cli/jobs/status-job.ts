@@ -5,7 +5,7 @@ import { limits } from '../../limits.ts';
 import type { Node } from '../../node/node.ts';
 import { readStatuses } from '../../node/read-side.ts';
 import type { ProjectionStatus } from '../../projections/runner/statuses.ts';
-import { shardCount } from '../../transport/subjects.ts';
+import { shardCount } from '../../transport/transport.ts';
 import type { JobContext } from '../control/server.ts';
 
 /** Time in which `status` counts commands, to show a rate. */

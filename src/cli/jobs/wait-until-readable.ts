@@ -4,6 +4,7 @@ import { readProjectionStatus } from '../../projections/runner/statuses.ts';
 import { JobFailed } from '../control/protocol.ts';
 import type { JobContext } from '../control/server.ts';
 import { readSideOf } from './read-side-of.ts';
+import { networkProjection } from '../../network/tables.ts';
 
 /** How long the wait is silent, and after how many such times without a node that applies events it is given up. */
 const silentMs = 1_000;
@@ -17,7 +18,7 @@ export async function waitUntilReadable(node: Node, { signal, report }: JobConte
   let unheld = 0;
   while (!(await caughtUp.waitFor(['network'], until, silentMs))) {
     signal.throwIfAborted();
-    const status = await readProjectionStatus(database, node.log, 'network');
+    const status = await readProjectionStatus(database, node.log, networkProjection);
     if (status.stoppedBy !== null) throw new JobFailed('PROJECTION_STOPPED', `the read model "network" has stopped: ${status.stoppedBy}`);
     unheld = status.heldBy === null ? unheld + 1 : 0;
     if (unheld === unheldTimesMax)

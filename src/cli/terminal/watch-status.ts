@@ -1,4 +1,4 @@
-import { Happenings } from '../../gateway/machine-room/happenings.ts';
+import { Happenings } from '../../network/machine-room/happenings.ts';
 import type { CommandContext } from '../command.ts';
 import type { NodeStatus } from '../jobs/status-job.ts';
 import { section } from './arguments.ts';

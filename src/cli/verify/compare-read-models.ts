@@ -1,11 +1,9 @@
 import type { EventLog } from '../../events/event-log.ts';
 import { lastCommitFrom } from '../../events/confirmed-end.ts';
 import { loadTimelineIndex } from '../../network/timelines/memory/load.ts';
-import { commitOfPlace } from '../../projections/places.ts';
+import { commitOfPlace } from '../../events/position.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import { liveSchemas } from '../../projections/projection.ts';
-import { projectionNames } from '../../network/read-model.ts';
-import type { ProjectionName } from '../../network/read-model.ts';
+import type { ProjectionName } from '../../projections/projection.ts';
 import { findCheckpoint, refuseDatabaseOfAnotherLog } from '../../projections/runner/checkpoints.ts';
 import { compareMemory } from './timelines/compare-memory.ts';
 import { compareFollows, comparePosts, compareUsers } from './compare-rows.ts';
@@ -20,6 +18,7 @@ import { compareSearch } from './marks/compare-search.ts';
 import type { MarksModel } from './marks/marks-model.ts';
 import { compareReports } from './reports.ts';
 import type { StatisticsModel } from './statistics-model.ts';
+import { projections } from '../../network/tables.ts';
 
 /** Room for timelines in memory, as a gateway has it if nothing else is set. */
 const memoryBytesMax = 256 * 1024 ** 2;
@@ -64,7 +63,7 @@ export async function compareReadModels(
   for (const { name, commit } of checkpoints) {
     findings.looked('read models', { [`${name} at commit`]: commit });
     await walk.to(Math.min(commit, end));
-    if (commit <= end) await compare[name]();
+    if (commit <= end) await compare[name]!();
     else findings.found('beyondLog', `${name}: stands at commit ${commit}, and the log ends with commit ${end}`);
   }
 }
@@ -78,7 +77,7 @@ export async function hasReadModels(session: Session): Promise<boolean> {
 async function findWithoutCheckpoint(session: Session): Promise<readonly string[]> {
   const found = await session.query<{ name: string }>({
     text: `select nspname as name from pg_namespace where nspname = any($1) and nspname not in (select projection from starling.checkpoints) order by 1`,
-    values: [Object.values(liveSchemas)],
+    values: [projections.map(({ schema }) => schema)],
   });
   return found.map(({ name }) => name);
 }
@@ -86,8 +85,8 @@ async function findWithoutCheckpoint(session: Session): Promise<readonly string[
 /** In the order of the log. */
 export async function findCheckpoints(session: Session): Promise<{ readonly name: ProjectionName; readonly commit: number }[]> {
   const found: { name: ProjectionName; commit: number }[] = [];
-  for (const name of projectionNames) {
-    const checkpoint = await findCheckpoint(session, liveSchemas[name]);
+  for (const { name, schema } of projections) {
+    const checkpoint = await findCheckpoint(session, schema);
     if (checkpoint) found.push({ name, commit: checkpoint.place === null ? 0 : commitOfPlace(checkpoint.place) });
   }
   return found.toSorted((a, b) => a.commit - b.commit);

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { PostId, UserId } from '../../events/ids.ts';
+import type { PostId } from '../../network/posts/ids.ts';
+import type { UserId } from '../../events/ids.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { JobContext } from '../control/server.ts';
 import type { Findings } from './findings.ts';

@@ -1,7 +1,8 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
-import type { UserEvent } from '../../network/events.ts';
+import type { UserEvent } from '../../events/event-types.ts';
 import { userIdOf, userOfStream } from '../../events/ids.ts';
-import type { Handle, PostId, UserId } from '../../events/ids.ts';
+import type { Handle, UserId } from '../../events/ids.ts';
+import type { PostId } from '../../network/posts/ids.ts';
 import { placeOf } from '../../events/position.ts';
 import { entitiesOf } from '../../words/entities.ts';
 import type { Findings } from './findings.ts';

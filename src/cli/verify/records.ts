@@ -1,10 +1,12 @@
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
-import { parseCommandId, parseHandle, parsePostId, parseUserId, userIdOf } from '../../events/ids.ts';
-import type { CommandId, LogId, PostId, UserId } from '../../events/ids.ts';
+import { parseCommandId, parseHandle, parseUserId, userIdOf } from '../../events/ids.ts';
+import { parsePostId } from '../../network/posts/ids.ts';
+import type { CommandId, LogId, UserId } from '../../events/ids.ts';
+import type { PostId } from '../../network/posts/ids.ts';
 import { parsePosition } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
-import { parseCursor } from '../../gateway/cursors.ts';
+import { parseCursor } from '../../gateway/connections.ts';
 import { parseRecord } from '../../json.ts';
 import { limits } from '../../limits.ts';
 import { JobFailed } from '../control/protocol.ts';

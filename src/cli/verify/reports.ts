@@ -1,5 +1,6 @@
-import type { PostId, ReportId, UserId } from '../../events/ids.ts';
-import type { ReportClosed, ReportMade } from '../../network/reports/events.ts';
+import type { PostId } from '../../network/posts/ids.ts';
+import type { ReportClosed, ReportId, ReportMade } from '../../network/reports/events.ts';
+import type { UserId } from '../../events/ids.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { Findings } from './findings.ts';
 

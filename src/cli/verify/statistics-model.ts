@@ -2,7 +2,7 @@ import type { RecordedCommit } from '../../events/event-log.ts';
 import { runsStream } from '../../events/ids.ts';
 import type { RunId } from '../../events/ids.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import { placeOfEvent } from '../../projections/places.ts';
+import { placeOfEvent } from '../../events/position.ts';
 import type { Findings } from './findings.ts';
 
 // The runs, and how many events of each type they have. An event belongs to the last run that was started before it.

@@ -1,7 +1,6 @@
-import { LogCorrupt } from '../event-log.ts';
+import { LogCorrupt, headAfter } from '../event-log.ts';
 import type { EventLog, RecordedCommit, StreamHead } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
-import { headAfter } from '../stream-chain.ts';
 import { assertVersionFollows } from './log-import.ts';
 import type { LogImport } from './log-import.ts';
 

@@ -1,11 +1,12 @@
 import type { Random } from '../../random.ts';
-import { elementsFrom, takeBatch } from '../batches.ts';
-import type { SizedCommit } from '../batches.ts';
+import { elementsFrom, takeBatch } from '../commit-feed.ts';
+import type { SizedCommit } from '../commit-feed.ts';
 import { decodeEnvelope, encodeEvent, envelopeVersion } from '../codec.ts';
 import type { EsdbEvent, NewEsdbEvent } from './client.ts';
 import { LogCorrupt } from '../event-log.ts';
 import type { RecordedCommit } from '../event-log.ts';
 import { newEventId } from '../ids.ts';
+import type { EventTypes } from '../event-types.ts';
 
 // How a commit stands in EventStoreDB: each event as an event there. Its data is the row of the codec, [type, version, field, …]. The fields of the commit are
 // in the metadata of its events:
@@ -26,12 +27,12 @@ interface Metadata {
  * stand there. It does not compare what they say. So ids made of stream and version would acknowledge two writers for one version, and ids made of the
  * command two nodes that decided it differently.
  */
-export function eventsOf(commit: Omit<RecordedCommit, 'commit'>, random: Random): NewEsdbEvent[] {
+export function eventsOf(commit: Omit<RecordedCommit, 'commit'>, types: EventTypes, random: Random): NewEsdbEvent[] {
   const { predecessor, time, metadata, events } = commit;
   return events.map((event, index) => ({
     id: newEventId(random),
     type: event.type,
-    data: encodeEvent(event),
+    data: encodeEvent(event, types),
     metadata: {
       envelope: envelopeVersion,
       index,
@@ -60,7 +61,7 @@ export interface CommitAssembler {
 }
 
 /** Puts commits together from their events, which come in order. `prefix`: what stands before our own names of streams. */
-export function createCommitAssembler(prefix: string): CommitAssembler {
+export function createCommitAssembler(prefix: string, types: EventTypes): CommitAssembler {
   let first: EsdbEvent | undefined;
   let rows: unknown[] = [];
   let bytes = 0;
@@ -79,7 +80,7 @@ export function createCommitAssembler(prefix: string): CommitAssembler {
       if (rows.length < count) return undefined;
       const { envelope, predecessor, time, command } = metadataOf(first);
       const stream = first.stream.slice(prefix.length);
-      const recorded = decodeEnvelope([envelope, stream, first.revision, predecessor, time, command ?? null, rows], event.position);
+      const recorded = decodeEnvelope([envelope, stream, first.revision, predecessor, time, command ?? null, rows], event.position, types);
       const complete = { recorded, bytes };
       [first, rows, bytes] = [undefined, [], 0];
       return complete;

@@ -1,8 +1,7 @@
 import { LRUCache } from 'lru-cache';
-import { LogUnavailable } from '../event-log.ts';
+import { LogUnavailable, isExpected } from '../event-log.ts';
 import type { ExpectedVersion, StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
-import { isExpected } from '../stream-chain.ts';
 import { lastOf } from './chunks.ts';
 import type { EsdbClient } from './client.ts';
 import { placeInCommit } from './format.ts';

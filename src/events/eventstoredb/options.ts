@@ -2,8 +2,10 @@ import type { Clock } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import type { Metrics } from '../../metrics.ts';
 import type { Random } from '../../random.ts';
+import type { EventTypes } from '../event-types.ts';
 
 export interface EventStoreDbLogOptions {
+  readonly eventTypes: EventTypes;
   /** `esdb://user:password@host:2113`, or all nodes of a cluster: `esdb://user:password@a:2113,b:2113,c:2113`. */
   readonly url: string;
   /** Stands before the names of all streams, so that several systems can share one server: a-z, 0-9 and _. */

@@ -1,10 +1,17 @@
 import { limits } from '../../limits.ts';
 import { createUnderWay } from '../../under-way.ts';
 import { encodeCommit, recordedCommitOf } from '../codec.ts';
-import { assertOfLog, LogCorrupt, LogUnavailable, WrongExpectedVersion } from '../event-log.ts';
+import {
+  LogCorrupt,
+  LogUnavailable,
+  WrongExpectedVersion,
+  assertOfLog,
+  assertSize,
+  assertWellFormed,
+  createChainCheck,
+} from '../event-log.ts';
 import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit, StreamHead } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
-import { assertSize, assertWellFormed, createChainCheck } from '../stream-chain.ts';
 import { lastOf } from './chunks.ts';
 import type { EsdbClient, EsdbEvent } from './client.ts';
 import { batchesOf, createCommitAssembler, eventsOf, placeInCommit } from './format.ts';
@@ -17,7 +24,7 @@ import { createTail } from './tail.ts';
 export function createStoredLog(
   client: EsdbClient,
   { id, namespace }: Pick<EventLog, 'id' | 'namespace'>,
-  { space, clock, random, logger, metrics }: EventStoreDbLogOptions,
+  { space, clock, random, logger, metrics, eventTypes }: EventStoreDbLogOptions,
 ): EventLog {
   const prefix = `${space}.`;
   const closing = new AbortController();
@@ -27,12 +34,12 @@ export function createStoredLog(
 
   async function append(stream: StreamName, expected: ExpectedVersion, commit: NewCommit): Promise<StreamHead> {
     const before = expected === 'no-stream' ? undefined : expected;
-    const recorded = recordedCommitOf(0, stream, before, commit);
-    assertSize(stream, encodeCommit(recorded).length);
+    const recorded = recordedCommitOf(0, stream, before, commit, eventTypes);
+    assertSize(stream, encodeCommit(recorded, eventTypes).length);
     // The server compares only the version. Whether the position fits is checked here.
     if (before !== undefined && !(await heads.isHead(stream, before))) throw new WrongExpectedVersion(stream);
     const startedAt = clock.monotonicMs();
-    const written = await client.append(prefix + stream, before?.version ?? 'no-stream', eventsOf(recorded, random));
+    const written = await client.append(prefix + stream, before?.version ?? 'no-stream', eventsOf(recorded, eventTypes, random));
     metrics?.appendSeconds.observe((clock.monotonicMs() - startedAt) / 1_000);
     const version = recorded.firstVersion + recorded.events.length - 1;
     // When a deleted stream gets new events, its versions go on where they were.
@@ -44,7 +51,7 @@ export function createStoredLog(
   }
 
   async function* read(stream: StreamName, fromVersion = 0): AsyncGenerator<readonly RecordedCommit[]> {
-    const assembler = createCommitAssembler(prefix);
+    const assembler = createCommitAssembler(prefix, eventTypes);
     const check = createChainCheck(stream, fromVersion === 0);
     let begun = false;
     for await (const chunk of client.readStream(prefix + stream, { from: fromVersion })) {
@@ -90,13 +97,22 @@ export function createStoredLog(
       if (index !== count - 1) return undefined;
       const stream = last.stream.slice(prefix.length) as StreamName;
       const events = [...(index === 0 ? [] : await eventsBefore(stream, last.revision, index)), last];
-      return [...batchesOf(events, createCommitAssembler(prefix))][0]?.[0];
+      return [...batchesOf(events, createCommitAssembler(prefix, eventTypes))][0]?.[0];
     },
 
     async *subscribe(after, signal) {
       if (after !== 'start') assertOfLog(id, after);
       const either = AbortSignal.any([signal, closing.signal]);
-      yield* followCommits({ client, clock, logger, prefix, after: after === 'start' ? undefined : after.commit, signal: either, tail });
+      yield* followCommits({
+        eventTypes,
+        client,
+        clock,
+        logger,
+        prefix,
+        after: after === 'start' ? undefined : after.commit,
+        signal: either,
+        tail,
+      });
     },
 
     async close() {

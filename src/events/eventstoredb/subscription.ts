@@ -6,12 +6,14 @@ import { batchesOf, createCommitAssembler } from './format.ts';
 import type { Tail } from './tail.ts';
 import { LogCorrupt, LogEndLost, LogUnavailable } from '../event-log.ts';
 import type { RecordedCommit } from '../event-log.ts';
+import type { EventTypes } from '../event-types.ts';
 
 /** First and longest pause before a lost subscription is made again; each pause is twice as long as the previous one. */
 export const backOffMinMs = 50;
 const backOffMaxMs = 2_000;
 
 export interface FollowOptions {
+  readonly eventTypes: EventTypes;
   readonly client: EsdbClient;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -37,7 +39,7 @@ export async function* followCommits(options: FollowOptions): AsyncGenerator<rea
   };
   let begun = false;
   while (!signal.aborted) {
-    const assembler = createCommitAssembler(prefix);
+    const assembler = createCommitAssembler(prefix, options.eventTypes);
     try {
       if (!begun) await assertReached(client, after);
       begun = true;

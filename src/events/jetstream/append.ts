@@ -1,16 +1,17 @@
 import assert from 'node:assert/strict';
 import { recordedCommitOf } from '../codec.ts';
-import { WrongExpectedVersion } from '../event-log.ts';
+import { WrongExpectedVersion, assertSize, assertWellFormed, headAfter } from '../event-log.ts';
 import type { EventLog } from '../event-log.ts';
 import type { LogId } from '../ids.ts';
-import { assertSize, assertWellFormed, headAfter } from '../stream-chain.ts';
 import type { JetStreamApi } from './api.ts';
 import { appendFailure } from './append-failure.ts';
 import { expectingLast } from './fence.ts';
 import type { KnownCommits } from './known-commits.ts';
 import { commitOf, encodeMessage, sequenceOf, subjectOf } from './message.ts';
+import type { EventTypes } from '../event-types.ts';
 
 export interface AppendPorts {
+  readonly eventTypes: EventTypes;
   readonly api: JetStreamApi;
   readonly space: string;
   readonly logId: LogId;
@@ -20,14 +21,14 @@ export interface AppendPorts {
 }
 
 /** The port's `append`. The server checks the last sequence of the subject; whether that is what the writer expects is checked here. */
-export function createAppend({ api, space, logId, commits, replicas }: AppendPorts): EventLog['append'] {
+export function createAppend({ api, space, logId, commits, replicas, eventTypes }: AppendPorts): EventLog['append'] {
   return async (stream, expected, commit) => {
     assertWellFormed(stream, commit);
     assert(/^[\w-]+$/.test(stream), `${stream} is no name of a stream`);
     const before = expected === 'no-stream' ? undefined : expected;
     if (before && (before.position.logId !== logId || !(await commits.isHead(stream, before)))) throw new WrongExpectedVersion(stream);
-    const unnumbered = recordedCommitOf(0, stream, before, commit);
-    const body = encodeMessage(unnumbered);
+    const unnumbered = recordedCommitOf(0, stream, before, commit, eventTypes);
+    const body = encodeMessage(unnumbered, eventTypes);
     assertSize(stream, body.length);
     const last = before ? sequenceOf(before.position.commit) : 0;
     try {

@@ -1,11 +1,11 @@
 import { LRUCache } from 'lru-cache';
-import { LogCorrupt } from '../event-log.ts';
+import { LogCorrupt, headAfter } from '../event-log.ts';
 import type { RecordedCommit, StreamHead } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';
-import { headAfter } from '../stream-chain.ts';
 import { asked } from './api.ts';
 import type { JetStreamApi, StoredMessage } from './api.ts';
 import { decodeMessage, sequenceOf } from './message.ts';
+import type { EventTypes } from '../event-types.ts';
 
 /** Commits of which stream and version are remembered, to check what an append expects: about 100 bytes each. */
 const knownCommitsMax = 65_536;
@@ -13,7 +13,17 @@ const knownCommitsMax = 65_536;
 export type KnownCommits = ReturnType<typeof createKnownCommits>;
 
 /** Remembers stream and version of commits that were read or appended. Others are looked up by their number. */
-export function createKnownCommits({ api, stream, logId }: { api: JetStreamApi; stream: string; logId: LogId }) {
+export function createKnownCommits({
+  api,
+  stream,
+  logId,
+  eventTypes,
+}: {
+  api: JetStreamApi;
+  stream: string;
+  logId: LogId;
+  eventTypes: EventTypes;
+}) {
   const heads = new LRUCache<number, StreamHead & { readonly stream: StreamName }>({ max: knownCommitsMax });
 
   function remember(of: StreamName, { version, position }: StreamHead): void {
@@ -22,7 +32,7 @@ export function createKnownCommits({ api, stream, logId }: { api: JetStreamApi; 
 
   /** @throws {LogCorrupt} */
   function decode(message: StoredMessage): RecordedCommit {
-    const commit = decodeMessage(message);
+    const commit = decodeMessage(message, eventTypes);
     remember(commit.stream, headAfter(logId, commit));
     return commit;
   }

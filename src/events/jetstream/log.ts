@@ -24,6 +24,7 @@ import { createRoomReport, isStreamFull } from './room.ts';
 import { assertServerFits, watchElections, watchServers } from './servers.ts';
 import { openLogStream, startPatienceMs } from './opening/stream.ts';
 import type { LogStream } from './opening/stream.ts';
+import type { EventTypes } from '../event-types.ts';
 
 /** Silence after which a look-up is asked again: far above a busy server's time. */
 const askAgainMs = 600;
@@ -75,7 +76,7 @@ interface LogParts {
 }
 
 function createLog({ connection, requests, api, about }: LogParts, options: JetStreamLogOptions): EventLog {
-  const { space, clock, random, logger, metrics } = options;
+  const { space, clock, random, logger, metrics, eventTypes } = options;
   const { id, namespace } = about;
   const stream = natsStreamOf(space);
   const closing = new AbortController();
@@ -95,8 +96,8 @@ function createLog({ connection, requests, api, about }: LogParts, options: JetS
     servers.assertFit();
   }
 
-  const commits = createKnownCommits({ api, stream, logId: id });
-  const append = createAppend({ api, space, logId: id, commits, replicas: () => leadership.replicas });
+  const commits = createKnownCommits({ api, stream, logId: id, eventTypes });
+  const append = createAppend({ api, space, logId: id, commits, eventTypes, replicas: () => leadership.replicas });
   const ends = createEnds({ api, space, logId: id, commits, leadership, clock, assertOpen });
   const delivery = { connection, requests, api, stream, clock, random, logger, report: createConsumerReport(logger) };
   const read = createStreamReader({ ...delivery, space, commits, lastCommit: ends.lastCommit, closing: closing.signal, metrics });
@@ -111,7 +112,7 @@ function createLog({ connection, requests, api, about }: LogParts, options: JetS
     const either = AbortSignal.any([signal, closing.signal]);
     const { assertSame } = ends;
     for await (const messages of deliver(delivery, { from, signal: either, patienceMs: Infinity, assertSame })) {
-      const { decoded, damage } = decodeAll(messages);
+      const { decoded, damage } = decodeAll(messages, eventTypes);
       metrics?.commitsRead.inc(decoded.length);
       if (decoded.length > 0) yield decoded;
       if (damage) throw damage;
@@ -153,10 +154,10 @@ function createLog({ connection, requests, api, about }: LogParts, options: JetS
 }
 
 /** What comes before a damaged commit is handed out, and then the error. */
-function decodeAll(messages: readonly Parameters<typeof decodeMessage>[0][]) {
+function decodeAll(messages: readonly Parameters<typeof decodeMessage>[0][], types: EventTypes) {
   const decoded: RecordedCommit[] = [];
   try {
-    for (const message of messages) decoded.push(decodeMessage(message));
+    for (const message of messages) decoded.push(decodeMessage(message, types));
     return { decoded };
   } catch (damage) {
     return { decoded, damage };

@@ -6,6 +6,7 @@ import type { RecordedCommit } from '../event-log.ts';
 import { parseLogId } from '../ids.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import type { StoredMessage } from './api.ts';
+import type { EventTypes } from '../event-types.ts';
 
 // How the log stands in JetStream, format 1. One NATS stream, STARLING_<space>, holds everything:
 //   starling.<space>.about         The first message: JSON with format, id and name space of the log; of a copy also the id of its source.
@@ -66,21 +67,21 @@ export function decodeAbout(data: Uint8Array): About {
   return { id, namespace: about.namespace, ...(copyOf && { copyOf }) };
 }
 
-export function encodeMessage(commit: UnnumberedCommit): Buffer {
-  const body = encodeCommit(commit, checksumBytes);
+export function encodeMessage(commit: UnnumberedCommit, types: EventTypes): Buffer {
+  const body = encodeCommit(commit, types, checksumBytes);
   body.writeUInt32BE(crc32(body.subarray(checksumBytes)));
   return body;
 }
 
 /** @throws {LogCorrupt} */
-export function decodeMessage({ sequence, subject, data }: StoredMessage): RecordedCommit {
+export function decodeMessage({ sequence, subject, data }: StoredMessage, types: EventTypes): RecordedCommit {
   const number = commitOf(sequence);
   if (data.length <= checksumBytes) throw new LogCorrupt(`commit ${number}: is cut short`);
   // Only one view: the whole log is read here, and each view costs as much as the checksum.
   const json = Buffer.from(data.buffer, data.byteOffset + checksumBytes, data.byteLength - checksumBytes);
   const checksum = ((data[0]! << 24) | (data[1]! << 16) | (data[2]! << 8) | data[3]!) >>> 0;
   if (checksum !== crc32(json)) throw new LogCorrupt(`commit ${number}: the checksum does not fit the content`);
-  const commit = decodeCommit(json, number);
+  const commit = decodeCommit(json, number, types);
   if (!subject.endsWith(`.${commit.stream}`)) throw new LogCorrupt(`commit ${number}: stands on the subject of another stream`);
   return commit;
 }

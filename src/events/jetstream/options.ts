@@ -2,8 +2,10 @@ import type { Clock } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import type { Metrics } from '../../metrics.ts';
 import type { NatsOptions } from '../../nats/nats-connection.ts';
+import type { EventTypes } from '../event-types.ts';
 
 export interface JetStreamLogOptions extends NatsOptions {
+  readonly eventTypes: EventTypes;
   /** Keeps logs apart on one NATS: 1 to 64 of A-Z a-z 0-9 _ -. */
   readonly space: string;
   /** Copies of the log, each on a server of its own. With three, the log survives the loss of one server. */

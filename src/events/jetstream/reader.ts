@@ -1,8 +1,7 @@
 import type { Metrics } from '../../metrics.ts';
-import { LogUnavailable } from '../event-log.ts';
+import { LogUnavailable, createChainCheck } from '../event-log.ts';
 import type { EventLog, RecordedCommit } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
-import { createChainCheck } from '../stream-chain.ts';
 import { answerTimeoutMs, asked } from './api.ts';
 import { deliver } from './delivery/deliver.ts';
 import type { DeliveryPorts } from './delivery/options.ts';

@@ -4,9 +4,9 @@ import type { CopiedLog, LogImport } from '../copy/log-import.ts';
 import { LogCorrupt, LogUnavailable } from '../event-log.ts';
 import type { RecordedCommit, StreamHead } from '../event-log.ts';
 import type { LogAbout } from '../log-about.ts';
-import type { CommitStore, EncodedCommit } from './commit-store.ts';
-import { encodedCommit } from './format.ts';
-import { headsAt, readStored } from './read-stored.ts';
+import type { CommitStore, EncodedCommit } from './store.ts';
+import { encodedCommit } from './store.ts';
+import { headsAt, readStored } from './stored-log.ts';
 
 export interface ImportStore extends CommitStore {
   readonly about: LogAbout;
@@ -15,7 +15,7 @@ export interface ImportStore extends CommitStore {
 
 /** Each call of `append` is one transaction, with one sync. @throws {LogUnavailable} when the store holds something else. */
 export function createStoredImport(store: ImportStore, source: CopiedLog): LogImport {
-  const { id, about } = store;
+  const { id, about, eventTypes } = store;
   assertCopyOf(source, about, source.dense, store.path);
   let last = store.last();
   const heads = headsAt(store, last);
@@ -25,7 +25,11 @@ export function createStoredImport(store: ImportStore, source: CopiedLog): LogIm
     assertVersionFollows(commit, before);
     if (source.dense) assertSamePosition(commit, last + 1, before);
     last += 1;
-    const encoded = encodedCommit(id, source.dense ? commit : recordedCommitOf(last, commit.stream, before, commit));
+    const encoded = encodedCommit(
+      id,
+      source.dense ? commit : recordedCommitOf(last, commit.stream, before, commit, eventTypes),
+      eventTypes,
+    );
     heads.record(commit.stream, encoded.head);
     return encoded;
   }

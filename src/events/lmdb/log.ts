@@ -11,18 +11,18 @@ import type { EventLog, ExpectedVersion } from '../event-log.ts';
 import { newLogId, newNamespace } from '../ids.ts';
 import type { LogId, StreamName } from '../ids.ts';
 import { isFull, openFailure } from './failures.ts';
-import { createReadingStore, recoverFrom } from './journal/recovery.ts';
-import { createJournaledStore } from './journal/journaled-store.ts';
-import { openJournal, readJournal } from './journal/journal.ts';
-import { openLmdbStore } from './store.ts';
+import { createJournaledStore, createReadingStore, recoverFrom } from './journaled-store.ts';
+import { openJournal, readJournal } from './journal.ts';
+import { decodeHead, openLmdbStore } from './store.ts';
 import type { LmdbStore, LmdbStoreOptions } from './store.ts';
 import { createStoredImport } from './import.ts';
-import { decodeHead } from './format.ts';
 import { createStoredLog } from './stored-log.ts';
 import type { CopiedLog, LogImport } from '../copy/log-import.ts';
 import { refuseUnfinishedCopy } from '../log-about.ts';
+import type { EventTypes } from '../event-types.ts';
 
 export interface LmdbLogOptions {
+  readonly eventTypes: EventTypes;
   /** Made if it is missing. Only one process may write: the caller holds the lock of the data directory. */
   readonly directory: string;
   readonly random: Random;
@@ -55,11 +55,11 @@ export const journalFileName = 'journal';
  * @throws {LogUnavailable} with the cure when it cannot be opened. @throws {LogCorrupt}
  */
 export async function openLmdbLog(options: LmdbLogOptions): Promise<LmdbEventLog> {
-  const { directory, random, logger, readOnly = false, clock = systemClock, metrics, onStopped } = options;
+  const { directory, eventTypes, random, logger, readOnly = false, clock = systemClock, metrics, onStopped } = options;
   const path = join(directory, logFileName);
   if (!readOnly) await makeDirectory(directory);
   const aboutNew = () => ({ id: newLogId(random), namespace: newNamespace(random) });
-  const store = await openWithJournal({ directory, path, readOnly, logger, aboutNew }, clock);
+  const store = await openWithJournal({ directory, eventTypes, path, readOnly, logger, aboutNew }, clock);
   try {
     refuseUnfinishedCopy(store.about, path);
     const log = createStoredLog(store, { readOnly, clock, logger, ...(metrics && { metrics }), ...(onStopped && { onStopped }) });
@@ -87,12 +87,12 @@ export async function openLmdbLog(options: LmdbLogOptions): Promise<LmdbEventLog
  * Gives a restored copy an id of its own. The original may go on, and the same position would then mean two things.
  * Streams, versions and user ids stay. Locking as for the log. @throws {LogUnavailable} @throws {LogCorrupt}
  */
-export async function renewLogId({ directory, random, logger }: Omit<LmdbLogOptions, 'readOnly'>): Promise<LogId> {
+export async function renewLogId({ directory, eventTypes, random, logger }: Omit<LmdbLogOptions, 'readOnly'>): Promise<LogId> {
   const path = join(directory, logFileName);
   const aboutNew = () => {
     throw new LogCorrupt(`${path} is not an event log of Starling`);
   };
-  const store = await openWithoutJournal({ directory, path, readOnly: false, logger, aboutNew });
+  const store = await openWithoutJournal({ directory, eventTypes, path, readOnly: false, logger, aboutNew });
   const id = newLogId(random);
   try {
     await store.writeAbout({ ...store.about, id });
@@ -107,7 +107,7 @@ export async function renewLogId({ directory, random, logger }: Omit<LmdbLogOpti
  * @throws {LogUnavailable} when another log stands there. @throws {LogCorrupt}
  */
 export async function openLmdbImport(options: Omit<LmdbLogOptions, 'readOnly'> & { readonly source: CopiedLog }): Promise<LogImport> {
-  const { directory, random, logger, source } = options;
+  const { directory, eventTypes, random, logger, source } = options;
   const path = join(directory, logFileName);
   await makeDirectory(directory);
   const aboutNew = () => ({
@@ -116,7 +116,7 @@ export async function openLmdbImport(options: Omit<LmdbLogOptions, 'readOnly'> &
     copyOf: source.id,
     copyUnfinished: true,
   });
-  const store = await openWithoutJournal({ directory, path, readOnly: false, logger, aboutNew });
+  const store = await openWithoutJournal({ directory, eventTypes, path, readOnly: false, logger, aboutNew });
   try {
     return createStoredImport(store, source);
   } catch (error) {

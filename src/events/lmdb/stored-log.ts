@@ -1,16 +1,17 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Clock } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import type { Metrics } from '../../metrics.ts';
-import { elementsFrom, takeBatch } from '../batches.ts';
-import { createCommitFeed } from '../commit-feed.ts';
-import { assertOfLog, LogUnavailable } from '../event-log.ts';
-import type { EventLog, RecordedCommit } from '../event-log.ts';
+import { commitsPerBatchMax, createCommitFeed, elementsFrom, takeBatch } from '../commit-feed.ts';
+import { LogCorrupt, LogUnavailable, assertOfLog, createChainCheck, headAfter } from '../event-log.ts';
+import type { EventLog, RecordedCommit, StreamHead } from '../event-log.ts';
 import { lastPositionOf } from '../position.ts';
-import { createChainCheck } from '../stream-chain.ts';
-import type { CommitStore, EncodedCommit } from './commit-store.ts';
+import type { CommitStore, EncodedCommit, HeadSlice } from './store.ts';
 import { createGroupCommit } from './group-commit.ts';
 import type { GroupCommit } from './group-commit.ts';
-import { commitsOfStream, headsAt, readStored } from './read-stored.ts';
+import type { SizedCommit } from '../commit-feed.ts';
+import { decodeHead, decodeLink, decodeStored } from './store.ts';
+import type { StreamName } from '../ids.ts';
 
 /** How often a process that only reads the log looks for commits of the one that writes. */
 const readOnlyPollMs = 50;
@@ -56,6 +57,7 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
   });
 
   const appends = createGroupCommit({
+    eventTypes: store.eventTypes,
     logId: id,
     last: ends.last,
     headOf: (stream) => ends.heads.get(stream),
@@ -158,4 +160,116 @@ function* readEach(store: CommitStore, commits: Iterable<number>) {
 
 function* numbers(from: number, to: number): Generator<number> {
   for (let commit = from; commit <= to; commit += 1) yield commit;
+}
+
+/** @throws {LogCorrupt} */
+export function readStored(store: CommitStore, commit: number): SizedCommit {
+  const bytes = storedBytes(store, commit);
+  return { recorded: decodeStored(commit, bytes, store.eventTypes), bytes: bytes.length };
+}
+
+/** Numbers of the commits of a stream, from the one that holds the version to the end. Found by walking back from the end. @throws {LogCorrupt} */
+export async function commitsOfStream(store: CommitStore, head: StreamHead | undefined, fromVersion: number): Promise<number[]> {
+  const commits: number[] = [];
+  let commit = head === undefined || head.version < fromVersion ? 0 : head.position.commit;
+  while (commit > 0) {
+    commits.push(commit);
+    const { firstVersion, predecessor } = decodeLink(commit, storedBytes(store, commit));
+    commit = firstVersion <= fromVersion ? 0 : predecessor;
+    // A long walk through memory never waits, and others must have a turn.
+    if (commits.length % commitsPerBatchMax === 0) await nextTurn();
+  }
+  return commits.toReversed();
+}
+
+/** Where streams end as of commit `last`: from the stored index, and from the commits that it does not know of yet. */
+export function headsAt(store: CommitStore, last: number): StreamHeads {
+  const indexed = store.indexed();
+  const heads = createStreamHeads({
+    indexed,
+    headOnDisk(stream) {
+      const bytes = store.head(stream);
+      return bytes && decodeHead(store.id, bytes);
+    },
+  });
+  for (let commit = indexed + 1; commit <= last; commit += 1) {
+    const { recorded } = readStored(store, commit);
+    heads.record(recorded.stream, headAfter(store.id, recorded));
+  }
+  return heads;
+}
+
+function storedBytes(store: CommitStore, commit: number): Uint8Array {
+  const bytes = store.commit(commit);
+  if (bytes === undefined) throw new LogCorrupt(`commit ${commit} is missing from the log`);
+  return bytes;
+}
+
+// An index: where does each stream end? To write it with every append would cost a random page of the disk each time. So new heads stay in memory, and go to
+// disk later, sorted, one slice with each group of appends: neighbours share pages. After a crash, what was in memory is read again from the commits after
+// `indexed`. That is the last commit whose head is on disk, together with the heads of all commits before it.
+
+/** Commits whose heads may be in memory alone. After a crash as many are read again, in some 100 ms. */
+export const commitsNotIndexedMax = 32_768;
+
+/** Heads in memory from which on they go to disk: about 200 bytes each. While they go, as many new ones may come. */
+export const streamHeadsHeldMax = 16_384;
+
+/** Heads of one slice at the least: these share some pages. */
+const headsPerSliceMin = 32;
+
+export interface StreamHeads {
+  get(stream: StreamName): StreamHead | undefined;
+  /** After a commit is on disk. */
+  record(stream: StreamName, head: StreamHead): void;
+  /** What to write together with a group of `commits` appends, or undefined while memory holds few. */
+  slice(commits: number): HeadSlice | undefined;
+  /** All that is in memory, in one slice. */
+  rest(): HeadSlice | undefined;
+  /** The slice is on disk. */
+  written(slice: HeadSlice): void;
+}
+
+export function createStreamHeads(options: { indexed: number; headOnDisk: (stream: StreamName) => StreamHead | undefined }): StreamHeads {
+  let indexed = options.indexed;
+  let last = indexed;
+  let newest = new Map<StreamName, StreamHead>();
+  /** Older than `newest`: these are going to disk, or are there. */
+  let older = new Map<StreamName, StreamHead>();
+  /** The heads of `older`, sorted. The first `done` are on disk. With the last of them, the index knows of every commit up to `last`. */
+  let leaving: { heads: [StreamName, StreamHead][]; last: number; done: number } | undefined;
+
+  const leave = () => {
+    // Names sort as their keys do, or nearly: it only matters that neighbours stay together.
+    const heads = [...newest].toSorted(([a], [b]) => (a < b ? -1 : 1));
+    leaving = { heads, last, done: 0 };
+    older = newest;
+    newest = new Map();
+    return leaving;
+  };
+
+  return {
+    get: (stream) => newest.get(stream) ?? older.get(stream) ?? options.headOnDisk(stream),
+    record(stream, head) {
+      newest.set(stream, head);
+      last = head.position.commit;
+    },
+    slice(commits) {
+      if (!leaving && newest.size < streamHeadsHeldMax && last - indexed < commitsNotIndexedMax) return undefined;
+      const { heads, done, last: lastLeaving } = leaving ?? leave();
+      // Twice as many as come, so that these are gone before the next ones are too many.
+      const slice = heads.slice(done, done + Math.max(headsPerSliceMin, 2 * commits));
+      return { heads: slice, indexed: done + slice.length === heads.length ? lastLeaving : undefined };
+    },
+    rest() {
+      if (last === indexed) return undefined;
+      return { heads: [...(leaving?.heads.slice(leaving.done) ?? []), ...newest], indexed: last };
+    },
+    written(slice) {
+      if (leaving) leaving.done += slice.heads.length;
+      if (slice.indexed === undefined) return;
+      indexed = slice.indexed;
+      leaving = undefined;
+    },
+  };
 }

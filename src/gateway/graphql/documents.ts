@@ -1,12 +1,63 @@
-import { GraphQLError, NoFragmentCyclesRule, parse, specifiedRules, validate } from 'graphql';
-import type { DocumentNode, GraphQLSchema } from 'graphql';
+import {
+  GraphQLError,
+  GraphQLInt,
+  Kind,
+  NoFragmentCyclesRule,
+  getNamedType,
+  getNullableType,
+  isInterfaceType,
+  isListType,
+  isObjectType,
+  parse,
+  specifiedRules,
+  validate,
+} from 'graphql';
+import type {
+  DocumentNode,
+  FieldNode,
+  FragmentDefinitionNode,
+  GraphQLNamedType,
+  GraphQLOutputType,
+  GraphQLSchema,
+  OperationDefinitionNode,
+  SelectionSetNode,
+} from 'graphql';
 import { LRUCache } from 'lru-cache';
+import { isRecord, parseRecord } from '../../json.ts';
+import { apiError, badUserInput } from '../errors.ts';
 import { limits } from '../../limits.ts';
-import { apiError } from '../errors.ts';
-import { measure } from './measure.ts';
-import type { Measures } from './measure.ts';
-import { checkShape } from './query-limits.ts';
 import { subscriptionKeepsItsField } from './subscription-rule.ts';
+
+/** One operation as a client sends it. */
+export interface GraphqlRequest {
+  readonly query: string;
+  readonly variables?: Record<string, unknown>;
+  readonly operationName?: string;
+}
+
+/** The parameters of a GET request, with JSON in two of them, as if they had come in a body. @throws BAD_USER_INPUT */
+export function readQueryString({ query, operationName, variables, extensions }: Readonly<Record<string, unknown>>): object {
+  const others = { query, operationName, ...(typeof extensions === 'string' && { extensions: parseRecord(extensions) }) };
+  if (typeof variables !== 'string' || variables === '') return others;
+  try {
+    return { ...others, variables: JSON.parse(variables) as unknown };
+  } catch {
+    throw badUserInput('"variables" has to be a JSON object.');
+  }
+}
+
+/** Other members are ignored. @throws BAD_USER_INPUT @throws PERSISTED_QUERY_NOT_SUPPORTED where the hash of a document came alone. */
+export function parseRequest(body: unknown): GraphqlRequest {
+  if (!isRecord(body)) throw badUserInput('A request is a JSON object with a "query", or an array of such objects.');
+  const { query, variables, operationName, extensions } = body;
+  if (query === undefined && isRecord(extensions) && isRecord(extensions['persistedQuery']))
+    throw apiError('PERSISTED_QUERY_NOT_SUPPORTED');
+  if (typeof query !== 'string' || query === '') throw badUserInput('"query" has to be a GraphQL document, as a string.');
+  if (variables !== undefined && variables !== null && !isRecord(variables)) throw badUserInput('"variables" has to be a JSON object.');
+  if (operationName !== undefined && operationName !== null && typeof operationName !== 'string')
+    throw badUserInput('"operationName" has to be a string.');
+  return { query, ...(variables ? { variables } : {}), ...(operationName ? { operationName } : {}) };
+}
 
 /** Documents that are remembered as parsed and checked. Programs have few of them; people who try queries must not fill the memory. */
 export const documentsRememberedMax = 128;
@@ -72,4 +123,182 @@ function validated(schema: GraphQLSchema, document: Prepared): Prepared {
   if ('errors' in document) return document;
   const errors = validate(schema, document.document, rules, { maxErrors: 10 });
   return errors.length > 0 ? { errors } : document;
+}
+
+/** @throws QUERY_TOO_COMPLEX */
+export function checkShape({ depth, aliases }: Measures): void {
+  const { queryDepthMax, queryAliasesMax } = limits;
+  if (depth > queryDepthMax) throw apiError('QUERY_TOO_COMPLEX', `Fields may be nested ${queryDepthMax} deep; these are ${depth} deep.`);
+  if (aliases > queryAliasesMax)
+    throw apiError('QUERY_TOO_COMPLEX', `A document may have ${queryAliasesMax} aliases; this one has ${aliases}.`);
+}
+
+/** Returns the complexity, so that a batch can add it up. `already`: of earlier operations of the batch. @throws QUERY_TOO_COMPLEX */
+export function checkComplexity(measures: Measures, operationName: string | null | undefined, variables: Variables, already = 0): number {
+  const { queryComplexityMax } = limits;
+  const complexity = already + measures.complexity(operationName, variables);
+  if (complexity <= queryComplexityMax) return complexity;
+  throw apiError(
+    'QUERY_TOO_COMPLEX',
+    `The complexity is ${complexity}, and at most ${queryComplexityMax}: ask for smaller pages or fewer fields.`,
+  );
+}
+
+const comparisonsOver = `To compare the fields of this document in pairs costs more than ${limits.queryComparisonMax}: ask for each field once.`;
+
+/** GraphQL itself has limits too, and says no more than that one was reached. Undefined for any other message. */
+export function limitReached(message: string): GraphQLError | undefined {
+  if (message === 'Validation aborted.') return apiError('QUERY_TOO_COMPLEX', comparisonsOver);
+  return message === 'Maximum introspection depth exceeded' ? apiError('QUERY_TOO_COMPLEX', `${message}.`) : undefined;
+}
+
+export type Variables = Readonly<Record<string, unknown>> | null | undefined;
+
+export interface Measures {
+  /** Fields nested in each other. Introspection does not count: a rule of GraphQL itself bounds it. */
+  readonly depth: number;
+  readonly aliases: number;
+  /** Fields of the largest operation. Those of a fragment count wherever it is spread. */
+  readonly fields: number;
+  /** The complexity of an operation. Without a name: of the only one. */
+  complexity(operationName: string | null | undefined, variables: Variables): number;
+}
+
+/** Measures a document that need not be valid. Unknown fields cost one. */
+export function measure(schema: GraphQLSchema, document: DocumentNode): Measures {
+  const measurer = new Measurer(schema, document);
+  const operations = document.definitions.filter((definition) => definition.kind === Kind.OPERATION_DEFINITION);
+  const costs = new Map(operations.map((operation) => [operation.name?.value ?? '', measurer.costOf(operation)]));
+  const sizes = operations.map(({ selectionSet }) => measurer.sizeOf(selectionSet));
+  return {
+    depth: Math.max(0, ...sizes.map(({ depth }) => depth)),
+    aliases: measurer.aliases,
+    fields: Math.max(0, ...sizes.map(({ fields }) => fields)),
+    complexity(operationName, variables) {
+      const cost = typeof operationName === 'string' && operationName !== '' ? costs.get(operationName) : costs.values().next().value;
+      return cost ? cost(variables, new Map()) : 0;
+    },
+  };
+}
+
+interface Size {
+  readonly depth: number;
+  readonly fields: number;
+}
+
+/** What a selection costs, given the variables: its fields, times the sizes of the pages that they stand in. `memo`: costs of fragments. */
+type Cost = (variables: Variables, memo: Map<Cost, number>) => number;
+
+/** A fragment may be spread many times, and in other fragments. Each is measured once. */
+class Measurer {
+  readonly #schema: GraphQLSchema;
+  readonly #fragments: ReadonlyMap<string, FragmentDefinitionNode>;
+  readonly #fragmentSizes = new Map<string, Size>();
+  readonly #fragmentCosts = new Map<string, Cost>();
+  aliases = 0;
+
+  constructor(schema: GraphQLSchema, document: DocumentNode) {
+    this.#schema = schema;
+    const fragments = document.definitions.filter((definition) => definition.kind === Kind.FRAGMENT_DEFINITION);
+    this.#fragments = new Map(fragments.map((fragment) => [fragment.name.value, fragment]));
+  }
+
+  sizeOf(selectionSet: SelectionSetNode | undefined): Size {
+    let depth = 0;
+    let fields = 0;
+    for (const selection of selectionSet?.selections ?? []) {
+      const inner =
+        selection.kind === Kind.FRAGMENT_SPREAD ? this.#sizeOfFragment(selection.name.value) : this.sizeOf(selection.selectionSet);
+      const isField = selection.kind === Kind.FIELD;
+      fields += inner.fields + (isField ? 1 : 0);
+      if (!isField) depth = Math.max(depth, inner.depth);
+      else if (!selection.name.value.startsWith('__')) depth = Math.max(depth, 1 + inner.depth);
+    }
+    return { depth, fields };
+  }
+
+  #sizeOfFragment(name: string): Size {
+    const known = this.#fragmentSizes.get(name);
+    if (known !== undefined) return known;
+    // For a fragment that contains itself. Validation refuses it.
+    this.#fragmentSizes.set(name, { depth: 0, fields: 0 });
+    const size = this.sizeOf(this.#fragments.get(name)?.selectionSet);
+    this.#fragmentSizes.set(name, size);
+    return size;
+  }
+
+  costOf(operation: OperationDefinitionNode): Cost {
+    // Without a prototype, in which a variable named `__proto__` would be lost.
+    const defaults = Object.create(null) as Record<string, unknown>;
+    for (const { variable, defaultValue } of operation.variableDefinitions ?? []) {
+      if (defaultValue?.kind === Kind.INT) defaults[variable.name.value] = Number(defaultValue.value);
+    }
+    const cost = this.#costOfSelections(operation.selectionSet, this.#schema.getRootType(operation.operation) ?? undefined);
+    return (variables, memo) => cost({ ...defaults, ...variables }, memo);
+  }
+
+  #costOfSelections(selectionSet: SelectionSetNode, type: GraphQLNamedType | undefined): Cost {
+    const costs = selectionSet.selections.map((selection) => {
+      if (selection.kind === Kind.FIELD) return this.#costOfField(selection, type);
+      if (selection.kind === Kind.FRAGMENT_SPREAD) return this.#costOfFragment(selection.name.value);
+      const condition = selection.typeCondition?.name.value;
+      return this.#costOfSelections(selection.selectionSet, condition === undefined ? type : this.#schema.getType(condition));
+    });
+    return (variables, memo) => costs.reduce((sum, cost) => sum + cost(variables, memo), 0);
+  }
+
+  #costOfField(node: FieldNode, parent: GraphQLNamedType | undefined): Cost {
+    if (node.alias) this.aliases += 1;
+    const field = isObjectType(parent) || isInterfaceType(parent) ? parent.getFields()[node.name.value] : undefined;
+    const inner = node.selectionSet ? this.#costOfSelections(node.selectionSet, field && getNamedType(field.type)) : () => 0;
+    // Its lists have no sizes to multiply by, so any introspection costs what a whole one does.
+    if (node.name.value === '__schema' || node.name.value === '__type')
+      return (variables, memo) => limits.introspectionComplexity + inner(variables, memo);
+    const isConnection = field?.args.some((argument) => argument.name === 'first' && argument.type === GraphQLInt);
+    // Lists of nodes that have no pages.
+    const isNodeList = field !== undefined && isListOfNodes(field.type);
+    if (!isConnection && !isNodeList) return (variables, memo) => 1 + inner(variables, memo);
+    const size = isNodeList ? listSize : pageSize;
+    return (variables, memo) => limits.connectionComplexity + size(node, variables) * inner(variables, memo);
+  }
+
+  #costOfFragment(name: string): Cost {
+    const known = this.#fragmentCosts.get(name);
+    if (known) return known;
+    let inner: Cost | undefined;
+    const cost: Cost = (variables, memo) => {
+      const done = memo.get(cost);
+      if (done !== undefined) return done;
+      memo.set(cost, 0);
+      const sum = inner?.(variables, memo) ?? 0;
+      memo.set(cost, sum);
+      return sum;
+    };
+    this.#fragmentCosts.set(name, cost);
+    const fragment = this.#fragments.get(name);
+    if (fragment) inner = this.#costOfSelections(fragment.selectionSet, this.#schema.getType(fragment.typeCondition.name.value));
+    return cost;
+  }
+}
+
+function isListOfNodes(type: GraphQLOutputType): boolean {
+  const named = getNamedType(type);
+  return isListType(getNullableType(type)) && isObjectType(named) && named.getInterfaces().some(({ name }) => name === 'Node');
+}
+
+function listSize(node: FieldNode, variables: Variables): number {
+  return Math.max(intArgument(node, 'first', variables) ?? limits.pageSizeMax, 1);
+}
+
+/** What the resolver will take. Sizes that it refuses count as the largest. */
+function pageSize(node: FieldNode, variables: Variables): number {
+  const size = intArgument(node, 'first', variables) ?? intArgument(node, 'last', variables) ?? limits.pageSizeDefault;
+  return Math.min(Math.max(size, 1), limits.pageSizeMax);
+}
+
+function intArgument(node: FieldNode, name: string, variables: Variables): number | undefined {
+  const value = node.arguments?.find((argument) => argument.name.value === name)?.value;
+  if (value?.kind === Kind.INT) return Number(value.value);
+  const given = value?.kind === Kind.VARIABLE ? variables?.[value.name.value] : undefined;
+  return typeof given === 'number' ? given : undefined;
 }

@@ -1,28 +1,44 @@
-import { readFileSync } from 'node:fs';
-import { GraphQLObjectType, GraphQLScalarType, assertValidSchema, buildSchema, isAbstractType, isObjectType } from 'graphql';
-import type { GraphQLFieldResolver, GraphQLSchema, GraphQLTypeResolver } from 'graphql';
-import { resolvers, typeResolvers } from '../../network/api.ts';
-import type { Resolvers } from './resolver.ts';
-import { safeResolver } from './safe-resolver.ts';
-import { scalars } from './scalars.ts';
+import {
+  GraphQLError,
+  GraphQLObjectType,
+  GraphQLScalarType,
+  Kind,
+  assertValidSchema,
+  buildSchema,
+  defaultFieldResolver,
+  getNamedType,
+  getNullableType,
+  isAbstractType,
+  isLeafType,
+  isListType,
+  isObjectType,
+} from 'graphql';
+import type { GraphQLField, GraphQLFieldResolver, GraphQLResolveInfo, GraphQLScalarTypeConfig, GraphQLSchema } from 'graphql';
+import { LRUCache } from 'lru-cache';
+import { formatPosition, parsePosition } from '../../events/position.ts';
+import type { Position } from '../../events/position.ts';
+import { badUserInput } from '../errors.ts';
 
-/** The contract as clients are given it. */
-export function readSchemaText(): string {
-  return readFileSync(new URL('../../network/schema.graphql', import.meta.url), 'utf8');
+/** What an application offers. */
+export interface Api {
+  /** In the schema language. It may declare the scalars `DateTime`, `Position` and `Long`. */
+  readonly typeDefs: string;
+  readonly resolvers: readonly Resolvers[];
+  /** Says what a row is, for each interface and union. */
+  readonly typeResolvers?: Readonly<Record<string, (row: never) => string>>;
 }
 
-/** The contract with its resolvers. @throws for a resolver without a field, so that a misspelt name is found at the start. */
-export function createSchema(): GraphQLSchema {
-  // Relay takes a schema only if `node` has one argument. Other clients may pass `atLeast` too, as to every query.
-  const schema = buildSchema(readSchemaText().replace('node(id: ID!)', 'node(id: ID!, atLeast: Position)'));
+/** @throws for a resolver without a field, so that a misspelt name is found at the start. */
+export function createSchema({ typeDefs, resolvers, typeResolvers = {} }: Api): GraphQLSchema {
+  const schema = buildSchema(typeDefs);
   assertValidSchema(schema);
   attachScalars(schema);
   for (const type of Object.values(schema.getTypeMap())) if (isObjectType(type)) makeListsSafe(type);
   for (const concern of resolvers) attachResolvers(schema, concern);
   for (const [name, resolveType] of Object.entries(typeResolvers)) {
     const type = schema.getType(name);
-    if (!isAbstractType(type)) throw new Error(`schema.graphql has no interface or union ${name}`);
-    type.resolveType = resolveType as GraphQLTypeResolver<unknown, unknown>;
+    if (!isAbstractType(type)) throw new Error(`the schema has no interface or union ${name}`);
+    type.resolveType = (row) => resolveType(row as never);
   }
   return schema;
 }
@@ -30,8 +46,7 @@ export function createSchema(): GraphQLSchema {
 function attachScalars(schema: GraphQLSchema): void {
   for (const [name, scalar] of Object.entries(scalars)) {
     const type = schema.getType(name);
-    if (!(type instanceof GraphQLScalarType)) throw new Error(`schema.graphql has no scalar ${name}`);
-    Object.assign(type, scalar);
+    if (type instanceof GraphQLScalarType) Object.assign(type, scalar);
   }
 }
 
@@ -45,10 +60,104 @@ export function attachResolvers(schema: GraphQLSchema, resolversByType: Resolver
     for (const [name, resolver] of Object.entries(fields)) {
       const type = schema.getType(typeName);
       const field = type instanceof GraphQLObjectType ? type.getFields()[name] : undefined;
-      if (field === undefined) throw new Error(`schema.graphql has no field ${typeName}.${name}`);
+      if (field === undefined) throw new Error(`the schema has no field ${typeName}.${name}`);
       // What a subscription gives is already named like its field, so that it needs no `resolve`.
       if (typeName === 'Subscription') field.subscribe = resolver as GraphQLFieldResolver<unknown, unknown>;
       else field.resolve = safeResolver(field, resolver as GraphQLFieldResolver<unknown, unknown>);
     }
   }
+}
+
+// Source, arguments and context are `never` here, so that each resolver may name its own.
+export type Resolver = (source: never, args: never, context: never, info: GraphQLResolveInfo) => unknown;
+
+/** Resolvers by the type and the name of their field. A field of `Subscription` gives a `LiveStream`. */
+export type Resolvers = Readonly<Record<string, Readonly<Record<string, Resolver>>>>;
+
+// What fails while a request is executed belongs into its answer. Both libraries that execute lose some of it, in promises that nobody waits for, and an
+// unhandled rejection ends the process:
+//
+// - `graphql` forgets what it has begun for the first entries of a list when a later one fails at once (graphql/graphql-js#3528). Here each entry comes as a
+//   promise, so that none fails at once.
+// - `graphql-jit` looks at what a promise gave without seeing that this can fail too. The request would never be answered.
+
+type FieldResolver = GraphQLFieldResolver<unknown, unknown>;
+
+/** The option of `graphql-jit` by which a resolver sees who executes. */
+export const executionInfo = { resolverInfoEnricher: () => ({ isCompiled: true }) };
+
+/** A resolver for either of them. Undefined: the field needs none. */
+export function safeResolver({ type }: Pick<GraphQLField<unknown, unknown>, 'type'>, resolver?: FieldResolver): FieldResolver | undefined {
+  const isList = isListType(getNullableType(type));
+  // There is nothing to execute in a scalar.
+  if (isLeafType(getNamedType(type)) || (resolver === undefined && !isList)) return resolver;
+  const resolve = resolver ?? defaultFieldResolver;
+  return (source, args, context, info: GraphQLResolveInfo & { readonly isCompiled?: boolean }) => {
+    const value = resolve(source, args, context, info);
+    if (info.isCompiled) return new Heard(value);
+    if (!isList) return value;
+    return value instanceof Promise ? value.then(entriesApart) : entriesApart(value);
+  };
+}
+
+function entriesApart(value: unknown): unknown {
+  return Array.isArray(value) ? value.map((entry) => Promise.resolve(entry)) : value;
+}
+
+/** A promise that also tells `fail` when `use` fails. */
+class Heard {
+  readonly #value: Promise<unknown>;
+
+  constructor(value: unknown) {
+    this.#value = Promise.resolve(value);
+  }
+
+  // oxlint-disable-next-line unicorn/no-thenable -- that is what it is
+  then(use: (value: unknown) => void, fail: (error: unknown) => void): Promise<void> {
+    return this.#value.then(use).then(undefined, fail);
+  }
+}
+
+type Scalar<Internal, External> = Pick<GraphQLScalarTypeConfig<Internal, External>, 'serialize' | 'parseValue' | 'parseLiteral'>;
+
+/** Dates whose text is remembered. Most pages show the same entries as those before, and to write a date costs more than all other fields of one. */
+const datesRememberedMax = 10_000;
+
+const dates = new LRUCache<number, string>({ max: datesRememberedMax, memoMethod: (ms) => new Date(ms).toISOString() });
+
+/** Inside: milliseconds since the epoch. It is never an argument. */
+const dateTime: Scalar<number, string> = {
+  serialize: (value) => dates.memo(value as number),
+  parseValue: notAnInput('DateTime'),
+  parseLiteral: notAnInput('DateTime'),
+};
+
+/** Inside: a `Position`. Resolvers check whether it is one of this log. */
+const position: Scalar<Position, string> = {
+  serialize: (value) => formatPosition(value as Position),
+  parseValue: (value) => positionFrom(value),
+  parseLiteral: (node) => positionFrom(node.kind === Kind.STRING ? node.value : undefined),
+};
+
+const long: Scalar<number, number> = {
+  serialize(value) {
+    if (!Number.isSafeInteger(value)) throw new TypeError('a Long must be a safe integer');
+    return value as number;
+  },
+  parseValue: notAnInput('Long'),
+  parseLiteral: notAnInput('Long'),
+};
+
+export const scalars = { DateTime: dateTime, Position: position, Long: long };
+
+function positionFrom(value: unknown): Position {
+  const parsed = typeof value === 'string' ? parsePosition(value) : undefined;
+  if (parsed === undefined) throw badUserInput('This is not a position: hand back one that an answer contained.');
+  return parsed;
+}
+
+function notAnInput(name: string): () => never {
+  return () => {
+    throw new GraphQLError(`${name} is never an argument.`);
+  };
 }

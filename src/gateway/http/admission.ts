@@ -10,7 +10,7 @@ import { apiError, retryAfterMs } from '../errors.ts';
 //
 // Node takes a single new connection in each turn of the event loop. How long clients wait for that is not seen here.
 
-/** Requests that run at the same time while the database is behind, or the gateway. The second is more, since many posts share one sync of the log. */
+/** Requests that run at the same time while the database is behind, or the gateway. The second is more, since many commands share one sync of the log. */
 const runningMaxOfDatabase = 16;
 const runningMaxOfGateway = 64;
 

@@ -1,20 +1,20 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandler } from 'fastify';
-import { getOperationAST } from 'graphql';
-import type { GraphQLSchema } from 'graphql';
+import { Kind, getOperationAST } from 'graphql';
+import type { ExecutionResult, GraphQLFormattedError, GraphQLSchema, OperationDefinitionNode } from 'graphql';
 import mercurius from 'mercurius';
 import { limits } from '../../limits.ts';
-import type { GatewayServices } from '../context.ts';
-import { apiError, badUserInput, statusOf } from '../errors.ts';
-import { documentsRememberedMax, parseDocument } from '../graphql/documents.ts';
-import { parseRequest, readQueryString } from '../graphql/request.ts';
-import type { GraphqlRequest } from '../graphql/request.ts';
-import { readSchemaText } from '../graphql/schema.ts';
-import { createAnswerer } from './answer-operation.ts';
-import type { Answer, AnswerOperation } from './answer-operation.ts';
-import type { TrustedProxies } from './client-address.ts';
+import type { GatewayContext, GatewayServices } from '../context.ts';
+import { apiError, badUserInput, hasCode, statusOf } from '../errors.ts';
+import { checkComplexity, documentsRememberedMax, parseDocument, parseRequest, readQueryString } from '../graphql/documents.ts';
+import type { GraphqlRequest } from '../graphql/documents.ts';
+import type { AskingRequest, TrustedProxies } from './asker.ts';
 import { describeFault, NotAcceptable } from './faults.ts';
-import { acceptOnlyJson } from './json-body.ts';
-import { acceptedType, contentType } from './media-types.ts';
+import { acceptOnlyJson, acceptedType, contentType } from './bodies.ts';
+import { createContext } from '../context.ts';
+import { CompiledOperations } from '../graphql/compiled-operations.ts';
+import { findSession } from '../sessions/sessions-postgres.ts';
+import type { SignedIn } from '../sessions/sessions.ts';
+import { HttpAsker } from './asker.ts';
 
 /**
  * /graphql: POST for one operation or a batch, GET for one query. What comes often is compiled, and Mercurius executes the rest. The route around both is
@@ -76,7 +76,6 @@ export async function addGraphqlRoute(
       return sendAnswer(reply, answer.data === undefined ? statusOf(answer.errors?.[0]?.extensions?.['code']) : 200, answer);
     },
   });
-  app.get('/graphql/schema.graphql', (_, reply) => reply.type('text/plain; charset=utf-8').send(readSchemaText()));
   app.route({
     method: ['PUT', 'PATCH', 'DELETE'],
     url: '/graphql',
@@ -109,4 +108,72 @@ function sendAnswer(reply: FastifyReply, status: number, answer: Answer | readon
     .header('content-type', contentType(status, reply.request.headers.accept))
     .header('cache-control', 'no-store')
     .send(JSON.stringify(answer));
+}
+
+/** The answer to one operation. `data` is undefined when it was not executed: the document, the variables or the limits were at fault. */
+export interface Answer {
+  readonly data?: unknown;
+  readonly errors?: readonly GraphQLFormattedError[];
+}
+
+/** Answers one operation of an HTTP request. `spent`: the complexity of all operations of a batch together. */
+export type AnswerOperation = (body: unknown, request: AskingRequest, spent?: { complexity: number }) => Promise<Answer>;
+
+export function createAnswerer(options: {
+  readonly schema: GraphQLSchema;
+  readonly services: GatewayServices;
+  readonly trustedProxies?: TrustedProxies;
+  /** Validates and executes an operation that is not compiled. */
+  readonly execute: (request: GraphqlRequest, context: GatewayContext) => Promise<ExecutionResult>;
+}): AnswerOperation {
+  const { schema, services, trustedProxies } = options;
+  const { maskError, publicUrl } = services;
+  const compiledOperations = new CompiledOperations(schema);
+  const failed = (errors: readonly unknown[]): Answer => ({ errors: errors.map((error) => maskError(error)) });
+
+  /** A token without a session refuses all operations but those that open one: clients send the old token along. */
+  async function signIn(
+    definition: OperationDefinitionNode | null | undefined,
+    authorization: string | undefined,
+  ): Promise<SignedIn | null> {
+    try {
+      return await findSession(services.sessions, authorization);
+    } catch (error) {
+      if (hasCode(error, 'UNAUTHENTICATED') && opensSession(definition)) return null;
+      throw error;
+    }
+  }
+
+  return async (body, request, spent = { complexity: 0 }) => {
+    try {
+      const operation = parseRequest(body);
+      const parsed = parseDocument(schema, operation.query);
+      if ('errors' in parsed) return failed(parsed.errors);
+      const definition = getOperationAST(parsed.document, operation.operationName);
+      if (definition?.operation === 'subscription')
+        throw badUserInput('Subscriptions go over a WebSocket, with the protocol graphql-transport-ws.');
+      spent.complexity = checkComplexity(parsed.measures, operation.operationName, operation.variables, spent.complexity);
+      const session = await signIn(definition, request.headers.authorization);
+      const context = createContext(services, session, new HttpAsker(request, { trustedProxies, publicUrl }));
+      const compiled = definition && compiledOperations.find(definition, parsed, operation);
+      const { data, errors } = await (compiled ?? options.execute)(operation, context);
+      return errors ? { data, ...failed(errors) } : { data };
+    } catch (error) {
+      return failed(errorsIn(error));
+    }
+  };
+}
+
+function opensSession(definition: OperationDefinitionNode | null | undefined): boolean {
+  const selections = definition?.operation === 'mutation' ? definition.selectionSet.selections : [];
+  return (
+    selections.length > 0 &&
+    selections.every((selection) => selection.kind === Kind.FIELD && ['login', 'register'].includes(selection.name.value))
+  );
+}
+
+/** Mercurius wraps the errors of documents and variables into one. */
+function errorsIn(error: unknown): readonly unknown[] {
+  const { errors } = error as { errors?: unknown };
+  return Array.isArray(errors) ? errors : [error];
 }

@@ -6,16 +6,14 @@ import type { GraphQLFormattedError, GraphQLSchema } from 'graphql';
 import type { Clock } from '../../clock.ts';
 import { limits } from '../../limits.ts';
 import { Admission } from './admission.ts';
-import type { TrustedProxies } from './client-address.ts';
+import type { TrustedProxies } from './asker.ts';
 import type { GatewayServices } from '../context.ts';
 import { badUserInput } from '../errors.ts';
-import { addSiteRoutes } from '../pages/routes.ts';
-import { addRestRoutes } from '../rest/routes.ts';
-import { addGraphiqlRoutes } from './graphiql.ts';
 import { addGraphqlRoute } from './graphql-route.ts';
 import { listenFailure } from './listening.ts';
 import { connectionsPossible } from './open-files.ts';
-import { Origins } from './origins.ts';
+import { Origins } from './asker.ts';
+import type { AnswerOperation } from './graphql-route.ts';
 
 /** How often a closing gateway closes the connections that have become idle. */
 const drainLookMs = 20;
@@ -29,6 +27,16 @@ export interface Readiness {
   readonly details: Readonly<Record<string, unknown>> & { readonly problems?: readonly string[] };
 }
 
+export type Routes = (
+  app: FastifyInstance,
+  gateway: {
+    readonly answerOperation: AnswerOperation;
+    /** Lets a request wait its turn, or refuses it when too many do. */
+    readonly admit: onRequestHookHandler;
+    readonly ready: () => Promise<Readiness>;
+  },
+) => Promise<void>;
+
 export interface GatewayOptions {
   readonly schema: GraphQLSchema;
   /** Does so much wait for the database already that new requests had better wait? */
@@ -37,8 +45,8 @@ export interface GatewayOptions {
   readonly ready: () => Promise<Readiness>;
   /** Takes WebSockets on the server. It is closed first, since its connections would hold the server open. */
   readonly attach?: (server: Server) => { close(): Promise<void> };
-  /** Folder of the site that was built; by default there is none. */
-  readonly site?: string;
+  /** What the application serves beside GraphQL. */
+  readonly routes?: Routes | undefined;
   /** Proxies whose X-Forwarded-For is believed; by default none. */
   readonly trustedProxies?: TrustedProxies;
   /** Pages of other origins that may read answers; by default none. */
@@ -79,12 +87,10 @@ export async function createGateway(services: GatewayServices, options: GatewayO
   const admission = new Admission({ clock: services.clock, isDatabaseBusy: options.isDatabaseBusy ?? (() => false) });
   const admit: onRequestHookHandler = (_, reply, done) => admission.enter(reply.raw, done);
   const answerOperation = await addGraphqlRoute(app, services, { ...options, admit });
-  addGraphiqlRoutes(app);
   let stopping = false;
   const ready = async (): Promise<Readiness> => (stopping ? { ready: false, details: { stopping } } : options.ready());
   addOperatingRoutes(app, services, ready);
-  await addRestRoutes(app, { services, answerOperation, admit, ready });
-  await addSiteRoutes(app, { folder: options.site, ask: answerOperation, admit, publicUrl: services.publicUrl });
+  await options.routes?.(app, { answerOperation, admit, ready });
   await app.ready();
   app.server.maxConnections = connectionsPossible();
   const attached = options.attach?.(app.server);

@@ -1,5 +1,5 @@
 import type { Metrics } from '../../metrics.ts';
-import type { Meters } from '../../transport/meter-reports.ts';
+import type { Meters } from '../../meters/meter-reports.ts';
 
 /** Counts pushes, and reports them as sums: a burst of thousands costs the metrics one call. */
 export class PushCounts {

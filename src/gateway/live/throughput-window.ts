@@ -1,4 +1,4 @@
-import type { EventType } from '../../network/events.ts';
+import type { EventType } from '../../events/event-types.ts';
 
 export interface ThroughputSample {
   /** The end of the window, milliseconds since the epoch. */

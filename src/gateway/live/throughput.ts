@@ -1,8 +1,8 @@
 import type { Clock } from '../../clock.ts';
 import type { RecordedCommit } from '../../events/event-log.ts';
-import type { EventType } from '../../network/events.ts';
+import type { EventType } from '../../events/event-types.ts';
 import type { Metrics } from '../../metrics.ts';
-import type { MeterCounts } from '../../transport/meter-reports.ts';
+import type { MeterCounts } from '../../meters/meter-reports.ts';
 import { LiveStream } from './live-stream.ts';
 import type { Pushed } from './pushed.ts';
 import { ThroughputWindow } from './throughput-window.ts';

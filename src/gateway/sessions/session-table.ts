@@ -1,9 +1,7 @@
 import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
-import { placeText } from '../../projections/places.ts';
+import { placeText } from '../../events/position.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import { isEnded } from '../../network/ended-sessions.ts';
-import { endedMessage } from './session-news.ts';
 import type { Opening, OwnSession, SignedIn } from './sessions.ts';
 
 export interface FoundSession extends SignedIn {
@@ -12,7 +10,7 @@ export interface FoundSession extends SignedIn {
 }
 
 /** The statements on the table `starling.sessions`. It holds hashes of tokens, which are the ids of sessions. */
-export function createSessionTable(database: Database) {
+export function createSessionTable(database: Database, isEnded = 'false') {
   return {
     async insert({ sessionId, userId, expiresAt }: SignedIn, createdAt: number, { place, device }: Opening): Promise<void> {
       await database.query({
@@ -123,4 +121,11 @@ export function createSessionTable(database: Database) {
 
 function hashOf(sessionId: string): Buffer {
   return Buffer.from(sessionId, 'base64url');
+}
+
+export const newsChannel = 'starling_sessions';
+
+/** What to notify in the statement that ends a session. */
+function endedMessage(sessionId: string): { readonly channel: string; readonly payload: string } {
+  return { channel: newsChannel, payload: `ended ${sessionId}` };
 }

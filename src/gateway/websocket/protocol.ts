@@ -3,7 +3,7 @@ import type { ServerOptions } from 'graphql-ws';
 import { DatabaseUnavailable } from '../../projections/postgres/database.ts';
 import type { GatewayServices } from '../context.ts';
 import { hasCode } from '../errors.ts';
-import { findSession } from '../sessions/find-session.ts';
+import { findSession } from '../sessions/sessions-postgres.ts';
 import { tryAgainCode } from './client.ts';
 import type { Client } from './client.ts';
 import type { OperationArgs, Operations } from './operations.ts';

@@ -6,14 +6,11 @@ import type { WebSocket } from 'ws';
 import { limits } from '../../limits.ts';
 import { createRarely } from '../../rarely.ts';
 import type { GatewayServices } from '../context.ts';
-import { clientAddress } from '../http/client-address.ts';
-import type { TrustedProxies } from '../http/client-address.ts';
-import type { Origins } from '../http/origins.ts';
-import { publicUrlOf } from '../http/public-url.ts';
-import { Client } from './client.ts';
+import { clientAddress, publicUrlOf } from '../http/asker.ts';
+import type { Origins, TrustedProxies } from '../http/asker.ts';
+import { Client, createOutbox } from './client.ts';
 import { ignoreOffer, wantsWebSocket } from './offered-upgrades.ts';
 import { Operations } from './operations.ts';
-import { createOutbox } from './outbox.ts';
 import { startPings } from './pings.ts';
 import { chooseProtocol, createProtocol } from './protocol.ts';
 

@@ -1,14 +1,14 @@
 import { userIdOf } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
-import { placeText } from '../../projections/places.ts';
-import type { Context } from '../../gateway/context.ts';
+import { placeText } from '../../events/position.ts';
+import type { Context } from '../context.ts';
 import { parseBio, parseName, readHandle } from '../names.ts';
-import { loadOrWait, waitForAtLeast, waitForPosition } from '../../gateway/read-your-writes.ts';
-import { payloadOf, refused, sendCommand, viewerOf } from '../../gateway/send-command.ts';
-import type { Payload } from '../../gateway/send-command.ts';
-import { allowAttempt, checkPassword, confirmPassword } from '../../gateway/sessions/check-password.ts';
+import { loadOrWait, waitForAtLeast, waitForPosition } from '../context.ts';
+import { checkStorable, payloadOf, refused } from '../payloads.ts';
+import { sendCommand, viewerOf } from '../../gateway/context.ts';
+import type { Payload } from '../payloads.ts';
+import { allowAttempt, checkPassword, confirmPassword } from './check-password.ts';
 import { isLongEnough } from '../../gateway/sessions/passwords.ts';
-import { checkStorable } from '../../gateway/storable-text.ts';
 import { signIn } from './sessions-api.ts';
 import type { SessionPayload } from './sessions-api.ts';
 

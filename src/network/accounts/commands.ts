@@ -1,9 +1,9 @@
 import type { Handle } from '../../events/ids.ts';
-import { parseHandle } from '../../events/ids.ts';
-import type { Operated } from '../../events/types/definition.ts';
-import { accept, reject } from '../../actors/user/concern.ts';
-import type { Changes, CommandEntry } from '../../actors/user/concern.ts';
-import { formatOfOperators, parseOperated, parsed, storableText } from '../../actors/user/fields.ts';
+import { parseHandle, userIdOf } from '../../events/ids.ts';
+import type { Operated } from '../operated.ts';
+import { accept, parsed, reject, storableText } from '../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../actors/decider.ts';
+import { formatOfOperators, parseOperated } from '../operated.ts';
 
 /** UTF-16 units of a display name, a bio and a password hash as they travel: what the gateway lets through, and argon2id with room to grow. */
 const nameLengthMax = 4_096;
@@ -48,6 +48,8 @@ const registerUser: Entry<RegisterUser> = {
     if (name.length > nameLengthMax || passwordHash.length > passwordHashLengthMax) return undefined;
     return { type: 'RegisterUser', handle, name, passwordHash };
   },
+  // A handle taken in the stream of another user could be taken twice.
+  ownerOf: ({ handle }, namespace) => userIdOf(handle, namespace),
   wish: ({ handle, name }) => [handle, name],
   topic: () => undefined,
   decide({ handle, name, passwordHash }, state) {

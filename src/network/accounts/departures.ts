@@ -1,8 +1,9 @@
-import type { UserEvent } from '../events.ts';
-import type { PostId, UserId } from '../../events/ids.ts';
-import { inSchema } from '../../projections/projection.ts';
+import type { UserEvent } from '../../events/event-types.ts';
+import type { PostId } from '../posts/ids.ts';
+import type { UserId } from '../../events/ids.ts';
+import { inSchema } from '../../projections/tables/table-sql.ts';
 import type { CleanUp } from '../../projections/projection.ts';
-import { takeAway } from '../../projections/tables/take-away.ts';
+import { takeAway } from '../../projections/tables/projection-of.ts';
 import type { Table } from '../../projections/tables/table.ts';
 
 // Everybody stops seeing a deleted account at once (absences.ts). Its rows, which may be many, go in steps between the batches of the log: each step

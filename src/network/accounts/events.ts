@@ -1,5 +1,6 @@
-import { defineEvent, isId, isOperatorField, isText, operatorField } from '../../events/types/definition.ts';
-import type { Operated } from '../../events/types/definition.ts';
+import { bareEvent, defineEvent, isId, isText } from '../../events/event-types.ts';
+import { isOperatorField, operatorField } from '../operated.ts';
+import type { Operated } from '../operated.ts';
 import type { Handle } from '../../events/ids.ts';
 
 export type UserRegistered = {
@@ -22,8 +23,6 @@ export type AccountSuspended = { readonly type: 'AccountSuspended' };
 /** For good. The handle is never given again. */
 export type AccountDeleted = { readonly type: 'AccountDeleted' } & Operated;
 export type AccountRestored = { readonly type: 'AccountRestored' };
-/** A command that was accepted and changed nothing; kept so that its id is remembered. */
-export type CommandNoted = { readonly type: 'CommandNoted' };
 
 export const accountEvents = {
   UserRegistered: defineEvent<UserRegistered, [Handle, string, string]>({
@@ -74,23 +73,9 @@ export const accountEvents = {
     fits: isOperatorField,
     fromFields: ([byOperator]) => ({ type: 'AccountDeleted', ...(byOperator && { byOperator }) }),
   }),
-
-  CommandNoted: bareEvent<CommandNoted>('CommandNoted', 1),
 };
 
 /** The hash of a token: SHA-256 in base64url. */
 function isSessionField(fields: readonly unknown[]): boolean {
   return fields.length === 1 && typeof fields[0] === 'string' && /^[\w-]{43}$/.test(fields[0]);
-}
-
-/** An event whose name says all. */
-function bareEvent<Event extends { readonly type: string }>(type: Event['type'], generation: number) {
-  return defineEvent<Event, []>({
-    version: 1,
-    generation,
-    personal: [],
-    toFields: () => [],
-    fits: (fields) => fields.length === 0,
-    fromFields: () => ({ type }) as Event,
-  });
 }

@@ -1,12 +1,13 @@
 import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
-import type { Context, GatewayServices } from '../../gateway/context.ts';
+import type { Context, NetworkServices } from '../context.ts';
 import { apiError } from '../../gateway/errors.ts';
-import { waitForAtLeast } from '../../gateway/read-your-writes.ts';
-import { startOfLog } from '../../gateway/relay-connections.ts';
-import { payloadOf, refused, sendCommand, viewerOf } from '../../gateway/send-command.ts';
-import type { Payload } from '../../gateway/send-command.ts';
-import { checkPassword } from '../../gateway/sessions/check-password.ts';
+import { waitForAtLeast } from '../context.ts';
+import { startOfLog } from '../../gateway/connections.ts';
+import { payloadOf, refused } from '../payloads.ts';
+import { sendCommand, viewerOf } from '../../gateway/context.ts';
+import type { Payload } from '../payloads.ts';
+import { checkPassword } from './check-password.ts';
 import { deviceOf } from '../../gateway/sessions/device.ts';
 import type { OwnSession } from '../../gateway/sessions/sessions.ts';
 
@@ -94,7 +95,7 @@ export function signIn(
 }
 
 /** For users who have just registered. Every log-in waits alike, so that the time does not tell who exists. */
-async function catchUpForAMoment({ logTail, caughtUp }: GatewayServices): Promise<void> {
+async function catchUpForAMoment({ logTail, caughtUp }: NetworkServices): Promise<void> {
   const tail = await logTail();
   if (tail) await caughtUp.waitFor(['network'], tail, logInCaughtUpTimeoutMs);
 }

@@ -1,14 +1,13 @@
 import { userIdOf } from '../../events/ids.ts';
-import type { PostId, UserId } from '../../events/ids.ts';
+import type { PostId } from '../posts/ids.ts';
+import type { UserId } from '../../events/ids.ts';
 import type { UserList, UserRow } from '../read-model.ts';
-import { Edge, connectionOf, pageRange } from '../../gateway/relay-connections.ts';
-import type { PageArguments } from '../../gateway/relay-connections.ts';
-import type { Context } from '../../gateway/context.ts';
-import type { CursorKind } from '../../gateway/cursors.ts';
+import { Edge, connectionOf, pageRange } from '../../gateway/connections.ts';
+import type { CursorKind, PageArguments } from '../../gateway/connections.ts';
+import type { AtLeast, Context } from '../context.ts';
 import { apiError } from '../../gateway/errors.ts';
 import { readHandle } from '../names.ts';
-import { loadViewer, waitForAtLeast } from '../../gateway/read-your-writes.ts';
-import type { AtLeast } from '../../gateway/read-your-writes.ts';
+import { loadViewer, waitForAtLeast } from '../context.ts';
 
 export const users = {
   Query: {
@@ -37,5 +36,7 @@ export const users = {
 export async function userConnection(list: UserList, owner: UserId | PostId, args: PageArguments, { services, loaders }: Context) {
   const kind: CursorKind = `${list}/${owner}`;
   const page = await loaders.userLists(list).load(owner, pageRange(args, kind, services.logId));
-  return connectionOf(page, services.logId, ({ position, user, relatedAt }) => new Edge(kind, position, user.id, user, relatedAt));
+  return connectionOf(page, services.logId, ({ position, user, relatedAt }) =>
+    Object.assign(new Edge(kind, position, user.id, user), { followedAt: relatedAt }),
+  );
 }

@@ -1,13 +1,13 @@
-import type { Command } from '../commands.ts';
+import type { Command } from '../../actors/decider.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { UserList, UserRow } from '../read-model.ts';
-import type { PageArguments } from '../../gateway/relay-connections.ts';
-import type { Context } from '../../gateway/context.ts';
+import type { PageArguments } from '../../gateway/connections.ts';
+import type { AtLeast, Context } from '../context.ts';
 import { findOther } from '../find-other.ts';
-import { waitForAtLeast } from '../../gateway/read-your-writes.ts';
-import type { AtLeast } from '../../gateway/read-your-writes.ts';
-import { payloadOf, refused, sendCommand, viewerOf } from '../../gateway/send-command.ts';
-import type { Payload } from '../../gateway/send-command.ts';
+import { waitForAtLeast } from '../context.ts';
+import { payloadOf, refused } from '../payloads.ts';
+import { sendCommand, viewerOf } from '../../gateway/context.ts';
+import type { Payload } from '../payloads.ts';
 import { userConnection } from '../accounts/users-api.ts';
 
 interface BlockInput {

@@ -1,11 +1,10 @@
-import type { UserEvent } from '../events.ts';
+import type { UserEvent } from '../../events/event-types.ts';
 import { parseUserId } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
-import { accept, reject } from '../../actors/user/concern.ts';
-import type { Changes, CommandEntry } from '../../actors/user/concern.ts';
-import { parsed } from '../../actors/user/fields.ts';
+import { accept, parsed, reject } from '../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../actors/decider.ts';
 import type { FollowState } from '../follows/commands.ts';
-import { IdSet } from '../../actors/user/id-set.ts';
+import { IdSet } from '../../actors/id-set.ts';
 
 export interface BlocksState {
   blocked: IdSet | undefined;

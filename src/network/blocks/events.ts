@@ -1,4 +1,4 @@
-import { eventAbout } from '../../events/types/definition.ts';
+import { eventAbout } from '../../events/event-types.ts';
 import type { UserId } from '../../events/ids.ts';
 
 /** It also ends the follows between the two, in both directions, and no other begins while it lasts. */

@@ -1,12 +1,13 @@
 import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import type { UserRow } from '../read-model.ts';
-import type { PageArguments } from '../../gateway/relay-connections.ts';
-import type { Context } from '../../gateway/context.ts';
+import type { PageArguments } from '../../gateway/connections.ts';
+import type { Context } from '../context.ts';
 import { findOther } from '../find-other.ts';
-import { waitForAtLeast } from '../../gateway/read-your-writes.ts';
-import { payloadOf, refused, sendCommand, viewerOf } from '../../gateway/send-command.ts';
-import type { Payload } from '../../gateway/send-command.ts';
+import { waitForAtLeast } from '../context.ts';
+import { payloadOf, refused } from '../payloads.ts';
+import { sendCommand, viewerOf } from '../../gateway/context.ts';
+import type { Payload } from '../payloads.ts';
 import { userConnection } from '../accounts/users-api.ts';
 
 interface FollowInput {

@@ -1,9 +1,8 @@
 import { parseUserId } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
-import { accept, reject } from '../../actors/user/concern.ts';
-import type { Changes, CommandEntry } from '../../actors/user/concern.ts';
-import { parsed } from '../../actors/user/fields.ts';
-import { IdSet } from '../../actors/user/id-set.ts';
+import { accept, parsed, reject } from '../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../actors/decider.ts';
+import { IdSet } from '../../actors/id-set.ts';
 
 export interface FollowState {
   followees: IdSet | undefined;

@@ -1,4 +1,4 @@
-import { defineEvent, isOneId } from '../../events/types/definition.ts';
+import { defineEvent, isOneId } from '../../events/event-types.ts';
 import type { UserId } from '../../events/ids.ts';
 
 export type UserFollowed = { readonly type: 'UserFollowed'; readonly followeeId: UserId };

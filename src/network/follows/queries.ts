@@ -1,13 +1,15 @@
-import type { LogId, PostId, UserId } from '../../events/ids.ts';
+import type { LogId, UserId } from '../../events/ids.ts';
+import type { PostId } from '../posts/ids.ts';
 import { positionOf } from '../../events/position.ts';
 import { readPages } from '../../projections/pages.ts';
-import type { List, Rows } from '../../projections/pages.ts';
+import type { List, Page, PageRange, Rows } from '../../projections/pages.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { Page, PageRange, RelatedUserRow, Relation, UserList } from '../read-model.ts';
+import type { RelatedUserRow, Relation, UserList } from '../read-model.ts';
 import { isAway, isBlocked } from '../blocks/hidden.ts';
 import { userColumns, userRow } from '../rows.ts';
 import type { UserColumns } from '../rows.ts';
+import { live } from '../live-schema.ts';
 
 /**
  * `own`: the column that says whose list it is. Whom `$4` blocks, or is blocked by, is left out, and shows nobody either. The list of blocks is for its
@@ -21,7 +23,7 @@ function listOf(name: UserList, table: string, own: string, column: string, at =
   const shown = name === 'blocked' ? ofBlocks : table === 'follows' ? ofProfile : others;
   return {
     name,
-    projection: 'network',
+    schema: live,
     entries: (condition) =>
       `select ${other} as other, place, ${at} as related_at from network4.${table} where ${own} = owner.id ${shown} and ${condition}`,
   };

@@ -1,14 +1,11 @@
 import { comparePositions, numberOf, placeOf, positionOf } from '../../events/position.ts';
 import type { NotificationRow } from '../read-model.ts';
-import { connectionOf, notificationEdge, pageRange } from '../../gateway/relay-connections.ts';
-import type { PageArguments } from '../../gateway/relay-connections.ts';
-import type { Context } from '../../gateway/context.ts';
-import { parseCursor } from '../../gateway/cursors.ts';
-import { waitForAtLeast } from '../../gateway/read-your-writes.ts';
-import type { AtLeast } from '../../gateway/read-your-writes.ts';
-import { viewerOf } from '../../gateway/send-command.ts';
-import { startOf } from '../../gateway/subscription-start.ts';
-import type { Since } from '../../gateway/subscription-start.ts';
+import { connectionOf, pageRange, parseCursor, startOf } from '../../gateway/connections.ts';
+import { notificationEdge } from './queries.ts';
+import type { PageArguments, Since } from '../../gateway/connections.ts';
+import type { AtLeast, Context } from '../context.ts';
+import { waitForAtLeast } from '../context.ts';
+import { viewerOf } from '../../gateway/context.ts';
 
 /** More unread notifications are not counted. */
 const unreadMax = 100;

@@ -1,16 +1,18 @@
-import type { LogId, PostId, UserId } from '../../events/ids.ts';
-import { positionOf } from '../../events/position.ts';
+import type { LogId, UserId } from '../../events/ids.ts';
+import type { PostId } from '../posts/ids.ts';
+import { placeText, positionOf, positionOrNull } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { readPage } from '../../projections/pages.ts';
-import type { List, Rows } from '../../projections/pages.ts';
-import { placeText, positionOrNull } from '../../projections/places.ts';
+import type { List, Page, PageRange, Rows } from '../../projections/pages.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { MaybeNotified, NotificationKind, NotificationRow, NotificationsAsOf, Page, PageRange } from '../read-model.ts';
+import type { MaybeNotified, NotificationKind, NotificationRow, NotificationsAsOf } from '../read-model.ts';
 import { hiddenFrom, isInHidden, isAway, isHidden } from '../blocks/hidden.ts';
 import type { UserSql } from '../blocks/hidden.ts';
 import { userColumns, userRow } from '../rows.ts';
 import type { UserColumns } from '../rows.ts';
+import { live } from '../live-schema.ts';
+import { Edge } from '../../gateway/connections.ts';
 
 /**
  * What others did that concerns the recipient, and where the recipient is mentioned. `recipient`: SQL of a user's id. `hides`: SQL of a boolean, for SQL of
@@ -34,7 +36,7 @@ const events = (recipient: string, hides: (other: UserSql) => string, condition:
 /** Of the recipient `$3`. */
 const notifications: List = {
   name: 'notifications',
-  projection: 'network',
+  schema: live,
   with: `${hiddenFrom('$3')},`,
   entries: (condition) => events('$3', (other) => `(${isInHidden(other)} or ${isAway(other)})`, condition),
 };
@@ -94,4 +96,9 @@ export async function countNotifications(session: Session, recipient: UserId, af
     values: [after === null ? '-1' : placeText(after), max, recipient],
   });
   return Number(found?.count ?? 0);
+}
+
+/** The same from a query and from a push. */
+export function notificationEdge(row: NotificationRow): Edge<NotificationRow> {
+  return new Edge('notifications', row.position, row.actor.id, row);
 }

@@ -1,17 +1,17 @@
-import { newPostId, parseHandle, parsePostId, timeOfPost } from '../../events/ids.ts';
-import type { PostId } from '../../events/ids.ts';
+import { newPostId, parsePostId, timeOfPost } from './ids.ts';
+import { parseHandle } from '../../events/ids.ts';
+import type { PostId } from './ids.ts';
 import { numberOf, positionOfNumber } from '../../events/position.ts';
 import type { PostDetails } from './events.ts';
 import { limits } from '../../limits.ts';
 import type { PostRow } from '../read-model.ts';
 import { hasMoreGraphemes, isVisible } from '../../visible-text.ts';
-import type { Context } from '../../gateway/context.ts';
+import type { AtLeast, Context } from '../context.ts';
 import { badUserInput } from '../../gateway/errors.ts';
-import { loadOrWait, waitForAtLeast } from '../../gateway/read-your-writes.ts';
-import type { AtLeast } from '../../gateway/read-your-writes.ts';
-import { payloadOf, refused, sendCommand, viewerOf } from '../../gateway/send-command.ts';
-import type { Payload } from '../../gateway/send-command.ts';
-import { checkStorable } from '../../gateway/storable-text.ts';
+import { loadOrWait, waitForAtLeast } from '../context.ts';
+import { checkStorable, payloadOf, refused } from '../payloads.ts';
+import { sendCommand, viewerOf } from '../../gateway/context.ts';
+import type { Payload } from '../payloads.ts';
 
 interface CreatePostInput {
   readonly text: string;

@@ -1,14 +1,16 @@
-import { parsePostId, parseUserId } from '../../events/ids.ts';
-import type { PostId, UserId } from '../../events/ids.ts';
-import type { Operated } from '../../events/types/definition.ts';
+import { parsePostId } from './ids.ts';
+import { parseUserId } from '../../events/ids.ts';
+import type { PostId } from './ids.ts';
+import type { UserId } from '../../events/ids.ts';
+import type { Operated } from '../operated.ts';
 import type { PostDetails } from './events.ts';
 import { limits } from '../../limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../visible-text.ts';
-import { accept, reject } from '../../actors/user/concern.ts';
-import type { Changes, CommandEntry } from '../../actors/user/concern.ts';
+import { accept, parsed, reject, storableText } from '../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../actors/decider.ts';
 import { isRecord } from '../../json.ts';
-import { formatOfOperators, parseOperated, parsed, storableText } from '../../actors/user/fields.ts';
-import { IdSet } from '../../actors/user/id-set.ts';
+import { formatOfOperators, parseOperated } from '../operated.ts';
+import { IdSet } from '../../actors/id-set.ts';
 
 /** Characters of a language tag, which are 35 in the longest that BCP 47 asks programs to take. */
 const languageLengthMax = 35;
@@ -66,6 +68,8 @@ const createPost: Entry<CreatePost> = {
     const parent = inReplyTo?.authorId && { postId: inReplyTo.postId, authorId: inReplyTo.authorId };
     return accept({ type: 'PostCreated', postId, text, ...(parent && { inReplyTo: parent }), ...(details && { details }) });
   },
+  // A post that was only noted had been there already under the id that the command brought.
+  made: ({ postId }, recorded) => ({ postId: recorded.find((event) => event.type === 'PostCreated')?.postId ?? postId }),
 };
 
 const deletePost: Entry<DeletePost> = {

@@ -1,6 +1,8 @@
-import { defineEvent, isId, isOperatorField, isText, operatorField } from '../../events/types/definition.ts';
-import type { Operated } from '../../events/types/definition.ts';
-import type { PostId, UserId } from '../../events/ids.ts';
+import { defineEvent, isId, isText } from '../../events/event-types.ts';
+import { isOperatorField, operatorField } from '../operated.ts';
+import type { Operated } from '../operated.ts';
+import type { PostId } from './ids.ts';
+import type { UserId } from '../../events/ids.ts';
 
 export type PostCreated = {
   readonly type: 'PostCreated';

@@ -1,6 +1,7 @@
-import type { LogId, PostId, UserId } from '../../events/ids.ts';
+import type { LogId, UserId } from '../../events/ids.ts';
+import type { PostId } from './ids.ts';
 import type { Position } from '../../events/position.ts';
-import { placeText, positionOrNull } from '../../projections/places.ts';
+import { placeText, positionOrNull } from '../../events/position.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { CountsOfPost } from '../counts.ts';
 import type { Session } from '../../projections/postgres/database.ts';

@@ -1,4 +1,5 @@
-import type { PostId, UserId } from '../../events/ids.ts';
+import type { PostId } from './ids.ts';
+import type { UserId } from '../../events/ids.ts';
 
 /** `viewer`: who looks, null for nobody. */
 export interface WantedPost {

@@ -1,14 +1,17 @@
-import type { Command } from '../commands.ts';
-import type { PostId, UserId } from '../../events/ids.ts';
-import type { Marks, Page, PageRange, PostRow, ReadModel } from '../read-model.ts';
-import { connectionOf, pageRange, postEdge } from '../../gateway/relay-connections.ts';
-import type { Edge, PageArguments } from '../../gateway/relay-connections.ts';
-import type { Context } from '../../gateway/context.ts';
+import type { Command } from '../../actors/decider.ts';
+import type { PostId } from '../posts/ids.ts';
+import type { UserId } from '../../events/ids.ts';
+import type { Marks, PostRow, ReadModel } from '../read-model.ts';
+import type { Page, PageRange } from '../../projections/pages.ts';
+import { connectionOf, pageRange } from '../../gateway/connections.ts';
+import { postEdge } from '../rows.ts';
+import type { Edge, PageArguments } from '../../gateway/connections.ts';
+import type { AtLeast, Context } from '../context.ts';
 import { findPost } from '../find-other.ts';
-import { waitForAtLeast } from '../../gateway/read-your-writes.ts';
-import type { AtLeast } from '../../gateway/read-your-writes.ts';
-import { payloadOf, refused, sendCommand, viewerOf } from '../../gateway/send-command.ts';
-import type { Payload } from '../../gateway/send-command.ts';
+import { waitForAtLeast } from '../context.ts';
+import { payloadOf, refused } from '../payloads.ts';
+import { sendCommand, viewerOf } from '../../gateway/context.ts';
+import type { Payload } from '../payloads.ts';
 import { userConnection } from '../accounts/users-api.ts';
 
 interface ReactionInput {

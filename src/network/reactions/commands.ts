@@ -1,9 +1,10 @@
-import type { UserEvent } from '../events.ts';
-import { parsePostId, parseUserId } from '../../events/ids.ts';
-import type { PostId, UserId } from '../../events/ids.ts';
-import { accept } from '../../actors/user/concern.ts';
-import type { CommandEntry } from '../../actors/user/concern.ts';
-import { parsed } from '../../actors/user/fields.ts';
+import type { UserEvent } from '../../events/event-types.ts';
+import { parsePostId } from '../posts/ids.ts';
+import { parseUserId } from '../../events/ids.ts';
+import type { PostId } from '../posts/ids.ts';
+import type { UserId } from '../../events/ids.ts';
+import { accept, parsed } from '../../actors/decider.ts';
+import type { CommandEntry } from '../../actors/decider.ts';
 
 // Likes, reposts and bookmarks. No decision depends on them, so actors hold nothing of them: each is recorded, and the read models ignore one that
 // changes nothing. That the post exists, who wrote it, and that the user may see it was looked up by the gateway.

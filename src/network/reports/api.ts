@@ -1,13 +1,14 @@
-import type { PostId, UserId } from '../../events/ids.ts';
-import { newReportId } from '../../events/ids.ts';
+import type { PostId } from '../posts/ids.ts';
+import type { UserId } from '../../events/ids.ts';
+import { newReportId } from './events.ts';
 import { limits } from '../../limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../visible-text.ts';
-import type { Context } from '../../gateway/context.ts';
+import type { Context } from '../context.ts';
 import { badUserInput } from '../../gateway/errors.ts';
-import { payloadOf, refused, sendCommand, viewerOf } from '../../gateway/send-command.ts';
-import type { Payload } from '../../gateway/send-command.ts';
-import { allowAttempt } from '../../gateway/sessions/check-password.ts';
-import { checkStorable } from '../../gateway/storable-text.ts';
+import { checkStorable, payloadOf, refused } from '../payloads.ts';
+import { sendCommand, viewerOf } from '../../gateway/context.ts';
+import type { Payload } from '../payloads.ts';
+import { allowAttempt } from '../accounts/check-password.ts';
 import { findOther, findPost } from '../find-other.ts';
 
 interface ReportInput {

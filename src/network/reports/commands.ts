@@ -1,10 +1,13 @@
-import { parsePostId, parseReportId, parseUserId } from '../../events/ids.ts';
-import type { PostId, ReportId, UserId } from '../../events/ids.ts';
-import type { Operated } from '../../events/types/definition.ts';
+import { parsePostId } from '../posts/ids.ts';
+import { parseReportId } from './events.ts';
+import { parseUserId } from '../../events/ids.ts';
+import type { PostId } from '../posts/ids.ts';
+import type { ReportId } from './events.ts';
+import type { UserId } from '../../events/ids.ts';
+import type { Operated } from '../operated.ts';
 import { limits } from '../../limits.ts';
-import { accept } from '../../actors/user/concern.ts';
-import type { CommandEntry } from '../../actors/user/concern.ts';
-import { parsed, storableText } from '../../actors/user/fields.ts';
+import { accept, parsed, storableText } from '../../actors/decider.ts';
+import type { CommandEntry } from '../../actors/decider.ts';
 
 // What a user tells the operators. No decision depends on it, so actors hold nothing of it. That the user or post exists was looked up by the gateway.
 

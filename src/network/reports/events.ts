@@ -1,5 +1,9 @@
-import type { PostId, ReportId, UserId } from '../../events/ids.ts';
-import { defineEvent, eventAbout, isId, isText } from '../../events/types/definition.ts';
+import type { PostId } from '../posts/ids.ts';
+import type { Branded, UserId } from '../../events/ids.ts';
+import { defineEvent, eventAbout, isId, isText } from '../../events/event-types.ts';
+import type { Clock } from '../../clock.ts';
+import type { Random } from '../../random.ts';
+import { isTimedId, newTimedId } from '../../events/ids.ts';
 
 // What users tell the operators of others. Both stand in the stream of who reported.
 
@@ -33,3 +37,14 @@ export const reportEvents = {
 
   ReportClosed: eventAbout<ReportClosed>('ReportClosed', 'reportId', 3),
 };
+
+/** UUIDv7: operators name a report by it. */
+export type ReportId = Branded<string, 'ReportId'>;
+
+export function parseReportId(text: string): ReportId | undefined {
+  return isTimedId(text) ? (text as ReportId) : undefined;
+}
+
+export function newReportId(clock: Clock, random: Random): ReportId {
+  return newTimedId(clock, random) as ReportId;
+}

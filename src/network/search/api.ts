@@ -1,20 +1,19 @@
 import { userIdOf } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
-import type { Best, HashtagRow, Page, PageRange, PostRow, UserRow } from '../read-model.ts';
+import type { Best, HashtagRow, PostRow, UserRow } from '../read-model.ts';
+import type { Page, PageRange } from '../../projections/pages.ts';
 import { parseHashtagPrefix } from '../../words/entities.ts';
-import { parsePostSearch } from '../../words/search-words.ts';
-import { searchWordsOf } from '../../words/search-words.ts';
-import { Edge, connectionOf, pageRange, postEdge } from '../../gateway/relay-connections.ts';
-import type { PageArguments } from '../../gateway/relay-connections.ts';
-import type { Context } from '../../gateway/context.ts';
-import type { CursorKind } from '../../gateway/cursors.ts';
+import { parsePostSearch, searchWordsOf } from '../../words/search-words.ts';
+import { Edge, connectionOf, pageRange } from '../../gateway/connections.ts';
+import { postEdge } from '../rows.ts';
+import type { CursorKind, PageArguments } from '../../gateway/connections.ts';
+import type { AtLeast, Context } from '../context.ts';
 import { badUserInput } from '../../gateway/errors.ts';
 import { readHandle } from '../names.ts';
 import { typeOfNode } from '../node-api.ts';
-import { waitForAtLeast } from '../../gateway/read-your-writes.ts';
-import type { AtLeast } from '../../gateway/read-your-writes.ts';
-import { viewerOf } from '../../gateway/send-command.ts';
+import { waitForAtLeast } from '../context.ts';
+import { viewerOf } from '../../gateway/context.ts';
 
 interface SearchArguments extends PageArguments, AtLeast {
   readonly text: string;

@@ -1,15 +1,15 @@
 import type { LogId, UserId } from '../../events/ids.ts';
 import { entitiesOf } from '../../words/entities.ts';
 import { readPage } from '../../projections/pages.ts';
-import type { List } from '../../projections/pages.ts';
-import { positionOrNull } from '../../projections/places.ts';
+import type { List, Page, PageRange } from '../../projections/pages.ts';
+import { positionOrNull } from '../../events/position.ts';
 import { textArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import { liveSchemas } from '../../projections/projection.ts';
-import type { Best, HashtagRow, Page, PageRange, PostRow } from '../read-model.ts';
+import type { Best, HashtagRow, PostRow } from '../read-model.ts';
 import { authorWord } from './tables.ts';
 import { hiddenFrom, showsNobodyHidden } from '../blocks/hidden.ts';
 import { entryRows } from '../rows.ts';
+import { live } from '../live-schema.ts';
 
 /** Users and hashtags that a search finds at the most. */
 export const bestMax = 100;
@@ -29,7 +29,7 @@ const byAuthorsWhoShow = `words[1] not in (
  */
 const foundPosts: List = {
   name: 'found-posts',
-  projection: 'network',
+  schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
   entries: (condition) => `
     select place, id as post_id, null::uuid as reposted_by from network4.posts
@@ -96,7 +96,7 @@ export async function searchHashtags(session: Session, logId: LogId, prefix: str
 
 /** A row also where nothing is found. */
 export const readAt = `select always.read_at, rows.* from (
-  select (select place from starling.checkpoints where projection = '${liveSchemas.network}') as read_at) always`;
+  select (select place from starling.checkpoints where projection = '${live}') as read_at) always`;
 
 export function bestOf<Found extends { readonly read_at: string | null }, Row>(
   logId: LogId,

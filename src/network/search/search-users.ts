@@ -1,7 +1,7 @@
 import type { Handle, LogId, UserId } from '../../events/ids.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { FindMostFollowed } from '../../projections/most-followed.ts';
+import type { FindMostFollowed } from './most-followed.ts';
 import type { Best, UserRow } from '../read-model.ts';
 import { wordsOfUser } from './tables.ts';
 import { hiddenFrom, isHidden } from '../blocks/hidden.ts';

@@ -1,9 +1,9 @@
 import { entitiesOf } from '../../words/entities.ts';
 import type { PostRow } from '../read-model.ts';
-import { connectionOf, pageRange, postEdge } from '../../gateway/relay-connections.ts';
-import type { PageArguments } from '../../gateway/relay-connections.ts';
-import type { Context } from '../../gateway/context.ts';
-import type { CursorKind } from '../../gateway/cursors.ts';
+import { connectionOf, pageRange } from '../../gateway/connections.ts';
+import { postEdge } from '../rows.ts';
+import type { CursorKind, PageArguments } from '../../gateway/connections.ts';
+import type { Context } from '../context.ts';
 import { badUserInput } from '../../gateway/errors.ts';
 
 /** Posts that `ancestors` and `thread` give at the most. */

@@ -1,4 +1,5 @@
-import type { LogId, PostId, UserId } from '../../events/ids.ts';
+import type { LogId, UserId } from '../../events/ids.ts';
+import type { PostId } from '../posts/ids.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { PostRow } from '../read-model.ts';
 import { findPosts as readPosts } from '../posts/queries.ts';

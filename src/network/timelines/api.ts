@@ -1,18 +1,14 @@
 import type { GraphQLResolveInfo } from 'graphql';
 import type { UserId } from '../../events/ids.ts';
 import type { ProfileFilter, UserRow } from '../read-model.ts';
-import { connectionOf, pageRange, postEdge } from '../../gateway/relay-connections.ts';
-import type { PageArguments } from '../../gateway/relay-connections.ts';
-import type { Context, GatewayServices } from '../../gateway/context.ts';
-import type { CursorKind } from '../../gateway/cursors.ts';
+import { connectionOf, pageRange, startOf } from '../../gateway/connections.ts';
+import { postEdge } from '../rows.ts';
+import type { CursorKind, PageArguments, Since } from '../../gateway/connections.ts';
+import type { AtLeast, Context, NetworkServices } from '../context.ts';
 import { apiError, badUserInput } from '../../gateway/errors.ts';
-import { asksForCounts } from '../../gateway/graphql/asks-for-counts.ts';
+import { asksForCounts, isViewerGone, waitForAtLeast, waitForLogTail } from '../context.ts';
 import { readHandle } from '../names.ts';
-import { isViewerGone, waitForAtLeast, waitForLogTail } from '../../gateway/read-your-writes.ts';
-import type { AtLeast } from '../../gateway/read-your-writes.ts';
-import { viewerOf } from '../../gateway/send-command.ts';
-import { startOf } from '../../gateway/subscription-start.ts';
-import type { Since } from '../../gateway/subscription-start.ts';
+import { viewerOf } from '../../gateway/context.ts';
 import { parseHashtag } from '../../words/entities.ts';
 import type { Hashtag } from '../../words/entities.ts';
 
@@ -90,7 +86,7 @@ function readTag(typed: string): Hashtag {
   return tag;
 }
 
-async function findAuthor(services: GatewayServices, typed: string): Promise<UserId> {
+async function findAuthor(services: NetworkServices, typed: string): Promise<UserId> {
   const handle = readHandle(typed);
   if (handle !== undefined) {
     const found = await services.readModel.userByHandle(handle);

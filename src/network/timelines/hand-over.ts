@@ -1,7 +1,7 @@
-import type { LogId, PostId, UserId } from '../../events/ids.ts';
-import { positionOf } from '../../events/position.ts';
+import type { LogId, UserId } from '../../events/ids.ts';
+import type { PostId } from '../posts/ids.ts';
+import { placeText, positionOf, positionOrNull } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
-import { placeText, positionOrNull } from '../../projections/places.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { ChangesHandOver, GoneEntry, HandOver } from '../read-model.ts';

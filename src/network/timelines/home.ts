@@ -1,10 +1,11 @@
 import type { LogId, UserId } from '../../events/ids.ts';
 import { readPage } from '../../projections/pages.ts';
-import type { List } from '../../projections/pages.ts';
+import type { List, Page, PageRange } from '../../projections/pages.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { Page, PageRange, PostRow } from '../read-model.ts';
+import type { PostRow } from '../read-model.ts';
 import { hiddenFrom, isInHidden, isAway, showsNobodyUnwanted, showsNobodyHidden } from '../blocks/hidden.ts';
 import { entryRows } from '../rows.ts';
+import { live } from '../live-schema.ts';
 
 // THE RULES OF THE HOME TIMELINE. Whether an entry shows depends on the entry, and on whom the viewer follows, mutes and blocks; never on other
 // entries. `pushes/home-rules.ts` says the same for pushes, and a test holds the two against each other.
@@ -48,7 +49,7 @@ export function homeEntries(viewer: string, condition: string, from = 'present')
 function homeList(name: string, from?: string): List {
   return {
     name,
-    projection: 'network',
+    schema: live,
     with: `${homeWith('$3')},`,
     entries: (condition) => homeEntries('$3', condition, from),
     page: ({ condition, order, limit }) => `${homeEntries('$3', condition, from)} order by place ${order} limit ${limit}`,

@@ -1,17 +1,19 @@
-import type { LogId, PostId, UserId } from '../../events/ids.ts';
+import type { LogId, UserId } from '../../events/ids.ts';
+import type { PostId } from '../posts/ids.ts';
 import { readPage, readPages } from '../../projections/pages.ts';
-import type { List } from '../../projections/pages.ts';
+import type { List, Page, PageRange } from '../../projections/pages.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { Page, PageRange, PostRow, ProfileFilter } from '../read-model.ts';
+import type { PostRow, ProfileFilter } from '../read-model.ts';
 import { hiddenFrom, isBlocked, showsNobodyHidden } from '../blocks/hidden.ts';
 import { entryRows } from '../rows.ts';
+import { live } from '../live-schema.ts';
 
 // Lists of entries: (place, post_id, reposted_by). A post stands at its own place, a repost, like or bookmark at that of its event.
 
 /** `$3` is who looks; null when nobody is signed in. */
 const everybody: List = {
   name: 'public-timeline',
-  projection: 'network',
+  schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
   entries: (condition) => `
     select place, id as post_id, null::uuid as reposted_by from network4.posts where not unlisted and ${showsNobodyHidden('$3::uuid')} and ${condition}`,
@@ -24,7 +26,7 @@ export function readPublicTimeline(session: Session, logId: LogId, viewer: UserI
 /** `$4` is the tag. */
 const withHashtag: List = {
   name: 'hashtag-timeline',
-  projection: 'network',
+  schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
   entries: (condition) => `
     select place, post_id, null::uuid as reposted_by from network4.hashtags
@@ -44,7 +46,7 @@ export function readHashtagTimeline(
 /** What `$3` likes, or has bookmarked. */
 const marked = (table: 'likes' | 'bookmarks'): List => ({
   name: table,
-  projection: 'network',
+  schema: live,
   entries: (condition) => `
     select place, post_id, null::uuid as reposted_by from network4.${table}
     where user_id = $3 and exists (select from network4.posts where posts.id = post_id and not ${isBlocked('$3', 'posts.author_id')})
@@ -65,7 +67,7 @@ export function readMarkedPosts(
 /** What `owner` posts and reposts, as `$4` sees it. */
 const profile = ({ replies, reposts }: ProfileFilter): List => ({
   name: `user-timelines${replies ? ' replies' : ''}${reposts ? ' reposts' : ''}`,
-  projection: 'network',
+  schema: live,
   entries(condition) {
     const own = `select place, id as post_id, null::uuid as reposted_by from network4.posts
       where author_id = owner.id ${replies ? '' : 'and in_reply_to is null'} and ${condition}`;
@@ -92,7 +94,7 @@ export function readUserTimelines(
 /** Direct answers to the post `owner`, as `$4` sees them. */
 const answers: List = {
   name: 'replies',
-  projection: 'network',
+  schema: live,
   entries: (condition) => `
     select place, post_id, null::uuid as reposted_by from network4.replies
     where parent_id = owner.id and exists (select from network4.posts where posts.id = post_id and not ${isBlocked('$4::uuid', 'posts.author_id')})

@@ -1,6 +1,6 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { positionOf } from '../../events/position.ts';
-import { openCommitSource } from '../runner/commit-source.ts';
+import { openCommitSource } from '../runner/apply.ts';
 
 /** Events of one transaction of a replay: more would only grow old in memory before they are written. */
 export const eventsPerReplayBatchMax = 4_096;

@@ -1,6 +1,5 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import { applyOrHalve, isForRows, writeUpTo } from '../runner/apply.ts';
-import { createPredecessorCheck } from '../runner/chain-check.ts';
+import { applyOrHalve, createPredecessorCheck, isForRows, writeUpTo } from '../runner/apply.ts';
 import type { Database } from '../postgres/database.ts';
 import type { WriteRows } from '../projection.ts';
 import { eventsPerReplayBatchMax, forEachCommit } from './catch-up.ts';

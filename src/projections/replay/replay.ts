@@ -8,10 +8,8 @@ import { advance, findCheckpoint, replayLock } from '../runner/checkpoints.ts';
 import { DatabaseUnavailable, withoutTimeLimits } from '../postgres/database.ts';
 import type { Database, Session } from '../postgres/database.ts';
 import { migrate } from '../migrate.ts';
-import { commitOfPlace, placeOfEvent } from '../places.ts';
-import { liveSchemas } from '../projection.ts';
-import type { Projection } from '../projection.ts';
-import type { ProjectionName } from '../../network/read-model.ts';
+import { commitOfPlace, placeOfEvent } from '../../events/position.ts';
+import type { Projection, ProjectionName } from '../projection.ts';
 import { forEachCommit } from './catch-up.ts';
 import { compareDigests, digestTable } from './digest.ts';
 import type { TableComparison } from './digest.ts';
@@ -157,7 +155,7 @@ export function rollback(
     const signal = options.signal ?? new AbortController().signal;
     const kept: { projection: Projection; held: Held }[] = [];
     for (const projection of projections) {
-      const schema = `${liveSchemas[projection.name]}_old` as const;
+      const schema = `${projection.schema}_old` as const;
       const old = await findCheckpoint(database, schema);
       if (old === undefined) throw new Error(`${projection.name}: there are no rows from before a replay to roll back to`);
       if (old.version !== projection.version) {

@@ -12,8 +12,9 @@ import {
 import type { Checkpoint } from '../runner/checkpoints.ts';
 import type { Database, Session } from '../postgres/database.ts';
 import { refuseSchemasOfOthers } from '../owner.ts';
-import { commitOfPlace } from '../places.ts';
-import { inSchema, liveSchemas, tableSql } from '../projection.ts';
+import { commitOfPlace } from '../../events/position.ts';
+import { inSchema } from '../tables/table-sql.ts';
+import { tableSql } from '../projection.ts';
 import type { Loader, Projection, SchemaName } from '../projection.ts';
 import { digestTable } from './digest.ts';
 import type { TableDigest } from './digest.ts';
@@ -38,14 +39,14 @@ export interface Shadow {
 
 /** Cleans up after a replay that was killed, makes an empty shadow, and begins to read the live rows at their checkpoint, in one snapshot. */
 export async function beginShadow(database: Database, projection: Projection, log: EventLog): Promise<Shadow> {
-  const schema: SchemaName = `${liveSchemas[projection.name]}_shadow`;
+  const schema: SchemaName = `${projection.schema}_shadow`;
   await database.transaction({}, async (session) => {
     await lockSchemas(session);
     await refuseDatabaseOfAnotherLog(session, log.id);
     // Told now, and not after everything was loaded: the swap needs the name for what is live.
-    await refuseForeignSchema(session, `${liveSchemas[projection.name]}_old`);
-    await refuseSchemasOfOthers(session, liveSchemas[projection.name]);
-    await forgetDropped(session, liveSchemas[projection.name]);
+    await refuseForeignSchema(session, `${projection.schema}_old`);
+    await refuseSchemasOfOthers(session, projection.schema);
+    await forgetDropped(session, projection.schema);
     await dropSchema(session, schema);
     await createSchema(
       session,
@@ -82,13 +83,13 @@ async function readLive(
   let digests: Promise<readonly TableDigest[]>;
   const live = await new Promise<{ checkpoint: Checkpoint | undefined; isClean: boolean }>((resolve, reject) => {
     digests = database.transaction({ isolation: 'repeatable read', readOnly: true }, async (session) => {
-      const checkpoint = await findCheckpoint(session, liveSchemas[projection.name]);
+      const checkpoint = await findCheckpoint(session, projection.schema);
       const isOurs = checkpoint !== undefined && checkpoint.place !== null && checkpoint.version === projection.version;
-      const isClean = !isOurs || !(await projection.cleanUp?.isNeeded(session, liveSchemas[projection.name]));
+      const isClean = !isOurs || !(await projection.cleanUp?.isNeeded(session, projection.schema));
       resolve({ checkpoint, isClean });
       const comparable = isOurs && isClean;
       const found: TableDigest[] = [];
-      if (comparable) for (const { name } of projection.tables) found.push(await digestTable(session, liveSchemas[projection.name], name));
+      if (comparable) for (const { name } of projection.tables) found.push(await digestTable(session, projection.schema, name));
       return found;
     });
     // Whoever compares sees the failure again; a load that fails first must not leave it unseen.
@@ -145,7 +146,7 @@ export async function fewAtOnce<T, Result>(items: readonly T[], work: (item: T) 
 export async function dropShadow(database: Database, projection: Projection): Promise<void> {
   await database.transaction({}, async (session) => {
     await lockSchemas(session);
-    await dropSchema(session, `${liveSchemas[projection.name]}_shadow`);
+    await dropSchema(session, `${projection.schema}_shadow`);
   });
 }
 

@@ -4,7 +4,6 @@ import { giveToOwner } from '../owner.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { Database, Session } from '../postgres/database.ts';
 import { databaseLockMs } from '../postgres/pg-database.ts';
-import { liveSchemas } from '../projection.ts';
 import type { Projection, SchemaName } from '../projection.ts';
 import { dropSchema } from './shadow.ts';
 
@@ -25,7 +24,7 @@ export async function swapIn(
   incoming: 'shadow' | 'old',
   bringUpTo: (session: Session, place: string | null) => Promise<void>,
 ): Promise<void> {
-  const name = liveSchemas[projection.name];
+  const name = projection.schema;
   await database.transaction({}, async (session) => {
     await lockSchemas(session);
     const [live] = await session.query<{ place: string | null; epoch: string; generation: string }>({

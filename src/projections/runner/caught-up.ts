@@ -1,7 +1,8 @@
 import type { Clock } from '../../clock.ts';
 import { comparePositions } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
-import type { ProjectionName, ReadModel } from '../../network/read-model.ts';
+import type { ProjectionName } from '../projection.ts';
+import type { Positions } from './checkpoints.ts';
 
 /** A projection that has stood still for a while is asked again after a sixteenth of that time. So polls get rarer. */
 const caughtUpQuietShare = 16;
@@ -36,7 +37,7 @@ interface Waiter {
   readonly answer: (reached: boolean) => void;
 }
 
-export function createCaughtUp(options: { readModel: Pick<ReadModel, 'position'>; clock: Clock }): CaughtUp {
+export function createCaughtUp(options: { readModel: Positions; clock: Clock }): CaughtUp {
   const { readModel, clock } = options;
   /** Undefined while the database is lost. Each connection to it gets a new map, so that late answers of the old one change nothing. */
   let known: Map<ProjectionName, Position> | undefined = new Map();

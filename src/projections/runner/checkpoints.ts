@@ -2,12 +2,13 @@ import { confirmedEnd } from '../../events/confirmed-end.ts';
 import { LogCorrupt } from '../../events/event-log.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import type { LogId } from '../../events/ids.ts';
-import { positionOf } from '../../events/position.ts';
+import { positionOf, positionOrNull } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import type { Database, Session } from '../postgres/database.ts';
 import { giveToOwner } from '../owner.ts';
-import { inSchema, liveSchemas, outdatedSchemas, tableSql } from '../projection.ts';
-import type { Projection, SchemaName } from '../projection.ts';
+import { inSchema } from '../tables/table-sql.ts';
+import { tableSql } from '../projection.ts';
+import type { Projection, ProjectionName, SchemaName } from '../projection.ts';
 
 /** A row of `starling.checkpoints`. */
 export interface Checkpoint {
@@ -61,18 +62,22 @@ export async function refuseDatabaseOfAnotherLog(session: Session, logId: LogId)
  * Before anything is appended: once the log has grown past rows that are ahead of it, other commits stand where theirs stood, and nothing could tell.
  * @throws {DatabaseOfAnotherLog} @throws {DatabaseAheadOfLog} with the cure.
  */
-export async function refuseDatabaseOfOtherHistory(session: Session, log: EventLog): Promise<void> {
+export async function refuseDatabaseOfOtherHistory(session: Session, log: EventLog, projections: readonly Projection[]): Promise<void> {
   await refuseDatabaseOfAnotherLog(session, log.id);
-  const lost = await findLostEnd(session, log);
+  const lost = await findLostEnd(session, log, projections);
   if (lost !== undefined) throw lost;
 }
 
 /** What is wrong, with the cure, where the log ends before the rows do. @throws {DatabaseUnavailable} @throws {LogUnavailable} */
-export async function findLostEnd(session: Session, log: EventLog): Promise<DatabaseAheadOfLog | undefined> {
+export async function findLostEnd(
+  session: Session,
+  log: EventLog,
+  projections: readonly Projection[],
+): Promise<DatabaseAheadOfLog | undefined> {
   const [furthest] = await session.query<{ place: string | null }>({
     name: 'find furthest checkpoint',
     text: 'select max(place) as place from starling.checkpoints where projection = any($1)',
-    values: [Object.values(liveSchemas)],
+    values: [projections.map(({ schema }) => schema)],
   });
   if (furthest?.place == null) return undefined;
   const shown = positionOf(log.id, furthest.place);
@@ -146,12 +151,12 @@ export async function lockSchemas(session: Session): Promise<void> {
 }
 
 /** Drops the rows of older versions. Only for a cluster in which no node reads them any more. */
-export async function dropOutdated(database: Database): Promise<void> {
+export async function dropOutdated(database: Database, projections: readonly Projection[]): Promise<void> {
   await database.transaction({}, async (session) => {
     await lockSchemas(session);
     const found = await session.query<{ projection: string }>({
       text: 'delete from starling.checkpoints where projection = any($1) returning projection',
-      values: [outdatedSchemas],
+      values: [projections.flatMap(({ formerSchemas = [] }) => formerSchemas).flatMap((name) => [name, `${name}_shadow`, `${name}_old`])],
     });
     for (const { projection } of found) await session.query({ text: `drop schema if exists ${projection} cascade` });
   });
@@ -165,10 +170,10 @@ export async function ensureLive(database: Database, projection: Projection, log
 async function ensure(session: Session, projection: Projection, logId: LogId): Promise<void> {
   await lockSchemas(session);
   await refuseDatabaseOfAnotherLog(session, logId);
-  await forgetDropped(session, liveSchemas[projection.name]);
-  const found = await findCheckpoint(session, liveSchemas[projection.name]);
+  await forgetDropped(session, projection.schema);
+  const found = await findCheckpoint(session, projection.schema);
   if (found === undefined) {
-    await createSchema(session, projection, liveSchemas[projection.name], logId, projection.tables.map(tableSql));
+    await createSchema(session, projection, projection.schema, logId, projection.tables.map(tableSql));
   } else if (found.version !== projection.version) {
     throw new ProjectionOutdated(
       `the rows of ${projection.name} are of version ${found.version}, this Starling makes version ${projection.version}: run "npx starling replay ${projection.name}"`,
@@ -185,12 +190,12 @@ export async function claim(database: Database, projection: Projection, logId: L
     await ensure(session, projection, logId);
     const leased = await session.query({
       text: 'select from starling.leases where projection = $1 and node_id = $2 for share',
-      values: [liveSchemas[projection.name], nodeId],
+      values: [projection.schema, nodeId],
     });
     if (leased.length === 0) return undefined;
     const rows = await session.query<Checkpoint>({
       text: 'update starling.checkpoints set epoch = epoch + 1 where projection = $1 returning *',
-      values: [liveSchemas[projection.name]],
+      values: [projection.schema],
     });
     return rows[0]!;
   });
@@ -207,7 +212,7 @@ export async function claimAgain(
   nodeId: string,
   claimed: Checkpoint,
 ): Promise<Checkpoint | undefined> {
-  const now = await findCheckpoint(database, liveSchemas[projection.name]);
+  const now = await findCheckpoint(database, projection.schema);
   if (now?.epoch === claimed.epoch) return now;
   // Each swap and each claim raises the epoch by one, and only a swap raises the generation.
   const swaps = now === undefined ? 0n : BigInt(now.generation) - BigInt(claimed.generation);
@@ -228,4 +233,14 @@ export async function advance(
     values: [held.projection, held.epoch, from, to],
   });
   if (moved.length === 0) throw new FenceLost(`${held.projection}: somebody else has taken it over`);
+}
+
+export interface Positions {
+  /** The checkpoint of a projection: every event up to it is applied; null before the first. */
+  position(projection: ProjectionName): Promise<Position | null>;
+}
+
+export function positionsOf(session: Session, logId: LogId, projections: readonly Projection[]): Positions {
+  const schemas = new Map(projections.map(({ name, schema }) => [name, schema]));
+  return { position: async (name) => positionOrNull(logId, (await findCheckpoint(session, schemas.get(name)!))?.place ?? null) };
 }

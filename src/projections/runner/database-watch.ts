@@ -4,7 +4,7 @@ import type { CaughtUp } from './caught-up.ts';
 import { createRarely } from '../../rarely.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { Database } from '../postgres/database.ts';
-import { retryMsAfter } from './pause.ts';
+import { retryMsAfter } from './apply.ts';
 import type { RunningProjection } from './runner.ts';
 
 /** How often the tables are looked for: somebody may drop them while the connection stays. */

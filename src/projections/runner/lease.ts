@@ -2,7 +2,7 @@ import type { Clock } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { Database } from '../postgres/database.ts';
-import type { LiveSchema } from '../projection.ts';
+import type { SchemaName } from '../projection.ts';
 
 // One node at a time applies a projection: the one that holds its lease (Gray and Cheriton, 1989). If two ever did, the epochs of the checkpoints would
 // refuse one of them.
@@ -40,7 +40,7 @@ export interface Lease {
 export interface LeaseOptions {
   readonly database: Database;
   /** The schema of the rows. Those of another version have a lease of their own. */
-  readonly projection: LiveSchema;
+  readonly projection: SchemaName;
   /** The version of this node's code. Rows of another version are left to nodes that have it. */
   readonly version: number;
   readonly nodeId: string;

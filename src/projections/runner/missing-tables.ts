@@ -2,7 +2,6 @@ import type { LogId } from '../../events/ids.ts';
 import type { Logger } from '../../logger.ts';
 import { migrate } from '../migrate.ts';
 import type { Database } from '../postgres/database.ts';
-import { liveSchemas } from '../projection.ts';
 import type { Projection } from '../projection.ts';
 import { ensureLive } from './checkpoints.ts';
 
@@ -15,7 +14,7 @@ export async function makeMissingTables(
     name: 'find missing tables',
     text: `select to_regclass('starling.checkpoints') is null
              or exists (select from unnest($1::text[]) as live (name) where to_regnamespace(name) is null) as missing`,
-    values: [Object.values(liveSchemas)],
+    values: [projections.map(({ schema }) => schema)],
   });
   if (!found!.missing) return false;
   logger.warn({}, 'the database has lost its tables: they are made again, and the read models are built from the log');

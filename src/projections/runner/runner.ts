@@ -1,18 +1,25 @@
 import { LogEndLost, LogUnavailable } from '../../events/event-log.ts';
 import type { RecordedCommit } from '../../events/event-log.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
-import type { ProjectionName } from '../../network/read-model.ts';
-import { applyCommits, cleanUpStep } from './apply.ts';
-import type { Held } from './apply.ts';
+import type { ProjectionName } from '../projection.ts';
+import {
+  applyCommits,
+  cleanUpStep,
+  countApplied,
+  createRunner,
+  openCommitSource,
+  rest,
+  restMsAfter,
+  retryMsAfter,
+  showLag,
+  standAt,
+  statusOf,
+} from './apply.ts';
+import type { Held, ProjectionOptions, Runner } from './apply.ts';
 import { claim, claimAgain, ensureLive, FenceLost, findCheckpoint, ProjectionOutdated } from './checkpoints.ts';
-import { openCommitSource } from './commit-source.ts';
 import { acquireLease, leaseRenewMs } from './lease.ts';
 import type { Lease } from './lease.ts';
-import { rest, restMsAfter, retryMsAfter } from './pause.ts';
-import { countApplied, createRunner, showLag, standAt, statusOf } from './runner-state.ts';
-import type { ProjectionOptions, Runner } from './runner-state.ts';
 import type { ProjectionStatus } from './statuses.ts';
-import { liveSchemas } from '../projection.ts';
 
 // A projection turns the events of the log into rows, each event exactly once: a transaction writes rows together with the checkpoint, which says how
 // far they go, and only the node that claimed the checkpoint last can move it. Nothing is ever skipped.
@@ -105,7 +112,7 @@ function askForLease(runner: Runner): Promise<Lease | undefined> {
   const describe = () => ({ eventsPerSecond: runner.rate.perSecond(), stoppedBy: runner.stoppedBy });
   return acquireLease({
     database,
-    projection: liveSchemas[projection.name],
+    projection: projection.schema,
     version: projection.version,
     nodeId,
     clock,
@@ -136,7 +143,7 @@ async function follow(runner: Runner): Promise<State> {
   const { projection, database, log, clock, looking, isAwaited = () => true } = runner;
   const until = AbortSignal.any([runner.stopping.signal, runner.lease!.lost, looking.signal]);
   const { epoch, place } = runner.claimed!;
-  const held: Held = { schema: liveSchemas[projection.name], epoch, place };
+  const held: Held = { schema: projection.schema, epoch, place };
   const source = openCommitSource(log, runner.position ?? 'start', { readAheadEvents: 2 * eventsPerBatchMax, signal: until });
   const { after } = projection.cleanUp ?? {};
   let isClean = after === undefined;
@@ -149,8 +156,7 @@ async function follow(runner: Runner): Promise<State> {
       if (commits === undefined) return looking.signal.aborted ? look : leave;
       if (after !== undefined && commits.some((commit) => commit.events.some(({ type }) => type === after))) isClean = false;
       const events = await apply(runner, held, commits);
-      if (source.waiting() < eventsPerBatchMax)
-        await rest(clock, () => restMsAfter(projection.name, events, isAwaited(projection.name)), until);
+      if (source.waiting() < eventsPerBatchMax) await rest(clock, () => restMsAfter(projection, events, isAwaited(projection.name)), until);
     }
   } finally {
     source.close();
@@ -202,7 +208,7 @@ async function stopped(runner: Runner, isCured = async () => false): Promise<Sta
   const until = AbortSignal.any([runner.stopping.signal, lease.lost, runner.looking.signal]);
   await lease.report();
   const isSwapped = () =>
-    findCheckpoint(database, liveSchemas[projection.name]).then(
+    findCheckpoint(database, projection.schema).then(
       (now) => now?.epoch !== claimed?.epoch,
       () => false,
     );

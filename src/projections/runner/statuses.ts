@@ -1,14 +1,11 @@
 import { replayLock } from './checkpoints.ts';
 import { LogCorrupt } from '../../events/event-log.ts';
 import type { EventLog } from '../../events/event-log.ts';
-import { comparePositions } from '../../events/position.ts';
+import { comparePositions, positionOrNull } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import type { Database } from '../postgres/database.ts';
 import { isMissingTable } from '../postgres/failures.ts';
-import { positionOrNull } from '../places.ts';
-import type { ProjectionName } from '../../network/read-model.ts';
-import { projectionNames } from '../../network/read-model.ts';
-import { liveSchemas } from '../projection.ts';
+import type { Projection, ProjectionName } from '../projection.ts';
 
 /** The most events of a lag that are counted, where commits are not numbered one after another. */
 const lagCountedMax = 10_000;
@@ -33,10 +30,10 @@ export interface ProjectionStatus {
 }
 
 /** Of one projection. While the database or the log is away, nothing is known of it. */
-export async function readProjectionStatus(database: Database, log: EventLog, name: ProjectionName): Promise<ProjectionStatus> {
-  const statuses = await readProjectionStatuses(database, log).catch(() => []);
+export async function readProjectionStatus(database: Database, log: EventLog, projection: Projection): Promise<ProjectionStatus> {
+  const statuses = await readProjectionStatuses(database, log, [projection]).catch(() => []);
   const unknown = {
-    name,
+    name: projection.name,
     position: null,
     lagEvents: 0,
     eventsPerSecond: 0,
@@ -45,7 +42,7 @@ export async function readProjectionStatus(database: Database, log: EventLog, na
     waitsFor: null,
     heldBy: null,
   };
-  return statuses.find((status) => status.name === name) ?? unknown;
+  return statuses[0] ?? unknown;
 }
 
 interface StatusRow {
@@ -58,9 +55,13 @@ interface StatusRow {
   readonly stopped_by: string | null;
 }
 
-/** Of all projections, in the order of `projectionNames`. @throws {DatabaseUnavailable} @throws {LogUnavailable} */
-export async function readProjectionStatuses(database: Database, log: EventLog): Promise<ProjectionStatus[]> {
-  const rows = await readRows(database);
+/** In their order. @throws {DatabaseUnavailable} @throws {LogUnavailable} */
+export async function readProjectionStatuses(
+  database: Database,
+  log: EventLog,
+  projections: readonly Projection[],
+): Promise<ProjectionStatus[]> {
+  const rows = await readRows(database, projections);
   const tail = (await log.tail())?.position;
   return Promise.all(
     rows.map(async (row) => {
@@ -79,7 +80,7 @@ export async function readProjectionStatuses(database: Database, log: EventLog):
   );
 }
 
-async function readRows(database: Database): Promise<StatusRow[]> {
+async function readRows(database: Database, projections: readonly Projection[]): Promise<StatusRow[]> {
   try {
     return await database.query<StatusRow>({
       text: `select name, place, node_id, coalesce(expires_at >= clock_timestamp(), false) as held, coalesce(events_per_second, 0) as events_per_second,
@@ -87,12 +88,12 @@ async function readRows(database: Database): Promise<StatusRow[]> {
              from unnest($1::text[], $2::text[]) with ordinality as names (name, schema, number)
                left join starling.checkpoints on checkpoints.projection = schema left join starling.leases on leases.projection = schema
              order by number`,
-      values: [projectionNames, projectionNames.map((name) => liveSchemas[name])],
+      values: [projections.map(({ name }) => name), projections.map(({ schema }) => schema)],
     });
   } catch (cause) {
     if (!isMissingTable(cause)) throw cause;
     const none = { place: null, node_id: null, held: false, events_per_second: 0, rebuilding: false, stopped_by: null };
-    return projectionNames.map((name) => ({ name, ...none }));
+    return projections.map(({ name }) => ({ name, ...none }));
   }
 }
 

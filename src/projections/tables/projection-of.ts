@@ -1,28 +1,21 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import { userOfStream } from '../../events/ids.ts';
-import type { Statement } from '../postgres/database.ts';
-import { placeOfEvent } from '../places.ts';
+import type { Session, Statement } from '../postgres/database.ts';
+import { placeOfEvent } from '../../events/position.ts';
 import type { Loader, Projection, SchemaName } from '../projection.ts';
-import { countAllSql, countsOf } from './count-rows.ts';
-import { createAppend } from './append-rows.ts';
-import { createRowFold } from './row-changes.ts';
-import type { RowChanges } from './row-changes.ts';
+import { countAllSql, countsOf, createAppend, writeRows } from './table-sql.ts';
+import type { ByEvent, EventAbout, Row, RowChanges, Table } from './table.ts';
 import { sqlOf } from './table.ts';
-import type { Table } from './table.ts';
-import { writeRows } from './write-rows.ts';
+import type { DomainEvent } from '../../events/event-types.ts';
 
 /** A projection of declared tables. They are written in this order: a table that counts rows of others stands before them. */
 export function projectionOf({
-  name,
-  version,
   tables,
-  cleanUp,
-}: Pick<Projection, 'name' | 'version' | 'cleanUp'> & { readonly tables: readonly Table[] }): Projection {
+  ...about
+}: Omit<Projection, 'tables' | 'write' | 'startLoad'> & { readonly tables: readonly Table[] }): Projection {
   const counts = countsOf(tables);
   return {
-    name,
-    version,
-    ...(cleanUp && { cleanUp }),
+    ...about,
     tables: tables.map((table) => ({ ...sqlOf(table), indexedAfterLoad: table.appendedByReplay ?? false })),
     write: async (session, schema, commits) => {
       const fold = createFold(tables);
@@ -74,4 +67,83 @@ function createFold(tables: readonly Table[]) {
     take: (statementsOf: (table: Table, changes: RowChanges) => Statement[]): Statement[] =>
       folds.flatMap(({ table, rows }) => statementsOf(table, rows.take())),
   };
+}
+
+export interface RowFold {
+  /** In the order of the log. */
+  add(event: DomainEvent, about: EventAbout): void;
+  /** What came since the last call. */
+  take(): RowChanges;
+}
+
+type AddedRow = { -readonly [Column in keyof Row]: Row[Column] };
+
+export function createRowFold({ key, addedBy, removedBy, keepsRemovedIn, changedBy }: Table): RowFold {
+  const [first, ...others] = key as [string, ...string[]];
+  const keyOf = (row: Row): string => others.reduce((text, column) => `${text} ${row[column]}`, `${row[first]}`);
+  let removed: Row[] = [];
+  let added = new Map<string, AddedRow>();
+  let changed = new Map<string, Row>();
+
+  /** What was added in this batch is left out, and removed all the same: this batch may have been applied before. */
+  const remove = (match: Row, place: number) => {
+    removed.push({ ...match, place });
+    const columns = Object.keys(match);
+    const candidates = key.every((column) => column in match) ? [keyOf(match)] : [...added.keys()];
+    for (const candidate of candidates) {
+      const row = added.get(candidate);
+      if (row === undefined || !columns.every((column) => row[column] === match[column])) continue;
+      if (keepsRemovedIn === undefined) added.delete(candidate);
+      else row[keepsRemovedIn] ??= place;
+    }
+  };
+
+  const append = (row: Row, place: number) => {
+    // Made for us alone: a copy of each row would cost a replay a tenth.
+    const placed: AddedRow = Object.assign(row, { place });
+    const id = keyOf(placed);
+    if (!added.has(id)) added.set(id, placed);
+  };
+
+  const change = (row: Row, place: number) => {
+    changed.set(keyOf(row), { ...changed.get(keyOf(row)), ...row, place });
+  };
+
+  return {
+    add(event, about) {
+      const { place } = about;
+      forEachRow(removedBy, event, about, (match) => remove(match, place));
+      forEachRow(addedBy, event, about, (row) => append(row, place));
+      forEachRow(changedBy, event, about, (row) => change(row, place));
+    },
+    take() {
+      const changes = { removed, added: [...added.values()], changed: [...changed.values()] };
+      removed = [];
+      added = new Map();
+      changed = new Map();
+      return changes;
+    },
+  };
+}
+
+function forEachRow(by: ByEvent<Row | readonly Row[]> | undefined, event: DomainEvent, about: EventAbout, take: (row: Row) => void): void {
+  // Each function takes the events of its own type, which TypeScript cannot follow here.
+  const rows = (by?.[event.type] as ((event: DomainEvent, about: EventAbout) => Row | readonly Row[]) | undefined)?.(event, about);
+  if (Array.isArray(rows)) for (const row of rows as readonly Row[]) take(row);
+  else if (rows !== undefined) take(rows as Row);
+}
+
+/** Carries out what events remove and change, with all counts, and adds nothing: they stand in no log. */
+export async function takeAway(
+  session: Session,
+  schema: SchemaName,
+  tables: readonly Table[],
+  events: readonly { readonly event: DomainEvent; readonly about: EventAbout }[],
+): Promise<void> {
+  const counts = countsOf(tables);
+  for (const table of tables) {
+    const fold = createRowFold(table);
+    for (const { event, about } of events) fold.add(event, about);
+    for (const statement of writeRows(schema, table, { ...fold.take(), added: [] }, counts)) await session.query(statement);
+  }
 }

@@ -1,4 +1,4 @@
-import type { DomainEvent, EventType } from '../../network/events.ts';
+import type { DomainEvent, EventType } from '../../events/event-types.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { TableSql } from '../projection.ts';
 
@@ -33,7 +33,7 @@ export interface Table<Columns extends ColumnTypes = ColumnTypes, Whole = Row, P
   /** The key of a row and its new values. What an event says again for a row that is newer changes nothing. */
   readonly changedBy?: ByEvent<Part | readonly Part[]>;
   /**
-   * `{ 'users.post_count': 'author_id' }`: each row counts there, for the user whose id is in this column. An index must begin with the column.
+   * `{ 'users.game_count': 'player_id' }`: each row counts there, for the user whose id is in this column. An index must begin with the column.
    * A table cannot count its own rows this way, since a statement does not see the rows that it adds.
    */
   readonly countedIn?: Readonly<Record<`${string}.${string}`, keyof Columns & string>>;
@@ -82,4 +82,11 @@ export function sqlOf({ name, columns, key, indexes = {}, uniqueIndexes = {}, fi
     ],
     key: `alter table schema.${name} add primary key using index ${name}_pkey`,
   };
+}
+
+/** What the events of a batch come to for one table. Carried out in this order. */
+export interface RowChanges {
+  readonly removed: readonly Row[];
+  readonly added: readonly Row[];
+  readonly changed: readonly Row[];
 }

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { Command } from '../../../src/network/commands.ts';
+import type { Command } from '../../../src/actors/decider.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { formatPosition } from '../../../src/events/position.ts';
 import { eventually } from '../../support/wait-for.ts';

@@ -12,6 +12,7 @@ import { eventually } from '../../support/wait-for.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
 import { compiledAfter } from '../../../src/gateway/graphql/compiled-operations.ts';
+import { networkApi } from '../../../src/network/api.ts';
 
 let system: System;
 beforeAll(async () => (system = await startSystem()));
@@ -364,7 +365,10 @@ describe('beside GraphQL', () => {
 
   test('a node that is behind is not ready, and says what it waits for', async () => {
     const details = { projections: { network: { behindBy: 7 } } };
-    const gateway = await createGateway(system.services, { schema: createSchema(), ready: async () => ({ ready: false, details }) });
+    const gateway = await createGateway(system.services, {
+      schema: createSchema(networkApi),
+      ready: async () => ({ ready: false, details }),
+    });
     const { url } = await gateway.listen({ host: '127.0.0.1', port: 0 });
     const response = await fetch(`${url}/readyz`);
     expect([response.status, await response.json()]).toEqual([503, { status: 'not ready', ...details }]);
@@ -372,7 +376,10 @@ describe('beside GraphQL', () => {
   });
 
   test('a port that is taken is named, with the cure', async () => {
-    const gateway = await createGateway(system.services, { schema: createSchema(), ready: async () => ({ ready: true, details: {} }) });
+    const gateway = await createGateway(system.services, {
+      schema: createSchema(networkApi),
+      ready: async () => ({ ready: true, details: {} }),
+    });
     const port = Number(new URL(system.url).port);
     await expect(gateway.listen({ host: '127.0.0.1', port })).rejects.toThrow(
       `Port ${port} of 127.0.0.1 is taken by another program. Choose another port, or stop that program.`,
@@ -410,7 +417,7 @@ describe('beside GraphQL', () => {
 test('who sends a request slowly, or does not read its answer, is not waited for', async () => {
   let timeouts: object = {};
   const gateway = await createGateway(system.services, {
-    schema: createSchema(),
+    schema: createSchema(networkApi),
     ready: async () => ({ ready: true, details: {} }),
     attach: ({ headersTimeout, requestTimeout, keepAliveTimeout, timeout, maxConnections }) => {
       timeouts = { headersTimeout, requestTimeout, keepAliveTimeout, timeout, bounded: maxConnections > 0 };
@@ -424,7 +431,7 @@ test('who sends a request slowly, or does not read its answer, is not waited for
 test('an answer that nobody reads is given up', async () => {
   let given: Server | undefined;
   const gateway = await createGateway(system.services, {
-    schema: createSchema(),
+    schema: createSchema(networkApi),
     ready: async () => ({ ready: true, details: {} }),
     attach(server) {
       // Two minutes, for a test.
@@ -449,7 +456,7 @@ test('an answer that nobody reads is given up', async () => {
 test('a body in chunks of one byte each takes little memory, and is read', async () => {
   let received = () => 0;
   const gateway = await createGateway(system.services, {
-    schema: createSchema(),
+    schema: createSchema(networkApi),
     ready: async () => ({ ready: true, details: {} }),
     attach(server) {
       server.on('connection', (socket) => (received = () => socket.bytesRead));
@@ -503,7 +510,7 @@ async function startHeld() {
       },
     },
   };
-  const gateway = await createGateway(services, { schema: createSchema(), ready: async () => ({ ready: true, details: {} }) });
+  const gateway = await createGateway(services, { schema: createSchema(networkApi), ready: async () => ({ ready: true, details: {} }) });
   const { url, port } = await gateway.listen({ host: '127.0.0.1', port: 0 });
   return { gateway, url, port, begun, release };
 }
@@ -525,7 +532,12 @@ test('a gateway that closes lets running requests finish', async () => {
 
 test('a gateway that closes is not ready at once, and takes new connections until the balancer has noticed', async () => {
   const clock = createManualClock();
-  const options = { schema: createSchema(), ready: async () => ({ ready: true, details: {} }), stopDelayMs: 10_000, keepAliveMs: 620_000 };
+  const options = {
+    schema: createSchema(networkApi),
+    ready: async () => ({ ready: true, details: {} }),
+    stopDelayMs: 10_000,
+    keepAliveMs: 620_000,
+  };
   let keepAlive = 0;
   const attach = ({ keepAliveTimeout }: Server) => {
     keepAlive = keepAliveTimeout;

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { parseTrustedProxies } from '../../../src/gateway/http/client-address.ts';
+import { parseTrustedProxies } from '../../../src/gateway/http/asker.ts';
 import { apiError } from '../../../src/gateway/errors.ts';
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
@@ -7,6 +7,7 @@ import { limits } from '../../../src/limits.ts';
 import { gqlAnswer } from '../../support/graphql-client.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
+import { networkApi } from '../../../src/network/api.ts';
 
 let system: System;
 beforeAll(async () => (system = await startSystem()));
@@ -245,7 +246,7 @@ test('a log-in whose password nobody had time to look at is not counted', async 
   const verify: typeof passwords.verify = (...what) =>
     busy ? Promise.reject(apiError('OVERLOADED', 'Too many are logging in at the moment. Try again.')) : passwords.verify(...what);
   const services = { ...system.services, passwords: { ...passwords, verify } };
-  const gateway = await createGateway(services, { schema: createSchema(), ready: async () => ({ ready: true, details: {} }) });
+  const gateway = await createGateway(services, { schema: createSchema(networkApi), ready: async () => ({ ready: true, details: {} }) });
   const { url } = await gateway.listen({ host: '127.0.0.1', port: 0 });
   const logIn = (password: string) => gqlAnswer(url, loginDocument, { input: { handle: 'patient', password } });
   busy = false;
@@ -274,7 +275,7 @@ describe('behind a proxy', () => {
   test('that is not trusted, the log names the setting, once', async () => {
     const warn = vi.fn<(fields: object, message: string) => void>();
     const logger = { ...system.services.logger, warn };
-    const options = { schema: createSchema(), ready: async () => ({ ready: true, details: {} }) };
+    const options = { schema: createSchema(networkApi), ready: async () => ({ ready: true, details: {} }) };
     const gateway = await createGateway({ ...system.services, logger }, options);
     const { url } = await gateway.listen({ host: '127.0.0.1', port: 0 });
     for (let time = 0; time < 3; time++) await fetch(`${url}/healthz`, { headers: { 'x-forwarded-for': '198.51.100.1' } });
@@ -284,7 +285,7 @@ describe('behind a proxy', () => {
 
   test('that is trusted, clients are counted, not the proxy and not what they write', async () => {
     const gateway = await createGateway(system.services, {
-      schema: createSchema(),
+      schema: createSchema(networkApi),
       ready: async () => ({ ready: true, details: {} }),
       trustedProxies: parseTrustedProxies(['127.0.0.1']),
     });

@@ -1,11 +1,13 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { GatewayServices } from '../../../src/gateway/context.ts';
+import type { NetworkServices } from '../../../src/network/context.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import { databasePoolSize } from '../../../src/projections/postgres/pg-database.ts';
 import { sendImpatiently } from '../../support/impatient-clients.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
+import { networkApi } from '../../../src/network/api.ts';
+import { networkRoutes } from '../../../src/network/routes.ts';
 
 let system: System;
 beforeAll(async () => (system = await startSystem()));
@@ -17,17 +19,19 @@ const mostPerSecond = (databasePoolSize * 1_000) / heldMs;
 
 async function startSlowGateway() {
   const { database, services } = system;
-  const readModel: GatewayServices['readModel'] = {
+  const readModel: NetworkServices['readModel'] = {
     ...services.readModel,
     async usersById(ids) {
       await database.query({ text: `select pg_sleep(${heldMs / 1_000})` });
       return services.readModel.usersById(ids);
     },
   };
-  const gateway = await createGateway(
-    { ...services, readModel },
-    { schema: createSchema(), ready: async () => ({ ready: true, details: {} }), isDatabaseBusy: () => database.isBusy() },
-  );
+  const gateway = await createGateway({ ...services, readModel } as NetworkServices, {
+    routes: networkRoutes(services),
+    schema: createSchema(networkApi),
+    ready: async () => ({ ready: true, details: {} }),
+    isDatabaseBusy: () => database.isBusy(),
+  });
   return { gateway, url: (await gateway.listen({ host: '127.0.0.1', port: 0 })).url };
 }
 

@@ -12,6 +12,8 @@ import { makeTempDir } from '../../support/temp-dir.ts';
 import type { TempDir } from '../../support/temp-dir.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
+import { networkApi } from '../../../src/network/api.ts';
+import { networkRoutes } from '../../../src/network/routes.ts';
 
 const index = `<!doctype html><html lang="en"><head><meta charset="utf-8" /><title>Starling</title></head>
 <body><div id="app"></div><script type="module" src="./assets/main-1a2b.js"></script></body></html>`;
@@ -31,9 +33,9 @@ beforeAll(async () => {
   await writeFile(join(directory.path, 'assets/main-1a2b.js'), script);
   await writeFile(join(directory.path, 'assets/main-1a2b.js.br'), brotliCompressSync(script));
   gateway = await createGateway(system.services, {
-    schema: createSchema(),
+    schema: createSchema(networkApi),
     ready: async () => ({ ready: true, details: {} }),
-    site: directory.path,
+    routes: networkRoutes(system.services, directory.path),
   });
   ({ url } = await gateway.listen({ host: '127.0.0.1', port: 0 }));
   ({ token } = await system.register('ada'));

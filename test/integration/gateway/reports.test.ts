@@ -9,7 +9,7 @@ import { systemClock } from '../../../src/clock.ts';
 import { limits } from '../../../src/limits.ts';
 import { silentLogger } from '../../../src/logger.ts';
 import type { Node } from '../../../src/node/node.ts';
-import { networkProjection } from '../../../src/network/tables.ts';
+import { networkProjection, projections } from '../../../src/network/tables.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
@@ -22,7 +22,7 @@ const job: JobContext = { signal: new AbortController().signal, report: () => un
 beforeAll(async () => {
   system = await startSystem();
   const { log, database, services } = system;
-  const readSide = { database, readModel: services.readModel, caughtUp: services.caughtUp, projections: [] };
+  const readSide = { database, positions: services.readModel, caughtUp: services.caughtUp, projections, running: [] };
   // As much of a node as these jobs use.
   node = { log, commands: services.commands, readSide } as Partial<Node> as Node;
 });

@@ -1,24 +1,24 @@
 import { createMemorySnapshots } from '../../../src/actors/snapshots/snapshots.ts';
 import { startActorHost } from '../../../src/actors/runtime/host.ts';
 import { beginRun } from '../../../src/actors/cluster/runs.ts';
-import { createCommandClient } from '../../../src/actors/client/send-with-retries.ts';
-import type { CommandClient } from '../../../src/actors/client/command-client.ts';
+import { createCommandClient } from '../../../src/actors/command-client.ts';
+import type { CommandClient } from '../../../src/actors/command-client.ts';
 import { systemClock } from '../../../src/clock.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/events/ids.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { createPostgresAttemptLimits } from '../../../src/gateway/attempts/attempt-limits-postgres.ts';
-import type { GatewayServices } from '../../../src/gateway/context.ts';
+import type { NetworkServices } from '../../../src/network/context.ts';
 import { createErrorMask } from '../../../src/gateway/error-mask.ts';
 import type { LiveFeed } from '../../../src/network/timelines/pushes/live-feed.ts';
 import type { PushCounts } from '../../../src/gateway/live/push-counts.ts';
 import type { Throughput } from '../../../src/gateway/live/throughput.ts';
 import { TimelinePages } from '../../../src/network/timelines/memory/timeline-pages.ts';
 import { createGateway } from '../../../src/gateway/http/server.ts';
-import { MachineRoom } from '../../../src/gateway/machine-room/machine-room.ts';
+import { MachineRoom } from '../../../src/network/machine-room/machine-room.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
 import { createReadMarks } from '../../../src/network/notifications/read-marks.ts';
-import { shareReads } from '../../../src/network/loaders.ts';
+import { createLoaders, shareReads } from '../../../src/network/context.ts';
 import { createPasswords, hashPassword } from '../../../src/gateway/sessions/passwords.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import type { Sessions } from '../../../src/gateway/sessions/sessions.ts';
@@ -30,7 +30,7 @@ import type { CaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import { createReadModel } from '../../../src/network/create-read-model.ts';
 import type { Database, Statement } from '../../../src/projections/postgres/database.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
-import { networkProjection } from '../../../src/network/tables.ts';
+import { networkProjection, projections } from '../../../src/network/tables.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
 import { readProjectionStatuses } from '../../../src/projections/runner/statuses.ts';
@@ -42,6 +42,11 @@ import { createLocalTransport } from '../../../src/transport/local-transport.ts'
 import { fixedMembership } from '../../support/fixed-membership.ts';
 import { gql, gqlAnswer } from '../../support/graphql-client.ts';
 import { startTestPostgres } from '../../support/postgres.ts';
+import { decider } from '../../../src/network/commands.ts';
+import { eventTypes } from '../../../src/network/events.ts';
+import { isEnded } from '../../../src/network/accounts/ended-sessions.ts';
+import { networkApi } from '../../../src/network/api.ts';
+import { networkRoutes } from '../../../src/network/routes.ts';
 
 const operator = 'olga' as Handle;
 
@@ -53,7 +58,7 @@ export async function startSystem(
     commands?: (real: CommandClient) => CommandClient;
     caughtUp?: (real: CaughtUp) => CaughtUp;
     sessions?: (real: Sessions) => Sessions;
-    logTail?: (real: GatewayServices['logTail']) => GatewayServices['logTail'];
+    logTail?: (real: NetworkServices['logTail']) => NetworkServices['logTail'];
     /** A PostgreSQL that may be killed. */
     ownPostgres?: boolean;
   } = {},
@@ -63,10 +68,10 @@ export async function startSystem(
   await migrate(database);
   const membership = fixedMembership(systemClock);
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: createMetrics(), membership };
-  const log = createMemoryLog(ports);
+  const log = createMemoryLog({ ...ports, eventTypes });
   const run = await beginRun({ ...ports, log, label: 'test' });
   const transport = createLocalTransport(ports);
-  const host = await startActorHost({ ...ports, log, transport, snapshots: createMemorySnapshots(), space: 'test' });
+  const host = await startActorHost({ decider, eventTypes, ...ports, log, transport, snapshots: createMemorySnapshots(), space: 'test' });
 
   const statements: string[] = [];
   const counted = countStatements(database, statements);
@@ -78,23 +83,25 @@ export async function startSystem(
       startProjection({ ...ports, nodeId: 'test', projection, log, database, caughtUp }),
     ),
   );
-  const sessions = createPostgresSessions({ ...ports, database: counted });
+  const sessions = createPostgresSessions({ isEnded, ...ports, database: counted });
   const sources = createSources([], { log, clock: systemClock, caughtUp });
   const tracking = startTrackerWorker({ ...ports, node: 'test', database, sourceOf: sources, keepDays: 30 });
-  const commands = createCommandClient({ ...ports, transport, space: 'test' });
+  const commands = createCommandClient({ decider, ...ports, transport, space: 'test' });
   const logTail = async () => (await log.tail())?.position;
   const cluster = {
     nodes: membership.members,
     transport: transport.name,
     eventLog: 'memory',
-    projections: () => readProjectionStatuses(database, log),
+    projections: () => readProjectionStatuses(database, log, projections),
   };
   // Its own reads of new posts do not count.
   const { homeTimeline, publicTimeline, userTimelines } = readModel;
   const pages = { ...plainReadModel, homeTimeline, publicTimeline, userTimelines };
   const timelinePages = new TimelinePages({ ...ports, database: counted, readModel: pages, bytesMax: 2 ** 26, log, caughtUp });
-  const services: GatewayServices = {
+  const services: NetworkServices = {
     ...ports,
+    database: counted,
+    createLoaders,
     logId: log.id,
     namespace: log.namespace,
     logTail: options.logTail?.(logTail) ?? logTail,
@@ -118,7 +125,8 @@ export async function startSystem(
     attempts: createPostgresAttemptLimits({ clock: systemClock, database: counted, namespace: log.namespace }),
   };
   const gateway = await createGateway(services, {
-    schema: createSchema(),
+    routes: networkRoutes(services),
+    schema: createSchema(networkApi),
     ready: async () => ({ ready: true, details: {} }),
   });
   const { url } = await gateway.listen({ host: '127.0.0.1', port: 0 });

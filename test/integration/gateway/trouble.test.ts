@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import type { Answer } from '../../../src/actors/command-envelope.ts';
+import type { Answer } from '../../../src/actors/messages.ts';
 import { LogUnavailable } from '../../../src/events/event-log.ts';
 import { DatabaseUnavailable } from '../../../src/projections/postgres/database.ts';
 import { eventually } from '../../support/wait-for.ts';

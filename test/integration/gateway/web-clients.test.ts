@@ -1,12 +1,14 @@
 import { createRequire } from 'node:module';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
-import { Origins } from '../../../src/gateway/http/origins.ts';
+import { Origins } from '../../../src/gateway/http/asker.ts';
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import type { Gateway } from '../../../src/gateway/http/server.ts';
 import { limits } from '../../../src/limits.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
+import { networkApi } from '../../../src/network/api.ts';
+import { networkRoutes } from '../../../src/network/routes.ts';
 
 let system: System;
 let gateway: Gateway;
@@ -14,7 +16,8 @@ let url: string;
 beforeAll(async () => {
   system = await startSystem();
   gateway = await createGateway(system.services, {
-    schema: createSchema(),
+    routes: networkRoutes(system.services),
+    schema: createSchema(networkApi),
     ready: async () => ({ ready: true, details: {} }),
     origins: new Origins({ origins: ['https://app.example.org'] }),
   });

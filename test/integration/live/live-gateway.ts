@@ -5,11 +5,11 @@ import type { Client } from 'graphql-ws';
 import { WebSocket } from 'ws';
 import { systemClock } from '../../../src/clock.ts';
 import type { UserId } from '../../../src/events/ids.ts';
-import type { GatewayServices } from '../../../src/gateway/context.ts';
+import type { NetworkServices } from '../../../src/network/context.ts';
 import { createErrorMask } from '../../../src/gateway/error-mask.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { PushCounts } from '../../../src/gateway/live/push-counts.ts';
-import type { Origins } from '../../../src/gateway/http/origins.ts';
+import type { Origins } from '../../../src/gateway/http/asker.ts';
 import type { Sessions, SignedIn } from '../../../src/gateway/sessions/sessions.ts';
 import { attachWebSocket } from '../../../src/gateway/websocket/websocket.ts';
 import { silentLogger } from '../../../src/logger.ts';
@@ -17,6 +17,8 @@ import type { UserRow } from '../../../src/network/read-model.ts';
 import { systemRandom } from '../../../src/random.ts';
 import { createWorld, postRow } from '../../unit/live/world.ts';
 import type { World } from '../../unit/live/world.ts';
+import { networkApi } from '../../../src/network/api.ts';
+import { createLoaders } from '../../../src/network/context.ts';
 
 /** Sessions in memory: the token of user N is `token-<id>`. */
 export function createFakeSessions() {
@@ -76,6 +78,7 @@ export async function startLiveGateway(
     return postRow('' as never, id, { logId: world.log.id, commit: 1, index: 0 }).author;
   };
   const services = {
+    createLoaders,
     logId: world.log.id,
     namespace: world.log.namespace,
     logTail: world.tail,
@@ -100,9 +103,9 @@ export async function startLiveGateway(
     random: systemRandom,
     logger: silentLogger,
     metrics: world.metrics,
-  } as unknown as GatewayServices;
+  } as unknown as NetworkServices;
   await world.feed.started;
-  const schema = createSchema();
+  const schema = createSchema(networkApi);
   // What is no WebSocket is told back.
   const server = createServer((request, response) => {
     request

@@ -4,15 +4,17 @@ import type { AddressInfo } from 'node:net';
 import { createClient } from 'graphql-ws';
 import type { Client, ClientOptions } from 'graphql-ws';
 import { WebSocket } from 'ws';
-import type { CommandClient } from '../../../src/actors/client/command-client.ts';
+import type { CommandClient } from '../../../src/actors/command-client.ts';
 import { systemClock } from '../../../src/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
-import type { DomainEvent } from '../../../src/network/events.ts';
-import { newPostId, parseHandle, userIdOf, userStreamOf } from '../../../src/events/ids.ts';
-import type { PostId, UserId } from '../../../src/events/ids.ts';
+import type { DomainEvent } from '../../../src/events/event-types.ts';
+import { newPostId } from '../../../src/network/posts/ids.ts';
+import { parseHandle, userIdOf, userStreamOf } from '../../../src/events/ids.ts';
+import type { PostId } from '../../../src/network/posts/ids.ts';
+import type { UserId } from '../../../src/events/ids.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import type { Position } from '../../../src/events/position.ts';
-import type { GatewayServices } from '../../../src/gateway/context.ts';
+import type { NetworkServices } from '../../../src/network/context.ts';
 import { createErrorMask } from '../../../src/gateway/error-mask.ts';
 import { LiveFeed } from '../../../src/network/timelines/pushes/live-feed.ts';
 import { PushCounts } from '../../../src/gateway/live/push-counts.ts';
@@ -29,9 +31,12 @@ import { networkProjection } from '../../../src/network/tables.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
 import { systemRandom } from '../../../src/random.ts';
 import { createLocalTransport } from '../../../src/transport/local-transport.ts';
-import { startMeters, subscribeMeters } from '../../../src/transport/meter-reports.ts';
+import { startMeters, subscribeMeters } from '../../../src/meters/meter-reports.ts';
 import type { TestPostgres } from '../../support/postgres.ts';
 import { createFakeSessions } from './live-gateway.ts';
+import { eventTypes } from '../../../src/network/events.ts';
+import { networkApi } from '../../../src/network/api.ts';
+import { createLoaders } from '../../../src/network/context.ts';
 
 export type PushingSystem = Awaited<ReturnType<typeof startPushingSystem>>;
 export type PushingGateway = Awaited<ReturnType<PushingSystem['startGateway']>>;
@@ -44,7 +49,7 @@ export async function startPushingSystem(postgres: TestPostgres) {
   const { database } = await postgres.createDatabase();
   await migrate(database);
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: createMetrics() };
-  const log = createMemoryLog(ports);
+  const log = createMemoryLog({ ...ports, eventTypes });
   const transport = createLocalTransport(ports);
   const meters = startMeters({ transport, space: 'test', nodeId: 'test', clock: systemClock });
   const readModel = createReadModel(database, log.id);
@@ -101,6 +106,7 @@ export async function startPushingSystem(postgres: TestPostgres) {
     const stopReports = await subscribeMeters({ transport, space: 'test' }, (report) => throughput.countReport(report));
     const liveFeed = new LiveFeed({ ...ports, metrics, log: watchedLog, readModel: watchedReadModel, caughtUp, throughput });
     const services = {
+      createLoaders,
       ...ports,
       metrics,
       logId: log.id,
@@ -115,9 +121,9 @@ export async function startPushingSystem(postgres: TestPostgres) {
       pushCounts: new PushCounts({ metrics, meters }),
       sessions: sessions.sessions,
       operators: new Operators([], log.namespace),
-    } as unknown as GatewayServices;
+    } as unknown as NetworkServices;
     await liveFeed.started;
-    const schema = createSchema();
+    const schema = createSchema(networkApi);
     const server = createServer();
     const attached = attachWebSocket(server, { path: '/graphql', schema, services, ...(timings ? { timings } : {}) });
     await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));

@@ -13,13 +13,14 @@ import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
 import { generateOperation, oneOf } from './generate-operation.ts';
 import type { Generated, OperationKind } from './generate-operation.ts';
+import { networkApi } from '../../../src/network/api.ts';
 
 // Whatever is asked, by whomever: never INTERNAL, and never what is another user's alone.
 
 const [seed] = newSeeds(1);
 const again = `(STARLING_SEED=${seed})`;
 const random = seededRandom(seed!);
-const schema = createSchema();
+const schema = createSchema(networkApi);
 const password = 'correct horse battery';
 /** In all posts of `keeper`, who blocks `stranger`. */
 const hidden = 'nobody who is blocked reads this';
@@ -236,14 +237,16 @@ test(`what somebody does in private changes no answer to others ${again}`, async
     ({ query }) => !/\b(statistics|cluster)\b/.test(query),
   );
   await system.caughtUp();
-  const answers = () =>
-    Promise.all(
-      asked.map(async ({ query, variables }, at) => {
-        const answer = await gqlAnswer(url, query, variables, at % 2 === 0 ? friend.token : undefined);
-        for (const id of ownIds) expect(JSON.stringify(answer), query).not.toContain(id);
-        return { query, variables, answer: JSON.stringify(answer, (name, value: unknown) => (/position/i.test(name) ? null : value)) };
-      }),
-    );
+  // One after the other: a busy gateway would refuse some.
+  const answers = async () => {
+    const all: object[] = [];
+    for (const [at, { query, variables }] of asked.entries()) {
+      const answer = await gqlAnswer(url, query, variables, at % 2 === 0 ? friend.token : undefined);
+      for (const id of ownIds) expect(JSON.stringify(answer), query).not.toContain(id);
+      all.push({ query, variables, answer: JSON.stringify(answer, (name, value: unknown) => (/position/i.test(name) ? null : value)) });
+    }
+    return all;
+  };
   const before = await answers();
   await act(token, `bookmark(input: { id: "${posts[1]}" }) { position }`);
   await act(token, `removeBookmark(input: { id: "${posts[0]}" }) { position }`);

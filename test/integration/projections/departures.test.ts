@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
 import { systemClock } from '../../../src/clock.ts';
-import type { DomainEvent } from '../../../src/network/events.ts';
+import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import { silentLogger } from '../../../src/logger.ts';
 import { networkProjection } from '../../../src/network/tables.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { DomainEvent } from '../../../src/network/events.ts';
+import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import { listAccounts, similarHandles } from '../../../src/network/for-operators.ts';
 import { usePostgres } from './setup.ts';

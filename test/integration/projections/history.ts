@@ -1,4 +1,4 @@
-import type { DomainEvent } from '../../../src/network/events.ts';
+import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { seededRandom } from '../../../src/random.ts';

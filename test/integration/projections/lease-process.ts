@@ -8,6 +8,7 @@ import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
 import type { Projection } from '../../../src/projections/projection.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
 import { systemRandom } from '../../../src/random.ts';
+import { eventTypes } from '../../../src/network/events.ts';
 
 // A projection node to be stopped and killed: applies a log that somebody else writes, and prints its state when it changes. Asked by SIGUSR2, it stops itself
 // (SIGSTOP) in the middle of its next transaction, after the rows are written and before they are committed.
@@ -29,7 +30,7 @@ const projection: Projection = {
 };
 // Clocks of nodes are minutes apart: nothing may depend on them.
 const clock = { ...systemClock, now: () => systemClock.now() + Number(offsetMs) };
-const log = await openLmdbLog({ directory, readOnly: true, random: systemRandom, logger: silentLogger });
+const log = await openLmdbLog({ eventTypes, directory, readOnly: true, random: systemRandom, logger: silentLogger });
 const own = await openDatabase({ host, user, database }, { logger: silentLogger, applicationName: sessionName(nodeId), poolSize: 4 });
 const running = await startProjection({
   projection,

@@ -6,7 +6,7 @@ import { silentLogger } from '../../../src/logger.ts';
 import type { Logger } from '../../../src/logger.ts';
 import { createMetrics } from '../../../src/metrics.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
-import { networkProjection } from '../../../src/network/tables.ts';
+import { networkProjection, projections } from '../../../src/network/tables.ts';
 import type { Projection } from '../../../src/projections/projection.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
@@ -56,7 +56,7 @@ async function start(
   return running;
 }
 
-const statusOf = async (database: Database, log: EventLog) => (await readProjectionStatuses(database, log))[0]!;
+const statusOf = async (database: Database, log: EventLog) => (await readProjectionStatuses(database, log, projections))[0]!;
 
 test('a node that only runs jobs takes rows of another version, since the cure of those is a replay', async () => {
   const writer = createWriter();
@@ -71,10 +71,11 @@ test('a node that only runs jobs takes rows of another version, since the cure o
     onApplied: () => undefined,
     isCutOff: () => false,
     isClusterUpToDate: () => true,
+    projections,
     isAlone: true,
     databaseConnections: 16,
   };
-  expect((await openReadSide(target, { ...ports, roles: [] }, stack)).projections).toEqual([]);
+  expect((await openReadSide(target, { ...ports, roles: [] }, stack)).running).toEqual([]);
   await expect(openReadSide(target, { ...ports, roles: ['projections'] }, stack)).rejects.toMatchObject({ code: 'PROJECTION_OUTDATED' });
 });
 
@@ -92,6 +93,7 @@ test('a node that PostgreSQL refuses says so of DATABASE_URL, with the cure', as
     onApplied: () => undefined,
     isCutOff: () => false,
     isClusterUpToDate: () => true,
+    projections,
     isAlone: true,
     databaseConnections: 16,
   };
@@ -115,6 +117,7 @@ test('a node opens no more connections than it is told to', async () => {
     onApplied: () => undefined,
     isCutOff: () => false,
     isClusterUpToDate: () => true,
+    projections,
     isAlone: true,
     databaseConnections: 10,
   };

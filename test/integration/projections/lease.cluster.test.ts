@@ -14,6 +14,8 @@ import type { TestPostgres } from '../../support/postgres.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { createWriter } from './writer.ts';
+import { eventTypes } from '../../../src/network/events.ts';
+import { projections } from '../../../src/network/tables.ts';
 
 // Real processes over one log and one database, stopped and killed. How long a take-over took is printed: it should be below 5 s, and what is asserted
 // leaves room for a machine that has other things to do.
@@ -30,7 +32,7 @@ async function startTwoNodes() {
   const directory = await makeTempDir('lease');
   const { database, target } = await postgres.createDatabase();
   await migrate(database);
-  const log = await openLmdbLog({ directory: join(directory.path, 'log'), random: systemRandom, logger: silentLogger });
+  const log = await openLmdbLog({ eventTypes, directory: join(directory.path, 'log'), random: systemRandom, logger: silentLogger });
   const writer = createWriter(log);
   await writer.register(1);
   const started: ReturnType<typeof startNode>[] = [];
@@ -68,7 +70,7 @@ async function startTwoNodes() {
     first,
     second,
     posts,
-    status: async () => (await readProjectionStatuses(database, log))[0]!,
+    status: async () => (await readProjectionStatuses(database, log, projections))[0]!,
     async [Symbol.asyncDispose]() {
       for (const { child, ended } of started) {
         child.kill('SIGCONT');

@@ -2,10 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { positionOf } from '../../../src/events/position.ts';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
-import type { PostId, UserId } from '../../../src/events/ids.ts';
-import { inSchema, tableSql } from '../../../src/projections/projection.ts';
+import type { PostId } from '../../../src/network/posts/ids.ts';
+import type { UserId } from '../../../src/events/ids.ts';
+import { inSchema } from '../../../src/projections/tables/table-sql.ts';
+import { tableSql } from '../../../src/projections/projection.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
-import type { PageRange } from '../../../src/network/read-model.ts';
+import type { PageRange } from '../../../src/projections/pages.ts';
 import { usePostgres } from './setup.ts';
 import { createWriter, postIdOf, startTime } from './writer.ts';
 

@@ -6,7 +6,7 @@ import { createReadiness } from '../../../src/node/readiness.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
-import { networkProjection } from '../../../src/network/tables.ts';
+import { networkProjection, projections } from '../../../src/network/tables.ts';
 import { ensureLive } from '../../../src/projections/runner/checkpoints.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
 import { bothProjections, usePostgres } from './setup.ts';
@@ -58,7 +58,7 @@ it('is not ready while it may not read its tables, and names the right that it l
   await lastPost(1);
   const logged: unknown[] = [];
   const logger = { ...silentLogger, error: (details: unknown) => void logged.push(details) } as Logger;
-  const readSide = { database: own, readModel, caughtUp, projections: [] };
+  const readSide = { database: own, positions: readModel, caughtUp, projections, running: [] };
   const ready = createReadiness({ log, logger, clock: systemClock, transport: { connected: () => true }, readSide, logEnd: undefined });
   expect(await ready()).toMatchObject({ ready: true });
 

@@ -9,6 +9,7 @@ import { seededRandom } from '../../../src/random.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { bothProjections, usePostgres } from './setup.ts';
 import { createWriter, startTime } from './writer.ts';
+import { eventTypes } from '../../../src/network/events.ts';
 
 const postgres = usePostgres({ own: true });
 
@@ -104,7 +105,7 @@ describe('a replay in trouble', () => {
     const database = await postgres.createDatabase();
     const options = { projections: bothProjections, database, clock: systemClock, logger: silentLogger };
     for (let round = 0; round < 2; round += 1) await replay({ ...options, log: first.log });
-    const second = createWriter(createMemoryLog({ random: seededRandom(2) }));
+    const second = createWriter(createMemoryLog({ eventTypes, random: seededRandom(2) }));
     await second.register(2);
     const refusal = await replay({ ...options, log: second.log }).catch((error: Error) => error);
     expect(refusal).toMatchObject({ code: 'DATABASE_OF_ANOTHER_LOG' });

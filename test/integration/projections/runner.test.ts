@@ -11,8 +11,7 @@ import { createReadModel } from '../../../src/network/create-read-model.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { watchDatabase } from '../../../src/projections/runner/database-watch.ts';
 import { makeMissingTables } from '../../../src/projections/runner/missing-tables.ts';
-import { networkProjection } from '../../../src/network/tables.ts';
-import { liveSchemas } from '../../../src/projections/projection.ts';
+import { networkProjection, projections } from '../../../src/network/tables.ts';
 import type { Projection } from '../../../src/projections/projection.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
 import { seededRandom } from '../../../src/random.ts';
@@ -20,6 +19,7 @@ import { eventually } from '../../support/wait-for.ts';
 import { bothProjections, usePostgres } from './setup.ts';
 import type { Projected } from './setup.ts';
 import { createWriter, postIdOf } from './writer.ts';
+import { eventTypes } from '../../../src/network/events.ts';
 
 const postgres = usePostgres({ own: true });
 
@@ -207,8 +207,8 @@ describe('a projection', () => {
 
   it('refuses the database of another log, with the cure', async () => {
     const database = await postgres.createDatabase();
-    await start(networkProjection, createMemoryLog({ random: seededRandom(1) }), database);
-    const other = createMemoryLog({ random: seededRandom(2) });
+    await start(networkProjection, createMemoryLog({ eventTypes, random: seededRandom(1) }), database);
+    const other = createMemoryLog({ eventTypes, random: seededRandom(2) });
     await expect(start(networkProjection, other, database)).rejects.toMatchObject({
       code: 'DATABASE_OF_ANOTHER_LOG',
       message: expect.stringMatching(/not mounted, or moved\? Then bring it back\. Otherwise give each log a database of its own/),
@@ -276,7 +276,7 @@ describe('a projection', () => {
     await watch(projected, writer.log);
     const last = await writer.register(1);
     await reach(last);
-    await database.query({ text: `drop schema starling, ${Object.values(liveSchemas).join()} cascade` });
+    await database.query({ text: `drop schema starling, ${projections.map(({ schema }) => schema).join()} cascade` });
     await database.query({
       text: 'select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database() and pid <> pg_backend_pid()',
     });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
-import { inSchema, tableSql } from '../../../src/projections/projection.ts';
+import { inSchema } from '../../../src/projections/tables/table-sql.ts';
+import { tableSql } from '../../../src/projections/projection.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
 import { usePostgres } from './setup.ts';
 import { createWriter, runIdOf, startTime } from './writer.ts';

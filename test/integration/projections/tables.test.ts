@@ -7,6 +7,7 @@ import { projectionOf } from '../../../src/projections/tables/projection-of.ts';
 import { table } from '../../../src/projections/tables/table.ts';
 import { usePostgres } from './setup.ts';
 import { createWriter, postIdOf } from './writer.ts';
+import { live } from '../../../src/network/live-schema.ts';
 
 const postgres = usePostgres();
 
@@ -49,7 +50,7 @@ const fans = table({
 });
 
 it('tables that are only declared follow their events, in any batches, applied twice, and in a replay', async () => {
-  const projection = projectionOf({ name: 'network', version: 1, tables: [writers, bookmarked, bookmarks, fans] });
+  const projection = projectionOf({ name: 'network', schema: live, version: 1, tables: [writers, bookmarked, bookmarks, fans] });
   const writer = createWriter();
   await writer.follow(1, 2);
   for (let user = 1; user <= 3; user += 1) await writer.register(user);

@@ -1,10 +1,12 @@
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import type { EventLog, ExpectedVersion } from '../../../src/events/event-log.ts';
-import type { DomainEvent } from '../../../src/network/events.ts';
+import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { runsStream, userIdOf, userStreamOf } from '../../../src/events/ids.ts';
-import type { Handle, PostId, RunId, StreamName, UserId } from '../../../src/events/ids.ts';
+import type { Handle, RunId, StreamName, UserId } from '../../../src/events/ids.ts';
+import type { PostId } from '../../../src/network/posts/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { seededRandom } from '../../../src/random.ts';
+import { eventTypes } from '../../../src/network/events.ts';
 
 /** Writes histories to a log as actors would, without deciding anything. */
 export interface Writer {
@@ -26,7 +28,7 @@ export const runIdOf = (number: number) => `01900000-0000-7000-9000-${padded(num
 export const handleOf = (number: number) => `user_${number}` as Handle;
 export const startTime = 1_700_000_000_000;
 
-export function createWriter(log: EventLog = createMemoryLog({ random: seededRandom(1) })): Writer {
+export function createWriter(log: EventLog = createMemoryLog({ eventTypes, random: seededRandom(1) })): Writer {
   const heads = new Map<StreamName, ExpectedVersion>();
   let time = startTime;
   const userId = (number: number) => userIdOf(handleOf(number), log.namespace);

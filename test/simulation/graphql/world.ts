@@ -2,7 +2,7 @@ import { crc32 } from 'node:zlib';
 import { getNullableType, isAbstractType, isEnumType, isListType, isObjectType } from 'graphql';
 import type { GraphQLObjectType, GraphQLOutputType, GraphQLSchema } from 'graphql';
 import { apiError } from '../../../src/gateway/errors.ts';
-import { resolvers } from '../../../src/network/api.ts';
+import { networkApi } from '../../../src/network/api.ts';
 import { attachResolvers, createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { seededRandom } from '../../../src/random.ts';
 import type { Random } from '../../../src/random.ts';
@@ -38,7 +38,7 @@ const scalars: Readonly<Record<string, (random: Random) => unknown>> = {
 };
 
 export function createWorld(): World {
-  const world = { schema: createSchema(), seed: 0 };
+  const world = { schema: createSchema(networkApi), seed: 0 };
   const { schema } = world;
   const randomAt = (at: string) => seededRandom(crc32(at, world.seed));
 
@@ -72,7 +72,7 @@ export function createWorld(): World {
     return outcome < 0.5 ? Promise.resolve(value) : value;
   }
 
-  for (const [parent, fields] of resolvers.flatMap((concern) => Object.entries(concern))) {
+  for (const [parent, fields] of networkApi.resolvers.flatMap((concern) => Object.entries(concern))) {
     if (parent === 'Subscription') continue;
     for (const name of Object.keys(fields)) {
       const { type: given } = (schema.getType(parent) as GraphQLObjectType).getFields()[name]!;

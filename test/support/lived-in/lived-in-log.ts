@@ -1,5 +1,5 @@
 import { startActorHost } from '../../../src/actors/runtime/host.ts';
-import { createCommandClient } from '../../../src/actors/client/send-with-retries.ts';
+import { createCommandClient } from '../../../src/actors/command-client.ts';
 import { createMemorySnapshots } from '../../../src/actors/snapshots/snapshots.ts';
 import { systemClock } from '../../../src/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
@@ -12,6 +12,8 @@ import { createLocalTransport } from '../../../src/transport/local-transport.ts'
 import { fixedMembership } from '../fixed-membership.ts';
 import { liveForAMonth } from './history.ts';
 import { password } from './people.ts';
+import { decider } from '../../../src/network/commands.ts';
+import { eventTypes } from '../../../src/network/events.ts';
 
 /** The log of a month in which the people of `people.ts` have lived, decided by real actors. Always the same, down to its ids. */
 export async function createLivedInLog(): Promise<EventLog> {
@@ -19,10 +21,18 @@ export async function createLivedInLog(): Promise<EventLog> {
   let now = Date.UTC(2025, 4, 1);
   const clock = { ...systemClock, now: () => now, pass: (ms: number) => void (now += ms) };
   const ports = { clock, random, logger: silentLogger, metrics: createMetrics(), membership: fixedMembership(clock) };
-  const log = createMemoryLog({ random });
+  const log = createMemoryLog({ eventTypes, random });
   const transport = createLocalTransport(ports);
-  const host = await startActorHost({ ...ports, log, transport, snapshots: createMemorySnapshots(), space: 'lived-in' });
-  const commands = createCommandClient({ ...ports, transport, space: 'lived-in' });
+  const host = await startActorHost({
+    decider,
+    eventTypes,
+    ...ports,
+    log,
+    transport,
+    snapshots: createMemorySnapshots(),
+    space: 'lived-in',
+  });
+  const commands = createCommandClient({ decider, ...ports, transport, space: 'lived-in' });
   await liveForAMonth({
     namespace: log.namespace,
     random,

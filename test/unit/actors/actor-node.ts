@@ -1,8 +1,7 @@
 import { onTestFinished } from 'vitest';
-import type { Command } from '../../../src/network/commands.ts';
-import type { Answer } from '../../../src/actors/command-envelope.ts';
-import type { Deadline } from '../../../src/actors/deadline.ts';
-import { commandMessage } from '../../../src/actors/wire-format.ts';
+import type { Command } from '../../../src/actors/decider.ts';
+import type { Answer, Deadline } from '../../../src/actors/messages.ts';
+import { commandMessage } from '../../../src/actors/messages.ts';
 import { startActorHost } from '../../../src/actors/runtime/host.ts';
 import type { ActorHostBounds } from '../../../src/actors/runtime/host.ts';
 import { createMemorySnapshots } from '../../../src/actors/snapshots/snapshots.ts';
@@ -14,17 +13,19 @@ import type { Logger } from '../../../src/logger.ts';
 import { createMetrics } from '../../../src/metrics.ts';
 import { seededRandom } from '../../../src/random.ts';
 import { createLocalTransport } from '../../../src/transport/local-transport.ts';
-import { commandSubject, shardOf } from '../../../src/transport/subjects.ts';
+import { commandSubject, shardOf } from '../../../src/transport/transport.ts';
 import type { Message } from '../../../src/transport/transport.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 import { fixedMembership } from '../../support/fixed-membership.ts';
 import { deadlineIn } from './given.ts';
+import { decider } from '../../../src/network/commands.ts';
+import { eventTypes } from '../../../src/network/events.ts';
 
 /** An actor node in a bottle: memory log, local transport, a clock that stands still. `bend` puts something between the actors and the log. */
 export async function startNode(options: { limits?: Partial<ActorHostBounds>; bend?: (log: EventLog) => EventLog } = {}) {
   const random = seededRandom(1);
   const clock = createSimulatedClock();
-  const truth = createMemoryLog({ random });
+  const truth = createMemoryLog({ eventTypes, random });
   const log = options.bend?.(truth) ?? truth;
   const transport = createLocalTransport({ clock });
   const snapshots = createMemorySnapshots();
@@ -34,7 +35,20 @@ export async function startNode(options: { limits?: Partial<ActorHostBounds>; be
   const logger: Logger = { debug: write('debug'), info: write('info'), warn: write('warn'), error: write('error'), child: () => logger };
   const limits = options.limits ?? {};
   const membership = fixedMembership(clock);
-  const host = await startActorHost({ log, transport, snapshots, space: 's', membership, clock, random, logger, metrics, limits });
+  const host = await startActorHost({
+    decider,
+    eventTypes,
+    log,
+    transport,
+    snapshots,
+    space: 's',
+    membership,
+    clock,
+    random,
+    logger,
+    metrics,
+    limits,
+  });
   onTestFinished(async () => {
     await host.stop();
     await transport.close();
@@ -52,7 +66,7 @@ export async function startNode(options: { limits?: Partial<ActorHostBounds>; be
       deadline: own.deadline ?? deadlineIn(clock, 10_000),
       command,
     };
-    const reply = await ask(userId, commandMessage([envelope]));
+    const reply = await ask(userId, commandMessage([envelope], decider));
     if (reply.type !== 'Answer') throw new Error(`refused: ${JSON.stringify(reply.body)}`);
     return (reply.body as readonly [Answer])[0];
   }

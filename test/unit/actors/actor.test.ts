@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { AppendOutcomeUnknown, LogUnavailable } from '../../../src/events/event-log.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
-import { newPostId, userStreamOf } from '../../../src/events/ids.ts';
+import { newPostId } from '../../../src/network/posts/ids.ts';
+import { userStreamOf } from '../../../src/events/ids.ts';
 import { lastPositionOf } from '../../../src/events/position.ts';
 import { createGate, startNode } from './actor-node.ts';
 import { bob, deadlineIn } from './given.ts';

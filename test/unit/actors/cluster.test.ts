@@ -1,28 +1,30 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import type { Command } from '../../../src/network/commands.ts';
-import { oldestFormat } from '../../../src/actors/wire-format.ts';
-import type { Answer } from '../../../src/actors/command-envelope.ts';
+import type { Command } from '../../../src/actors/decider.ts';
+import { oldestFormat } from '../../../src/actors/messages.ts';
+import type { Answer } from '../../../src/actors/messages.ts';
 import { beginRun, endRun } from '../../../src/actors/cluster/runs.ts';
 import { startActorHost } from '../../../src/actors/runtime/host.ts';
 import type { ActorHost } from '../../../src/actors/runtime/host.ts';
 import { startMembership } from '../../../src/actors/cluster/membership.ts';
 import { createMemorySnapshots } from '../../../src/actors/snapshots/snapshots.ts';
-import { createCommandClient } from '../../../src/actors/client/send-with-retries.ts';
+import { createCommandClient } from '../../../src/actors/command-client.ts';
 import type { Clock } from '../../../src/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
-import { newPostId, parseHandle, runsStream, userIdOf, userStreamOf } from '../../../src/events/ids.ts';
+import { newPostId } from '../../../src/network/posts/ids.ts';
+import { parseHandle, runsStream, userIdOf, userStreamOf } from '../../../src/events/ids.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { silentLogger } from '../../../src/logger.ts';
 import { createMetrics } from '../../../src/metrics.ts';
 import { seededRandom } from '../../../src/random.ts';
 import { createLocalTransport } from '../../../src/transport/local-transport.ts';
-import { commandSubject, shardCount, shardOf } from '../../../src/transport/subjects.ts';
-import { RequestTimeout } from '../../../src/transport/transport.ts';
+import { RequestTimeout, commandSubject, shardCount, shardOf } from '../../../src/transport/transport.ts';
 import type { Transport } from '../../../src/transport/transport.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 import { createGate } from './actor-node.ts';
 import { bob } from './given.ts';
+import { decider } from '../../../src/network/commands.ts';
+import { eventTypes } from '../../../src/network/events.ts';
 
 const soon = 50;
 
@@ -32,7 +34,7 @@ function createCluster() {
   const random = seededRandom(1);
   const transport = createLocalTransport({ clock: world });
   onTestFinished(() => transport.close());
-  const log = createMemoryLog({ random });
+  const log = createMemoryLog({ eventTypes, random });
 
   async function join(
     id: string,
@@ -51,13 +53,14 @@ function createCluster() {
     });
     const shared = { ...ports, membership };
     const limits = bent.leaveMs === undefined ? {} : { leaveMs: bent.leaveMs };
-    if (roles.includes('actors')) host = await startActorHost({ ...shared, limits, snapshots: createMemorySnapshots() });
+    if (roles.includes('actors'))
+      host = await startActorHost({ decider, eventTypes, ...shared, limits, snapshots: createMemorySnapshots() });
     const stop = async () => {
       await host?.stop();
       await membership.stop();
     };
     onTestFinished(stop);
-    return { id, shared, membership, host: host!, metrics, stop, commands: createCommandClient(shared) };
+    return { id, shared, membership, host: host!, metrics, stop, commands: createCommandClient({ decider, ...shared }) };
   }
 
   const userOf = (name: string) => userIdOf(parseHandle(name)!, log.namespace);

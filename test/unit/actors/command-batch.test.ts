@@ -1,12 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../../../src/network/commands.ts';
-import { commandMessage } from '../../../src/actors/wire-format.ts';
+import type { Command } from '../../../src/actors/decider.ts';
+import { commandMessage } from '../../../src/actors/messages.ts';
 import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable, WrongExpectedVersion } from '../../../src/events/event-log.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import type { CommandId, UserId } from '../../../src/events/ids.ts';
 import { createGate, startNode } from './actor-node.ts';
 import { bob, deadlineIn, post1, post2 } from './given.ts';
+import { decider } from '../../../src/network/commands.ts';
 
 type AppendAll = NonNullable<EventLog['appendAll']>;
 
@@ -51,7 +52,7 @@ describe('commands that come together', () => {
   test('in one message are appended together, and their answers go back together', async () => {
     const { node, ann, appends, types } = await startCountingNode();
     const [first, ...others] = [post(post1), followBob, post(post2)].map(envelopeOf(node, ann));
-    const reply = await node.ask(ann, commandMessage([first!, ...others]));
+    const reply = await node.ask(ann, commandMessage([first!, ...others], decider));
     expect(appends).toEqual([3]);
     expect(await types()).toEqual(['UserRegistered', 'PostCreated', 'UserFollowed', 'PostCreated']);
     const commits = (await node.commitsOf(ann)).slice(1);
@@ -62,7 +63,7 @@ describe('commands that come together', () => {
     const node = await startNode({ limits: { mailboxSizeMax: 2 } });
     const ann = await node.register('ann');
     const [first, ...others] = [post(post1), followBob, post(post2)].map(envelopeOf(node, ann));
-    const reply = await node.ask(ann, commandMessage([first!, ...others]));
+    const reply = await node.ask(ann, commandMessage([first!, ...others], decider));
     expect(reply.body).toMatchObject([{ outcome: 'accepted' }, { outcome: 'accepted' }, { outcome: 'overloaded' }]);
     const counted = (await node.metrics.commands.get()).values.map(({ labels, value }) => [labels['command'], labels['outcome'], value]);
     expect(counted).toEqual([

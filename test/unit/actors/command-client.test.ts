@@ -1,17 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import type { Wanted } from '../../../src/actors/client/command-client.ts';
-import type { Answer, CommandEnvelope } from '../../../src/actors/command-envelope.ts';
-import { answerMessage, commandFormats, newestFormat, readCommandMessage, refusalMessage } from '../../../src/actors/wire-format.ts';
-import type { Command } from '../../../src/network/commands.ts';
+import type { Wanted } from '../../../src/actors/command-client.ts';
+import type { Answer, CommandEnvelope } from '../../../src/actors/messages.ts';
+import { answerMessage, commandDriftMs, newestFormat, readCommandMessage, refusalMessage } from '../../../src/actors/messages.ts';
+import type { Command } from '../../../src/actors/decider.ts';
 import {
-  createCommandClient,
-  commandBackOffMinMs,
+  CommandRefused,
   commandBackOffMaxMs,
+  commandBackOffMinMs,
   commandStuckMs,
   commandTryTimeoutMs,
-} from '../../../src/actors/client/send-with-retries.ts';
-import { CommandRefused } from '../../../src/actors/client/try-once.ts';
-import { commandDriftMs } from '../../../src/actors/deadline.ts';
+  createCommandClient,
+} from '../../../src/actors/command-client.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 import { silentLogger } from '../../../src/logger.ts';
 import { limits } from '../../../src/limits.ts';
@@ -21,6 +20,7 @@ import type { Message, Transport } from '../../../src/transport/transport.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 import { fixedMembership } from '../../support/fixed-membership.ts';
 import { ann, bob, post1 } from './given.ts';
+import { decider } from '../../../src/network/commands.ts';
 
 const followBob = { type: 'FollowUser', followeeId: bob } as const;
 const logId = 'x';
@@ -52,7 +52,7 @@ async function send(outcomes: readonly Outcome[], { seed = 1, cutOffMs = 0, look
   const tries: { at: number; timeoutMs: number; envelope: CommandEnvelope }[] = [];
   const request: Transport['request'] = async (_subject, message, { timeoutMs }) => {
     const outcome = outcomes[Math.min(tries.length, outcomes.length - 1)]!;
-    const envelopes = readCommandMessage(message) as readonly CommandEnvelope[];
+    const envelopes = readCommandMessage(message, decider) as readonly CommandEnvelope[];
     tries.push({ at: clock.now() - begunAt, timeoutMs, envelope: envelopes[0]! });
     if (typeof outcome === 'function') return answerMessage([outcome(clock.now() - begunAt)], message.format);
     if ('outcome' in outcome) return answerMessage([outcome], message.format);
@@ -61,6 +61,7 @@ async function send(outcomes: readonly Outcome[], { seed = 1, cutOffMs = 0, look
     throw outcome.error;
   };
   const client = createCommandClient({
+    decider,
     transport: { request } as Transport,
     space: 's',
     membership: { ...fixedMembership(clock), isCutOff: () => clock.now() - begunAt < cutOffMs },
@@ -91,13 +92,13 @@ describe('several commands of one user', () => {
     const clock = createSimulatedClock();
     const asked: string[] = [];
     const request: Transport['request'] = async (_subject, message) => {
-      const ids = (readCommandMessage(message) as readonly CommandEnvelope[]).map(({ commandId }) => commandId).join('');
+      const ids = (readCommandMessage(message, decider) as readonly CommandEnvelope[]).map(({ commandId }) => commandId).join('');
       const outcome = network(ids, asked.push(ids));
       if (outcome instanceof Error) throw outcome;
       return 'type' in outcome ? outcome : answerMessage(outcome, message.format);
     };
     const ports = { space: 's', membership: fixedMembership(clock), clock, random: seededRandom(1), logger: silentLogger };
-    const client = createCommandClient({ ...ports, transport: { request } as Transport });
+    const client = createCommandClient({ decider, ...ports, transport: { request } as Transport });
     const [first, ...others] = [...names].map(wanted);
     let result: unknown;
     void client.sendAll(ann, [first!, ...others]).then(
@@ -150,12 +151,12 @@ test('a command that some node does not know yet is not sent, and may be repeate
   const clock = createSimulatedClock();
   const asked: CommandEnvelope[] = [];
   const request: Transport['request'] = async (_subject, message) => {
-    asked.push(...(readCommandMessage(message) as readonly CommandEnvelope[]));
+    asked.push(...(readCommandMessage(message, decider) as readonly CommandEnvelope[]));
     return answerMessage([accepted], message.format);
   };
   const ports = { space: 's', membership: fixedMembership(clock), clock, random: seededRandom(1), logger: silentLogger };
-  const formats = { ...commandFormats, CreatePost: newestFormat(commandFormats) + 1 };
-  const client = createCommandClient({ ...ports, formats, transport: { request } as Transport });
+  const formats = { ...decider.formats, CreatePost: newestFormat(decider.formats) + 1 };
+  const client = createCommandClient({ decider: { ...decider, formats }, ...ports, transport: { request } as Transport });
   const upgrading: Answer = { outcome: 'unavailable', reason: 'upgrade-in-progress' };
   const post: Command = { type: 'CreatePost', postId: post1, text: 'new' };
   const answers: unknown[] = [];

@@ -1,11 +1,12 @@
 import { expect } from 'vitest';
-import type { Command, Rejection } from '../../../src/network/commands.ts';
-import type { Deadline } from '../../../src/actors/deadline.ts';
-import { clocksOf } from '../../../src/actors/deadline.ts';
+import type { Command, Rejection } from '../../../src/actors/decider.ts';
+import type { Deadline } from '../../../src/actors/messages.ts';
+import { clocksOf } from '../../../src/actors/messages.ts';
 import type { Clock } from '../../../src/clock.ts';
-import { decide, evolve, initial } from '../../../src/network/decider.ts';
-import type { UserEvent } from '../../../src/network/events.ts';
-import type { Handle, PostId, UserId } from '../../../src/events/ids.ts';
+import type { UserEvent } from '../../../src/events/event-types.ts';
+import type { Handle, UserId } from '../../../src/events/ids.ts';
+import type { PostId } from '../../../src/network/posts/ids.ts';
+import { decider } from '../../../src/network/commands.ts';
 
 // People and things of which the tests tell.
 export const ann = '0a0a0a0a-0000-5000-8000-000000000001' as UserId;
@@ -26,7 +27,7 @@ export function deadlineIn(clock: Clock, ms: number): Deadline {
 export function given(...events: readonly UserEvent[]) {
   return {
     when(command: Command) {
-      const decision = decide(command, events.reduce(evolve, initial(ann)));
+      const decision = decider.decide(command, events.reduce(decider.evolve, decider.initial(ann)));
       return {
         isRejectedWith: (rejection: Rejection) => expect(decision).toEqual({ accepted: false, rejection }),
         isAcceptedWith: (...recorded: readonly UserEvent[]) => expect(decision).toEqual({ accepted: true, events: recorded }),

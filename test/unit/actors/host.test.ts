@@ -1,12 +1,14 @@
 import { describe, expect, test } from 'vitest';
-import type { Command } from '../../../src/network/commands.ts';
-import { commandFormats, commandMessage, newestFormat } from '../../../src/actors/wire-format.ts';
+import type { Command } from '../../../src/actors/decider.ts';
+import { commandMessage, newestFormat } from '../../../src/actors/messages.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
-import { newPostId, parseHandle } from '../../../src/events/ids.ts';
+import { newPostId } from '../../../src/network/posts/ids.ts';
+import { parseHandle } from '../../../src/events/ids.ts';
 import { NoResponders } from '../../../src/transport/transport.ts';
 import { createGate, startNode } from './actor-node.ts';
 import { bob, deadlineIn } from './given.ts';
+import { decider } from '../../../src/network/commands.ts';
 
 const followBob = { type: 'FollowUser', followeeId: bob } as const;
 const names = ['ann', 'ben', 'cid', 'dan', 'eve', 'fay', 'gus', 'hal'];
@@ -164,7 +166,7 @@ describe('messages that a node does not understand are refused, counted and logg
     const ann = node.userOf('ann');
     const command: Command = { type: 'RegisterUser', handle: parseHandle('ann')!, name: 'Ann', passwordHash: '$' };
     const deadline = deadlineIn(node.clock, 1_000);
-    const message = commandMessage([{ userId: ann, commandId: 'c1' as CommandId, clientChose: true, deadline, command }]);
+    const message = commandMessage([{ userId: ann, commandId: 'c1' as CommandId, clientChose: true, deadline, command }], decider);
     return { node, ann, message, body: message.body as Record<string, unknown>, command };
   };
 
@@ -173,7 +175,7 @@ describe('messages that a node does not understand are refused, counted and logg
     [
       'of a newer format',
       'newer-format',
-      (m: Awaited<ReturnType<typeof good>>) => ({ ...m.message, format: newestFormat(commandFormats) + 1 }),
+      (m: Awaited<ReturnType<typeof good>>) => ({ ...m.message, format: newestFormat(decider.formats) + 1 }),
     ],
     ['without a body', 'malformed', (m: Awaited<ReturnType<typeof good>>) => ({ ...m.message, body: null })],
     [

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { IdSet } from '../../../src/actors/user/id-set.ts';
+import { IdSet } from '../../../src/actors/id-set.ts';
 
 // Few ids, so that they meet; and such as differ in their first or last byte alone.
 const id = fc.oneof(

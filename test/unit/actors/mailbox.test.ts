@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Answer } from '../../../src/actors/command-envelope.ts';
-import { Mailbox } from '../../../src/actors/runtime/mailbox.ts';
-import { pendingCommands } from '../../../src/actors/runtime/pending-command.ts';
+import type { Answer } from '../../../src/actors/messages.ts';
+import { Mailbox, pendingCommands } from '../../../src/actors/runtime/decide.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 import { ann, bob, registerAnn } from './given.ts';
 

@@ -11,11 +11,12 @@ import { seededRandom } from '../../../src/random.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 import { fixedMembership } from '../../support/fixed-membership.ts';
 import { ann, annRegistered } from './given.ts';
+import { eventTypes } from '../../../src/network/events.ts';
 
 function setUp() {
   const clock = createSimulatedClock();
   const random = seededRandom(1);
-  const log = createMemoryLog({ random });
+  const log = createMemoryLog({ eventTypes, random });
   const membership = fixedMembership(clock);
   const begin = (label: string, own: EventLog = log) => beginRun({ log: own, clock, random, label, membership });
   const end = (run: RunId, own: EventLog = log) => endRun({ log: own, clock, run, membership });

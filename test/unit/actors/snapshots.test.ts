@@ -9,16 +9,20 @@ import { decodeSnapshot, encodeSnapshot } from '../../../src/actors/runtime/snap
 import { recover } from '../../../src/actors/runtime/recovery.ts';
 import { createMemorySnapshots } from '../../../src/actors/snapshots/snapshots.ts';
 import type { SnapshotStore } from '../../../src/actors/snapshots/snapshots.ts';
-import { fingerprintOf } from '../../../src/network/fingerprint.ts';
+import { fingerprintOf } from '../../../src/actors/decider.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
-import type { UserEvent } from '../../../src/network/events.ts';
+import type { UserEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
-import type { CommandId, PostId, UserId } from '../../../src/events/ids.ts';
+import type { CommandId, UserId } from '../../../src/events/ids.ts';
+import type { PostId } from '../../../src/network/posts/ids.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { silentLogger } from '../../../src/logger.ts';
 import { seededRandom } from '../../../src/random.ts';
 import { startNode } from './actor-node.ts';
 import { ann, annRegistered, bob } from './given.ts';
+import { decider } from '../../../src/network/commands.ts';
+import { eventTypes } from '../../../src/network/events.ts';
+import type { UserState } from '../../../src/network/commands.ts';
 
 const stream = userStreamOf(ann);
 const userIds = Array.from({ length: 9 }, (_, n) => `0b0b0b0b-0000-5000-8000-00000000000${n}` as UserId);
@@ -35,22 +39,22 @@ const history = fc.array(fc.record({ events: fc.array(event, { minLength: 1, max
 type History = readonly { readonly events: readonly UserEvent[]; readonly pauseMs: number }[];
 
 async function logOf(commits: History, seed = 1, commitsBefore = 0): Promise<EventLog> {
-  const log = createMemoryLog({ random: seededRandom(seed) });
+  const log = createMemoryLog({ eventTypes, random: seededRandom(seed) });
   for (let n = 0; n < commitsBefore; n++)
     await log.append(userStreamOf(userIds[n]!), 'no-stream', { time: 1_000, events: [annRegistered] });
   let head = await log.append(stream, 'no-stream', { time: 1_000, events: [annRegistered] });
   let time = 1_000;
   for (const [n, { events, pauseMs }] of commits.entries()) {
     time += pauseMs;
-    const metadata = { commandId: `c${n}` as CommandId, fingerprint: fingerprintOf({ type: 'FollowUser', followeeId: bob }) };
+    const metadata = { commandId: `c${n}` as CommandId, fingerprint: fingerprintOf({ type: 'FollowUser', followeeId: bob }, decider) };
     head = await log.append(stream, head, { time, events: events as [UserEvent], metadata });
   }
   return log;
 }
 
 const recoverFrom = (log: EventLog, snapshots: SnapshotStore) =>
-  recover(ann, { log, snapshots, logger: silentLogger, snapshotEveryEvents: 1 });
-const bytesOf = async (log: EventLog, snapshots = createMemorySnapshots()) => encodeSnapshot(await recoverFrom(log, snapshots));
+  recover(ann, { log, decider, snapshots, logger: silentLogger, snapshotEveryEvents: 1 });
+const bytesOf = async (log: EventLog, snapshots = createMemorySnapshots()) => encodeSnapshot(await recoverFrom(log, snapshots), decider);
 
 /** A log that answers as it did when the stream was shorter. */
 function cutAfter(log: EventLog, commits: number): EventLog {
@@ -81,7 +85,7 @@ test('law: a snapshot and the events after it tell the same as the whole stream'
       await snapshots.save(stream, 0, await bytesOf(early));
       const known = await recoverFrom(log, snapshots);
       expect(known.snapshotVersion).toBeGreaterThanOrEqual(0);
-      expect(encodeSnapshot(known)).toEqual(await bytesOf(log));
+      expect(encodeSnapshot(known, decider)).toEqual(await bytesOf(log));
     }),
     { numRuns: 60 },
   );
@@ -98,13 +102,13 @@ describe('a snapshot is ignored', () => {
     await snapshots.save(stream, 0, bytes);
     const known = await recoverFrom(log, snapshots);
     expect(known.snapshotVersion).toBe(-1);
-    expect(encodeSnapshot(known)).toEqual(await bytesOf(log));
+    expect(encodeSnapshot(known, decider)).toEqual(await bytesOf(log));
   }
 
   test('when any byte of it is altered, or its end is missing', async () => {
     const log = await logOf(commits);
     const sound = await bytesOf(log);
-    expect(decodeSnapshot(sound, ann, log)).toBeDefined();
+    expect(decodeSnapshot(sound, ann, log, decider)).toBeDefined();
     for (let at = 0; at < sound.length; at += 7) {
       const spoilt = Uint8Array.from(sound);
       spoilt[at]! ^= 1;
@@ -130,7 +134,7 @@ describe('a snapshot is ignored', () => {
   test('when it is of another format, or of another user', async () => {
     const log = await logOf(commits);
     const bytes = Buffer.from(await bytesOf(log));
-    expect(decodeSnapshot(bytes, bob, log)).toBeUndefined();
+    expect(decodeSnapshot(bytes, bob, log, decider)).toBeUndefined();
     bytes.write('9', bytes.indexOf('"format":') + '"format":'.length);
     bytes.writeUInt32LE(crc32(bytes.subarray(4)));
     await ignored(log, bytes);
@@ -150,9 +154,9 @@ test('an actor keeps one every so many events, and recovers from it', async () =
   for (let n = 0; n < 8; n++) await follow(n);
   expect(await node.snapshots.load(userStreamOf(user))).toBeUndefined();
   await follow(8);
-  const kept = decodeSnapshot((await node.snapshots.load(userStreamOf(user)))!, user, node.truth);
+  const kept = decodeSnapshot((await node.snapshots.load(userStreamOf(user)))!, user, node.truth, decider);
   expect(kept).toMatchObject({ snapshotVersion: 9, state: { registered: true } });
-  expect(kept?.state.followees?.size).toBe(9);
+  expect((kept!.state as UserState).followees?.size).toBe(9);
   await node.register('ben');
   expect(await follow(0)).toMatchObject({ outcome: 'accepted', repeated: true });
   expect(node.logged).toEqual([]);

@@ -1,18 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { readCommandMessage } from '../../../src/actors/wire-format.ts';
-import type { Answer, CommandEnvelope } from '../../../src/actors/command-envelope.ts';
-import { commandDriftMs } from '../../../src/actors/deadline.ts';
-import type { Deadline } from '../../../src/actors/deadline.ts';
-import { createTryOnce, suspectMs } from '../../../src/actors/client/try-once.ts';
+import { commandDriftMs, readCommandMessage } from '../../../src/actors/messages.ts';
+import type { Answer, CommandEnvelope, Deadline } from '../../../src/actors/messages.ts';
+import { createTryOnce, suspectMs } from '../../../src/actors/command-client.ts';
 import type { Peer } from '../../../src/actors/cluster/members.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 import { silentLogger } from '../../../src/logger.ts';
-import { NoResponders } from '../../../src/transport/transport.ts';
-import { shardOf } from '../../../src/transport/subjects.ts';
+import { NoResponders, shardOf } from '../../../src/transport/transport.ts';
 import type { Message, Transport } from '../../../src/transport/transport.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 import { fixedMembership } from '../../support/fixed-membership.ts';
 import { ann, bob } from './given.ts';
+import { decider } from '../../../src/network/commands.ts';
 
 const wanted = { commandId: 'c1' as CommandId, clientChose: true, command: { type: 'FollowUser', followeeId: bob } } as const;
 const answer: Answer = { outcome: 'unknown' };
@@ -29,7 +27,7 @@ function setUp(respond: () => Promise<Message> = () => Promise.resolve(reply)) {
   };
   let changed = () => {};
   const request: Transport['request'] = (subject, message) => {
-    const [envelope] = readCommandMessage(message) as readonly [CommandEnvelope];
+    const [envelope] = readCommandMessage(message, decider) as readonly [CommandEnvelope];
     asked.push({ subject, deadline: envelope.deadline });
     return respond();
   };
@@ -43,7 +41,7 @@ function setUp(respond: () => Promise<Message> = () => Promise.resolve(reply)) {
       return () => {};
     },
   };
-  const tryOnce = createTryOnce({ transport: { request } as Transport, space: 's', clock, logger: silentLogger, membership });
+  const tryOnce = createTryOnce({ decider, transport: { request } as Transport, space: 's', clock, logger: silentLogger, membership });
   const ask = async (userId = ann) => (await tryOnce(userId, [wanted], 1_000))[0];
   return { clock, asked, seen, ask, change: () => changed() };
 }

@@ -1,12 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { entryOf } from '../../../src/network/commands.ts';
-import type { Command } from '../../../src/network/commands.ts';
-import { decide, evolve, initial } from '../../../src/network/decider.ts';
-import type { UserState } from '../../../src/network/decider.ts';
-import type { UserEvent } from '../../../src/network/events.ts';
-import type { PostId, UserId } from '../../../src/events/ids.ts';
+import { entryOf } from '../../../src/actors/decider.ts';
+import type { Command } from '../../../src/actors/decider.ts';
+import type { UserState } from '../../../src/network/commands.ts';
+import type { UserEvent } from '../../../src/events/event-types.ts';
+import type { PostId } from '../../../src/network/posts/ids.ts';
+import type { UserId } from '../../../src/events/ids.ts';
 import { ann, annRegistered, bob, given, post1, post2, registerAnn } from './given.ts';
+import { decider } from '../../../src/network/commands.ts';
 
 const bobFollowed: UserEvent = { type: 'UserFollowed', followeeId: bob };
 const bobUnfollowed: UserEvent = { type: 'UserUnfollowed', followeeId: bob };
@@ -55,7 +56,9 @@ describe('an account', () => {
     'that is suspended can do nothing, and all again once it is restored: $type',
     (command) => {
       given(annRegistered, posted, suspended).when(command).isRejectedWith('account-suspended');
-      expect(decide(command, [annRegistered, posted, suspended, restored].reduce(evolve, initial(ann))).accepted).toBe(true);
+      expect(
+        decider.decide(command, [annRegistered, posted, suspended, restored].reduce(decider.evolve, decider.initial(ann))).accepted,
+      ).toBe(true);
     },
   );
   test('that is suspended can be worked on by an operator', () => {
@@ -154,15 +157,15 @@ describe('laws', () => {
   const commands = fc.array(command, { maxLength: 40 }).map((rest) => [registerAnn, ...rest]);
 
   function carryOut(state: UserState, wish: Command): { state: UserState; events: readonly UserEvent[] } {
-    const decision = decide(wish, state);
+    const decision = decider.decide(wish, state);
     const events = decision.accepted ? decision.events : [];
-    return { state: events.reduce(evolve, state), events };
+    return { state: events.reduce(decider.evolve, state), events };
   }
 
   test('a command repeated at once changes nothing', () => {
     fc.assert(
       fc.property(commands, (wishes) => {
-        let state = initial(ann);
+        let state = decider.initial(ann);
         for (const wish of wishes) {
           ({ state } = carryOut(state, wish));
           expect(carryOut(state, wish).events).toEqual([]);
@@ -174,14 +177,14 @@ describe('laws', () => {
   test('what was recorded tells the same as what was lived through', () => {
     fc.assert(
       fc.property(commands, (wishes) => {
-        let lived = initial(ann);
+        let lived = decider.initial(ann);
         const recorded: UserEvent[] = [];
         for (const wish of wishes) {
           const step = carryOut(lived, wish);
           lived = step.state;
           recorded.push(...step.events);
         }
-        expect(described(recorded.reduce(evolve, initial(ann)))).toEqual(described(lived));
+        expect(described(recorded.reduce(decider.evolve, decider.initial(ann)))).toEqual(described(lived));
       }),
     );
   });
@@ -189,13 +192,13 @@ describe('laws', () => {
   test('commands about different things do not change what is decided on each other', () => {
     fc.assert(
       fc.property(commands, command, command, (wishes, one, other) => {
-        const topics = [one, other].map((each) => entryOf(each).topic(each));
+        const topics = [one, other].map((each) => entryOf(each, decider).topic(each));
         fc.pre(topics[0] !== topics[1] && !topics.includes(undefined));
-        let state = initial(ann);
+        let state = decider.initial(ann);
         for (const earlier of wishes) ({ state } = carryOut(state, earlier));
-        const before = decide(other, state);
+        const before = decider.decide(other, state);
         ({ state } = carryOut(state, one));
-        expect(decide(other, state)).toEqual(before);
+        expect(decider.decide(other, state)).toEqual(before);
       }),
     );
   });
@@ -203,10 +206,10 @@ describe('laws', () => {
   test('deciding changes nothing', () => {
     fc.assert(
       fc.property(commands, command, (wishes, wish) => {
-        let state = initial(ann);
+        let state = decider.initial(ann);
         for (const earlier of wishes) ({ state } = carryOut(state, earlier));
         const before = described(state);
-        expect(decide(wish, state)).toEqual(decide(wish, state));
+        expect(decider.decide(wish, state)).toEqual(decider.decide(wish, state));
         expect(described(state)).toEqual(before);
       }),
     );

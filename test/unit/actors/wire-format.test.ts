@@ -1,20 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import {
-  answerMessage,
-  commandFormats,
-  commandMessage,
-  newestFormat,
-  readAnswerMessage,
-  readCommandMessage,
-} from '../../../src/actors/wire-format.ts';
-import type { Command } from '../../../src/network/commands.ts';
-import type { Answer, CommandEnvelope } from '../../../src/actors/command-envelope.ts';
-import { isStorable } from '../../../src/actors/user/fields.ts';
-import { fingerprintOf } from '../../../src/network/fingerprint.ts';
+import { answerMessage, commandMessage, newestFormat, readAnswerMessage, readCommandMessage } from '../../../src/actors/messages.ts';
+import type { Command } from '../../../src/actors/decider.ts';
+import type { Answer, CommandEnvelope } from '../../../src/actors/messages.ts';
+import { fingerprintOf, isStorable } from '../../../src/actors/decider.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 import { limits } from '../../../src/limits.ts';
 import { ann, bob, post1, post2, registerAnn } from './given.ts';
+import { decider } from '../../../src/network/commands.ts';
 
 const inReplyTo = { postId: post2, authorId: bob };
 const commands: Command[] = [
@@ -37,7 +30,7 @@ const envelope = (command: Command) => ({
 const sent = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
 
 test.each(commands)('a $type arrives as it was sent', (command) => {
-  expect(readCommandMessage(sent(commandMessage([envelope(command)])))).toEqual([envelope(command)]);
+  expect(readCommandMessage(sent(commandMessage([envelope(command)], decider)), decider)).toEqual([envelope(command)]);
 });
 
 test.each<[Command, format: number]>([
@@ -52,51 +45,48 @@ test.each<[Command, format: number]>([
   [{ type: 'SuspendAccount', byOperator: true }, 5],
   [{ type: 'RestoreAccount', byOperator: true }, 5],
 ])('%j travels in format %i', (command, format) => {
-  const message = sent(commandMessage([envelope(command)]));
+  const message = sent(commandMessage([envelope(command)], decider));
   expect(message.format).toBe(format);
-  expect(readCommandMessage(message)).toEqual([envelope(command)]);
+  expect(readCommandMessage(message, decider)).toEqual([envelope(command)]);
 });
 
 test('several of one user arrive together, in their order', () => {
   const [first, ...others] = commands.map((command, n) => ({ ...envelope(command), commandId: `c${n}` as CommandId }));
-  const message = sent(commandMessage([first!, ...others]));
-  expect(readCommandMessage(message)).toEqual([first, ...others]);
+  const message = sent(commandMessage([first!, ...others], decider));
+  expect(readCommandMessage(message, decider)).toEqual([first, ...others]);
   const body = message.body as { commands: unknown[] };
   for (const spoilt of [[], 'x', [...body.commands, { command: null }], Array(limits.commandsTogetherMax + 1).fill(body.commands[1])]) {
-    expect(readCommandMessage({ ...message, body: { ...body, commands: spoilt } })).toBe('malformed');
+    expect(readCommandMessage({ ...message, body: { ...body, commands: spoilt } }, decider)).toBe('malformed');
   }
-  expect(readCommandMessage({ ...message, body: { ...body, userId: 'x' } })).toBe('malformed');
+  expect(readCommandMessage({ ...message, body: { ...body, userId: 'x' } }, decider)).toBe('malformed');
 });
 
-describe('the first released version', () => {
+describe('a released version', () => {
   const { userId, deadline, ...one } = envelope({ type: 'FollowUser', followeeId: bob });
 
-  test('is understood: one command in format 1 until it knows the others, several in format 3', () => {
-    expect(readCommandMessage({ type: 'Command', format: 1, body: { userId, deadline, ...one } })).toEqual([envelope(one.command)]);
-    expect(readCommandMessage({ type: 'Command', format: 3, body: { userId, deadline, commands: [one, one] } })).toHaveLength(2);
-    const answer: Answer = { outcome: 'unknown' };
-    expect(answerMessage([answer], 1)).toEqual({ type: 'Answer', format: 1, body: answer });
-    expect(answerMessage([answer], 3)).toEqual({ type: 'Answer', format: 3, body: [answer] });
-  });
-
   test('is sent format 3, which it reads, with all the commands that it knows', () => {
-    expect(commandMessage(commands.map(envelope) as [CommandEnvelope])).toMatchObject({ type: 'Command', format: 3 });
-    expect(commandMessage([envelope(one.command)])).toEqual({ type: 'Command', format: 3, body: { userId, deadline, commands: [one] } });
+    expect(commandMessage(commands.map(envelope) as [CommandEnvelope], decider)).toMatchObject({ type: 'Command', format: 3 });
+    expect(commandMessage([envelope(one.command)], decider)).toEqual({
+      type: 'Command',
+      format: 3,
+      body: { userId, deadline, commands: [one] },
+    });
   });
 });
 
 test('a message with a new command has its format, which older readers refuse', () => {
-  const formats = { ...commandFormats, DeletePost: newestFormat(commandFormats) + 1 };
+  const formats = { ...decider.formats, DeletePost: newestFormat(decider.formats) + 1 };
   const [known, unknown] = [envelope(commands[1]!), envelope(commands.at(-1)!)];
-  expect(commandMessage([known], formats).format).toBe(3);
-  const message = commandMessage([known, unknown], formats);
+  expect(commandMessage([known], { ...decider, formats }).format).toBe(3);
+  const message = commandMessage([known, unknown], { ...decider, formats });
   expect(message.format).toBe(newestFormat(formats));
-  expect(readCommandMessage(message, formats)).toEqual([known, unknown]);
-  expect(readCommandMessage(message)).toBe('newer-format');
+  expect(readCommandMessage(message, { ...decider, formats })).toEqual([known, unknown]);
+  expect(readCommandMessage(message, decider)).toBe('newer-format');
 });
 
 describe('an envelope is malformed', () => {
-  const read = (body: unknown) => readCommandMessage({ type: 'Command', format: 1, body });
+  const read = (body: unknown) =>
+    readCommandMessage({ type: 'Command', format: 3, body: { ...(body as object), commands: [body] } }, decider);
   const spoilt: [string, (body: Record<string, unknown>) => unknown][] = [
     ['that is no object', () => 'x'],
     ['without a user', (body) => ({ ...body, userId: undefined })],
@@ -151,13 +141,13 @@ test.each<Answer>([
   { outcome: 'unavailable', reason: 'stopping' },
   { outcome: 'unknown' },
 ])('an answer arrives: $outcome', (answer) => {
-  expect(readAnswerMessage(sent(answerMessage([answer, answer], 3)))).toEqual([answer, answer]);
+  expect(readAnswerMessage(sent(answerMessage([answer, answer], 3)), decider)).toEqual([answer, answer]);
 });
 
 test('an answer that nobody knows is malformed', () => {
   for (const body of [null, 'x', {}, { outcome: 'perhaps' }, { outcome: 'rejected', rejection: 'too-late' }, { outcome: 'accepted' }]) {
-    expect(readAnswerMessage({ type: 'Answer', format: 3, body: [body] })).toBe('malformed');
-    expect(readAnswerMessage({ type: 'Answer', format: 3, body })).toBe('malformed');
+    expect(readAnswerMessage({ type: 'Answer', format: 3, body: [body] }, decider)).toBe('malformed');
+    expect(readAnswerMessage({ type: 'Answer', format: 3, body }, decider)).toBe('malformed');
   }
 });
 
@@ -173,19 +163,19 @@ describe('a fingerprint', () => {
       { type: 'CreatePost', postId: post1, text: 'naïve' },
       { type: 'DeletePost', postId: post2, authorId: ann },
     ];
-    expect(new Set(wishes.map(fingerprintOf)).size).toBe(wishes.length);
+    expect(new Set(wishes.map((command) => fingerprintOf(command, decider))).size).toBe(wishes.length);
   });
 
   test('leaves out secrets, what the sender makes up, and facts about others', () => {
-    expect(fingerprintOf({ ...registerAnn, passwordHash: 'other' } as Command)).toBe(fingerprintOf(registerAnn));
+    expect(fingerprintOf({ ...registerAnn, passwordHash: 'other' } as Command, decider)).toBe(fingerprintOf(registerAnn, decider));
     const reply = { type: 'CreatePost', text: 'x', inReplyTo } as const;
-    expect(fingerprintOf({ ...reply, postId: post1 })).toBe(
-      fingerprintOf({ ...reply, postId: post2, inReplyTo: { ...inReplyTo, authorId: ann } }),
+    expect(fingerprintOf({ ...reply, postId: post1 }, decider)).toBe(
+      fingerprintOf({ ...reply, postId: post2, inReplyTo: { ...inReplyTo, authorId: ann } }, decider),
     );
   });
 
   test('is the same for ever: it stands in the log', () => {
-    expect(commands.map(fingerprintOf)).toEqual([
+    expect(commands.map((command) => fingerprintOf(command, decider))).toEqual([
       '83lv_6AVPg4',
       'NZym1bilOky',
       'z3MXWcaS6W5',

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
-import type { CommandClient } from '../../../src/actors/client/command-client.ts';
+import type { CommandClient } from '../../../src/actors/command-client.ts';
 import { startDemo } from '../../../src/cli/demo/demo.ts';
 import { people } from '../../../src/cli/demo/people.ts';
-import type { DomainEvent } from '../../../src/network/events.ts';
+import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { newCommandId } from '../../../src/events/ids.ts';
 import { silentLogger } from '../../../src/logger.ts';
 import { readAll } from '../../support/whole-log.ts';

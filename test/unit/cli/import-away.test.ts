@@ -1,8 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { CommandClient } from '../../../src/actors/client/command-client.ts';
-import type { Answer } from '../../../src/actors/command-envelope.ts';
+import type { CommandClient } from '../../../src/actors/command-client.ts';
+import type { Answer } from '../../../src/actors/messages.ts';
 import { importNetwork } from '../../../src/cli/import/import-network.ts';
 import { importTriesMax } from '../../../src/cli/import/sending/send-commands.ts';
 import { systemClock } from '../../../src/clock.ts';

@@ -1,15 +1,16 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { CommandClient, Wanted } from '../../../src/actors/client/command-client.ts';
-import { commandMessage } from '../../../src/actors/wire-format.ts';
-import type { Answer } from '../../../src/actors/command-envelope.ts';
+import type { CommandClient, Wanted } from '../../../src/actors/command-client.ts';
+import { commandMessage } from '../../../src/actors/messages.ts';
+import type { Answer } from '../../../src/actors/messages.ts';
 import { importNetwork } from '../../../src/cli/import/import-network.ts';
-import { newPostId } from '../../../src/events/ids.ts';
+import { newPostId } from '../../../src/network/posts/ids.ts';
 import { limits } from '../../../src/limits.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { startNode } from '../actors/actor-node.ts';
 import { deadlineIn } from '../actors/given.ts';
+import { decider } from '../../../src/network/commands.ts';
 
 const users = limits.rememberedCommandsMin + 50;
 const posts = 3 * limits.rememberedCommandsMin;
@@ -35,7 +36,7 @@ test('an import that was interrupted goes on days later, when actors have forgot
         sent += 1 + rest.length;
         if (sent >= stopAfter) interrupted.abort(new Error('interrupted'));
         const envelopeOf = (wanted: Wanted) => ({ userId, deadline: deadlineIn(node.clock, 10_000), ...wanted });
-        const reply = await node.ask(userId, commandMessage([envelopeOf(first), ...rest.map(envelopeOf)]));
+        const reply = await node.ask(userId, commandMessage([envelopeOf(first), ...rest.map(envelopeOf)], decider));
         return reply.body as readonly Answer[];
       },
     };

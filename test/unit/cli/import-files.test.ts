@@ -6,7 +6,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createAuthors, createCommandIds, createFingerprints, importedPostId } from '../../../src/cli/import/authors.ts';
 import { readLines } from '../../../src/cli/import/text/lines.ts';
-import { parseCommandId, parsePostId } from '../../../src/events/ids.ts';
+import { parseCommandId } from '../../../src/events/ids.ts';
+import { parsePostId } from '../../../src/network/posts/ids.ts';
 import { limits } from '../../../src/limits.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 

@@ -1,13 +1,14 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { CommandClient, Wanted } from '../../../src/actors/client/command-client.ts';
-import { commandMessage } from '../../../src/actors/wire-format.ts';
-import type { Answer } from '../../../src/actors/command-envelope.ts';
+import type { CommandClient, Wanted } from '../../../src/actors/command-client.ts';
+import { commandMessage } from '../../../src/actors/messages.ts';
+import type { Answer } from '../../../src/actors/messages.ts';
 import { importNetwork } from '../../../src/cli/import/import-network.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { startNode } from '../actors/actor-node.ts';
 import { deadlineIn } from '../actors/given.ts';
+import { decider } from '../../../src/network/commands.ts';
 
 test('an import does what it should, whatever ids users whose handles it takes have given to their commands', async () => {
   const follows = join(await tempDir('import'), 'follows.tsv');
@@ -22,7 +23,7 @@ test('an import does what it should, whatever ids users whose handles it takes h
     send: () => Promise.reject(new Error('an import sends together what belongs together')),
     async sendAll(userId, [first, ...rest]) {
       const envelopeOf = (wanted: Wanted) => ({ userId, deadline: deadlineIn(node.clock, 10_000), ...wanted });
-      const reply = await node.ask(userId, commandMessage([envelopeOf(first), ...rest.map(envelopeOf)]));
+      const reply = await node.ask(userId, commandMessage([envelopeOf(first), ...rest.map(envelopeOf)], decider));
       return reply.body as readonly Answer[];
     },
   };

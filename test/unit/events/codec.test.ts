@@ -4,8 +4,10 @@ import { decodeCommit, encodeCommit } from '../../../src/events/codec.ts';
 import { LogCorrupt } from '../../../src/events/event-log.ts';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import { eventTypes } from '../../../src/network/events.ts';
-import type { DomainEvent, EventType } from '../../../src/network/events.ts';
-import type { CommandId, Handle, PostId, ReportId, RunId, StreamName, UserId } from '../../../src/events/ids.ts';
+import type { DomainEvent, EventType } from '../../../src/events/event-types.ts';
+import type { CommandId, Handle, RunId, StreamName, UserId } from '../../../src/events/ids.ts';
+import type { PostId } from '../../../src/network/posts/ids.ts';
+import type { ReportId } from '../../../src/network/reports/events.ts';
 import { limits } from '../../../src/limits.ts';
 
 const userId = '5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10' as UserId;
@@ -174,31 +176,31 @@ test.each<[json: string, event: DomainEvent]>([
   ['["AccountDeleted",1,true]', { type: 'AccountDeleted', byOperator: true }],
 ])('who changed something stands in the log: %s', (row, event) => {
   const json = `[1,"${stream}",3,8,${time},null,[${row}]]`;
-  expect(encodeCommit(recordedOf(event)).toString()).toBe(json);
-  expect(decodeCommit(Buffer.from(json), 9)).toEqual(recordedOf(event));
+  expect(encodeCommit(recordedOf(event), eventTypes).toString()).toBe(json);
+  expect(decodeCommit(Buffer.from(json), 9, eventTypes)).toEqual(recordedOf(event));
 });
 
 describe('what version 1 wrote', () => {
   it.each(Object.entries(version1))('%s is read', (_, [json, commit]) => {
-    expect(decodeCommit(Buffer.from(json), commit.commit)).toEqual(commit);
+    expect(decodeCommit(Buffer.from(json), commit.commit, eventTypes)).toEqual(commit);
   });
 
   // Where a schema is at a later version by now, its line is left out here: the same commit is written in another way.
   it.each(Object.entries(version1))('%s is written in the same bytes', (_, [json, commit]) => {
-    expect(encodeCommit(commit).toString()).toBe(json);
+    expect(encodeCommit(commit, eventTypes).toString()).toBe(json);
   });
 });
 
 describe('the codec', () => {
   it('leaves room before the JSON when it is asked to', () => {
     const [json, commit] = version1.PostDeleted;
-    expect(encodeCommit(commit, 16).subarray(16).toString()).toBe(json);
+    expect(encodeCommit(commit, eventTypes, 16).subarray(16).toString()).toBe(json);
   });
 
   it('gives back what it was given', () => {
     fc.assert(
       fc.property(commits(), (commit) => {
-        expect(decodeCommit(encodeCommit(commit), commit.commit)).toEqual(commit);
+        expect(decodeCommit(encodeCommit(commit, eventTypes), commit.commit, eventTypes)).toEqual(commit);
       }),
     );
   });
@@ -206,8 +208,8 @@ describe('the codec', () => {
   it('refuses every proper beginning of a commit', () => {
     fc.assert(
       fc.property(commits(), fc.double({ min: 0, max: 0.999, noNaN: true }), (commit, part) => {
-        const bytes = encodeCommit(commit);
-        expect(() => decodeCommit(bytes.subarray(0, Math.floor(bytes.length * part)), commit.commit)).toThrow(LogCorrupt);
+        const bytes = encodeCommit(commit, eventTypes);
+        expect(() => decodeCommit(bytes.subarray(0, Math.floor(bytes.length * part)), commit.commit, eventTypes)).toThrow(LogCorrupt);
       }),
     );
   });
@@ -241,7 +243,7 @@ describe('the codec', () => {
     ['event 0 (PostDeleted) has fields of the wrong shape', good.replace(`"${postId}"`, 'null')],
     ['event 0 (PostDeleted) has fields of the wrong shape', good.replace(`"${postId}"`, `"${postId}","more"`)],
   ])('says that commit 9 %s', (what, json) => {
-    const decode = () => decodeCommit(Buffer.from(json), 9);
+    const decode = () => decodeCommit(Buffer.from(json), 9, eventTypes);
     expect(decode).toThrow(LogCorrupt);
     expect(decode).toThrow(`commit 9: ${what}`);
   });
@@ -256,15 +258,17 @@ describe('the codec', () => {
     ];
     for (const each of bent) {
       const whole = (JSON.parse(json) as unknown[]).with(6, [each, ...others]);
-      expect(() => decodeCommit(Buffer.from(JSON.stringify(whole)), 9)).toThrow('has fields of the wrong shape');
+      expect(() => decodeCommit(Buffer.from(JSON.stringify(whole)), 9, eventTypes)).toThrow('has fields of the wrong shape');
     }
   });
 
   it('says nothing of the content in its errors', () => {
     const cut = version1.PostCreated[0].slice(0, -3);
-    expect(() => decodeCommit(Buffer.from(cut), 9)).toThrow(/^commit 9: is not JSON$/);
+    expect(() => decodeCommit(Buffer.from(cut), 9, eventTypes)).toThrow(/^commit 9: is not JSON$/);
     const wrong = version1.UserRegistered[0].replace('"ada_l"', '7');
-    expect(() => decodeCommit(Buffer.from(wrong), 9)).toThrow(/^commit 9: event 0 \(UserRegistered\) has fields of the wrong shape$/);
+    expect(() => decodeCommit(Buffer.from(wrong), 9, eventTypes)).toThrow(
+      /^commit 9: event 0 \(UserRegistered\) has fields of the wrong shape$/,
+    );
   });
 
   it('reads an old shape through its upcasters, one version after another', () => {
@@ -273,7 +277,7 @@ describe('the codec', () => {
     const upcasters = { ...eventTypes.PostCreated.upcasters, 0: ([text, id]: readonly unknown[]) => [id, text] };
     const decoded = decodeCommit(Buffer.from(old), 9, { ...eventTypes, PostCreated: { ...eventTypes.PostCreated, upcasters } });
     expect(decoded.events).toEqual([{ type: 'PostCreated', postId, text: 'from long ago' }]);
-    expect(() => decodeCommit(Buffer.from(old), 9)).toThrow('no upcaster');
+    expect(() => decodeCommit(Buffer.from(old), 9, eventTypes)).toThrow('no upcaster');
   });
 
   it.each(Object.entries(eventTypes))('can read %s in every version that it had', (_, { version, upcasters = {} }) => {

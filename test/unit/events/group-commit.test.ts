@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { AppendOutcomeUnknown, LogUnavailable, WrongExpectedVersion } from '../../../src/events/event-log.ts';
 import type { NewCommit, StreamHead } from '../../../src/events/event-log.ts';
-import { appendsPerGroupMax } from '../../../src/events/lmdb/append-queue.ts';
-import type { EncodedCommit } from '../../../src/events/lmdb/commit-store.ts';
-import { createGroupCommit } from '../../../src/events/lmdb/group-commit.ts';
+import { appendsPerGroupMax, createGroupCommit } from '../../../src/events/lmdb/group-commit.ts';
+import type { EncodedCommit } from '../../../src/events/lmdb/store.ts';
 import type { LogId, StreamName } from '../../../src/events/ids.ts';
 import { eventually } from '../../support/wait-for.ts';
+import { eventTypes } from '../../../src/network/events.ts';
 
 const logId = '00000000-0000-4000-8000-000000000000' as LogId;
 const [a, b, c] = ['a', 'b', 'c'] as unknown as [StreamName, StreamName, StreamName];
@@ -18,6 +18,7 @@ function createDisk() {
   const written: number[] = [];
   const stopped: Error[] = [];
   const appends = createGroupCommit({
+    eventTypes,
     logId,
     last: 0,
     headOf: (stream) => heads.get(stream),

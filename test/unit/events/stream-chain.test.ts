@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { LogCorrupt } from '../../../src/events/event-log.ts';
+import { LogCorrupt, createChainCheck } from '../../../src/events/event-log.ts';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import type { StreamName } from '../../../src/events/ids.ts';
-import { createChainCheck } from '../../../src/events/stream-chain.ts';
 
 const stream = 'user-a' as StreamName;
 const commit = (number: number, firstVersion: number, predecessor: number | null, of = stream): RecordedCommit => ({

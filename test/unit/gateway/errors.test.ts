@@ -9,6 +9,7 @@ import { createMetrics } from '../../../src/metrics.ts';
 import { DatabaseUnavailable } from '../../../src/projections/postgres/database.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 import { seededRandom } from '../../../src/random.ts';
+import { networkApi } from '../../../src/network/api.ts';
 
 const logged: { fields: Record<string, unknown>; message: string }[] = [];
 const logger = {
@@ -70,7 +71,7 @@ describe('an error that reaches a client', () => {
 
   test('of a limit of GraphQL itself names that limit', () => {
     const refused = (source: string) => {
-      const prepared = prepareDocument(createSchema(), source);
+      const prepared = prepareDocument(createSchema(networkApi), source);
       return 'errors' in prepared ? prepared.errors.map((error) => mask(error)) : [];
     };
     expect(refused(`{ viewer { ${'id '.repeat(700)} } }`)).toEqual([]);

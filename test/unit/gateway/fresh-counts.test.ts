@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { PostId } from '../../../src/events/ids.ts';
+import type { PostId } from '../../../src/network/posts/ids.ts';
 import { FreshCounts } from '../../../src/network/timelines/memory/fresh-counts.ts';
 import type { PostEntry } from '../../../src/network/timelines/pushes/entries/post-entry.ts';
 import type { PostRow } from '../../../src/network/read-model.ts';

@@ -1,11 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import { buildSchema, parse, validate } from 'graphql';
 import { expect, test } from 'vitest';
+import { readSchemaText } from '../../../src/network/schema.ts';
 
 const source = (name: string) => readFile(new URL(`../../../src/${name}`, import.meta.url), 'utf8');
 
 test('the first steps on the page fit the schema', async () => {
-  const [, firstSteps] = /defaultQuery = `([^`]*)`/.exec(await source('gateway/http/graphiql.html'))!;
-  const schema = buildSchema(await source('network/schema.graphql'));
+  const [, firstSteps] = /defaultQuery = `([^`]*)`/.exec(await source('network/site/graphiql.html'))!;
+  const schema = buildSchema(readSchemaText());
   expect(validate(schema, parse(firstSteps!))).toEqual([]);
 });

@@ -1,7 +1,8 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import type { PostId, UserId } from '../../../src/events/ids.ts';
-import { Loaders, shareReads } from '../../../src/network/loaders.ts';
+import type { PostId } from '../../../src/network/posts/ids.ts';
+import type { UserId } from '../../../src/events/ids.ts';
+import { Loaders, shareReads } from '../../../src/network/context.ts';
 import type { PostRow, ReadModel } from '../../../src/network/read-model.ts';
 import type { WantedPost } from '../../../src/network/posts/wanted-post.ts';
 

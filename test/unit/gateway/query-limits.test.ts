@@ -1,12 +1,11 @@
 import { parse } from 'graphql';
 import { describe, expect, test } from 'vitest';
-import { parseDocument, prepareDocument } from '../../../src/gateway/graphql/documents.ts';
-import { measure } from '../../../src/gateway/graphql/measure.ts';
-import { checkComplexity } from '../../../src/gateway/graphql/query-limits.ts';
+import { checkComplexity, measure, parseDocument, prepareDocument } from '../../../src/gateway/graphql/documents.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { limits } from '../../../src/limits.ts';
+import { networkApi } from '../../../src/network/api.ts';
 
-const schema = createSchema();
+const schema = createSchema(networkApi);
 const measured = (source: string) => measure(schema, parse(source));
 const complexity = (source: string, variables = {}, operation?: string) => measured(source).complexity(operation, variables);
 const codesOf = (prepared: ReturnType<typeof prepareDocument>) =>

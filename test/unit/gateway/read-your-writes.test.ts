@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { LogId, UserId } from '../../../src/events/ids.ts';
-import type { Context } from '../../../src/gateway/context.ts';
-import { Loaders } from '../../../src/network/loaders.ts';
-import { waitForAtLeast } from '../../../src/gateway/read-your-writes.ts';
-import type { ProjectionName, ReadModel } from '../../../src/network/read-model.ts';
+import type { Context } from '../../../src/network/context.ts';
+import { Loaders, waitForAtLeast } from '../../../src/network/context.ts';
+import type { ProjectionName } from '../../../src/projections/projection.ts';
+import type { ReadModel } from '../../../src/network/read-model.ts';
 
 test('what was read before a position was reached is read again, once, and not because of another projection', async () => {
   const logId = '0c0c0c0c-0000-4000-8000-000000000003' as LogId;

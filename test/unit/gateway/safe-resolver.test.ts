@@ -2,9 +2,9 @@ import { execute, parse } from 'graphql';
 import type { ExecutionResult } from 'graphql';
 import { compileQuery, isCompiledQuery } from 'graphql-jit';
 import { expect, test } from 'vitest';
-import { executionInfo } from '../../../src/gateway/graphql/safe-resolver.ts';
-import { attachResolvers, createSchema } from '../../../src/gateway/graphql/schema.ts';
+import { attachResolvers, createSchema, executionInfo } from '../../../src/gateway/graphql/schema.ts';
 import { unheardFailures } from '../../support/unheard-failures.ts';
+import { networkApi } from '../../../src/network/api.ts';
 
 function fail(): never {
   throw new Error('a bug');
@@ -15,7 +15,7 @@ test.each([
   ['a later entry fails at once', '{ publicTimeline { edges { node { mentions { id } } } } }', [{ node: {} }, { node: null }]],
   ['a property fails', '{ publicTimeline { edges { cursor } } }', [{ cursor: 'a' }, brokenEdge]],
 ])('whoever executes hears of all that fails: %s', async (_, source, edges) => {
-  const schema = createSchema();
+  const schema = createSchema(networkApi);
   attachResolvers(schema, { Query: { publicTimeline: async () => ({ edges }) }, Post: { mentions: async () => fail() } });
   const document = parse(source);
   const compiled = compileQuery(schema, document, undefined, executionInfo);

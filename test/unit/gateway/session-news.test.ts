@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startSessionNews, sessionHeartbeatMs } from '../../../src/gateway/sessions/session-news.ts';
+import { startSessionNews, sessionHeartbeatMs } from '../../../src/gateway/sessions/sessions-postgres.ts';
 import { silentLogger } from '../../../src/logger.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { systemRandom } from '../../../src/random.ts';

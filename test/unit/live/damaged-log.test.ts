@@ -16,12 +16,13 @@ import type { ReadModel } from '../../../src/network/read-model.ts';
 import { seededRandom } from '../../../src/random.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { userIdNumber } from './world.ts';
+import { eventTypes } from '../../../src/network/events.ts';
 
 const damage = new LogCorrupt('commit 7: is not JSON');
 
 /** A feed over a log whose subscription breaks when the test says so. */
 function createFeed() {
-  const log = createMemoryLog({ random: seededRandom(1) });
+  const log = createMemoryLog({ eventTypes, random: seededRandom(1) });
   const broken = new AbortController();
   let subscribed = 0;
   const damaged: EventLog = {

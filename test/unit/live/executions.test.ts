@@ -1,13 +1,14 @@
 import { isObjectType, parse } from 'graphql';
 import { describe, expect, test } from 'vitest';
-import type { Context } from '../../../src/gateway/context.ts';
+import type { Context } from '../../../src/network/context.ts';
 import { dependsOnViewer, traitsOf } from '../../../src/gateway/websocket/document-traits.ts';
-import { Executions } from '../../../src/gateway/websocket/executions.ts';
+import { Executions } from '../../../src/gateway/websocket/operations.ts';
 import { PostEntry } from '../../../src/network/timelines/pushes/entries/post-entry.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { postRow, userIdNumber } from './world.ts';
+import { networkApi } from '../../../src/network/api.ts';
 
-const schema = createSchema();
+const schema = createSchema(networkApi);
 const [ann, ben] = [userIdNumber(1), userIdNumber(2)];
 
 function entry(): PostEntry {

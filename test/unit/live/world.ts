@@ -2,9 +2,10 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { systemClock } from '../../../src/clock.ts';
 import type { Clock } from '../../../src/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
-import type { DomainEvent } from '../../../src/network/events.ts';
+import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
-import type { Handle, PostId, UserId } from '../../../src/events/ids.ts';
+import type { Handle, UserId } from '../../../src/events/ids.ts';
+import type { PostId } from '../../../src/network/posts/ids.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { comparePositions } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
@@ -17,6 +18,7 @@ import { DatabaseUnavailable } from '../../../src/projections/postgres/database.
 import type { GoneEntry, HandOver, PostRow, ReadModel } from '../../../src/network/read-model.ts';
 import { seededRandom } from '../../../src/random.ts';
 import type { Random } from '../../../src/random.ts';
+import { eventTypes } from '../../../src/network/events.ts';
 
 export interface Happened {
   readonly position: Position;
@@ -39,7 +41,7 @@ interface Pending {
 export function createWorld(options: { random?: Random; manual?: boolean } = {}) {
   const random = options.random ?? seededRandom(1);
   const manual = options.manual ?? false;
-  const log = createMemoryLog({ random });
+  const log = createMemoryLog({ eventTypes, random });
   const history: Happened[] = [];
   const pending: Pending[] = [];
   const sleeping: (() => void)[] = [];

@@ -5,7 +5,7 @@ import type { LogId } from '../../../src/events/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { createCaughtUp, caughtUpPollMs, caughtUpHintedPollMs } from '../../../src/projections/runner/caught-up.ts';
 import { DatabaseUnavailable } from '../../../src/projections/postgres/database.ts';
-import type { ProjectionName } from '../../../src/network/read-model.ts';
+import type { ProjectionName } from '../../../src/projections/projection.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
 const at = (commit: number): Position => ({ logId: '00000000-0000-4000-8000-000000000001' as LogId, commit, index: 0 });
@@ -18,7 +18,7 @@ const withPolls = (clock: Clock = systemClock) => {
       polls += 1;
       const where = stands[projection];
       if (where === 'away') throw new DatabaseUnavailable('away');
-      return where === 0 ? null : at(where);
+      return where === 0 ? null : at(where!);
     },
   };
   return { stands, polls: () => polls, caughtUp: createCaughtUp({ readModel, clock }) };

@@ -1,4 +1,4 @@
-import { isStorable } from '../../../actors/user/fields.ts';
+import { isStorable } from '../../../actors/decider.ts';
 import { limits } from '../../../limits.ts';
 import type { Random } from '../../../random.ts';
 import { systemRandom } from '../../../random.ts';

@@ -1,4 +1,4 @@
-import type { PostId } from '../../../events/ids.ts';
+import type { PostId } from '../../../network/posts/ids.ts';
 import type { CommandContext } from '../../command.ts';
 import type { Arguments, CommandSpec } from '../../terminal/arguments.ts';
 import { jsonDocument } from '../../terminal/users-text.ts';

@@ -1,4 +1,4 @@
-import type { ReportId } from '../../../events/ids.ts';
+import type { ReportId } from '../../../network/reports/events.ts';
 import type { CommandContext } from '../../command.ts';
 import type { Arguments, CommandSpec } from '../../terminal/arguments.ts';
 import { jsonDocument } from '../../terminal/users-text.ts';

@@ -1,4 +1,4 @@
-import type { Wanted } from '../../../actors/client/command-client.ts';
+import type { Wanted } from '../../../actors/command-client.ts';
 import type { NonEmpty } from '../../../events/event-log.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../limits.ts';

@@ -1,6 +1,6 @@
-import type { CommandClient, Wanted } from '../../../actors/client/command-client.ts';
-import type { Answer } from '../../../actors/command-envelope.ts';
-import type { Rejection } from '../../../network/commands.ts';
+import type { CommandClient, Wanted } from '../../../actors/command-client.ts';
+import type { Answer } from '../../../actors/messages.ts';
+import type { Rejection } from '../../../actors/decider.ts';
 import type { Clock } from '../../../clock.ts';
 import type { NonEmpty } from '../../../events/event-log.ts';
 import type { UserId } from '../../../events/ids.ts';

@@ -1,4 +1,5 @@
-import type { LogId, PostId, UserId } from '../../../events/ids.ts';
+import type { LogId, UserId } from '../../../events/ids.ts';
+import type { PostId } from '../../../network/posts/ids.ts';
 import { placeOf } from '../../../events/position.ts';
 import { limits } from '../../../limits.ts';
 import { readUserLists } from '../../../network/follows/queries.ts';

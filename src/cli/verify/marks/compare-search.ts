@@ -1,5 +1,6 @@
 import { crc32 } from 'node:zlib';
-import type { PostId, UserId } from '../../../events/ids.ts';
+import type { PostId } from '../../../network/posts/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
 import { authorWord, partsOfName, wordsOfUser } from '../../../network/search/tables.ts';
 import { textArray } from '../../../projections/postgres/array-literals.ts';
 import { wordsOf } from '../../../words/search-words.ts';

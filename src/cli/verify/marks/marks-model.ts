@@ -1,7 +1,8 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
-import type { UserEvent } from '../../../network/events.ts';
+import type { UserEvent } from '../../../events/event-types.ts';
 import { userOfStream } from '../../../events/ids.ts';
-import type { PostId, UserId } from '../../../events/ids.ts';
+import type { PostId } from '../../../network/posts/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
 import { placeOf } from '../../../events/position.ts';
 import { entitiesOf } from '../../../words/entities.ts';
 import type { NotificationKind } from '../../../network/read-model.ts';

@@ -1,5 +1,6 @@
 import { hash } from 'node:crypto';
-import type { Handle, PostId, UserId } from '../../../events/ids.ts';
+import type { Handle, UserId } from '../../../events/ids.ts';
+import type { PostId } from '../../../network/posts/ids.ts';
 
 // What the model keeps of users and posts.
 

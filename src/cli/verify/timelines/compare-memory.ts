@@ -4,8 +4,9 @@ import type { IndexedPage } from '../../../network/timelines/memory/merged-page.
 import { limits } from '../../../limits.ts';
 import { readHomeTimeline } from '../../../network/timelines/home.ts';
 import { readPublicTimeline, readUserTimelines } from '../../../network/timelines/queries.ts';
-import { placeText } from '../../../projections/places.ts';
-import type { Page, PostRow } from '../../../network/read-model.ts';
+import { placeText } from '../../../events/position.ts';
+import type { Page } from '../../../projections/pages.ts';
+import type { PostRow } from '../../../network/read-model.ts';
 import type { Comparing } from '../compare-rows.ts';
 
 const range = { take: 'first', count: limits.pageSizeMax } as const;

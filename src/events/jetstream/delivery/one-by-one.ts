@@ -1,4 +1,4 @@
-import { bytesPerBatchMax } from '../../batches.ts';
+import { bytesPerBatchMax } from '../../commit-feed.ts';
 import type { StoredMessage } from '../api.ts';
 import type { DeliveryOptions, DeliveryPorts } from './options.ts';
 

@@ -1,6 +1,5 @@
-import { comparePositions } from '../../../events/position.ts';
+import { comparePositions, positionOrNull } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
-import { positionOrNull } from '../../../projections/places.ts';
 import { findCheckpoint } from '../../../projections/runner/checkpoints.ts';
 import { FollowedIndex } from './followed-index.ts';
 import type { TimelineIndexPorts } from './followed-index.ts';

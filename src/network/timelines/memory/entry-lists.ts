@@ -1,6 +1,6 @@
-import type { PostId } from '../../../events/ids.ts';
+import type { PostId } from '../../posts/ids.ts';
 import type { Position } from '../../../events/position.ts';
-import { placeOfEvent } from '../../../projections/places.ts';
+import { placeOfEvent } from '../../../events/position.ts';
 import type { PostEntry } from '../pushes/entries/post-entry.ts';
 import { SetsByKey } from './sets-by-key.ts';
 

@@ -1,7 +1,7 @@
 import type { Clock } from '../../../clock.ts';
 import { LogCorrupt, LogEndLost } from '../../../events/event-log.ts';
 import type { EventLog, RecordedCommit } from '../../../events/event-log.ts';
-import type { EventType } from '../../events.ts';
+import type { EventType } from '../../../events/event-types.ts';
 import { userOfStream } from '../../../events/ids.ts';
 import { comparePositions, lastPositionOf } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';

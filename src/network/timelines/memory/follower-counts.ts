@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { MostFollowed } from '../../../projections/most-followed.ts';
+import type { MostFollowed } from '../../search/most-followed.ts';
 
 /** So many stay when there are twice as many: enough that a search for what one in a hundred is called finds a hundred among them. */
 const keptMax = 10_000;

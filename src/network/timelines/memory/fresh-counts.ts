@@ -1,4 +1,4 @@
-import type { PostId } from '../../../events/ids.ts';
+import type { PostId } from '../../posts/ids.ts';
 import type { CountsOfPost } from '../../counts.ts';
 import type { PostRow, ReadModel } from '../../read-model.ts';
 import type { PostEntry } from '../pushes/entries/post-entry.ts';

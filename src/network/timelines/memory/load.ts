@@ -2,7 +2,7 @@ import type { LogId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import { timelineStateIn } from '../timeline-state.ts';
 import type { TimelineEntry, TimelineState } from '../timeline-state.ts';
-import { positionOrNull } from '../../../projections/places.ts';
+import { positionOrNull } from '../../../events/position.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { PostEntry } from '../pushes/entries/post-entry.ts';
 import { entriesPerOwnerMax } from './entry-lists.ts';

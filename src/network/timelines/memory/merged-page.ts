@@ -1,4 +1,4 @@
-import type { PageRange } from '../../read-model.ts';
+import type { PageRange } from '../../../projections/pages.ts';
 import type { PostEntry } from '../pushes/entries/post-entry.ts';
 import { placeOf, placeOfEntry } from './entry-lists.ts';
 import type { EntryLists } from './entry-lists.ts';

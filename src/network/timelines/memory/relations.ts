@@ -1,6 +1,6 @@
-import type { DomainEvent } from '../../events.ts';
+import type { DomainEvent } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { MostFollowed } from '../../../projections/most-followed.ts';
+import type { MostFollowed } from '../../search/most-followed.ts';
 import { SetsByKey } from './sets-by-key.ts';
 import { FollowerCounts } from './follower-counts.ts';
 import { NumberSet } from './number-set.ts';

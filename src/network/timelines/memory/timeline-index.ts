@@ -1,4 +1,4 @@
-import type { DomainEvent } from '../../events.ts';
+import type { DomainEvent } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { PostCreated } from '../../posts/events.ts';
 import type { Position } from '../../../events/position.ts';

@@ -1,10 +1,12 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
-import type { MostFollowed } from '../../../projections/most-followed.ts';
-import type { HandOver, PageRange, PostRow, ProfileFilter, ReadModel } from '../../read-model.ts';
+import type { MostFollowed } from '../../search/most-followed.ts';
+import type { HandOver, PostRow, ProfileFilter, ReadModel } from '../../read-model.ts';
+import type { PageRange } from '../../../projections/pages.ts';
 import type { PostEntry } from '../pushes/entries/post-entry.ts';
-import { connectionOf, postEdge } from '../../../gateway/relay-connections.ts';
-import type { Connection } from '../../../gateway/relay-connections.ts';
+import { connectionOf } from '../../../gateway/connections.ts';
+import { postEdge } from '../../rows.ts';
+import type { Connection } from '../../../gateway/connections.ts';
 import { CurrentIndex } from './current-index.ts';
 import { FreshCounts } from './fresh-counts.ts';
 import type { TimelineIndexPorts } from './followed-index.ts';

@@ -1,5 +1,5 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
-import type { EventType } from '../../events.ts';
+import type { EventType } from '../../../events/event-types.ts';
 import { userOfStream } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';

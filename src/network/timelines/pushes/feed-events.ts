@@ -1,7 +1,8 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
-import type { DomainEvent } from '../../events.ts';
+import type { DomainEvent } from '../../../events/event-types.ts';
 import { userIdOf, userOfStream } from '../../../events/ids.ts';
-import type { Handle, LogId, PostId, UserId } from '../../../events/ids.ts';
+import type { Handle, LogId, UserId } from '../../../events/ids.ts';
+import type { PostId } from '../../posts/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import type { PostCreated } from '../../posts/events.ts';
 import { entitiesOf } from '../../../words/entities.ts';

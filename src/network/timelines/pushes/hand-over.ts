@@ -5,7 +5,7 @@ import { limits } from '../../../limits.ts';
 import type { ReadModel } from '../../read-model.ts';
 import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
 import { Semaphore } from '../../../semaphore.ts';
-import { startOfLog } from '../../../gateway/relay-connections.ts';
+import { startOfLog } from '../../../gateway/connections.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import { Audiences, stillShows } from './audiences.ts';
 import type { Timeline } from './audiences.ts';

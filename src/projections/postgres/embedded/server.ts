@@ -44,7 +44,7 @@ const settings: Readonly<Record<string, string>> = {
   max_wal_senders: '0',
   max_wal_size: '1GB',
   checkpoint_timeout: '15min',
-  // Index-only scans, which timelines live on, need pages that a vacuum has seen.
+  // Index-only scans, which lists live on, need pages that a vacuum has seen.
   autovacuum_naptime: '15s',
   jit: 'off',
   max_parallel_workers_per_gather: '0',

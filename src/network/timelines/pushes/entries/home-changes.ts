@@ -1,7 +1,7 @@
 import { placeOf, positionOf } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { GoneEntry } from '../../../read-model.ts';
-import { formatCursor } from '../../../../gateway/cursors.ts';
+import { formatCursor } from '../../../../gateway/connections.ts';
 import type { FeedItem } from '../../../../gateway/live/pushed.ts';
 
 // What `homeTimelineChanges` pushes besides posts. The names are those of the types in schema.graphql.

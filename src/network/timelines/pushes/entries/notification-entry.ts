@@ -1,7 +1,8 @@
-import type { PostId, UserId } from '../../../../events/ids.ts';
+import type { PostId } from '../../../posts/ids.ts';
+import type { UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { NotificationRow } from '../../../read-model.ts';
-import { notificationEdge } from '../../../../gateway/relay-connections.ts';
+import { notificationEdge } from '../../../notifications/queries.ts';
 import type { FeedItem, TakenBack } from '../../../../gateway/live/pushed.ts';
 import { OnceEdge } from './once-edge.ts';
 

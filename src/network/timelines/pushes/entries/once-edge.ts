@@ -1,4 +1,4 @@
-import type { Edge } from '../../../../gateway/relay-connections.ts';
+import type { Edge } from '../../../../gateway/connections.ts';
 
 /** Formats its cursor once: thousands of subscribers may ask for it. */
 export class OnceEdge<Node> {

@@ -1,8 +1,9 @@
-import type { PostId, UserId } from '../../../../events/ids.ts';
+import type { PostId } from '../../../posts/ids.ts';
+import type { UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { PostRow } from '../../../read-model.ts';
 import { parseHashtag } from '../../../../words/entities.ts';
-import { postEdge } from '../../../../gateway/relay-connections.ts';
+import { postEdge } from '../../../rows.ts';
 import { ShownPost } from '../home-rules.ts';
 import type { Repost } from '../home-rules.ts';
 import type { FeedItem, TakenBack } from '../../../../gateway/live/pushed.ts';

@@ -1,0 +1,59 @@
+import { accept, deciderOf, parsed, reject } from '../../src/actors/decider.ts';
+import type { ActorState, CommandEntry } from '../../src/actors/decider.ts';
+import { eventAbout, machineEvents } from '../../src/events/event-types.ts';
+import { parseHandle, userIdOf } from '../../src/events/ids.ts';
+import { sendCommand } from '../../src/gateway/context.ts';
+import type { GatewayContext } from '../../src/gateway/context.ts';
+import { badUserInput } from '../../src/gateway/errors.ts';
+import type { Application } from '../../src/node/application.ts';
+import { projectionOf } from '../../src/projections/tables/projection-of.ts';
+import { table } from '../../src/projections/tables/table.ts';
+
+type Join = { readonly type: 'Join'; readonly name: string };
+type Joined = { readonly type: 'Joined'; readonly name: string };
+type Player = ActorState & { isMember: boolean };
+
+declare module '../../src/registered.ts' {
+  interface Registered {
+    command: Join;
+    event: Joined;
+  }
+}
+
+const join: CommandEntry<Join, Player, string> = {
+  type: 'Join',
+  format: 3,
+  parse: (body) => parsed(body['name'], (name) => ({ type: 'Join', name })),
+  wish: ({ name }) => [name],
+  topic: () => undefined,
+  decide: ({ name }, player) => (player.isMember ? reject('already-a-member') : accept({ type: 'Joined', name })),
+};
+const changes = { Joined: (player: Player) => void (player.isMember = true) };
+
+const members = table({
+  name: 'members',
+  columns: { name: 'text not null', place: 'bigint not null' },
+  key: ['name'],
+  addedBy: { Joined: ({ name }) => ({ name }) },
+});
+
+const typeDefs = 'type Member { name: String! } type Query { members: [Member!]! } type Mutation { join(name: String!): String! }';
+const Query = {
+  members: (_: unknown, __: unknown, { services }: GatewayContext) =>
+    services.database.query({ text: 'select name from club.members order by place' }),
+};
+const Mutation = {
+  async join(_: unknown, input: { name: string }, context: GatewayContext) {
+    const name = parseHandle(input.name);
+    if (name === undefined) throw badUserInput('A name has letters, digits and underscores.');
+    const result = await sendCommand(context, { type: 'Join', name }, undefined, userIdOf(name, context.services.namespace));
+    return result.accepted ? 'welcome' : result.rejection;
+  },
+};
+
+export const club: Application = {
+  eventTypes: { ...machineEvents, Joined: eventAbout<Joined>('Joined', 'name', 1) },
+  decider: deciderOf<Player>([{ initial: { isMember: false }, commands: [join], rejections: ['already-a-member'], changes }]),
+  projections: [projectionOf({ name: 'club', schema: 'club', version: 1, tables: [members] })],
+  loadFace: async () => ({ api: { typeDefs, resolvers: [{ Query, Mutation }] } }),
+};

@@ -1,0 +1,78 @@
+import type { Rejection } from '../actors/decider.ts';
+import { limits } from '../limits.ts';
+import { keywordLengthMax, keywordsMax } from '../trackers/matcher.ts';
+import type { CommandId } from '../events/ids.ts';
+import type { Position } from '../events/position.ts';
+import { badUserInput } from '../gateway/errors.ts';
+import { isStorable } from '../actors/decider.ts';
+import type { CommandResult } from '../gateway/context.ts';
+
+/** What the actors may refuse. A rejection without a sentence does not compile. */
+const rejectionMessages = {
+  'handle-taken': 'This handle is taken.',
+  'account-suspended': 'This account is suspended.',
+  'cannot-follow-self': 'Nobody can follow themselves.',
+  'cannot-block-self': 'Nobody can block themselves.',
+  'cannot-mute-self': 'Nobody can mute themselves.',
+  'user-not-found': 'There is no such user.',
+  'post-not-found': 'There is no such post.',
+  'not-the-author': 'Only its author can delete a post.',
+  'post-empty': 'A post needs some text.',
+  'post-too-long': `A post has at most ${limits.postGraphemesMax} characters, and ${limits.postBytesMax} bytes.`,
+  'command-id-reused': 'This command id was used for something else.',
+} satisfies Record<Rejection, string>;
+
+/** Every code of `userErrors`: rejections, and what the gateway refuses before it asks an actor. */
+const userErrorMessages = {
+  ...rejectionMessages,
+  blocked: 'One of the two blocks the other.',
+  'handle-invalid': `A handle has 1 to ${limits.handleLengthMax} of the letters a to z, digits and underscores.`,
+  'registration-closed': 'New accounts cannot be opened at the moment.',
+  'password-too-short': `A password has at least ${limits.passwordLengthMin} characters.`,
+  'wrong-credentials': 'Handle or password are wrong.',
+  'track-invalid': `A tracker has 1 to ${keywordsMax} keywords, each with a letter or digit and at most ${keywordLengthMax} characters.`,
+  'source-not-allowed': 'The operator has configured no such source.',
+  'too-many-trackers': `At most ${limits.trackersPerUserMax} of your trackers can run: stop another one first.`,
+  'tracker-not-found': 'You have no such tracker.',
+} as const;
+
+export type UserErrorCode = keyof typeof userErrorMessages;
+
+export interface UserError {
+  readonly code: UserErrorCode;
+  readonly message: string;
+  readonly field: readonly string[] | null;
+}
+
+/** `field`: the path of the input that it is about. */
+export function userError(code: UserErrorCode, ...field: string[]): UserError {
+  // Whoever is signed in is asked for the password alone.
+  const message = code === 'wrong-credentials' && field.length > 0 ? 'This password is wrong.' : userErrorMessages[code];
+  return { code, message, field: field.length > 0 ? field : null };
+}
+
+/** What the payloads of all mutations have in common. Their other fields wait until the read model has reached `position`. */
+export interface Payload {
+  readonly commandId?: CommandId;
+  readonly position?: Position;
+  readonly userErrors: readonly UserError[];
+}
+
+/** `field`: the field of the input that a rejection is about, unless it is about the id of the command. */
+export function payloadOf(result: CommandResult, field: string): Payload {
+  const { commandId } = result;
+  if (result.accepted) return { commandId, position: result.position, userErrors: [] };
+  return { commandId, userErrors: [userError(result.rejection, 'input', result.rejection === 'command-id-reused' ? 'commandId' : field)] };
+}
+
+export function refused(...error: Parameters<typeof userError>): Payload {
+  return { userErrors: [userError(...error)] };
+}
+
+/**
+ * Refuses the character NUL and halves of surrogate pairs. PostgreSQL cannot store them, and they would be changed in silence.
+ * @throws BAD_USER_INPUT
+ */
+export function checkStorable(text: string, what: string): void {
+  if (!isStorable(text)) throw badUserInput(`"${what}" holds a character that no text can hold: NUL, or half of a surrogate pair.`);
+}

@@ -1,0 +1,16 @@
+import type { Routes } from '../gateway/http/server.ts';
+import type { NetworkServices } from './context.ts';
+import { addRestRoutes } from './rest/routes.ts';
+import { readSchemaText } from './schema.ts';
+import { addSiteRoutes } from './site/routes.ts';
+import { addGraphiqlRoutes } from './site/graphiql.ts';
+
+/** What the network serves beside GraphQL. `site`: the folder of the pages that were built. */
+export function networkRoutes(services: NetworkServices, site?: string): Routes {
+  return async (app, { answerOperation, admit, ready }) => {
+    app.get('/graphql/schema.graphql', (_, reply) => reply.type('text/plain; charset=utf-8').send(readSchemaText()));
+    addGraphiqlRoutes(app);
+    await addRestRoutes(app, { services, answerOperation, admit, ready });
+    await addSiteRoutes(app, { folder: site, ask: answerOperation, admit, publicUrl: services.publicUrl });
+  };
+}

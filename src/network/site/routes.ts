@@ -1,0 +1,142 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { fastifyStatic } from '@fastify/static';
+import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandler } from 'fastify';
+import { statusOf } from '../../gateway/errors.ts';
+import type { AnswerOperation } from '../../gateway/http/graphql-route.ts';
+import { publicUrlOf } from '../../gateway/http/asker.ts';
+import { html } from './html.ts';
+import { createSitePage } from './site-page.ts';
+import type { PageContent } from './site-page.ts';
+import { postView, profileView } from './views.ts';
+import type { View } from './views.ts';
+
+/** Scripts and styles come from our own files alone. */
+const policy = [
+  "default-src 'none'",
+  ...['script', 'style', 'font', 'img', 'connect'].map((kind) => `${kind}-src 'self'`),
+  "base-uri 'self'",
+  "form-action 'self'",
+  "frame-ancestors 'none'",
+].join('; ');
+
+/** Places of the site that say nothing to readers without JavaScript. What they show, the scripts in `web/` decide. */
+const places = ['everyone', 'search', 'notifications', 'bookmarks', 'likes', 'settings', 'login', 'join', 'tags'];
+
+const front: PageContent = {
+  title: 'Starling',
+  description: 'A small network of people who write to each other.',
+  body: html`<h1>Starling</h1>
+    <p>This page needs JavaScript. What people write can be read without it: their pages are at <code>/@name</code>.</p>`,
+};
+
+const nothing: PageContent = {
+  title: 'Nothing here',
+  unlisted: true,
+  body: html`<h1>Nothing here</h1>
+    <p>Perhaps it was deleted, or the address is not complete.</p>`,
+};
+
+export interface SiteOptions {
+  /** As the build made it. Without one, `/` leads to the page for queries. */
+  readonly folder: string | undefined;
+  readonly ask: AnswerOperation;
+  readonly admit: onRequestHookHandler;
+  /** As `--public-url` gives it. */
+  readonly publicUrl: string | undefined;
+}
+
+/**
+ * The site that people see.
+ *
+ * Each address gives the same page with the same scripts. Those of people and posts also say in plain HTML what they are about.
+ */
+export async function addSiteRoutes(app: FastifyInstance, { folder = '', ask, admit, publicUrl }: SiteOptions): Promise<void> {
+  const hasSite = existsSync(join(folder, 'index.html'));
+  // Crawlers that run scripts need `/graphql`, as the pages do.
+  app.get('/robots.txt', (_, reply) => reply.type('text/plain; charset=utf-8').send('User-agent: *\nDisallow: /rest\n'));
+  app.get('/', (request, reply) => {
+    // Links to queries go on working. Relative, so that they do below a path of a proxy too.
+    const { search } = new URL(request.url, 'http://localhost');
+    const isQuery = new URLSearchParams(search).has('query');
+    return isQuery || !hasSite ? reply.redirect(`./graphiql${search}`) : send(request, reply, 200, front);
+  });
+  if (!hasSite) return;
+
+  const makePage = createSitePage(readFileSync(join(folder, 'index.html'), 'utf8'));
+  await app.register(fastifyStatic, {
+    root: resolve(folder),
+    // Only what is there now: no path leads out of the folder.
+    wildcard: false,
+    index: false,
+    globIgnore: ['**/*.{html,br,gz}'],
+    preCompressed: true,
+    cacheControl: false,
+    decorateReply: false,
+    // The names of assets change with what is in them.
+    setHeaders: (reply, path) =>
+      void reply.header('cache-control', dirname(path).endsWith('assets') ? 'public, max-age=31536000, immutable' : 'no-cache'),
+  });
+  // Pages of their own, beside that of the network.
+  for (const page of readdirSync(folder)) {
+    const [, name] = /^([\w-]+)\.html$/.exec(page) ?? [];
+    if (name === undefined || name === 'index') continue;
+    const text = readFileSync(join(folder, page), 'utf8');
+    app.get(`/${name}`, (_, reply) => sendPage(reply, 200, text));
+  }
+  const show = (request: FastifyRequest, reply: FastifyReply) => send(request, reply, 200, front);
+  await app.register(async (site) => {
+    site.addHook('onRequest', leaveSlashOut);
+    for (const place of places) site.get(`/${place}`, show).get(`/${place}/:part`, show);
+    for (const list of ['followers', 'following']) site.get(`/@:handle/${list}`, show);
+    site.get('/@:handle', { onRequest: admit }, (request, reply) => answer(request, reply, profileView, { ...parametersOf(request) }));
+    site.get('/@:handle/:number', { onRequest: admit }, (request, reply) => answer(request, reply, postView, { url: pathOf(request) }));
+
+    // Where password managers send people.
+    site.get('/.well-known/change-password', (_, reply) => reply.redirect('../settings'));
+
+    // Programs are told in JSON.
+    site.get('/*', (request, reply) =>
+      request.headers.accept?.includes('text/html') ? send(request, reply, 404, nothing) : reply.callNotFound(),
+    );
+  });
+
+  async function answer(request: FastifyRequest, reply: FastifyReply, view: View, variables: object): Promise<FastifyReply> {
+    const { headers, socket } = request.raw;
+    // Whoever looks is signed out: a browser sends no token with an address.
+    const asked = { socket, headers: { ...headers, authorization: undefined } };
+    const { data, errors } = await ask({ query: view.query, variables }, asked);
+    // The scripts try again, and say what is wrong.
+    if (errors?.[0]) return send(request, reply, statusOf(errors[0].extensions?.['code']), { ...nothing, title: 'Starling' });
+    const content = view.show(data as never);
+    return send(request, reply, content === null ? 404 : 200, content ?? nothing);
+  }
+
+  function send(request: FastifyRequest, reply: FastifyReply, status: number, content: PageContent): FastifyReply {
+    return sendPage(reply, status, makePage(pathOf(request), content, publicUrlOf(request.raw, publicUrl)));
+  }
+}
+
+/** People and programs write a slash at the end of an address. Relative, so that it works below a path of a proxy too. */
+async function leaveSlashOut(request: FastifyRequest, reply: FastifyReply): Promise<void> {
+  const path = pathOf(request);
+  if (!path.endsWith('/')) return;
+  const last = path.split('/').findLast((part) => part !== '');
+  if (last !== undefined) return reply.redirect(`../${last}${request.url.slice(path.length)}`, 301);
+}
+
+function sendPage(reply: FastifyReply, status: number, page: string): FastifyReply {
+  return reply
+    .code(status)
+    .headers({ 'content-security-policy': policy, 'cache-control': 'no-cache' })
+    .type('text/html; charset=utf-8')
+    .send(page);
+}
+
+function parametersOf({ params, query }: FastifyRequest): object {
+  const { handle } = params as { readonly handle: string };
+  const { after } = query as { readonly after?: unknown };
+  return { handle, ...(typeof after === 'string' && { after }) };
+}
+
+const pathOf = ({ url }: FastifyRequest): string => url.split('?', 1)[0]!;

@@ -1,0 +1,68 @@
+import type { Meters } from '../meters/meter-reports.ts';
+import type { Readiness, Routes } from '../gateway/http/server.ts';
+import type { Transport } from '../transport/transport.ts';
+import type { Logger } from '../logger.ts';
+import type { EventTypes } from '../events/event-types.ts';
+import type { Metrics } from '../metrics.ts';
+import type { Decider } from '../actors/decider.ts';
+import type { Api } from '../gateway/graphql/schema.ts';
+import type { Projection } from '../projections/projection.ts';
+import type { EventLog, NonEmpty } from '../events/event-log.ts';
+import type { CaughtUp } from '../projections/runner/caught-up.ts';
+import type { Random } from '../random.ts';
+import type { ClusterView, GatewayServices } from '../gateway/context.ts';
+import type { Config } from '../config.ts';
+import type { ShutdownStack } from './shutdown-stack.ts';
+import type { Clock } from '../clock.ts';
+import type { CommandClient } from '../actors/command-client.ts';
+import type { Database } from '../projections/postgres/database.ts';
+import type { DataDirectory } from '../disk/data-directory.ts';
+
+/** What runs on the machine: the network (`network.ts`), or something else. */
+export interface Application {
+  readonly eventTypes: EventTypes;
+  readonly decider: Decider;
+  /** Its read models. Nodes tell each other the version of the first. */
+  readonly projections: NonEmpty<Projection>;
+  /** Starts what works beside the projections, on the nodes that have this role. */
+  startWorkers?(ports: WorkerPorts, config: Config, stack: ShutdownStack): Promise<void>;
+  /** Called only on gateways, while the other parts start: GraphQL takes longest to load. */
+  loadFace(): Promise<Face>;
+}
+
+export interface WorkerPorts {
+  readonly nodeId: string;
+  readonly log: EventLog;
+  readonly database: Database;
+  readonly caughtUp: CaughtUp;
+  readonly directory: DataDirectory;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+  readonly metrics: Metrics;
+}
+
+/** What clients see of an application. */
+export interface Face {
+  readonly api: Api;
+  /** SQL of a boolean over a row of `starling.sessions`: has the log ended it? */
+  readonly isSessionEnded?: string;
+  /** Starts what its resolvers need beyond the services of the machine. */
+  start?(machine: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedFace>;
+}
+
+export interface StartedFace {
+  readonly services: GatewayServices;
+  readonly routes?: Routes;
+  /** In the place of the node's own readiness. */
+  readonly ready?: () => Promise<Readiness>;
+}
+
+export interface GatewayPorts extends WorkerPorts {
+  readonly commands: CommandClient;
+  readonly transport: Transport;
+  readonly space: string;
+  readonly meters: Meters;
+  readonly cluster: ClusterView;
+  readonly ready: () => Promise<Readiness>;
+}

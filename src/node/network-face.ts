@@ -1,0 +1,79 @@
+import { fileURLToPath } from 'node:url';
+import type { Config } from '../config.ts';
+import type { GatewayServices } from '../gateway/context.ts';
+import { TimelinePages } from '../network/timelines/memory/timeline-pages.ts';
+import { LiveFeed } from '../network/timelines/pushes/live-feed.ts';
+import { MachineRoom } from '../network/machine-room/machine-room.ts';
+import { createReadMarks } from '../network/notifications/read-marks.ts';
+import { createLoaders, shareReads } from '../network/context.ts';
+import { subscribeActivity } from '../meters/activity-reports.ts';
+import { createSources } from '../trackers/sources/sources.ts';
+import { createTrackerStore } from '../trackers/store.ts';
+import type { ShutdownStack } from './shutdown-stack.ts';
+import { isEnded } from '../network/accounts/ended-sessions.ts';
+import type { Face, GatewayPorts, StartedFace } from './application.ts';
+import { networkApi } from '../network/api.ts';
+import { createReadModel } from '../network/create-read-model.ts';
+import { networkRoutes } from '../network/routes.ts';
+import type { NetworkServices } from '../network/context.ts';
+
+/** Where the build puts the pages of `web/`. */
+const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
+
+export const networkFace: Face = { api: networkApi, isSessionEnded: isEnded, start };
+
+async function start(machine: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedFace> {
+  const { database, logId, metrics, sessions, throughput } = machine;
+  const readModel = createReadModel(database, logId);
+  const machineRoom = startMachineRoom(ports, stack);
+  const timelinePages = new TimelinePages({ ...ports, readModel, bytesMax: config.timelineMemoryMb * 1024 ** 2 });
+  stack.push('timelines in memory', () => timelinePages.close());
+  const liveFeed = new LiveFeed({
+    ...ports,
+    readModel: { ...readModel, ...timelinePages.handOvers },
+    throughput,
+    sessions,
+    posts: machineRoom.posts,
+  });
+  stack.push('live feed', () => liveFeed.close());
+  const services: NetworkServices = {
+    ...machine,
+    createLoaders,
+    readModel: shareReads(readModel),
+    liveFeed,
+    timelinePages,
+    machineRoom,
+    readMarks: createReadMarks(database),
+    trackers: createTrackerStore(database),
+    trackerSources: createSources(config.sources, ports),
+  };
+  // A rate would miss the first event of a series that does not begin with 0.
+  for (const field of ['homeTimeline', 'userTimeline', 'publicTimeline', 'hashtagTimeline', 'throughput']) {
+    metrics.pushes.inc({ field }, 0);
+    metrics.subscribers.inc({ field }, 0);
+  }
+  return {
+    services,
+    routes: networkRoutes(services, site),
+    async ready() {
+      const { ready, details } = await ports.ready();
+      if (liveFeed.stoppedBy === null) return { ready, details: { ...details, liveFeed: 'running' } };
+      const problems = [...(details.problems ?? []), 'the log is damaged, so nothing is pushed to subscribers'];
+      return { ready: false, details: { ...details, problems, liveFeed: 'stopped' } };
+    },
+  };
+}
+
+function startMachineRoom(ports: GatewayPorts, stack: ShutdownStack): MachineRoom {
+  const room = new MachineRoom(ports);
+  const stopping = new AbortController();
+  const watching = room.happenings.watch(stopping.signal);
+  const reports = subscribeActivity(ports, (activity) => room.activities.hear(activity));
+  reports.catch((error: unknown) => ports.logger.warn({ err: error }, 'no reports of the nodes come: the machine room lacks them'));
+  stack.push('machine room', async () => {
+    stopping.abort();
+    await watching;
+    await reports.then((stop) => stop()).catch(() => undefined);
+  });
+  return room;
+}

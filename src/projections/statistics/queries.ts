@@ -1,0 +1,112 @@
+import type { LogId, RunId } from '../../events/ids.ts';
+import { positionOf, positionOrNull } from '../../events/position.ts';
+import { readPage } from '../pages.ts';
+import type { List, Page, PageRange, Rows } from '../pages.ts';
+import { plainArray } from '../postgres/array-literals.ts';
+import type { Session } from '../postgres/database.ts';
+import type { Position } from '../../events/position.ts';
+
+// A clock that ran ahead may have dated a start, or an event, later than it was. So a run began with its earliest event at the latest, and one that is
+// open has lasted until now at the longest.
+const began = 'least(run.started_at, (select (min(second) + 1) * 1000 from statistics.seconds where run_id = run.id))';
+const now = '(extract(epoch from clock_timestamp()) * 1000)::bigint';
+
+/** SQL of how long `run` lasted. An open run lasts until its last event. */
+export const runMs = `greatest(coalesce(run.ended_at, least(coalesce(run.last_event_at, run.started_at), ${now})) - ${began}, 0)`;
+
+interface RunColumns {
+  readonly id: RunId;
+  readonly place: string;
+  readonly label: string;
+  readonly started_at: string;
+  readonly ended_at: string | null;
+  readonly elapsed_ms: string;
+  readonly by_type: readonly { readonly type: string; readonly amount: number; readonly peak: number }[];
+}
+
+const runRows: Rows<RunColumns, RunRow> = {
+  columns: `
+    run.id, run.place, run.label, run.started_at, run.ended_at, ${runMs} as elapsed_ms,
+    (
+      select coalesce(json_agg(json_build_object('type', type, 'amount', amount, 'peak', peak) order by type), '[]')
+      from statistics.types where run_id = run.id
+    ) as by_type`,
+  from: 'run',
+  toRow: (logId, found) => {
+    const elapsedSeconds = Number(found.elapsed_ms) / 1_000;
+    return {
+      id: found.id,
+      label: found.label,
+      startedAt: Number(found.started_at),
+      endedAt: found.ended_at === null ? null : Number(found.ended_at),
+      position: positionOf(logId, found.place),
+      amount: found.by_type.reduce((sum, { amount }) => sum + amount, 0),
+      elapsedSeconds,
+      byType: found.by_type.map(({ type, amount, peak }) => ({
+        type,
+        amount,
+        perSecond: elapsedSeconds > 0 ? amount / elapsedSeconds : 0,
+        peakPerSecond: peak,
+      })),
+    };
+  },
+};
+
+const allRuns: List = {
+  name: 'runs',
+  schema: 'statistics',
+  entries: (condition) => `select * from statistics.runs where ${condition}`,
+};
+
+/** The run that started last stands first. */
+export function readRuns(session: Session, logId: LogId, range: PageRange): Promise<Page<RunRow>> {
+  return readPage(session, logId, allRuns, runRows, range);
+}
+
+/** In the order asked for; null for what is not there. */
+export async function findRunsById(session: Session, logId: LogId, ids: readonly RunId[]): Promise<(RunRow | null)[]> {
+  const found = await session.query<RunColumns>({
+    name: 'runs-by-id',
+    text: `select ${runRows.columns} from statistics.runs ${runRows.from} where run.id = any($1::uuid[])`,
+    values: [plainArray(ids)],
+  });
+  const byId = new Map(found.map((columns) => [columns.id, runRows.toRow(logId, columns)]));
+  return ids.map((id) => byId.get(id) ?? null);
+}
+
+/** Over all runs. */
+export async function readTotals(
+  session: Session,
+  logId: LogId,
+): Promise<{ amount: number; elapsedSeconds: number; position: Position | null }> {
+  const [found] = await session.query<{ amount: string; elapsed_ms: string; read_at: string | null }>({
+    name: 'totals',
+    text: `
+      select
+        (select coalesce(sum(amount), 0) from statistics.types) as amount,
+        (select coalesce(sum(${runMs}), 0) from statistics.runs run) as elapsed_ms,
+        (select place from starling.checkpoints where projection = 'statistics') as read_at`,
+  });
+  return {
+    amount: Number(found!.amount),
+    elapsedSeconds: Number(found!.elapsed_ms) / 1_000,
+    position: positionOrNull(logId, found!.read_at),
+  };
+}
+
+export interface RunRow {
+  readonly id: RunId;
+  readonly label: string;
+  readonly startedAt: number;
+  /** Null while it is open. */
+  readonly endedAt: number | null;
+  readonly position: Position;
+  readonly amount: number;
+  readonly elapsedSeconds: number;
+  readonly byType: readonly {
+    readonly type: string;
+    readonly amount: number;
+    readonly perSecond: number;
+    readonly peakPerSecond: number;
+  }[];
+}
