@@ -4,25 +4,31 @@
 /** Letters that Unicode does not take apart, each with what people type for it. */
 const plainLetters = new Map(
   [
-    'ß ss ø o đ d ð d ħ h ł l ŧ t ŋ n þ th æ ae œ oe ə e ɛ e ɔ o ɓ b ɗ d ƙ k ƴ y',
+    'ß ss ø o đ d ð d ħ h ł l ŧ t ŋ n þ th æ ae œ oe ə e ɛ e ɔ o ɓ b ɗ d ƙ k ƴ y ɖ d ƒ f ʋ v',
     'ς σ ґ г ғ г қ к ң н ө о ү у ұ у ә а',
     // Keyboards for Arabic, Persian and Urdu have other letters of the same look.
     'ٱ ا ى ي ی ي ک ك ہ ه ة ه',
     'ँ ं',
+    // Armenian և has two spellings in capitals, and the final letters of Malayalam have two encodings.
+    'ւ վ ൺ ണ് ൻ ന് ർ ര് ൽ ല് ൾ ള് ൿ ക്',
   ].flatMap((pairs) => [...pairs.matchAll(/(\S+) (\S+)/g)].map(([, letter, plain]) => [letter!, plain!] as const)),
 );
 const plainLetter = new RegExp(`[${[...plainLetters.keys()].join('')}]`, 'gu');
 
+/** In Ukrainian and Belarusian it is a part of the word, and keyboards have several. */
+export const cyrillicApostrophe = String.raw`['\u2019](?<=\p{Script=Cyrillic}.)(?=\p{Script=Cyrillic})`;
+
 /**
- * Marks that people leave out: accents, points of Hebrew and Arabic, the dots of Hindi and Catalan, the stroke that makes Arabic words longer, and what
+ * Marks that people leave out: accents, points of Hebrew, Arabic and Syriac, the dots of Hindi, Punjabi and Catalan, the stroke that makes Arabic words longer, and what
  * nobody sees. Marks of other scripts are part of their words, and so are the short i of Russian and the voice marks of Japanese.
  */
 const leftOut = new RegExp(
   [
-    String.raw`[[[\p{Script=Inherited}\p{Script=Hebrew}\p{Script=Arabic}]&&\p{M}]--[\u0306\u3099\u309a]]`,
+    String.raw`[[[\p{Script=Inherited}\p{Script=Hebrew}\p{Script=Arabic}\p{Script=Syriac}]&&\p{M}]--[\u0306\u3099\u309a]]`,
     String.raw`(?<![Ии])\u0306`,
     String.raw`(?<=[Ll])\u00b7(?=[Ll])`,
-    String.raw`[\u00ad\u02b9-\u02df\u0640\u093c\u200c\u200d]`,
+    String.raw`[\u00ad\u02b9-\u02df\u0640\u093c\u0a3c\u200c\u200d\u2060]`,
+    cyrillicApostrophe,
     String.raw`[\p{L}&&\p{Default_Ignorable_Code_Point}]`,
   ].join('|'),
   'gv',

@@ -17,10 +17,10 @@ export const domain = `${labels}${lastLabel}`;
 // What stands before an @ is a name to log in with. Such an address leads elsewhere than it reads, and is no link.
 const host = String.raw`(?:${domain}|${labels}[${unspaced}]{1,63}|${lastLabel}|\[[\da-fA-F:.]+\])(?!\.?-*${spacedLetter}|(?::[^\s/?#@]*)?@)(?::\d{1,5})?`;
 
-const inPath = String.raw`[!#$%&'*+,./:;=?@|~\u00b7\u2013-]|${spacedLetter}`;
+const inPath = String.raw`[!#$%&'*+,./:;=?@|~\u00b7\u2013-]|[\u200c\u200d]?${spacedLetter}`;
 const inBrackets = String.raw`\((?:${inPath}|\((?:${inPath})*\))*\)|\[(?:${inPath})*\]`;
 /** Browsers copy letters of other scripts as `%E6%9D…`. They may also stand as they read where no address ends. */
-const value = String.raw`(?<=[=#]|/wiki/)${letter}+(?:\(${letter}+\))?`;
+const value = String.raw`(?<=[=#]|/wiki/)${letter}+(?:\u30fb${letter}+)*(?:\(${letter}+\))?`;
 const path = `(?:${inPath}|${inBrackets}|${value})*`;
 
 const scheme = '[Hh][Tt][Tt][Pp][Ss]?://';

@@ -15,6 +15,10 @@ const run = new RegExp(String.raw`[${unspaced}]+|[[\p{L}\p{N}_]--[${unspaced}]][
 const links = new RegExp(link, 'gu');
 /** Persian writes parts of one word apart, without a space that one sees. Many type a space. */
 const narrowGap = /(?<=\p{Script=Arabic})\u200c/gu;
+/** Taken apart, they would be letters of the word before them. */
+const tradeMark = /[\u2120\u2122]/gu;
+/** Shows where a line of Thai or Khmer may break. Nobody types it into a search. */
+const unseenBreak = new RegExp(String.raw`\u200b(?=[${unspaced}])`, 'gu');
 
 /** The words of a text, each once. */
 export function wordsOf(text: string): string[] {
@@ -42,7 +46,7 @@ function collectWords(text: string, wordsOfRun: (characters: readonly string[]) 
 
 function runsOf(text: string): readonly string[] {
   const plain = mayHaveLink.test(text) ? text.replace(links, ' ') : text;
-  return fold(plain.replace(narrowGap, ' ')).match(run) ?? [];
+  return fold(plain.replace(narrowGap, ' ').replace(tradeMark, ' ').replace(unseenBreak, '')).match(run) ?? [];
 }
 
 /** Never in the middle of a character. */

@@ -1,3 +1,4 @@
+import { cyrillicApostrophe } from './fold.ts';
 import { domain, link, mayHaveLink, unspaced, withoutPunctuation } from './links.ts';
 import { parseUrl } from './parse-url.ts';
 
@@ -13,14 +14,16 @@ export type TextPart =
 export const hashtagLengthMax = 100;
 
 const tagLetter = String.raw`[\p{L}\p{M}\p{N}_]`;
-/** Between letters: joiners, and the points of Catalan, Hebrew, Tibetan and Japanese. */
-const tagPoint = String.raw`[\u00b7\u05f3\u05f4\u0f0b\u200c\u200d\u30a0\u30fb]`;
+/** Between letters: joiners, soft hyphens, and the points of Catalan, Hebrew, Tibetan and Japanese. */
+const tagPoint = String.raw`(?:[\u00ad\u00b7\u05f3\u05f4\u0f0b\u200c\u200d\u30a0\u30fb]|${cyrillicApostrophe})`;
 const tag = `${tagLetter}(?:${tagPoint}?${tagLetter})`;
 
 /** Letters of Japanese keyboards are wide. Not `i`: with `u`, that takes the Kelvin sign for a k. */
 const handleLetter = String.raw`[A-Za-z0-9_\uff21-\uff3a\uff41-\uff5a\uff10-\uff19\uff3f]`;
 /** Where these go on, it is another name: José is not "jos". Scripts without capitals may stand beside a name, as in "ל@ada" and "@adaさん". */
 const nameLetter = String.raw`\p{Cased}\u0300-\u036f0-9_\uff10-\uff19\uff3f`;
+/** Comes with copied text, and does not end a name. */
+const unseen = String.raw`[\u00ad\u200c\u200d\u2060]`;
 
 /** One of `sign`, and not behind `before`. Behind a slash stand parts of addresses, and in "#rock/#pop" another tag. */
 function signNotBehind(before: string, sign: string): string {
@@ -32,7 +35,7 @@ const hash = String.raw`[#\uff03]`;
 const patterns = [
   // Addresses of e-mail, and names on other servers.
   String.raw`${at}(?<=[\p{L}\p{M}\p{N}]${at})${domain}`,
-  String.raw`${signNotBehind(`[${nameLetter}/@\uff20]`, at)}(?<handle>${handleLetter}{1,30})(?![${nameLetter}@\uff20]|(?:\.[\w-]+){2})`,
+  String.raw`${signNotBehind(`[${nameLetter}/@\uff20]`, at)}(?<handle>${handleLetter}{1,30})(?!${unseen}?[${nameLetter}]|${at}|(?:\.[\w-]+){2})`,
   // "&#39;" is a character of HTML, not a tag.
   String.raw`${signNotBehind(String.raw`(?![${unspaced}])[\p{L}\p{M}\p{N}_/&#\uff03]`, hash)}(?!\p{M})(?<tag>${tag}{0,${hashtagLengthMax - 1}})(?!${tagPoint}?${tagLetter})`,
 ];

@@ -37,6 +37,8 @@ describe('one hashtag, however it is written:', () => {
     '#Straße #STRASSE #strasse',
     '#ışık #IŞIK #Işık #İŞİK',
     '#Αθήνας #ΑΘΗΝΑΣ',
+    "#пам’ять #памʼять #пам'ять",
+    '#Donau\u00addampfer #Donaudampfer',
     '#Bogotá #BOGOTA',
     '#ایران #ايران',
     '#می‌خواهم #میخواهم',
@@ -62,7 +64,7 @@ describe('mentions of a text', () => {
     ['＠ada @ｂｏｂ', ['ada', 'bob']],
     ['@ada/@bob (@eve)', ['ada', 'bob', 'eve']],
     // Another name.
-    ['@josé @adaшка', []],
+    ['@josé @adaшка @ada\u00adm', []],
     // Names on other servers, and addresses.
     ['ada@example.org, @ada@example.org, @ada@例え.jp, @ada.bsky.social, example.org/@ada', []],
     ['josé@example.org, иван@example.org, 山田@example.jp', []],

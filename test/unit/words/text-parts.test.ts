@@ -45,6 +45,8 @@ describe('an address ends where it ends', () => {
 
 test.for([
   ['Https://Example.org HTTP://example.org/', 'Https://Example.org HTTP://example.org/'],
+  ['https://fa.wikipedia.org/wiki/می\u200cخواهم', 'https://fa.wikipedia.org/wiki/می\u200cخواهم'],
+  ['https://ja.wikipedia.org/wiki/ジョン・レノン', 'https://ja.wikipedia.org/wiki/ジョン・レノン'],
   ['Www.example.org', 'Www.example.org'],
   ['Awww...thank you, Viewwwww.....', ''],
   ['https://例え.jp/ http://例子.中国/ https://пример.рф/путь?a=б', 'https://例え.jp/ http://例子.中国/ https://пример.рф/путь?a=б'],
