@@ -1,5 +1,5 @@
 import { ImportFileError } from './text/import-file-error.ts';
-import { isHeaderAgain, type Layout, readRows } from './text/layout.ts';
+import { isHeaderAgain, type Layout, readRows, whyOtherHeader } from './text/layout.ts';
 import { isMissing } from './text/missing.ts';
 import { isBlank, type Row } from './text/rows.ts';
 import { type FileUser, type Naming, parseUser, whyNoUser } from './users.ts';
@@ -38,13 +38,17 @@ export async function* readFollows(file: FollowsFile): AsyncGenerator<readonly F
   }
 }
 
+/** Of a file that was put behind another. Without the space it may be an error of a spreadsheet, such as #REF!. */
+const note = /^[#%](?:\s|$)/;
+
 /** The follow in a row, what is wrong with it, or undefined where the row has none. */
 function parseRow(row: Row, { layout: { header }, columns, naming }: FollowsFile): Follow | string | undefined {
   const follower = parseUser(row[columns.follower], naming);
   const followee = parseUser(row[columns.followee], naming);
   const isPair = follower !== undefined && followee !== undefined;
+  if (!isPair && (isBlank(row) || note.test(row[0]!))) return undefined;
   // The words of a header are handles, too.
-  if ((!isPair || naming === 'handles') && (isBlank(row) || isHeaderAgain(row, header))) return undefined;
+  if ((!isPair || naming === 'handles') && isHeaderAgain(row, header)) return whyOtherHeader(row, header!);
   if (!isPair) return whyNoUser(row[follower === undefined ? columns.follower : columns.followee], naming);
   const width = header?.length ?? 2;
   const isWider = row.length > width && !isBlank(row.slice(width));

@@ -9,7 +9,11 @@ const followeeNames = ['followee', 'followed', 'follows', 'following'];
 /** A column of such a name is the other side of a follow. */
 const userNames = ['user', 'username', 'account', 'handle', 'screen', 'person'];
 /** They stand in headers that do not say who follows whom, and are nobody's handle. */
-const headerWords = new Set([...followeeNames, ...userNames, ...'follower followers friend from to source target id name'.split(' ')]);
+const headerWords = new Set([
+  ...followeeNames,
+  ...userNames,
+  ...'follower followers friend from to source target src dst id name'.split(' '),
+]);
 
 /** The order of a table without a header. */
 const firstFollowsSecond: FollowColumns = { follower: 0, followee: 1 };
@@ -47,6 +51,9 @@ function isFollow(row: Row, next?: Row): boolean {
   const naming = namingIn(row, firstFollowsSecond);
   const isPair = [row[0], row[1]].every((cell) => parseUser(cell, naming) !== undefined) && isAboutFollow(row.slice(2), naming);
   if (!isPair || row.some((cell) => headerWords.has(columnName(cell)))) return false;
+  // Columns that a program has numbered, such as R's V1 and V2, unless the people below are named so too.
+  const stem = /^(v|x|node|col|column)_?[01],\1_?[12]$/i.exec(`${row[0]},${row[1]}`)?.[1];
+  if (stem !== undefined && next !== undefined && !new RegExp(String.raw`^${stem}_?\d`).test(next[0]!)) return false;
   return next === undefined || (next.length > 1 && namingIn(next, firstFollowsSecond) === naming);
 }
 
@@ -67,7 +74,7 @@ function noTable(path: string, text: string): ImportFileError {
     lines.findIndex((candidate) => !isNote([candidate])),
   );
   const first = lines[line]!;
-  if (/^\s*(?:graph\s*\[|creator\b|\*vertices)/i.test(first))
+  if (/^\s*(?:graph\s*\[|(?:strict )?(?:di)?graph\b.*\{|creator\b|\*vertices)/i.test(first) || text.startsWith('%%MatrixMarket'))
     return new ImportFileError(
       path,
       line + 1,

@@ -1,6 +1,7 @@
 import { ImportFileError } from './text/import-file-error.ts';
+import { isMissing } from './text/missing.ts';
 import type { Row } from './text/rows.ts';
-import { isRounded, roundedNumber } from './users.ts';
+import { isRounded, plainNumber, roundedNumber } from './users.ts';
 
 // Exports and research data give each post an id, and say by it what an answer answers and what a repost repeats.
 
@@ -47,10 +48,10 @@ export function parseLinks(row: Row, columns: LinkColumns): Links | string {
   return links;
 }
 
-/** Of a post. Programs write 1117.0 when another row of the column is empty, and some have a word for none. */
+/** Of a post. Some programs have a word for none. */
 export function parseFileId(cell: string | undefined): string | undefined {
-  const id = cell?.trim().replace(/^(\d+)\.0$/, '$1') ?? '';
-  return /^(?:|0|-1|null|none|nan|na)$/i.test(id) ? undefined : id;
+  const id = plainNumber(cell?.trim() ?? '');
+  return /^(?:|0|-1|null|none|nan|na)$/i.test(id) || isMissing(id) ? undefined : id;
 }
 
 /** Refuses a file in which a post stands below its answer: it was to be imported first. */

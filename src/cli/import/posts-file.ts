@@ -4,7 +4,7 @@ import type { PostDetails } from '../../network/posts/events.ts';
 import { limits } from '../../limits.ts';
 import { type LinkColumns, type Links, parseLinks } from './links.ts';
 import { ImportFileError } from './text/import-file-error.ts';
-import { isHeaderAgain, type Layout, readRows } from './text/layout.ts';
+import { isHeaderAgain, type Layout, readRows, whyOtherHeader } from './text/layout.ts';
 import { readLines } from './text/lines.ts';
 import { unescaped, withoutParagraphs } from './text/markup.ts';
 import { isMissingText } from './text/missing.ts';
@@ -40,6 +40,8 @@ export interface PostsTable extends Texts {
   readonly layout: Layout;
   /** Columns. */
   readonly text: number;
+  /** Says who may see a post, as in Mastodon's API; -1 where there is none. */
+  readonly visibility: number;
   readonly author: number | undefined;
   readonly naming: Naming;
   readonly links?: LinkColumns | undefined;
@@ -130,10 +132,16 @@ async function* readPostRows(file: PostsTable): AsyncGenerator<readonly Post[]> 
   }
 }
 
+/** In the words of Mastodon, Pleroma and Misskey. */
+const notForEverybody = /^(?:private|direct|limited|list|followers|specified)$/i;
+
 /** The post in a row, what is wrong with it, or undefined where the row has none. */
 function parseRow(row: Row, file: PostsTable): Post | string | undefined {
   const { layout, naming, writer } = file;
-  if (isBlank(row) || isHeaderAgain(row, layout.header)) return undefined;
+  if (isBlank(row)) return undefined;
+  if (isHeaderAgain(row, layout.header)) return whyOtherHeader(row, layout.header!);
+  const visibility = row[file.visibility]?.trim() ?? '';
+  if (notForEverybody.test(visibility)) return `this post is "${visibility}", and everybody would see it here: remove such posts`;
   const width = layout.header?.length ?? 1;
   if (!isBlank(row.slice(width)))
     return `the row has ${row.length} cells instead of ${width}: a text with a separator in it needs quotation marks around it`;

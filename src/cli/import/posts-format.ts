@@ -75,6 +75,7 @@ async function openTexts(path: string, format: PostsFormat | undefined, known: K
     if (layout !== undefined) return tableOf(path, layout, known.naming);
     if (format === undefined) {
       refuseRecords(path, text);
+      refuseCode(path, text);
       refuseColumns(path, text, known);
     }
     const [first = ''] = text.split('\n', 1);
@@ -90,6 +91,7 @@ async function openTexts(path: string, format: PostsFormat | undefined, known: K
     format: 'table',
     layout,
     text: 0,
+    visibility: -1,
     author: undefined,
     naming: known.naming ?? 'handles',
     areEscaped: false,
@@ -98,7 +100,20 @@ async function openTexts(path: string, format: PostsFormat | undefined, known: K
   };
 }
 
-const textNames = ['text', 'full text', 'post', 'posts', 'message', 'content', 'body', 'tweet', 'status'];
+const textNames = [
+  'text',
+  'full text',
+  'post',
+  'posts',
+  'message',
+  'content',
+  'body',
+  'tweet',
+  'tweet text',
+  'post text',
+  'raw content',
+  'status',
+];
 const authorNames = 'author user username handle screen account writer sender from by'.split(' ');
 /** Where no column has one of the other names. */
 const nameNames = ['name', 'nickname', 'nick'];
@@ -108,7 +123,11 @@ const handleNames = /^(?:author|user|account) (?:username|screen name|acct|handl
 function tableOf(path: string, layout: Layout, known: Naming | undefined): PostsTable {
   const header = layout.header!;
   const names = header.map(columnName);
-  if (textColumn(names) < 0)
+  // By the whole name: "tweet_id" is not the tweet.
+  const text = textColumn(header.map(wholeName));
+  if (text < 0 && layout.records === undefined)
+    throw new ImportFileError(path, layout.rowsAbove, 'the header does not say where the posts are: name their column "text"');
+  if (text < 0)
     throw new ImportFileError(
       path,
       undefined,
@@ -125,7 +144,8 @@ function tableOf(path: string, layout: Layout, known: Naming | undefined): Posts
     path,
     format: 'table',
     layout,
-    text: textColumn(names),
+    text,
+    visibility: names.indexOf('visibility'),
     author,
     naming,
     links: linkColumns(header),
@@ -164,6 +184,20 @@ function refuseRecords(path: string, text: string): void {
       path,
       line + 1,
       'JSON, which the beginning of the file is not: remove what stands above it. Or say --posts-format lines if each line is a post just as it stands there',
+    );
+}
+
+const codeName = /\.(?:[cm]?js|py|sql|ya?ml|toml|html?|xml|rss|atom)(?:\.gz)?$/i;
+/** Markup, and records as Python and JavaScript print them. */
+const codeBeginning = /^\s*(?:<(?:\?xml|!doctype|html|table|rss|feed)\b|(?:\[\s*)?\{\s*'?\w+'?:)/i;
+
+/** Any text can be read as lines, also one that was written for programs. */
+function refuseCode(path: string, text: string): void {
+  if (codeName.test(path) || codeBeginning.test(text))
+    throw new ImportFileError(
+      path,
+      undefined,
+      'code or markup, it seems: save the posts as a table (CSV) or as JSON. Or say --posts-format lines if each line is a post just as it stands there',
     );
 }
 

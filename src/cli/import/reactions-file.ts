@@ -1,6 +1,6 @@
 import { parseFileId } from './links.ts';
 import { ImportFileError } from './text/import-file-error.ts';
-import { columnName, findHeader, findRecords, isHeaderAgain, type Layout, readRows } from './text/layout.ts';
+import { columnName, findHeader, findRecords, isHeaderAgain, type Layout, readRows, whyOtherHeader } from './text/layout.ts';
 import { readText } from './text/lines.ts';
 import { isBlank, type Row } from './text/rows.ts';
 import { type FileUser, isRounded, type Naming, parseUser, quote, roundedNumber, whyNoUser } from './users.ts';
@@ -73,7 +73,8 @@ export async function* readReactions(file: ReactionsFile): AsyncGenerator<readon
 
 /** The reaction in a row, what is wrong with it, or undefined where the row has none. */
 function parseRow(row: Row, file: ReactionsFile): Reaction | string | undefined {
-  if (isBlank(row) || isHeaderAgain(row, file.layout.header)) return undefined;
+  if (isBlank(row)) return undefined;
+  if (isHeaderAgain(row, file.layout.header)) return whyOtherHeader(row, file.layout.header!);
   const user = parseUser(row[file.user], file.naming);
   if (user === undefined) return whyNoUser(row[file.user], file.naming);
   const post = parseFileId(row[file.post]);

@@ -28,10 +28,17 @@ export function parseUser(cell: string | undefined, naming: Naming): FileUser | 
   if (isMissing(cell)) return undefined;
   if (naming === 'handles') return copy(readHandle(cell));
   const name = cell.trim();
-  // Programs write 1117.0 when another row of the column is empty.
-  const whole = name.replace(/\.0$/, '');
+  const whole = plainNumber(name);
   if (shortNumber.test(whole)) return Number(whole);
   return longNumber.test(name) ? copy(handleOfNumber(name)) : undefined;
+}
+
+/** R writes 1e+05 where that is shorter, and NumPy has 18 decimals. Spreadsheets, which round, write a capital E. */
+const exact = /^\d(?:\.\d{1,3}|\.\d{18})?e\+(?:0\d|1[0-4])$/;
+
+/** A whole number in digits alone; all else as it is. Programs write 1117.0 when another row of the column is empty. */
+export function plainNumber(cell: string): string {
+  return exact.test(cell) ? String(Number(cell)) : cell.replace(/^(\d+)\.0$/, '$1');
 }
 
 /** A part of a string keeps all of it in memory: here that is a whole block of the file. */

@@ -69,6 +69,9 @@ describe('a follows file', () => {
     ["R's row names and tabs", '"follower"\t"followee"\n"1"\t1\t2\n"2"\t1\t3\n"5"\t2\t3\n'],
     ['the index of pandas, and a missing value beside', ',follower,followee,since\n0,1,2,\n1,1,3,NaN\n2,2,3,2024\n'],
     ['columns that a program has aligned', '   follower  followee\n0         1         2\n1         1         3\n2         2         3\n'],
+    ['a second header in capitals', 'follower,followee\n1,2\nFollower,Followee\n1,3\n2,3\n'],
+    ['many notes, also between the rows', `${'# a note\n'.repeat(25)}1 2\n# part two\n1 3\n2 3\n`],
+    ['numbers as NumPy and R write them', '1.000000000000000000e+00 2.000000000000000000e+00\n1e+00 3\n2 3\n'],
     ['Markdown', '| follower | followee |\n| --- | --- |\n| 1 | 2 |\n| 1 | 3 |\n| 2 | 3 |\n'],
     ['a list of JSON', '[{"follower":1,"followee":2.0},{"follower":1,"followee":3},\n{"follower":2,"followee":3,"since":null}]'],
     ['lines of JSON', '{"follower":"1","followee":2}\n{"follower":1,"followee":3}\n\uFEFF{"follower":2,"followee":3}\n'],
@@ -114,6 +117,14 @@ describe('a follows file', () => {
     ['follower\tfollowee\n1\t2\n1\t\n', /:3: a cell is empty where a user should stand/],
     ['follower\tfollowee\n3\t3\n', /:2: 3 cannot follow themselves/],
     ['ada,bruno\nada,Ada\n', /:2: ada cannot follow themselves/],
+    ['follower,followee\nada,ben\nfollowee,follower\nada,eve\n', /:3: a second header has the columns in another order/],
+    ['"V1","V2"\nvera,ben\n', /:1: .*: name its columns "follower" and "followee"/],
+    ['src,dst\nada,ben\n', /:1: .*: name its columns "follower" and "followee"/],
+    ['ada,ben\nada,undefined\n', /:2: "undefined" stands for a missing value/],
+    ['ada,ben\n#REF!,ben\n', /:2: "#REF!" is no handle/],
+    ['1,2\n1,1.23457e+06\n', /:2: a spreadsheet has rounded/],
+    ['digraph {\na -> b\n}\n', /a file of a graph program/],
+    ['%%MatrixMarket matrix coordinate pattern general\n3 3 1\n1 2\n', /a file of a graph program/],
     ['1,2\n1,NaN\n', /:2: "NaN" stands for a missing value where a user is wanted: remove the rows without one$/],
     ['ada,ben\nada,None\n', /:2: "None" stands for a missing value .*, or write "@None" if it is a handle/],
     ['follower\tfollowee\nada\t\\N\n', /:2: "\\\\N" stands for a missing value/],
@@ -195,9 +206,25 @@ describe('a posts file', () => {
   });
 
   it('has no marks of files that were put together', async () => {
-    expect(await postsIn('one\n\uFEFFtwo\n')).toEqual(['one', 'two']);
+    expect(await postsIn('one\n\uFEFFtwo\n\uFEFF\uFEFFthree')).toEqual(['one', 'two', 'three']);
     expect(await postsIn('\uFEFFone\uFEFFtwo\n')).toEqual(['one', 'two']);
     expect(await postsIn('\uFEFFauthor,text\r\nada,one\r\n\uFEFFauthor,text\r\nben,two\r\n')).toEqual(['ada: one', 'ben: two']);
+  });
+
+  it.each(['tweet_id,user,tweet', 'post_id,author,content', 'Tweet Id,Username,rawContent'])(
+    'does not post the ids of %s',
+    async (header) => {
+      expect(await postsIn(`${header}\n17,ada,one\n`)).toEqual(['ada: one']);
+    },
+  );
+
+  it('has the whole text of a tweet that the stream has cut', async () => {
+    expect(await postsIn('{"text":"Low ti…","extended_tweet":{"full_text":"Low tide"}}')).toEqual(['Low tide']);
+  });
+
+  it('is not code, unless the operator says so', async () => {
+    await expect(postsIn('- text: one\n', { postsName: 'posts.yaml' })).rejects.toThrow('code or markup');
+    expect(await postsIn('- text: one\n', { postsName: 'posts.yaml', postsFormat: 'lines' })).toEqual(['- text: one']);
   });
 
   it('is not a column of people', async () => {
@@ -218,6 +245,12 @@ describe('a posts file', () => {
     ['ada,Hello\nbruno,Hi\n', /:1: these seem to be 2 columns: write a header above them/],
     ['1\tHello\n2\tHi\n', /:1: these seem to be 2 columns/],
     ['author,text\nada,Hello, world\n', /:2: the row has 3 cells instead of 2: a text with a separator in it needs quotation marks/],
+    ['tweet_id,user,words\n1,ada,one\n', /:1: the header does not say where the posts are/],
+    ['author,text\nada,one\ntext,author\ntwo,ben\n', /:3: a second header has the columns in another order/],
+    ['[{"content":"<p>psst</p>","visibility":"direct"}]', /:1: this post is "direct", and everybody would see it/],
+    ["{'author': 'ada', 'text': 'one'}\n", /code or markup/],
+    ['\uFEFF<?xml version="1.0"?>\n<rss/>\n', /code or markup/],
+    ['"author" "text"\n"ada" "say \\"hi\\" now"\n', /:2: the quotation marks .*in R: write.csv/],
     ['author,text\nada,NaN\n', /:2: "NaN" stands for a missing text: remove the rows without one/],
     ['[{"author":"ada","name":"x"}]', /this JSON has no posts: a list of .* is wanted\. If each line is a post .* --posts-format lines/],
     [

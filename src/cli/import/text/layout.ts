@@ -81,9 +81,21 @@ export function isNote(row: Row): boolean {
   return isBlank(row) || /^\s*(?:#|%|sep=)/i.test(row[0]!);
 }
 
-/** Files that were put together bring their header again. */
+/** Files that were put together bring their header again, perhaps in another order. */
 export function isHeaderAgain(row: Row, header: Row | undefined): boolean {
-  return header !== undefined && header.length > 1 && row.every((cell, at) => cell.trim() === header[at]?.trim());
+  if (header === undefined || header.length < 2) return false;
+  return header.every((name) => row.some((cell) => isSameName(cell, name)) || name === '');
+}
+
+/** Undefined where the rows below a second header can be read as those above it. */
+export function whyOtherHeader(row: Row, header: Row): string | undefined {
+  const names = row.length < header.length && header[0] === '' ? ['', ...row] : row;
+  if (header.every((name, at) => isSameName(names[at] ?? '', name))) return undefined;
+  return 'a second header has the columns in another order: import the two tables one by one';
+}
+
+function isSameName(one: string, other: string): boolean {
+  return one.trim().length === other.trim().length && one.trim().toLowerCase() === other.trim().toLowerCase();
 }
 
 /** "Follower ID", "follower_id" and "followerId" are one name: "follower". */

@@ -31,7 +31,7 @@ export async function* readText(file: string): AsyncGenerator<TextBlock> {
     if (!text.includes(mark)) return { firstLine, text };
     if (firstLine === 1) isMarked = text.startsWith(mark);
     // Another file was put behind this one. Programs that write the mark at the beginning write it in each.
-    const whole = text.replace(/^\uFEFF/gm, '');
+    const whole = text.replace(/^\uFEFF+/gm, '');
     return { firstLine, text: isMarked ? whole.replaceAll(mark, '\n') : whole };
   };
   try {

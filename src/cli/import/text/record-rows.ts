@@ -40,5 +40,8 @@ function cellsOf(record: JsonRecord): Map<string, string> {
     if (typeof type === 'string' && typeof id === 'string') cells.set(type, id);
   };
   for (const [name, value] of Object.entries(record)) add(name, value, 0);
+  // Twitter's stream cuts `text` after 140 characters.
+  const whole = cells.get('extended_tweet.full_text');
+  if (whole !== undefined) cells.set('text', whole);
   return cells;
 }

@@ -33,7 +33,8 @@ export async function* readCells(file: string, separator: string): AsyncGenerato
 
 /** The first rows of a text, with whatever is wrong in them: enough to see titles, the header and some data. */
 export function firstRows(text: string, separator: string): readonly Row[] {
-  return Papa.parse<string[]>(separator === ' ' ? squeezed(text) : text, { delimiter: separator, newline: '\n', preview: 20 }).data;
+  const notes = lineEnds(/^(?:[#%].*\n)*/.exec(text)![0]);
+  return Papa.parse<string[]>(separator === ' ' ? squeezed(text) : text, { delimiter: separator, newline: '\n', preview: notes + 20 }).data;
 }
 
 /** With one space between the cells, where a program has aligned them. Quoted cells stay as they are. */
@@ -59,7 +60,7 @@ function parseBatch(file: string, separator: string, firstLine: number, block: s
   const [error] = errors;
   if (error === undefined) return { rows, lineOf };
   const what = 'the quotation marks do not pair up: a cell begins and ends with one, and one inside of it is written twice';
-  throw new ImportFileError(file, lineOf(error.row ?? 0), what);
+  throw new ImportFileError(file, lineOf(error.row ?? 0), text.includes('\\"') ? `${what} (in R: write.csv)` : what);
 }
 
 /** Behind the last line end that is not inside of a cell: an even number of quotation marks stands before it. */
