@@ -12,7 +12,7 @@ import { runScenario, scenarioNames } from './scenarios.ts';
 import { fullSizes, quickSizes } from './sizes.ts';
 import { createStand } from './stand.ts';
 import { createProgress, table } from './table.ts';
-import { withResults } from './readme.ts';
+import { allResults, withResults } from './readme.ts';
 
 const results = fileURLToPath(new URL('results', import.meta.url));
 const readme = fileURLToPath(new URL('README.md', import.meta.url));
@@ -85,6 +85,7 @@ async function measure(options: Options): Promise<{ found: readonly Result[]; fa
 async function writeResults(folder: string, run: Run): Promise<void> {
   await mkdir(folder, { recursive: true });
   await writeFile(join(folder, 'results.json'), `${JSON.stringify(run, undefined, 2)}\n`);
+  await writeFile(join(folder, 'results.md'), allResults(run));
   await writeFile(join(folder, 'results.svg'), chart(run.results, run.machine, run.data));
-  process.stdout.write(`\n${folder}: results.json, results.svg\n`);
+  process.stdout.write(`\n${folder}: results.json, results.md, results.svg\n`);
 }

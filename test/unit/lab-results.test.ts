@@ -134,7 +134,7 @@ describe('a page of the lab', () => {
   };
 
   test('is made alone by its name', async () =>
-    expect(await make({ now: 0.1, meanwhile: 0.1 })).toEqual({ code: 0, written: ['original.md', 'original.svg'] }));
+    expect(await make({ now: 0.1, meanwhile: 0.1 })).toEqual({ code: 0, written: ['original.csv', 'original.md', 'original.svg'] }));
 
   test.each([
     ['now', { now: 0.8, meanwhile: 0 }],

@@ -7,10 +7,11 @@ import { labScenarios } from '../lab/scenarios.ts';
 import { variantsOf } from '../lab/sweep.ts';
 import { readPage } from '../support/page-links.ts';
 
-describe.each(Object.entries(labPages))('the page %s of the lab', (name, { title, command }) => {
+describe.each(Object.entries(labPages))('the page %s of the lab', (name, { title, command, setting, lessons }) => {
   test('was made by its command, which can be typed', () => {
     expect(readPage(`docs/lab/${name}.md`)).toContain(`# ${title}\n`);
     expect(readPage(`docs/lab/${name}.md`)).toContain(`npm run lab -- ${command}`);
+    for (const text of [setting, ...lessons]) expect(readPage(`docs/lab/${name}.md`)).toContain(text);
     for (const { argv } of variantsOf(command.split(' '))) expect(readOptions(argv)).toBeDefined();
   });
 

@@ -6,8 +6,7 @@ import type { LabPage } from './page.ts';
 export const celebrity: LabPage = {
   title: 'One writes, a thousand read at once',
   command: 'celebrity --clients 1001 --hosts 100 --rate 1000 --duration 30',
-  setting:
-    'A thousand people on a hundred hosts follow one, and are subscribed. It posts about once a second. Each post has to go to all of them.',
+  setting: 'A thousand people on a hundred hosts are subscribed to one, who posts about once a second.',
   found([
     {
       result: { toLast, load },
@@ -29,8 +28,7 @@ export const celebrity: LabPage = {
     ],
   }),
   lessons: [
-    'A post is stored once, also when its author is famous. Timelines are put together when they are read. So the fame of one costs others nothing while they only write.',
-    'A push is work for each subscriber, but its content is the same for all: the gateway reads and writes it once, and sends it a thousand times.',
-    'Somebody is always last. What all have depends on the slowest of a thousand lines and programs, and so it says more about a system than the median does.',
+    'A post is stored once, however famous its author. The gateway makes its push once, and sends it a thousand times.',
+    'The last subscriber says more about a system than the median does.',
   ],
 };

@@ -8,7 +8,7 @@ export const lines: LabPage = {
   title: 'Good and bad lines',
   command: 'lines --clients 90 --rate 360 --duration 30',
   setting:
-    'Ninety people follow one who posts four times a second, and read their timelines now and then. Ten of them at a time have the same kind of line: with 0, 10 or 100 ms in each direction, and with 0, 1 or 5 % of the packets lost. All use the same servers at the same time, so only the lines differ.',
+    'Ninety people follow one who posts four times a second. Their lines have 0, 10 or 100 ms each way, and lose 0, 1 or 5 % of the packets.',
   found([{ result }]) {
     const all = linesOf(result);
     const [best, worst] = [all[0]!, all.at(-1)!];
@@ -27,10 +27,8 @@ export const lines: LabPage = {
     rows: linesOf(result).map((line) => [nameOf(line), ...[homeOf(line).p50, homeOf(line).p99, line.toLast.p50, line.toLast.p99].map(ms)]),
   }),
   lessons: [
-    'A question and its answer cross the line at least twice, a push only once. So a delay counts double for who reads, and once for who is subscribed.',
-    'Most answers lose no packet on their way, so the median says little about loss. The others wait until the lost packet is sent again, often for 200 ms and more: look at the 99 %.',
-    'Whatever is sent after a lost packet waits for it. So the more subscribers a post has, the surer it is that one of them gets it late.',
-    'Nothing is lost for good: what the network drops, TCP sends again. Where the connection breaks, the client says what it has seen last and gets the rest.',
+    'A delay counts twice for who reads, and once for a push.',
+    'The median hides loss. A lost packet holds up all behind it until TCP sends it again, often for 200 ms.',
   ],
 };
 

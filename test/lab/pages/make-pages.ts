@@ -59,9 +59,10 @@ export async function makePages(argv: readonly string[], { out, docs, run, taken
         refuseIfBusy(Math.max(...results.map(({ result: { cpu, about } }) => meanCpu(cpu.slice(0, about.seconds))[otherPrograms] ?? 0)));
         // A page with half of its runs would mislead.
         if (results.length < variants.length || results.some(({ result }) => result.stoppedEarly)) return;
-        const { text, picture } = writeLabPage(name, { page, changes: changes.join(' '), results: results as PageResults });
+        const { text, picture, table } = writeLabPage(name, { page, changes: changes.join(' '), results: results as PageResults });
         await writeFile(join(docs, `${name}.md`), text);
         await writeFile(join(docs, `${name}.svg`), `${picture}\n`);
+        await writeFile(join(docs, `${name}.csv`), `${table}\n`);
         console.error(`The page is ${join(docs, `${name}.md`)}`);
       },
     });

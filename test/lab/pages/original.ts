@@ -9,8 +9,7 @@ const names: Readonly<Record<string, string>> = { home: 'read one’s feed', pos
 export const original: LabPage = {
   title: 'A hundred people at 7 Mbit/s',
   command: 'signup-follow-feed --gateways 4 --clients 100 --client-mbit 7 --duration 25',
-  setting:
-    'Four gateways and a database stand behind one switch with 1 Gbit/s. Twenty clusters of five clients hang from it, each client with 7 Mbit/s. Everybody signs up, posts, follows its cluster, and reads its feed.',
+  setting: 'Twenty clusters of five clients share four gateways. Everybody signs up, posts, follows its cluster, and reads its feed.',
   found([{ result }]) {
     const { whole, seconds } = result.load;
     const all = mergeLatencies(Object.values(whole.operations));
@@ -27,8 +26,7 @@ export const original: LabPage = {
     ]),
   }),
   lessons: [
-    'Reading needs a gateway and the database. Writing also needs an actor, and the log must have it on disk before the answer leaves. So a post takes longer than a feed.',
-    'Latency counts from the moment when somebody wanted something, not from when the request left. A server that stands still for a second is late for all who came in that second.',
-    'A line of 7 Mbit/s carries a page of twenty posts in some ten milliseconds. Try `--client-mbit 0.2`: now the line is what people wait for, and no server can help.',
+    'A post takes longer than a feed: it also needs an actor, and the log must have it on disk.',
+    'Try `--client-mbit 0.2`: now people wait for the line, and no server can help.',
   ],
 };

@@ -1,3 +1,4 @@
+import Papa from 'papaparse';
 import { meanCpu, otherPrograms } from '../cpu-meter.ts';
 import type { LabResult } from '../run.ts';
 import type { VariantResult } from '../sweep.ts';
@@ -32,13 +33,12 @@ export interface PageTable {
   readonly rows: readonly (readonly (string | number)[])[];
 }
 
-/** The Markdown of a page, and its picture. `changes`: options that this time differ from those of the page. */
+/** The Markdown of a page, its picture, and its table as CSV. `changes`: options that this time differ from those of the page. */
 export function writeLabPage(
   name: string,
   { page, changes, results }: { page: LabPage; changes: string; results: PageResults },
-): { text: string; picture: string } {
+): { text: string; picture: string; table: string } {
   const { head, rows } = page.table(results);
-  const line = (row: readonly (string | number)[]) => `| ${row.join(' | ')} |`;
   const text = [
     `# ${page.title}`,
     '',
@@ -54,21 +54,12 @@ export function writeLabPage(
     '',
     `![${page.shown}](${name}.svg)`,
     '',
-    line(head),
-    line(head.map(() => '---')),
-    ...rows.map(line),
-    '',
-    '## What one learns',
-    '',
     ...page.lessons.map((lesson) => `- ${lesson}`),
     '',
-    '## The runs',
-    '',
-    ...conditionsOf(results.map(({ result }) => result)),
-    `- \`npm run lab -- pages ${name}\` makes this page again. [The lab](../lab.md) explains the words.`,
+    [`[All figures](${name}.csv).`, ...conditionsOf(results.map(({ result }) => result))].join(' '),
     '',
   ].join('\n');
-  return { text, picture: page.picture(results) };
+  return { text, picture: page.picture(results), table: Papa.unparse([head, ...rows], { newline: '\n' }) };
 }
 
 /** Without them, nobody could judge the figures. */
@@ -85,9 +76,10 @@ function conditionsOf(results: readonly LabResult[]): string[] {
   const missing = results.reduce((total, { load }) => total + load.pushesMissing, 0);
   return [
     verdicts.every((verdict) => verdict === 'held')
-      ? `- Every invariant held. ${checked} were compared with the log and the timelines: none is missing, doubled or out of order.`
-      : `- **${verdicts.includes('broken') ? 'An invariant is broken' : 'It is not proven that every invariant held'}**: ${[...broken.map(({ section, says, count }) => `${section}: ${count} ${says}`), `${missing} subscribers without their last post`].join('; ')}.`,
-    `- ${about.at.slice(0, 10)}, ${about.machine}, commit ${about.commit}, seed ${about.seed}. Clients, servers and network share the machine.`,
-    `- ${others < 0.1 ? 'Nothing else ran on it' : `Other programs took up to ${cores(others)} of it meanwhile`}. Clients acted up to ${ms(late)} late (p99), which is part of all latencies.`,
+      ? `Every invariant held for ${checked}.`
+      : `**${verdicts.includes('broken') ? 'An invariant is broken' : 'It is not proven that every invariant held'}**: ${[...broken.map(({ section, says, count }) => `${section}: ${count} ${says}`), `${missing} subscribers without their last post`].join('; ')}.`,
+    `${about.at.slice(0, 10)}, ${about.machine}, commit ${about.commit}, seed ${about.seed}.`,
+    ...(others < 0.1 ? [] : [`Other programs took up to ${cores(others)}.`]),
+    `Clients acted up to ${ms(late)} late (p99).`,
   ];
 }

@@ -27,8 +27,7 @@ const outcomes: Readonly<Record<Verdict, string>> = {
 export const partitions: LabPage = {
   title: 'Cut off',
   command: 'partitions --clients 60 --rate 40 --ramp 0 --duration 100',
-  setting:
-    'Sixty people use the network while parts of it are cut off for ten seconds each: every packet from and to them vanishes, and nobody is told. In the end a NATS machine loses its power as well, and starts again.',
+  setting: 'While sixty people use the network, four parts are cut off for ten seconds each.',
   found([{ result }]) {
     const longest = Math.max(...awayOf(result).map(({ answer }) => answer));
     return `Somebody waited ${ms(longest)} at most, and ${outcomes[judge(result)]}.`;
@@ -52,11 +51,11 @@ export const partitions: LabPage = {
     ]),
   }),
   lessons: [
-    'An **actor node** that is silent loses its users to the other nodes after some seconds. Until then those who write wait, and those who read notice nothing.',
-    'A **gateway** is the only one that its clients know here, so they wait for it. A proxy in front of several gateways would send them to another one.',
-    'For **clients** in a tunnel the world stands still. Commands that got no answer are sent again under the same id, so none has two effects. Subscriptions go on where they were.',
-    'Of three **NATS machines** one may vanish: the log is on all three, and two are a majority. Writes wait until the two have chosen a leader.',
-    'Ten seconds in the dark can become more. TCP doubles the pause before each new attempt, so it may notice the light late.',
+    '**Actor node**: writers wait until others take its users. Readers notice nothing.',
+    '**Gateway**: its clients wait. A proxy would send them to another.',
+    '**Clients** repeat commands under the same id, and resume subscriptions.',
+    '**NATS machine**: writes wait until the other two have a leader.',
+    'Ten seconds can become more: TCP doubles its pause before each attempt.',
   ],
 };
 

@@ -7,8 +7,7 @@ import type { LabPage, PageResults } from './page.ts';
 export const scaleOut: LabPage = {
   title: 'More servers',
   command: 'mix --nodes 1,2,4 --cpu 10 --clients 40 --hosts 8 --rate 80 --duration 12',
-  setting:
-    'The same 40 people do the same in three runs: first with one gateway and one actor node, then with two of each, then with four. Each of these servers gets only a tenth of a core, as if it were a small machine of its own. The database and the log are not limited.',
+  setting: 'Forty people use one, two, then four gateways and actor nodes, with a tenth of a core each.',
   found(results) {
     const all = figuresOf(results);
     const each = (of: (one: (typeof all)[number]) => string) => all.map(of).join(', ');
@@ -34,10 +33,8 @@ export const scaleOut: LabPage = {
     ]),
   }),
   lessons: [
-    'The table tells which servers are the bottleneck: those that use all that they may have. More of the others would change nothing.',
-    'Gateways share nothing, and each user belongs to one actor node. So twice as many servers carry twice as much, as long as the database, the log and the cores of the machine keep up.',
-    'The people do not wait for each other. If servers are too slow for them, a queue grows, and how long it is depends on how long the run lasts. So compare answers a second first, and latencies only where all people were served.',
-    'More servers than the load needs make nothing faster: a single answer takes as long as one server needs for it.',
+    'Gateways share nothing, and each user belongs to one actor node. So more servers carry more, while database, log and cores keep up.',
+    'Where servers are too slow, a queue grows: compare answers a second before latencies.',
   ],
 };
 

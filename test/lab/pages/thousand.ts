@@ -25,7 +25,7 @@ interface Step {
 export const thousand: LabPage = {
   title: 'A thousand people on one machine',
   command: 'mix --clients 1000 --hosts 100 --rate 500 --ramp 50 --duration 50',
-  setting: `A thousand people are on a hundred hosts, with 7 Mbit/s each. They read timelines, profiles and threads, like, repost and write, and what is new comes by itself. They do more and more, from nothing up to 500 turns a second.`,
+  setting: 'A thousand people on a hundred hosts read, like, repost and write ever faster, up to 500 turns a second.',
   found([{ result }]) {
     const all = stepsOf(result);
     const firstBad = all.findIndex(({ errors, latency }) => errors > 0 || latency.p99 > patienceMs);
@@ -58,9 +58,8 @@ export const thousand: LabPage = {
     };
   },
   lessons: [
-    'Until a system is full, one more person costs nobody anything. Beyond that a queue grows, and everybody waits longer every second. That is why the latency bends upwards so sharply.',
-    'A turn can need several answers: whoever likes a post reads the timeline first.',
-    'The part that takes most of the CPU is the one to give more machines. Here the clients and the network take their share of the same cores. On machines of their own they would leave it to the servers.',
+    'Once a system is full, a queue grows, and latency bends sharply upwards.',
+    'Give more machines to the part that takes most CPU.',
   ],
 };
 
