@@ -47,6 +47,9 @@ const launch = async (source: Source, name: SourceName, ...track: string[]) =>
 test('every message of a stream that is cut twice is kept or passed over, once', async () => {
   const server = await startJetstreamDouble();
   server.post('a moth before the launch');
+  // Within the same millisecond it would not be before.
+  const postedAt = Date.now();
+  await eventually(() => Date.now() > postedAt, 'the clock has moved');
   const source = jetstream([server.url], systemClock);
   const { id } = await launch(source, { type: 'BLUESKY_JETSTREAM', name: 'sky' }, 'moth');
   const worker = work(source);
