@@ -9,8 +9,6 @@ import type { CaughtUp } from '../projections/runner/caught-up.ts';
 import type { ProjectionStatus } from '../projections/runner/statuses.ts';
 import type { Random } from '../random.ts';
 import type { ErrorMask } from './error-mask.ts';
-import type { PushCounts } from './live/push-counts.ts';
-import type { Throughput } from './live/throughput.ts';
 import type { Operators } from './operators.ts';
 import type { AttemptLimits } from './attempts/attempt-limits.ts';
 import type { Passwords } from './sessions/passwords.ts';
@@ -20,6 +18,7 @@ import { parseCommandId } from '../events/ids.ts';
 import { limits } from '../limits.ts';
 import { apiError, badUserInput, retryAfterMs } from './errors.ts';
 import type { Database } from '../projections/postgres/database.ts';
+import type { PushCounts, Throughput } from './live/throughput.ts';
 
 /** What lives as long as the gateway. */
 export interface GatewayServices {

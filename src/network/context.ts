@@ -8,7 +8,7 @@ import type { Position } from '../events/position.ts';
 import type { Marks, PostRow, ProfileFilter, ReadModel, RelatedUserRow, Relation, UserList, UserRow } from './read-model.ts';
 import type { Page, PageRange } from '../projections/pages.ts';
 import type { WantedPost } from './posts/wanted-post.ts';
-import type { TimelinePages } from './timelines/memory/timeline-pages.ts';
+import type { TimelinePages } from './timelines/pages.ts';
 import type { Connection } from '../gateway/connections.ts';
 import { limits } from '../limits.ts';
 import type { ProjectionName } from '../projections/projection.ts';

@@ -1,8 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import type { Config } from '../config.ts';
 import type { GatewayServices } from '../gateway/context.ts';
-import { TimelinePages } from '../network/timelines/memory/timeline-pages.ts';
-import { LiveFeed } from '../network/timelines/pushes/live-feed.ts';
 import { MachineRoom } from '../network/machine-room/machine-room.ts';
 import { createReadMarks } from '../network/notifications/read-marks.ts';
 import { createLoaders, shareReads } from '../network/context.ts';
@@ -16,6 +14,7 @@ import { networkApi } from '../network/api.ts';
 import { createReadModel } from '../network/create-read-model.ts';
 import { networkRoutes } from '../network/routes.ts';
 import type { NetworkServices } from '../network/context.ts';
+import { startTimelines } from '../network/timelines/start.ts';
 
 /** Where the build puts the pages of `web/`. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
@@ -26,16 +25,16 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   const { database, logId, metrics, sessions, throughput } = machine;
   const readModel = createReadModel(database, logId);
   const machineRoom = startMachineRoom(ports, stack);
-  const timelinePages = new TimelinePages({ ...ports, readModel, bytesMax: config.timelineMemoryMb * 1024 ** 2 });
-  stack.push('timelines in memory', () => timelinePages.close());
-  const liveFeed = new LiveFeed({
+  const bytesMax = config.timelineMemoryMb * 1024 ** 2;
+  const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
-    readModel: { ...readModel, ...timelinePages.handOvers },
+    readModel,
+    bytesMax,
     throughput,
     sessions,
     posts: machineRoom.posts,
   });
-  stack.push('live feed', () => liveFeed.close());
+  stack.push('timelines', close);
   const services: NetworkServices = {
     ...machine,
     createLoaders,

@@ -1,15 +1,14 @@
 import type { NetworkServices } from '../../src/network/context.ts';
-import type { TimelinePages } from '../../src/network/timelines/memory/timeline-pages.ts';
 import type { LiveFeed } from '../../src/network/timelines/pushes/live-feed.ts';
 import type { MachineRoom } from '../../src/network/machine-room/machine-room.ts';
-import type { PushCounts } from '../../src/gateway/live/push-counts.ts';
-import type { Throughput } from '../../src/gateway/live/throughput.ts';
 import type { Page } from '../../src/projections/pages.ts';
 import type { PostRow, ReadModel } from '../../src/network/read-model.ts';
 import type { Node } from '../../src/node/node.ts';
 import type { TrackerStore } from '../../src/trackers/store.ts';
 import { built } from './built.ts';
 import { isEnded } from '../../src/network/accounts/ended-sessions.ts';
+import type { PushCounts, Throughput } from '../../src/gateway/live/throughput.ts';
+import type { TimelinePages } from '../../src/network/timelines/pages.ts';
 
 /** The floor of everything that goes through the gateway. */
 export interface ConstantGateway {

@@ -46,7 +46,7 @@ export async function compareReadModels(
       await compareMarks(ports, ports.marks);
       await compareSearch(ports);
       const drawn = drawUsers(ports.model, ports.sample);
-      const { index: memory } = await loadTimelineIndex(session, log, memoryBytesMax);
+      const memory = await loadTimelineIndex(session, log, memoryBytesMax);
       await compareTimelines({ ...ports, logId: log.id }, drawn);
       await compareMemory({ ...ports, logId: log.id, memory }, drawn);
       await compareLists(ports, ports.marks, log.id, drawn);

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { limits } from '../../limits.ts';
+import type { Clock } from '../../clock.ts';
 import { apiError } from '../errors.ts';
-import type { Pushed } from './pushed.ts';
+import { limits } from '../../limits.ts';
 
 // What one subscriber is pushed, in order. A stream is in one of three states:
 //
@@ -10,6 +10,14 @@ import type { Pushed } from './pushed.ts';
 // Ended: by the subscriber, or by an error that the subscriber is told.
 //
 // A slow client may fall 1,000 items behind. If our own database is slow, 10,000: that is not the client's fault.
+
+/** What subscribers are pushed, and the root value of the execution that makes the message. All subscribers get the same object. */
+export interface Pushed {
+  /** False while its fields have not been read. */
+  readonly loaded: boolean;
+  /** True for what was deleted before it could be delivered. */
+  readonly gone: boolean;
+}
 
 /** Where the items of a stream go, such as a WebSocket. */
 export interface Sink<Item> {
@@ -187,4 +195,34 @@ export class LiveStream<Item extends Pushed> implements AsyncIterable<Item> {
 
 function asError(thrown: unknown): Error {
   return thrown instanceof Error ? thrown : new Error(String(thrown));
+}
+
+/** How long a loop over many subscribers may run before other requests have a turn. */
+const sliceMs = 10;
+
+/** Steps between two looks at the clock, which costs more than most steps. */
+const stepsPerLook = 64;
+
+/** Lets a long loop pause. */
+export class TimeSlice {
+  readonly #clock: Clock;
+  #began: number;
+  #steps = 0;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+    this.#began = clock.monotonicMs();
+  }
+
+  /** Call it after each step. When the time is up it returns a promise to wait for. */
+  step(): Promise<void> | undefined {
+    this.#steps += 1;
+    if (this.#steps % stepsPerLook !== 0 || this.#clock.monotonicMs() - this.#began < sliceMs) return undefined;
+    return this.#pause();
+  }
+
+  async #pause(): Promise<void> {
+    await nextTurn();
+    this.#began = this.#clock.monotonicMs();
+  }
 }

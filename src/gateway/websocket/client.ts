@@ -3,11 +3,10 @@ import { limits } from '../../limits.ts';
 import type { Asker } from '../context.ts';
 import type { SignedIn } from '../sessions/sessions.ts';
 import type { Clock } from '../../clock.ts';
-import { TimeSlice } from '../live/time-slice.ts';
+import { TimeSlice } from '../live/live-stream.ts';
 import { hasCode } from '../errors.ts';
 import type { ErrorMask } from '../error-mask.ts';
-import type { Sink } from '../live/live-stream.ts';
-import type { Pushed } from '../live/pushed.ts';
+import type { Pushed, Sink } from '../live/live-stream.ts';
 import { PendingOperation } from './pending-operation.ts';
 
 /** What is used of a WebSocket. */

@@ -16,12 +16,12 @@ import { apiError, badUserInput, retryAfterMs } from '../errors.ts';
 import { checkComplexity, prepareDocument } from '../graphql/documents.ts';
 import type { GraphqlRequest } from '../graphql/documents.ts';
 import { LiveStream } from '../live/live-stream.ts';
-import type { Pushed } from '../live/pushed.ts';
 import type { Client, ExecutionGroup, Starting } from './client.ts';
 import { PendingOperation } from './pending-operation.ts';
 import { NextMessage, createSocketSink } from './client.ts';
 import type { UserId } from '../../events/ids.ts';
 import { traitsOf } from './document-traits.ts';
+import type { Pushed } from '../live/live-stream.ts';
 
 /** One operation of a client. */
 export interface OperationArgs extends ExecutionArgs {

@@ -12,8 +12,7 @@ import { viewerOf } from '../../gateway/context.ts';
 import { parseHashtag } from '../../words/entities.ts';
 import type { Hashtag } from '../../words/entities.ts';
 
-// Each timeline is read in the same steps. The arguments become a range, before anything waits. The read model finds the entries in it and their rows,
-// in one snapshot. `connectionOf` gives them the shape of the schema.
+// The arguments become a range, before anything waits. The further way of a home, a profile and the public timeline stands in `pages.ts`.
 
 export const timelines = {
   Query: {
@@ -53,29 +52,33 @@ export const timelines = {
   },
 
   Subscription: {
-    homeTimeline(_: unknown, args: Since, context: Context) {
+    homeTimeline(_: unknown, args: Since, context: Context, info: GraphQLResolveInfo) {
       const { services } = context;
-      return services.liveFeed.homeTimeline(viewerOf(context), startOf(args, 'home', services));
+      return services.liveFeed.homeTimeline(viewerOf(context), startOf(args, 'home', services), asksForCounts(info));
     },
 
     /** Changes have no cursors. */
-    homeTimelineChanges(_: unknown, { since }: Pick<Since, 'since'>, context: Context) {
+    homeTimelineChanges(_: unknown, { since }: Pick<Since, 'since'>, context: Context, info: GraphQLResolveInfo) {
       const { services } = context;
-      return services.liveFeed.homeTimelineChanges(viewerOf(context), startOf({ since: since ?? null }, 'home', services));
+      return services.liveFeed.homeTimelineChanges(
+        viewerOf(context),
+        startOf({ since: since ?? null }, 'home', services),
+        asksForCounts(info),
+      );
     },
 
-    async userTimeline(_: unknown, args: Since & { handle: string }, { services, viewerId }: Context) {
+    async userTimeline(_: unknown, args: Since & { handle: string }, { services, viewerId }: Context, info: GraphQLResolveInfo) {
       const authorId = await findAuthor(services, args.handle);
-      return services.liveFeed.userTimeline(viewerId, authorId, startOf(args, `user/${authorId}`, services));
+      return services.liveFeed.userTimeline(viewerId, authorId, startOf(args, `user/${authorId}`, services), asksForCounts(info));
     },
 
-    publicTimeline(_: unknown, args: Since, { services, viewerId }: Context) {
-      return services.liveFeed.publicTimeline(viewerId, null, startOf(args, 'public', services));
+    publicTimeline(_: unknown, args: Since, { services, viewerId }: Context, info: GraphQLResolveInfo) {
+      return services.liveFeed.publicTimeline(viewerId, null, startOf(args, 'public', services), asksForCounts(info));
     },
 
-    hashtagTimeline(_: unknown, args: Since & { tag: string }, { services, viewerId }: Context) {
+    hashtagTimeline(_: unknown, args: Since & { tag: string }, { services, viewerId }: Context, info: GraphQLResolveInfo) {
       const { key, name } = readTag(args.tag);
-      return services.liveFeed.publicTimeline(viewerId, key, startOf(args, `tag/${name}`, services));
+      return services.liveFeed.publicTimeline(viewerId, key, startOf(args, `tag/${name}`, services), asksForCounts(info));
     },
   },
 };

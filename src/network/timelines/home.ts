@@ -8,7 +8,7 @@ import { entryRows } from '../rows.ts';
 import { live } from '../live-schema.ts';
 
 // THE RULES OF THE HOME TIMELINE. Whether an entry shows depends on the entry, and on whom the viewer follows, mutes and blocks; never on other
-// entries. `pushes/home-rules.ts` says the same for pushes, and a test holds the two against each other.
+// entries. `entry.ts` says the same for memory and pushes, and a test holds the two against each other.
 //
 // Entries are merged when they are read: first the newest of each whom the viewer follows, from an index, then the newest of these, and only then
 // their rows. The cost depends on how many the viewer follows, and on nothing else.

@@ -1,7 +1,7 @@
 import type { Clock } from '../../clock.ts';
 import type { KeptMessage, TrackerStore } from '../../trackers/store.ts';
 import { LiveStream } from '../../gateway/live/live-stream.ts';
-import type { Pushed } from '../../gateway/live/pushed.ts';
+import type { Pushed } from '../../gateway/live/live-stream.ts';
 import type { Edge } from '../../gateway/connections.ts';
 
 /** How often a subscriber's tracker is asked for more. Any node may have kept it. */

@@ -11,9 +11,6 @@ import { createPostgresAttemptLimits } from '../../../src/gateway/attempts/attem
 import type { NetworkServices } from '../../../src/network/context.ts';
 import { createErrorMask } from '../../../src/gateway/error-mask.ts';
 import type { LiveFeed } from '../../../src/network/timelines/pushes/live-feed.ts';
-import type { PushCounts } from '../../../src/gateway/live/push-counts.ts';
-import type { Throughput } from '../../../src/gateway/live/throughput.ts';
-import { TimelinePages } from '../../../src/network/timelines/memory/timeline-pages.ts';
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import { MachineRoom } from '../../../src/network/machine-room/machine-room.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
@@ -47,6 +44,8 @@ import { eventTypes } from '../../../src/network/events.ts';
 import { isEnded } from '../../../src/network/accounts/ended-sessions.ts';
 import { networkApi } from '../../../src/network/api.ts';
 import { networkRoutes } from '../../../src/network/routes.ts';
+import type { PushCounts, Throughput } from '../../../src/gateway/live/throughput.ts';
+import { startTimelines } from '../../../src/network/timelines/start.ts';
 
 const operator = 'olga' as Handle;
 
@@ -97,7 +96,7 @@ export async function startSystem(
   // Its own reads of new posts do not count.
   const { homeTimeline, publicTimeline, userTimelines } = readModel;
   const pages = { ...plainReadModel, homeTimeline, publicTimeline, userTimelines };
-  const timelinePages = new TimelinePages({ ...ports, database: counted, readModel: pages, bytesMax: 2 ** 26, log, caughtUp });
+  const timelines = startTimelines({ ...ports, database: counted, readModel: pages, bytesMax: 2 ** 26, log, caughtUp });
   const services: NetworkServices = {
     ...ports,
     database: counted,
@@ -109,7 +108,7 @@ export async function startSystem(
     readModel,
     caughtUp: options.caughtUp?.(caughtUp) ?? caughtUp,
     maskError: createErrorMask(ports),
-    timelinePages,
+    timelinePages: timelines.timelinePages,
     // Nobody subscribes here.
     liveFeed: {} as LiveFeed,
     throughput: {} as Throughput,
@@ -172,7 +171,7 @@ export async function startSystem(
       gql(url, 'mutation ($handle: String!) { follow(input: { handle: $handle }) { position userErrors { code } } }', { handle }, token),
     async stop() {
       await gateway.close();
-      await timelinePages.close();
+      await timelines.close();
       await sessions.close();
       await tracking.stop();
       await Promise.all(running.map((projection) => projection.stop()));

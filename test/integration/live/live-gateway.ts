@@ -8,7 +8,6 @@ import type { UserId } from '../../../src/events/ids.ts';
 import type { NetworkServices } from '../../../src/network/context.ts';
 import { createErrorMask } from '../../../src/gateway/error-mask.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
-import { PushCounts } from '../../../src/gateway/live/push-counts.ts';
 import type { Origins } from '../../../src/gateway/http/asker.ts';
 import type { Sessions, SignedIn } from '../../../src/gateway/sessions/sessions.ts';
 import { attachWebSocket } from '../../../src/gateway/websocket/websocket.ts';
@@ -19,6 +18,7 @@ import { createWorld, postRow } from '../../unit/live/world.ts';
 import type { World } from '../../unit/live/world.ts';
 import { networkApi } from '../../../src/network/api.ts';
 import { createLoaders } from '../../../src/network/context.ts';
+import { PushCounts } from '../../../src/gateway/live/throughput.ts';
 
 /** Sessions in memory: the token of user N is `token-<id>`. */
 export function createFakeSessions() {

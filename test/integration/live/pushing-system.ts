@@ -17,8 +17,6 @@ import type { Position } from '../../../src/events/position.ts';
 import type { NetworkServices } from '../../../src/network/context.ts';
 import { createErrorMask } from '../../../src/gateway/error-mask.ts';
 import { LiveFeed } from '../../../src/network/timelines/pushes/live-feed.ts';
-import { PushCounts } from '../../../src/gateway/live/push-counts.ts';
-import { Throughput } from '../../../src/gateway/live/throughput.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { attachWebSocket } from '../../../src/gateway/websocket/websocket.ts';
@@ -37,6 +35,8 @@ import { createFakeSessions } from './live-gateway.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import { networkApi } from '../../../src/network/api.ts';
 import { createLoaders } from '../../../src/network/context.ts';
+import { PushCounts, Throughput } from '../../../src/gateway/live/throughput.ts';
+import { Follower } from '../../../src/network/timelines/follower.ts';
 
 export type PushingSystem = Awaited<ReturnType<typeof startPushingSystem>>;
 export type PushingGateway = Awaited<ReturnType<PushingSystem['startGateway']>>;
@@ -104,7 +104,9 @@ export async function startPushingSystem(postgres: TestPostgres) {
     const metrics = createMetrics();
     const throughput = new Throughput({ clock: systemClock, metrics });
     const stopReports = await subscribeMeters({ transport, space: 'test' }, (report) => throughput.countReport(report));
-    const liveFeed = new LiveFeed({ ...ports, metrics, log: watchedLog, readModel: watchedReadModel, caughtUp, throughput });
+    const feedPorts = { ...ports, metrics, log: watchedLog, readModel: watchedReadModel, caughtUp };
+    // Entries come from the index. Hand-overs go to PostgreSQL, where tests count them.
+    const liveFeed = new LiveFeed(feedPorts, new Follower({ ...feedPorts, database, throughput, bytesMax: 2 ** 26 }));
     const services = {
       createLoaders,
       ...ports,

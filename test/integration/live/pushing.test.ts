@@ -391,3 +391,17 @@ test('throughput tells what the log and the nodes did, and not who was blocked o
     expect(eventsPerSecond).toBeCloseTo((total * 1_000) / windowMs, -1);
   }
 });
+
+test('counts in a push are those of that moment', async () => {
+  const ann = name('ann');
+  await system.register(ann);
+  const before = system.counts.handOvers;
+  const query = 'subscription { homeTimeline { node { author { postCount } } } }';
+  const pushes = system.client(gateway.url, ann).iterate({ query });
+  await eventually(() => system.counts.handOvers > before && system.counts.handOversAtOnce === 0, 'the hand-over is done');
+  for (const postCount of [1, 2]) {
+    await system.post(ann, 'one more');
+    expect((await pushes.next()).value).toEqual({ data: { homeTimeline: { node: { author: { postCount } } } } });
+  }
+  await pushes.return?.();
+});

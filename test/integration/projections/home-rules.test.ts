@@ -4,7 +4,7 @@ import { systemClock } from '../../../src/clock.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { placeOf } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
-import { ShownPost, showsInHome, showsInPublic } from '../../../src/network/timelines/pushes/home-rules.ts';
+import { Entry, showsInHome, showsInPublic } from '../../../src/network/timelines/entry.ts';
 import { silentLogger } from '../../../src/logger.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
 import { users, writeHistory } from './history.ts';
@@ -20,11 +20,11 @@ it.each([1, 2, 3])('queries, pushes and replays show the same entries, whatever 
   const ids = [...posts.keys()].map(postIdOf);
   const rows = new Map((await readModel.postsById(ids.map((id) => ({ id, viewer: null })))).map((row) => [row!.id, row!]));
   expect(rows.size).toBe(posts.size);
-  const entries: { post: ShownPost; owner: UserId; position: Position }[] = [
-    ...[...rows.values()].map((row) => ({ post: new ShownPost(row, null), owner: row.author.id, position: row.position })),
+  const entries: { post: Entry; owner: UserId; position: Position }[] = [
+    ...[...rows.values()].map((row) => ({ post: new Entry(row, null), owner: row.author.id, position: row.position })),
     ...[...reposts.values()].map(({ post, by, at, position }) => {
       const owner = writer.userId(by);
-      return { post: new ShownPost(rows.get(postIdOf(post))!, { by: owner, at }), owner, position };
+      return { post: new Entry(rows.get(postIdOf(post))!, { by: owner, at }), owner, position };
     }),
   ];
   entries.sort((a, b) => Number(placeOf(b.position) - placeOf(a.position)));

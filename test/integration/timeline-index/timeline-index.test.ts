@@ -7,7 +7,6 @@ import { userStreamOf } from '../../../src/events/ids.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
 import type { Connection, CursorKind } from '../../../src/gateway/connections.ts';
-import { TimelinePages } from '../../../src/network/timelines/memory/timeline-pages.ts';
 import { connectionOf } from '../../../src/gateway/connections.ts';
 import { postEdge } from '../../../src/network/rows.ts';
 import { silentLogger } from '../../../src/logger.ts';
@@ -21,6 +20,9 @@ import { bothProjections, usePostgres } from '../projections/setup.ts';
 import type { Projected } from '../projections/setup.ts';
 import { createWriter, postIdOf } from '../projections/writer.ts';
 import type { Writer } from '../projections/writer.ts';
+import { createMetrics } from '../../../src/metrics.ts';
+import { startTimelines } from '../../../src/network/timelines/start.ts';
+import type { TimelinePages } from '../../../src/network/timelines/pages.ts';
 
 const postgres = usePostgres();
 
@@ -30,7 +32,8 @@ function startPages({ log }: Writer, { database, readModel, caughtUp }: Projecte
   const counted =
     <Asked extends unknown[], Answer>(read: (...asked: Asked) => Answer) =>
     (...asked: Asked) => ((fromSql += 1), read(...asked));
-  const pages = new TimelinePages({
+  const { timelinePages: pages, close } = startTimelines({
+    metrics: createMetrics(),
     log,
     database,
     readModel: {
@@ -46,7 +49,7 @@ function startPages({ log }: Writer, { database, readModel, caughtUp }: Projecte
     clock: systemClock,
     logger,
   });
-  postgres.cleanUp(() => pages.close());
+  postgres.cleanUp(close);
   const fromMemory = async <Answer>(ask: (from: TimelinePages) => Promise<Answer>) => {
     const before = fromSql;
     const answer = await ask(pages);

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import type { PostId } from '../../../src/network/posts/ids.ts';
-import { FreshCounts } from '../../../src/network/timelines/memory/fresh-counts.ts';
-import type { PostEntry } from '../../../src/network/timelines/pushes/entries/post-entry.ts';
 import type { PostRow } from '../../../src/network/read-model.ts';
+import type { Entry } from '../../../src/network/timelines/entry.ts';
+import { FreshCounts } from '../../../src/network/timelines/pages.ts';
 
 const entryOf = (postId: string) =>
-  ({ postId, row: { id: postId, text: `text of ${postId}`, author: { name: 'Ann' } } }) as unknown as PostEntry;
+  ({ postId, row: { id: postId, text: `text of ${postId}`, author: { name: 'Ann' } } }) as unknown as Entry;
 
 test('who asks while counts are being read shares the next statement, and gets what is true by then', async () => {
   const asked: (readonly PostId[])[] = [];

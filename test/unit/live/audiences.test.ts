@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
-import { Audiences } from '../../../src/network/timelines/pushes/audiences.ts';
-import type { PostStream } from '../../../src/network/timelines/pushes/live-feed.ts';
 import { LiveStream } from '../../../src/gateway/live/live-stream.ts';
+import type { PostStream } from '../../../src/network/timelines/pushes/live-feed.ts';
+import { Audiences } from '../../../src/network/timelines/pushes/who-gets-a-push.ts';
 import { userIdNumber } from './world.ts';
 
 const [ann, ben, cat, nobody] = [1, 2, 3, 4].map((number) => userIdNumber(number));
@@ -22,9 +22,9 @@ test('an author whom nobody looks at any more leaves nothing behind', () => {
   const stream: PostStream = new LiveStream({ onEnd: () => undefined });
   const home = { kind: 'home', viewerId: ann! } as const;
   audiences.join(home, stream, { logId: 'log' as never, commit: 0, index: 0 }, viewOf([ann!, ben!]));
-  audiences.relate({ change: 'follow', from: ann!, to: cat! });
+  audiences.relate({ type: 'UserFollowed', followeeId: cat! }, ann!);
   expect([ann, ben, cat].map((author) => audiences.of(postOf(author!)).size)).toEqual([1, 1, 1]);
-  audiences.relate({ change: 'unfollow', from: ann!, to: ben! });
+  audiences.relate({ type: 'UserUnfollowed', followeeId: ben! }, ann!);
   // As of somebody whom nobody ever looked at: not even an empty set of their own.
   expect(audiences.of(postOf(ben!))).toBe(audiences.of(postOf(nobody!)));
   audiences.leave(home, stream);
@@ -35,12 +35,12 @@ test('a block ends the follow on both sides, and none begins while it lasts', ()
   const audiences = new Audiences();
   const stream: PostStream = new LiveStream({ onEnd: () => undefined });
   audiences.join({ kind: 'home', viewerId: ann! }, stream, { logId: 'log' as never, commit: 0, index: 0 }, viewOf([ann!, ben!, cat!]));
-  audiences.relate({ change: 'block', from: ann!, to: ben! });
-  audiences.relate({ change: 'block', from: cat!, to: ann! });
-  audiences.relate({ change: 'follow', from: ann!, to: ben! });
-  audiences.relate({ change: 'follow', from: ann!, to: cat! });
+  audiences.relate({ type: 'UserBlocked', blockedId: ben! }, ann!);
+  audiences.relate({ type: 'UserBlocked', blockedId: ann! }, cat!);
+  audiences.relate({ type: 'UserFollowed', followeeId: ben! }, ann!);
+  audiences.relate({ type: 'UserFollowed', followeeId: cat! }, ann!);
   expect([ann, ben, cat].map((author) => audiences.of(postOf(author!)).size)).toEqual([1, 0, 0]);
-  audiences.relate({ change: 'unblock', from: ann!, to: ben! });
-  audiences.relate({ change: 'follow', from: ann!, to: ben! });
+  audiences.relate({ type: 'UserUnblocked', blockedId: ben! }, ann!);
+  audiences.relate({ type: 'UserFollowed', followeeId: ben! }, ann!);
   expect([ann, ben, cat].map((author) => audiences.of(postOf(author!)).size)).toEqual([1, 1, 0]);
 });

@@ -4,7 +4,6 @@ import { systemClock } from '../../../src/clock.ts';
 import { LogCorrupt } from '../../../src/events/event-log.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
-import { LiveFeed } from '../../../src/network/timelines/pushes/live-feed.ts';
 import type { PostStream } from '../../../src/network/timelines/pushes/live-feed.ts';
 import { Throughput } from '../../../src/gateway/live/throughput.ts';
 import type { ThroughputStream } from '../../../src/gateway/live/throughput.ts';
@@ -17,6 +16,7 @@ import { seededRandom } from '../../../src/random.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { userIdNumber } from './world.ts';
 import { eventTypes } from '../../../src/network/events.ts';
+import { startTimelines } from '../../../src/network/timelines/start.ts';
 
 const damage = new LogCorrupt('commit 7: is not JSON');
 
@@ -37,7 +37,15 @@ function createFeed() {
   const readModel = { homeHandOver: async () => ({ position: null, followees: [], entries: [] }) } as unknown as ReadModel;
   const common = { clock: systemClock, logger: silentLogger, metrics: createMetrics() };
   const throughput = new Throughput(common);
-  const feed = new LiveFeed({ log: damaged, readModel, caughtUp, throughput, ...common });
+  const { liveFeed: feed } = startTimelines({
+    bytesMax: 0,
+    database: undefined as never,
+    log: damaged,
+    readModel,
+    caughtUp,
+    throughput,
+    ...common,
+  });
   onTestFinished(() => feed.close());
   return { feed, throughput, break: () => broken.abort(), subscribed: () => subscribed };
 }

@@ -3,18 +3,19 @@ import { describe, expect, test } from 'vitest';
 import type { Context } from '../../../src/network/context.ts';
 import { dependsOnViewer, traitsOf } from '../../../src/gateway/websocket/document-traits.ts';
 import { Executions } from '../../../src/gateway/websocket/operations.ts';
-import { PostEntry } from '../../../src/network/timelines/pushes/entries/post-entry.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { postRow, userIdNumber } from './world.ts';
 import { networkApi } from '../../../src/network/api.ts';
+import { Entry, PushedPost } from '../../../src/network/timelines/entry.ts';
 
 const schema = createSchema(networkApi);
 const [ann, ben] = [userIdNumber(1), userIdNumber(2)];
 
-function entry(): PostEntry {
+function entry(): PushedPost {
   const position = { logId: '00000000-0000-4000-8000-000000000001' as never, commit: 1, index: 0 };
   const id = '00000000-0000-7000-8000-000000000001' as never;
-  return new PostEntry(id, ben, position, { row: postRow(id, ben, position) });
+  const made = new Entry(postRow(id, ben, position), null);
+  return new PushedPost(made, made);
 }
 
 /** Executions that count the contexts they make: one for each. */
@@ -44,7 +45,7 @@ function counting() {
 }
 
 const prefix = Buffer.from('{"id":"1","type":"next","payload":');
-const message = async (group: { messageOf(item: PostEntry): unknown }, item = entry()) => {
+const message = async (group: { messageOf(item: PushedPost): unknown }, item = entry()) => {
   const payload = (await group.messageOf(item)) as { frameFor(prefix: Buffer): Buffer };
   return JSON.parse(payload.frameFor(prefix).toString());
 };

@@ -4,16 +4,16 @@ import type { UserId } from '../../../src/events/ids.ts';
 import { comparePositions } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
 import type { PostStream } from '../../../src/network/timelines/pushes/live-feed.ts';
-import type { PostEntry } from '../../../src/network/timelines/pushes/entries/post-entry.ts';
 import { seededRandom } from '../../../src/random.ts';
 import { breathe, createWorld, userIdNumber } from './world.ts';
 import type { Happened, World } from './world.ts';
+import type { PushedPost } from '../../../src/network/timelines/entry.ts';
 
 // The meaning of a push, checked over seeded interleavings of everything that can happen: an entry comes exactly once where the relation held from the
 // cursor (or from the entry, if that is later) to its delivery, either way where it changed in between, and never where it did not hold.
 
 interface Delivery {
-  readonly entry: PostEntry;
+  readonly entry: PushedPost;
   /** The end of the log, and the feed's position, when it was delivered. */
   readonly logLength: number;
   readonly feedAt: Position;

@@ -1,13 +1,12 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { comparePositions } from '../../../src/events/position.ts';
-import type { PostStream } from '../../../src/network/timelines/pushes/live-feed.ts';
 import { LiveStream } from '../../../src/gateway/live/live-stream.ts';
-import { RecentEvents, handOverEventsMax } from '../../../src/network/timelines/pushes/recent-events.ts';
+import { handOverEventsMax, handOversMax } from '../../../src/network/timelines/pushes/hand-over.ts';
+import type { PostStream } from '../../../src/network/timelines/pushes/live-feed.ts';
 import { limits } from '../../../src/limits.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { breathe, createWorld, userIdNumber } from './world.ts';
 import type { World } from './world.ts';
-import { handOversMax } from '../../../src/network/timelines/pushes/hand-over.ts';
 
 const [ann, ben] = [userIdNumber(1), userIdNumber(2)];
 let world: World;
@@ -348,22 +347,4 @@ test('a hand-over that takes longer than the feed can be kept for begins again, 
   }
   expect(pushed.ids).toEqual([first, last]);
   expect(world.counts.snapshots).toBe(2);
-});
-
-test('what is kept for hand-overs is bounded: one that would need more begins again', () => {
-  const position = { logId: 'log' as never, commit: 1, index: 0 };
-  const event = { kind: 'deleted', position, postId: 'post' as never } as const;
-  const recent = new RecentEvents(3);
-  recent.add([event]);
-  const first = recent.record();
-  recent.add([event, event]);
-  const second = recent.record();
-  recent.add([event]);
-  expect([first.events(), second.events()].map((events) => events?.length)).toEqual([3, 1]);
-  first.stop();
-  recent.add([event, event]);
-  expect(second.events()).toHaveLength(3);
-  recent.add([event]);
-  expect(second.events()).toBeUndefined();
-  second.stop();
 });

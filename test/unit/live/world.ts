@@ -9,7 +9,6 @@ import type { PostId } from '../../../src/network/posts/ids.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { comparePositions } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
-import { LiveFeed } from '../../../src/network/timelines/pushes/live-feed.ts';
 import { Throughput } from '../../../src/gateway/live/throughput.ts';
 import { silentLogger } from '../../../src/logger.ts';
 import { createMetrics } from '../../../src/metrics.ts';
@@ -19,6 +18,7 @@ import type { GoneEntry, HandOver, PostRow, ReadModel } from '../../../src/netwo
 import { seededRandom } from '../../../src/random.ts';
 import type { Random } from '../../../src/random.ts';
 import { eventTypes } from '../../../src/network/events.ts';
+import { startTimelines } from '../../../src/network/timelines/start.ts';
 
 export interface Happened {
   readonly position: Position;
@@ -254,7 +254,9 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
 
   const metrics = createMetrics();
   const throughput = new Throughput({ clock: systemClock, metrics });
-  const feed = new LiveFeed({
+  const { liveFeed: feed } = startTimelines({
+    bytesMax: 0,
+    database: undefined as never,
     log: watchedLog,
     readModel,
     caughtUp,

@@ -1,6 +1,5 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { TimelineIndex } from '../../../network/timelines/memory/timeline-index.ts';
-import type { IndexedPage } from '../../../network/timelines/memory/merged-page.ts';
 import { limits } from '../../../limits.ts';
 import { readHomeTimeline } from '../../../network/timelines/home.ts';
 import { readPublicTimeline, readUserTimelines } from '../../../network/timelines/queries.ts';
@@ -8,6 +7,8 @@ import { placeText } from '../../../events/position.ts';
 import type { Page } from '../../../projections/pages.ts';
 import type { PostRow } from '../../../network/read-model.ts';
 import type { Comparing } from '../compare-rows.ts';
+import type { IndexedPage } from '../../../network/timelines/pages.ts';
+import { homeIn, profileIn, publicIn } from '../../../network/timelines/pages.ts';
 
 const range = { take: 'first', count: limits.pageSizeMax } as const;
 const wholeProfile = { replies: true, reposts: true };
@@ -28,9 +29,9 @@ export async function compareMemory(
     const owner = viewers[(index + 1) % viewers.length]!;
     const [profile] = await readUserTimelines(session, logId, viewer, [owner], wholeProfile, range);
     const pages = [
-      ['home timeline', memory.home(viewer, true, range), await readHomeTimeline(session, logId, viewer, range)],
-      [`posts of ${owner}`, memory.profile(viewer, owner, wholeProfile, range), profile!],
-      ['public timeline', memory.public(viewer, range), await readPublicTimeline(session, logId, viewer, range)],
+      ['home timeline', homeIn(memory, viewer, true, range), await readHomeTimeline(session, logId, viewer, range)],
+      [`posts of ${owner}`, profileIn(memory, viewer, owner, wholeProfile, range), profile!],
+      ['public timeline', publicIn(memory, viewer, range), await readPublicTimeline(session, logId, viewer, range)],
     ] as const;
     for (const [what, remembered, read] of pages)
       if (remembered !== undefined && !isSame(remembered, read))

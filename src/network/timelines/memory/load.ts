@@ -1,55 +1,85 @@
-import type { LogId } from '../../../events/ids.ts';
-import type { Position } from '../../../events/position.ts';
-import { timelineStateIn } from '../timeline-state.ts';
-import type { TimelineEntry, TimelineState } from '../timeline-state.ts';
 import { positionOrNull } from '../../../events/position.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { PostEntry } from '../pushes/entries/post-entry.ts';
-import { entriesPerOwnerMax } from './entry-lists.ts';
-import { TimelineIndex } from './timeline-index.ts';
+import type { LogId, UserId } from '../../../events/ids.ts';
+import { entryRows } from '../../rows.ts';
+import type { EntryColumns } from '../../rows.ts';
+import { Entry } from '../entry.ts';
+import { TimelineIndex, entriesPerOwnerMax } from './timeline-index.ts';
+import { findCheckpoint } from '../../../projections/runner/checkpoints.ts';
 
-export interface LoadedIndex {
-  readonly index: TimelineIndex;
-  /** Everything up to there is in it; null before the first event. */
-  readonly position: Position | null;
-  /** Changes when other rows take the place of those that were read. */
-  readonly generation: string | undefined;
-}
+/** Few enough that requests hardly wait while they are taken in. */
+const rowsPerFetch = 250;
 
 /** Makes an index of the tables. `session`: a transaction that sees one state. */
-export async function loadTimelineIndex(session: Session, log: { id: LogId; namespace: string }, bytesMax: number): Promise<LoadedIndex> {
-  const state = await timelineStateIn(session, log.id);
-  const { checkpoint } = state;
-  const position = positionOrNull(log.id, checkpoint?.place ?? null);
-  const index = new TimelineIndex(log.namespace, position);
-  await loadRelations(index, state);
-  await loadEntries(index, state, bytesMax);
-  return { index, position, generation: checkpoint?.generation };
+export async function loadTimelineIndex(session: Session, log: { id: LogId; namespace: string }, bytesMax: number): Promise<TimelineIndex> {
+  const checkpoint = await findCheckpoint(session, 'network4');
+  const index = new TimelineIndex(log.namespace, positionOrNull(log.id, checkpoint?.place ?? null), checkpoint?.generation);
+  await loadRelations(session, index);
+  await loadEntries(session, log.id, index, bytesMax);
+  return index;
 }
 
-async function loadRelations({ relations }: TimelineIndex, state: TimelineState): Promise<void> {
-  for await (const rows of state.absences()) for (const row of rows) relations.addAbsence(row.user_id, row.state);
-  for await (const rows of state.blocks()) for (const row of rows) relations.addBlock(row.blocker, row.blocked);
-  for await (const rows of state.mutes()) for (const row of rows) relations.addMute(row.muter, row.muted);
-  for await (const rows of state.follows()) {
-    for (const { follower, followees } of rows) relations.addFollowees(follower, followees);
-  }
+async function loadRelations(session: Session, { relations }: TimelineIndex): Promise<void> {
+  type Absence = { user_id: UserId; state: 'suspended' | 'leaving' | 'gone' };
+  for await (const rows of batches<Absence>(session, 'select user_id, state from network4.absences'))
+    for (const row of rows) relations.addAbsence(row.user_id, row.state);
+  for await (const rows of batches<{ blocker: UserId; blocked: UserId }>(session, 'select blocker, blocked from network4.blocks'))
+    for (const row of rows) relations.addBlock(row.blocker, row.blocked);
+  for await (const rows of batches<{ muter: UserId; muted: UserId }>(session, 'select muter, muted from network4.mutes'))
+    for (const row of rows) relations.addMute(row.muter, row.muted);
+  const follows = `select follower, string_agg(uuid_send(followee), '') as followees from network4.follows group by follower`;
+  for await (const rows of batches<{ follower: UserId; followees: Buffer }>(session, follows))
+    for (const row of rows) relations.addFollowees(row.follower, row.followees);
 }
 
 /** The newest that there is room for. It reads one entry more of each user than it keeps. That shows who has older ones. */
-async function loadEntries(index: TimelineIndex, state: TimelineState, bytesMax: number): Promise<void> {
+async function loadEntries(session: Session, logId: LogId, index: TimelineIndex, bytesMax: number): Promise<void> {
+  type Columns = EntryColumns & { readonly reacted_at: string | null };
+  const entryOf = (found: Columns) => {
+    const repost = found.reposted_by === null ? null : { by: found.reposted_by, at: Number(found.reacted_at) };
+    return new Entry(index.withSharedAuthor(entryRows.toRow(logId, found)), repost);
+  };
   // Who follows whom may take all the room.
   if (index.relations.bytes >= bytesMax) index.entries.lackAll();
   else
-    for await (const rows of state.entries(entriesPerOwnerMax + 1)) {
-      for (const row of rows) index.add(entryOf(index, row));
+    for await (const rows of batches<Columns>(session, newestOfEach(entriesPerOwnerMax + 1))) {
+      for (const row of rows) index.add(entryOf(row));
       index.shrinkTo(bytesMax);
     }
-  for await (const rows of state.publicEntries(entriesPerOwnerMax + 1)) for (const row of rows) index.addPublic(entryOf(index, row));
+  for await (const rows of batches<Columns>(session, newestPublic(entriesPerOwnerMax + 1)))
+    for (const row of rows) index.addPublic(entryOf(row));
 }
 
-function entryOf(index: TimelineIndex, { row, repostedAt }: TimelineEntry): PostEntry {
-  const { position, repostedBy } = row.entry ?? { position: row.position, repostedBy: null };
-  const repost = repostedBy === null ? null : { by: repostedBy, at: repostedAt! };
-  return new PostEntry(row.id, repostedBy ?? row.author.id, position, { repost, row: index.withSharedAuthor(row) });
+const newestOfEach = (count: number) => `
+    select entry.reacted_at, ${entryRows.columns} from network4.users owner cross join lateral (
+      select * from (
+        (select place, id as post_id, null::uuid as reposted_by, null::bigint as reacted_at from network4.posts
+          where author_id = owner.id order by place desc limit ${count})
+        union all
+        (select place, post_id, user_id, reacted_at from network4.reposts where user_id = owner.id order by place desc limit ${count})
+      ) newest order by place desc limit ${count}
+    ) ${entryRows.from} order by owner.id, entry.place`;
+
+const newestPublic = (count: number) => `
+    select null::bigint as reacted_at, ${entryRows.columns} from (
+      select place, id as post_id, null::uuid as reposted_by from network4.posts where not unlisted order by place desc limit ${count}
+    ) ${entryRows.from} order by entry.place`;
+
+async function* batches<Row extends object>(session: Session, query: string): AsyncGenerator<readonly Row[]> {
+  await session.query({ text: `declare timeline_state no scroll cursor for ${query}` });
+  const fetch = () => Promise.allSettled([session.query<Row>({ text: `fetch ${rowsPerFetch} from timeline_state` })]);
+  let next = fetch();
+  try {
+    for (;;) {
+      const [fetched] = await next;
+      if (fetched.status === 'rejected') throw fetched.reason;
+      if (fetched.value.length === 0) break;
+      // PostgreSQL makes the next rows while these are taken in.
+      next = fetch();
+      yield fetched.value;
+    }
+  } finally {
+    await next;
+  }
+  await session.query({ text: 'close timeline_state' });
 }

@@ -1,49 +1,45 @@
 import type { DomainEvent } from '../../../events/event-types.ts';
-import type { UserId } from '../../../events/ids.ts';
-import type { PostCreated } from '../../posts/events.ts';
 import type { Position } from '../../../events/position.ts';
-import type { PostRow, ProfileFilter, UserRow } from '../../read-model.ts';
-import type { PostEntry } from '../pushes/entries/post-entry.ts';
-import { showsInHome, showsInPublic, showsOnProfile } from '../pushes/home-rules.ts';
-import type { ShownPost, Viewpoint } from '../pushes/home-rules.ts';
-import { EntryLists, placeOf } from './entry-lists.ts';
-import { mergePage } from './merged-page.ts';
-import type { IndexedPage, IndexedRange } from './merged-page.ts';
-import { Relations } from './relations.ts';
+import type { PostId } from '../../posts/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { comparePositions, placeOfEvent } from '../../../events/position.ts';
+import type { PostRow, UserRow } from '../../read-model.ts';
+import { changesOfProfile } from '../entry.ts';
+import type { Entry } from '../entry.ts';
+import type { MostFollowed } from '../../search/most-followed.ts';
+import { FollowerCounts } from './follower-counts.ts';
+import { NumberSet } from './number-set.ts';
 
-const nobody: ReadonlySet<never> = new Set();
-const signedOut: Viewpoint = { viewerId: null, owners: nobody, blocked: nobody, blockedBy: nobody, muted: nobody };
+// What a gateway keeps in memory: the newest entries of each user (`EntryLists`), and how users stand to each other (`Relations`).
 
 /** The one owner of all public posts. */
-const everybody = 0;
-
-/** An event that changes timelines. */
-export interface IndexedEvent {
-  readonly event: DomainEvent;
-  readonly user: UserId;
-  readonly position: Position;
-  readonly time: number;
-  /** Of a new post or repost. */
-  readonly entry?: PostEntry;
-}
+export const everybody = 0;
 
 /** What all timelines are made of, as it was after one event of the log. */
 export class TimelineIndex {
   readonly relations = new Relations();
   readonly entries = new EntryLists();
   /** The newest of all, without reposts. They are few, and mostly the same objects, so their room is not counted. */
-  readonly #public = new EntryLists();
-  readonly #namespace: string;
+  readonly publicEntries = new EntryLists();
+  readonly namespace: string;
+  /** Of the tables that it was loaded from. It changes when other rows take their place. */
+  readonly generation: string | undefined;
+  /** Everything up to there is in it; null before the first event. */
+  position: Position | null;
   /** One object for all posts of a person, so that a new name stands at all of them. */
   readonly #authors = new Map<UserId, UserRow>();
-
   /** Where something else than a new post or repost came last. */
   #changedAt: number;
 
-  /** `readAt`: the place up to which everything is taken over from tables. */
-  constructor(namespace: string, readAt: Position | null) {
-    this.#namespace = namespace;
-    this.#changedAt = readAt === null ? -1 : placeOf(readAt);
+  constructor(namespace: string, position: Position | null, generation: string | undefined) {
+    this.namespace = namespace;
+    this.position = position;
+    this.generation = generation;
+    this.#changedAt = position === null ? -1 : placeOf(position);
+  }
+
+  hasReached(position: Position): boolean {
+    return this.position !== null && comparePositions(this.position, position) >= 0;
   }
 
   /** Have only new posts and reposts come after this position? */
@@ -51,61 +47,38 @@ export class TimelineIndex {
     return placeOf(position) >= this.#changedAt;
   }
 
-  /** A new post or repost has its row. */
-  apply({ event, user, position, entry }: IndexedEvent): void {
-    if (entry !== undefined) {
-      this.add(entry);
-      if (entry.repost === null) this.addPublic(entry);
-      return;
-    }
+  add(entry: Entry): void {
+    this.entries.add(this.relations.numberOf(entry.ownerId), entry);
+  }
+
+  /** In the order of the log. */
+  addPublic(entry: Entry): void {
+    if (entry.repost === null && !entry.row.unlisted) this.publicEntries.add(everybody, entry);
+  }
+
+  /** Any other change than a new post or repost. */
+  apply(event: DomainEvent, user: UserId, position: Position): void {
     this.#changedAt = placeOf(position);
     if (event.type === 'PostDeleted') {
       for (const each of [...this.entries.ofPost(event.postId)]) this.#remove(each);
-      for (const each of [...this.#public.ofPost(event.postId)]) this.#public.remove(everybody, each);
+      for (const each of [...this.publicEntries.ofPost(event.postId)]) this.publicEntries.remove(everybody, each);
     } else if (event.type === 'RepostUndone') {
       for (const each of [...this.entries.ofPost(event.postId)]) if (each.repost?.by === user) this.#remove(each);
     } else if (event.type === 'ProfileChanged') {
       const author = this.#authors.get(user);
-      const { type: _, ...changed } = event;
-      if (author !== undefined) Object.assign(author, changed);
+      if (author !== undefined) Object.assign(author, changesOfProfile(event));
     } else this.relations.apply(event, user);
   }
 
-  add(entry: PostEntry): void {
-    if (entry.row) this.entries.add(this.relations.numberOf(entry.ownerId), entry);
-  }
-
-  /** In the order of the log. */
-  addPublic(entry: PostEntry): void {
-    if (entry.row && !entry.row.unlisted) this.#public.add(everybody, entry);
-  }
-
-  /** The row of a new post, as the read model has it but for the counts. Undefined if nothing is known of its author. */
-  rowOf({ postId, text, inReplyTo, details }: PostCreated, { user, position, time }: Omit<IndexedEvent, 'event'>): PostRow | undefined {
-    const author = this.#authors.get(user);
-    return (
-      author && {
-        id: postId,
-        text,
-        createdAt: time,
-        position,
-        author,
-        inReplyTo: inReplyTo?.postId ?? null,
-        parentAuthorId: inReplyTo?.authorId ?? null,
-        contentWarning: details?.contentWarning ?? null,
-        sensitive: details?.sensitive ?? false,
-        language: details?.language ?? null,
-        unlisted: details?.visibility === 'unlisted',
-        replyCount: 0,
-        repostCount: 0,
-        likeCount: 0,
-      }
-    );
+  /** Undefined before the first post of that user. The counts are old. */
+  author(user: UserId): UserRow | undefined {
+    return this.#authors.get(user);
   }
 
   /** The row, with the author that all posts of that person share. */
   withSharedAuthor(row: PostRow): PostRow {
     const known = this.#authors.get(row.author.id);
+    if (known === row.author) return row;
     if (known !== undefined) return { ...row, author: known };
     this.#authors.set(row.author.id, row.author);
     return row;
@@ -116,65 +89,402 @@ export class TimelineIndex {
     this.entries.shrinkTo(bytesMax - this.relations.bytes);
   }
 
-  // Pages are undefined if entries that have been dropped would be part of them.
+  #remove(entry: Entry): void {
+    this.entries.remove(this.relations.numberOf(entry.ownerId), entry);
+  }
+}
 
-  /** `own`: with what the viewer wrote and reposted. */
-  home(viewer: UserId, own: boolean, range: IndexedRange): IndexedPage | undefined {
-    const view = this.#viewOf(viewer);
-    return mergePage(
-      this.entries,
-      this.#ownersOf(viewer, own),
-      this.#there((post) => showsInHome(post, view, this.#namespace)),
-      range,
-    );
+/** What an entry takes besides its text, with its place in all lists, as measured with 200,000. */
+const bytesPerEntry = 900;
+
+/** Entries that are kept of each user, while there is room. It gets less when there is not: then the older ones of those who write most go first. */
+export const entriesPerOwnerMax = 1_000;
+
+export function placeOf({ commit, index }: Position): number {
+  return placeOfEvent(commit, index);
+}
+
+export function placeOfEntry({ position }: Entry): number {
+  return placeOf(position);
+}
+
+/** The newest entries of everybody. Owners have numbers. */
+export class EntryLists {
+  /** The oldest first. */
+  readonly #owned = new Map<number, Entry[]>();
+  readonly #newest = new Places();
+  readonly #dropped = new Places();
+  /** Of all owners. */
+  #newestDropped = -1;
+  readonly #ofPost = new SetsByKey<PostId, Entry>();
+  #perOwner = entriesPerOwnerMax;
+  #lacksAll = false;
+  #count = 0;
+  #bytes = 0;
+
+  get count(): number {
+    return this.#count;
   }
 
-  profile(viewer: UserId | null, user: UserId, { replies, reposts }: ProfileFilter, range: IndexedRange): IndexedPage | undefined {
-    const view = this.#viewOf(viewer);
-    const shows = ({ row, repost }: ShownPost) =>
-      (repost === null ? replies || row.inReplyTo === null : reposts) && showsOnProfile([user, row.author.id], view);
-    return mergePage(this.entries, Int32Array.of(this.relations.numberOf(user)), this.#there(shows), range);
+  /** By the number of the owner: the place of the newest entry, or -1. Most owners are passed over by a look at it. */
+  get newest(): Float64Array {
+    return this.#newest.all;
   }
 
-  /** Of everybody. */
-  public(viewer: UserId | null, range: IndexedRange): IndexedPage | undefined {
-    const view = this.#viewOf(viewer);
-    return mergePage(
-      this.#public,
-      Int32Array.of(everybody),
-      this.#there((post) => showsInPublic(post, null, view, this.#namespace)),
-      range,
-    );
+  /** The oldest first. */
+  of(owner: number): readonly Entry[] {
+    return this.#owned.get(owner) ?? [];
   }
 
-  /** Whom nobody sees shows nowhere. */
-  #there(shows: (post: ShownPost) => boolean): (entry: PostEntry) => boolean {
-    const { relations } = this;
-    return ({ shown, ownerId }) => shown !== null && !relations.isAway(ownerId) && !relations.isAway(shown.row.author.id) && shows(shown);
+  ofPost(post: PostId): ReadonlySet<Entry> {
+    return this.#ofPost.get(post);
   }
 
-  #ownersOf(viewer: UserId, own: boolean): Int32Array {
-    const followees = this.relations.followees(viewer);
-    if (!own) return followees;
-    const owners = new Int32Array(followees.length + 1);
-    owners.set(followees, 1);
-    owners[0] = this.relations.numberOf(viewer);
-    return owners;
+  /** Those of one owner in the order of the log. */
+  add(owner: number, entry: Entry): void {
+    let owned = this.#owned.get(owner);
+    if (owned === undefined) this.#owned.set(owner, (owned = []));
+    owned.push(entry);
+    this.#newest.set(owner, placeOfEntry(entry));
+    this.#ofPost.add(entry.postId, entry);
+    this.#count += 1;
+    this.#bytes += bytesOf(entry);
+    this.#dropFrom(owner, owned);
   }
 
-  #viewOf(viewerId: UserId | null): Viewpoint {
-    if (viewerId === null) return signedOut;
-    const { relations } = this;
+  remove(owner: number, entry: Entry): void {
+    const owned = this.#owned.get(owner) ?? [];
+    const at = owned.indexOf(entry);
+    if (at < 0) return;
+    owned.splice(at, 1);
+    const newest = owned.at(-1);
+    this.#newest.set(owner, newest === undefined ? -1 : placeOfEntry(newest));
+    if (newest === undefined) this.#owned.delete(owner);
+    this.#forget(entry);
+  }
+
+  /** Keeps fewer entries of each owner until they take no more than `bytesMax`. */
+  shrinkTo(bytesMax: number): void {
+    while (this.#bytes > bytesMax && this.#perOwner > 0) {
+      this.#perOwner = Math.floor(this.#perOwner * 0.75);
+      for (const [owner, owned] of this.#owned) this.#dropFrom(owner, owned);
+    }
+  }
+
+  /** There is no room for any entry. */
+  lackAll(): void {
+    this.#perOwner = 0;
+    this.#lacksAll = true;
+  }
+
+  /** May one of the owners have had an entry after this place that is not here? */
+  lacksAnyAfter(place: number, owners: Int32Array): boolean {
+    if (this.#lacksAll) return true;
+    if (place >= this.#newestDropped) return false;
+    const dropped = this.#dropped.all;
+    for (const owner of owners) if (dropped[owner]! > place) return true;
+    return false;
+  }
+
+  #dropFrom(owner: number, owned: Entry[]): void {
+    if (owned.length <= this.#perOwner) return;
+    const dropped = owned.splice(0, owned.length - this.#perOwner);
+    for (const entry of dropped) this.#forget(entry);
+    const place = placeOfEntry(dropped.at(-1)!);
+    this.#dropped.set(owner, place);
+    this.#newestDropped = Math.max(this.#newestDropped, place);
+    if (owned.length > 0) return;
+    this.#newest.set(owner, -1);
+    this.#owned.delete(owner);
+  }
+
+  #forget(entry: Entry): void {
+    this.#ofPost.remove(entry.postId, entry);
+    this.#count -= 1;
+    this.#bytes -= bytesOf(entry);
+  }
+}
+
+/** A place for each owner, -1 at first. */
+class Places {
+  all = new Float64Array();
+
+  set(owner: number, place: number): void {
+    if (owner >= this.all.length) {
+      const larger = new Float64Array(Math.max(1_024, owner + 1, this.all.length * 2)).fill(-1);
+      larger.set(this.all);
+      this.all = larger;
+    }
+    this.all[owner] = place;
+  }
+}
+
+function bytesOf({ row }: Entry): number {
+  return bytesPerEntry + 2 * row.text.length;
+}
+
+const noNumbers = new Int32Array();
+
+/** What they take, as measured with 10 million follows. */
+const bytesPerUser = 400;
+const bytesPerFollow = 6;
+
+/** Whom many users follow stands in one buffer after a load. */
+const numbersPerBuffer = 2 ** 16;
+
+/** Who follows, blocks and mutes whom, and who is away, by the rules of their tables. */
+class Relations {
+  readonly #numbers = new UserNumbers();
+  readonly #followers = new FollowerCounts((number) => this.#numbers.idOf(number));
+  readonly #followees = new Map<number, NumberSet>();
+  #room = new Int32Array();
+  readonly blocked = new SetsByKey<UserId, UserId>();
+  readonly blockedBy = new SetsByKey<UserId, UserId>();
+  readonly muted = new SetsByKey<UserId, UserId>();
+  readonly #mutedBy = new SetsByKey<UserId, UserId>();
+  /** Suspended or deleted. */
+  readonly #away = new Set<UserId>();
+  readonly #deleted = new Set<UserId>();
+  #follows = 0;
+
+  get bytes(): number {
+    return this.#numbers.size * bytesPerUser + this.#follows * bytesPerFollow;
+  }
+
+  get size(): { readonly users: number; readonly follows: number } {
+    return { users: this.#numbers.size, follows: this.#follows };
+  }
+
+  numberOf(user: UserId): number {
+    return this.#numbers.of(user);
+  }
+
+  mostFollowed(count: number): MostFollowed | undefined {
+    return this.#followers.mostFollowed(count);
+  }
+
+  /** Their numbers. */
+  followees(user: UserId): Int32Array {
+    return this.#followeesOf(user)?.values() ?? noNumbers;
+  }
+
+  follows(user: UserId, other: UserId): boolean {
+    return !this.#deleted.has(other) && (this.#followeesOf(user)?.has(this.numberOf(other)) ?? false);
+  }
+
+  /** How a user stands to all others. */
+  standingOf(user: UserId) {
     return {
-      viewerId,
-      owners: { has: (other) => other === viewerId || relations.follows(viewerId, other) },
-      blocked: relations.blocked(viewerId),
-      blockedBy: relations.blockedBy(viewerId),
-      muted: relations.muted(viewerId),
+      followees: Array.from(this.followees(user), (number) => this.#numbers.idOf(number)).filter((id) => !this.#deleted.has(id)),
+      blocked: [...this.blocked.get(user)],
+      blockedBy: [...this.blockedBy.get(user)],
+      muted: [...this.muted.get(user)],
     };
   }
 
-  #remove(entry: PostEntry): void {
-    this.entries.remove(this.relations.numberOf(entry.ownerId), entry);
+  isAway(user: UserId): boolean {
+    return this.#away.size > 0 && this.#away.has(user);
+  }
+
+  apply(event: DomainEvent, user: UserId): void {
+    if (event.type === 'UserFollowed') this.#follow(user, event.followeeId);
+    else if (event.type === 'UserUnfollowed') this.#unfollow(user, event.followeeId);
+    else if (event.type === 'UserBlocked') this.#block(user, event.blockedId);
+    else if (event.type === 'UserUnblocked') this.#unblock(user, event.blockedId);
+    else if (event.type === 'UserMuted' && !this.#deleted.has(event.mutedId)) this.addMute(user, event.mutedId);
+    else if (event.type === 'UserUnmuted') this.#unmute(user, event.mutedId);
+    else if (event.type === 'AccountSuspended') this.addAbsence(user, 'suspended');
+    else if (event.type === 'AccountRestored') this.#away.delete(user);
+    else if (event.type === 'AccountDeleted') this.#leave(user);
+  }
+
+  // What the tables hold is taken over as it is.
+
+  /** All whom somebody follows. `ids`: 16 bytes each. */
+  addFollowees(follower: UserId, ids: Buffer): void {
+    const followees = this.#takeRoom(ids.length / bytesPerId);
+    for (let at = 0; at < followees.length; at += 1) {
+      const followee = this.#numbers.ofBytes(ids, at * bytesPerId);
+      followees[at] = followee;
+      this.#followers.add(followee);
+    }
+    this.#followees.set(this.numberOf(follower), new NumberSet(followees));
+    this.#follows += followees.length;
+  }
+
+  addBlock(blocker: UserId, blocked: UserId): void {
+    this.blocked.add(blocker, blocked);
+    this.blockedBy.add(blocked, blocker);
+  }
+
+  addMute(muter: UserId, muted: UserId): void {
+    this.muted.add(muter, muted);
+    this.#mutedBy.add(muted, muter);
+  }
+
+  addAbsence(user: UserId, state: 'suspended' | 'leaving' | 'gone'): void {
+    this.#away.add(user);
+    if (state !== 'suspended') this.#deleted.add(user);
+  }
+
+  /** Buffers of their own would take 200 bytes for each user. */
+  #takeRoom(count: number): Int32Array {
+    if (count > this.#room.length) this.#room = new Int32Array(Math.max(count, numbersPerBuffer));
+    const taken = this.#room.subarray(0, count);
+    this.#room = this.#room.subarray(count);
+    return taken;
+  }
+
+  #followeesOf(user: UserId): NumberSet | undefined {
+    return this.#followees.get(this.numberOf(user));
+  }
+
+  #follow(user: UserId, other: UserId): void {
+    const isBarred = this.#deleted.has(other) || this.blocked.get(user).has(other) || this.blockedBy.get(user).has(other);
+    if (isBarred || this.follows(user, other)) return;
+    const [follower, followee] = [this.numberOf(user), this.numberOf(other)];
+    let followees = this.#followees.get(follower);
+    if (followees === undefined) this.#followees.set(follower, (followees = new NumberSet()));
+    followees.append(followee);
+    this.#followers.add(followee);
+    this.#follows += 1;
+  }
+
+  #unfollow(user: UserId, other: UserId): void {
+    const followee = this.numberOf(other);
+    if (!this.#followeesOf(user)?.delete(followee)) return;
+    this.#followers.remove(followee);
+    this.#follows -= 1;
+  }
+
+  #block(user: UserId, other: UserId): void {
+    if (this.#deleted.has(other)) return;
+    this.addBlock(user, other);
+    this.#unfollow(user, other);
+    this.#unfollow(other, user);
+  }
+
+  #unblock(user: UserId, other: UserId): void {
+    this.blocked.remove(user, other);
+    this.blockedBy.remove(other, user);
+  }
+
+  #unmute(user: UserId, other: UserId): void {
+    this.muted.remove(user, other);
+    this.#mutedBy.remove(other, user);
+  }
+
+  /** A deleted account neither blocks nor is blocked. */
+  #leave(user: UserId): void {
+    this.addAbsence(user, 'gone');
+    for (const other of [...this.blocked.get(user)]) this.#unblock(user, other);
+    for (const other of [...this.blockedBy.get(user)]) this.#unblock(other, user);
+    for (const other of [...this.#mutedBy.get(user)]) this.#unmute(other, user);
+  }
+}
+
+const bytesPerId = 16;
+const wordsPerId = 4;
+const none = -1;
+const hyphen = 45;
+const letterA = 97;
+
+/** Numbers for users, from 0 on. A `Map` of texts takes three times as long to fill with millions of follows, and more room. */
+export class UserNumbers {
+  /** Each as four whole numbers, in the order of their numbers. */
+  #ids = new Uint32Array(wordsPerId * 512);
+  /** The number of a user stands in the slot that the id names, or in the next free one. Half of the slots at most are taken. */
+  #slots = new Int32Array(1_024).fill(none);
+  #size = 0;
+  readonly #wanted = new Uint32Array(wordsPerId);
+
+  get size(): number {
+    return this.#size;
+  }
+
+  of(id: UserId): number {
+    const wanted = this.#wanted;
+    let digits = 0;
+    for (let at = 0; at < id.length; at += 1) {
+      const code = id.charCodeAt(at);
+      if (code === hyphen) continue;
+      // The lower half of a digit is its value, and that of `a` is 1.
+      wanted[digits >> 3] = (wanted[digits >> 3]! << 4) | (code < letterA ? code & 15 : (code & 15) + 9);
+      digits += 1;
+    }
+    return this.#find();
+  }
+
+  /** `bytes`: 16 of them from `at` on are an id. */
+  ofBytes(bytes: Buffer, at: number): number {
+    for (let word = 0; word < wordsPerId; word += 1) this.#wanted[word] = bytes.readUInt32BE(at + 4 * word);
+    return this.#find();
+  }
+
+  idOf(number: number): UserId {
+    const at = wordsPerId * number;
+    const [first, second, third, fourth] = [this.#hex(at), this.#hex(at + 1), this.#hex(at + 2), this.#hex(at + 3)];
+    return `${first}-${second.slice(0, 4)}-${second.slice(4)}-${third.slice(0, 4)}-${third.slice(4)}${fourth}` as UserId;
+  }
+
+  #hex(at: number): string {
+    return this.#ids[at]!.toString(16).padStart(8, '0');
+  }
+
+  #find(): number {
+    const [first, second, third, fourth] = this.#wanted as unknown as readonly [number, number, number, number];
+    const ids = this.#ids;
+    const mask = this.#slots.length - 1;
+    let slot = first & mask;
+    for (let number = this.#slots[slot]!; number !== none; number = this.#slots[(slot = (slot + 1) & mask)]!) {
+      const at = wordsPerId * number;
+      if (ids[at] === first && ids[at + 1] === second && ids[at + 2] === third && ids[at + 3] === fourth) return number;
+    }
+    return this.#add(slot);
+  }
+
+  #add(slot: number): number {
+    const number = this.#size++;
+    this.#ids.set(this.#wanted, wordsPerId * number);
+    this.#slots[slot] = number;
+    if (this.#size * 2 === this.#slots.length) this.#grow();
+    return number;
+  }
+
+  #grow(): void {
+    const ids = new Uint32Array(this.#ids.length * 2);
+    ids.set(this.#ids);
+    this.#ids = ids;
+    const slots = new Int32Array(this.#slots.length * 2).fill(none);
+    const mask = slots.length - 1;
+    for (let number = 0; number < this.#size; number += 1) {
+      let slot = ids[wordsPerId * number]! & mask;
+      while (slots[slot] !== none) slot = (slot + 1) & mask;
+      slots[slot] = number;
+    }
+    this.#slots = slots;
+  }
+}
+
+const nothing: ReadonlySet<never> = new Set();
+
+/** Sets by key. An empty one leaves nothing behind. */
+export class SetsByKey<Key, Value> {
+  readonly #sets = new Map<Key, Set<Value>>();
+
+  get(key: Key): ReadonlySet<Value> {
+    return this.#sets.get(key) ?? nothing;
+  }
+
+  add(key: Key, value: Value): void {
+    const set = this.#sets.get(key);
+    if (set) set.add(value);
+    else this.#sets.set(key, new Set([value]));
+  }
+
+  remove(key: Key, value: Value): void {
+    const set = this.#sets.get(key);
+    set?.delete(value);
+    if (set?.size === 0) this.#sets.delete(key);
   }
 }

@@ -1,21 +1,19 @@
 import type { EventLog } from '../../../events/event-log.ts';
-import { comparePositions } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { limits } from '../../../limits.ts';
-import type { ReadModel } from '../../read-model.ts';
 import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
 import { Semaphore } from '../../../semaphore.ts';
 import { startOfLog } from '../../../gateway/connections.ts';
 import { apiError } from '../../../gateway/errors.ts';
-import { Audiences, stillShows } from './audiences.ts';
-import type { Timeline } from './audiences.ts';
-import type { Entries } from './entries/entries.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
-import type { FeedItem } from '../../../gateway/live/pushed.ts';
-import type { RecentEvents, Recording } from './recent-events.ts';
-import { readSnapshot } from './snapshots.ts';
-import type { Snapshot } from './snapshots.ts';
-import { takenBackBy } from './entries/taken-back.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { comparePositions, placeOf } from '../../../events/position.ts';
+import type { HandOver, PostRow, ReadModel } from '../../read-model.ts';
+import { Entry, PushedPost } from '../entry.ts';
+import type { FeedItem } from '../entry.ts';
+import { NotificationEntry, Reset, removalsOf } from './items.ts';
+import { Audiences, otherUserOf, stillShows, takenBackBy } from './who-gets-a-push.ts';
+import type { AudienceView, FeedEvent, Timeline } from './who-gets-a-push.ts';
 
 // Brings a new subscriber from its cursor into the running feed, without a gap and without a repeat.
 //
@@ -32,14 +30,20 @@ import { takenBackBy } from './entries/taken-back.ts';
 /** Hand-overs that read the database at the same time. Clients that resume must leave connections to other requests. */
 export const handOversMax = 8;
 
+/** How many events are kept for hand-overs that run. A hand-over that needs more begins again. */
+export const handOverEventsMax = 50_000;
+
+/** Entries of the newest state that resuming clients share. Without it a thousand of them would cost a thousand executions for each entry. */
+const sharedEntriesMax = 10_000;
+
 /** What a hand-over needs of the live feed. */
 export interface HandOverServices {
   readonly log: Pick<EventLog, 'id' | 'namespace' | 'tail'>;
   readonly readModel: ReadModel;
   readonly caughtUp: CaughtUp;
   readonly audiences: Audiences;
-  readonly recent: RecentEvents;
-  readonly entries: Entries;
+  /** The feed adds what it delivers to each of them. */
+  readonly recordings: Set<Recording>;
   /** What the feed has delivered, or is delivering now. */
   position(): Position;
 }
@@ -47,6 +51,7 @@ export interface HandOverServices {
 export class HandOvers {
   readonly #services: HandOverServices;
   readonly #semaphore = new Semaphore(handOversMax);
+  #newest: { readonly readAt: Position; readonly byPlace: Map<bigint, PushedPost> } | undefined;
 
   constructor(services: HandOverServices) {
     this.#services = services;
@@ -68,11 +73,12 @@ export class HandOvers {
 
   /** False: begin again. */
   async #try(timeline: Timeline, stream: LiveStream<FeedItem>, start: Position): Promise<boolean> {
-    const { readModel, recent, entries, position } = this.#services;
+    const { readModel, recordings, position } = this.#services;
     const from = position();
-    const recording = recent.record();
+    const recording = new Recording();
+    recordings.add(recording);
     try {
-      const snapshot = await readSnapshot(readModel, entries, timeline, start);
+      const snapshot = await readSnapshot(readModel, (row, readAt) => this.#postOf(row, readAt), timeline, start);
       const readAt = snapshot.position ?? { ...start, commit: 0, index: 0 };
       if (isAfter(from, readAt) || isAfter(start, readAt)) {
         // The read model had been there. While a replay swaps it, it can be a moment behind.
@@ -86,21 +92,22 @@ export class HandOvers {
       }
       return this.#join(timeline, stream, later(readAt, start), snapshot, recording);
     } finally {
-      recording.stop();
+      recordings.delete(recording);
     }
   }
 
   /** Nothing waits in here, so that the feed stands still. `readAt`: the subscriber has what the snapshot says up to there. */
   #join(timeline: Timeline, stream: LiveStream<FeedItem>, readAt: Position, { view, missed }: Snapshot, recording: Recording): boolean {
     const { audiences, log, position } = this.#services;
-    const delivered = recording.events()?.filter((event) => isAfter(event.position, readAt));
+    const delivered = recording.events?.filter((event) => isAfter(event.position, readAt));
     if (delivered === undefined) return false;
     const joined = new Audiences();
     joined.join(timeline, stream, readAt, view);
     let upToNow = [...missed];
     for (const event of delivered) {
       for (const [item] of joined.pushesOf(event, log.namespace)) upToNow.push(item);
-      if (event.kind !== 'related' || (event.from !== timeline.viewerId && event.to !== timeline.viewerId)) continue;
+      const other = otherUserOf(event.event);
+      if (other === undefined || (event.user !== timeline.viewerId && other !== timeline.viewerId)) continue;
       upToNow = upToNow.filter((item) => stillShows(joined.find(timeline)!, item, log.namespace));
     }
     const taken = takenBackBy(delivered);
@@ -108,6 +115,22 @@ export class HandOvers {
     audiences.join(timeline, stream, later(readAt, position()), joined.find(timeline)!.view);
     stream.begin(upToNow);
     return true;
+  }
+
+  /** The entry of a row that a hand-over read at `readAt`. Clients that resume at the same state share it. */
+  #postOf(row: PostRow, readAt: Position): PushedPost {
+    if (this.#newest === undefined || comparePositions(readAt, this.#newest.readAt) > 0) this.#newest = { readAt, byPlace: new Map() };
+    const shared = comparePositions(readAt, this.#newest.readAt) === 0 ? this.#newest.byPlace : undefined;
+    const position = row.entry?.position ?? row.position;
+    const place = placeOf(position);
+    const known = shared?.get(place);
+    if (known !== undefined) return known;
+    const by = row.entry?.repostedBy;
+    // The query has found that it shows, as a repost does that came long after its post.
+    const entry = new Entry(row, by ? { by, at: Infinity } : null);
+    const post = new PushedPost(entry, entry);
+    if (shared !== undefined && shared.size < sharedEntriesMax) shared.set(place, post);
+    return post;
   }
 
   async #hasReached(position: Position): Promise<boolean> {
@@ -121,4 +144,76 @@ function later(a: Position, b: Position): Position {
 
 function isAfter(a: Position, b: Position): boolean {
   return comparePositions(a, b) > 0;
+}
+
+/** What the feed has delivered since a hand-over began. */
+export class Recording {
+  /** Undefined when there were too many: begin again. */
+  events: FeedEvent[] | undefined = [];
+
+  add(delivered: readonly FeedEvent[]): void {
+    for (const event of delivered) this.events?.push(event);
+    if (this.events && this.events.length > handOverEventsMax) this.events = undefined;
+  }
+}
+
+/** What a new subscriber starts from: one state of the read model. */
+interface Snapshot {
+  /** Null before the first event. */
+  readonly position: Position | null;
+  /** How the viewer stood to others. */
+  readonly view: AudienceView;
+  /** What came after the cursor, oldest first. More than `resumeEntriesMax` of them means that there were too many. */
+  readonly missed: readonly FeedItem[];
+}
+
+/** Reads what a subscription to `timeline` has missed since `after`. */
+async function readSnapshot(
+  readModel: ReadModel,
+  postOf: (row: PostRow, readAt: Position) => PushedPost,
+  timeline: Timeline,
+  after: Position,
+): Promise<Snapshot> {
+  const limit = limits.resumeEntriesMax;
+  const { viewerId } = timeline;
+  const snapshotOf = (found: HandOver, owners: Iterable<UserId>, more: readonly FeedItem[] = []): Snapshot => {
+    const { position } = found;
+    const posts = position === null ? [] : found.entries.map((row) => postOf(row, position));
+    return { position, view: viewOf(viewerId, owners, found), missed: inOrder([...posts, ...more]) };
+  };
+  switch (timeline.kind) {
+    case 'home': {
+      const found = await readModel.homeHandOver(timeline.viewerId, after, limit);
+      return snapshotOf(found, [timeline.viewerId, ...found.followees]);
+    }
+    case 'changes': {
+      const found = await readModel.homeChangesHandOver(timeline.viewerId, after, limit);
+      const owners = [timeline.viewerId, ...found.followees];
+      // Whoever begins anew needs no single changes.
+      if (found.reset && found.position !== null) return { ...snapshotOf(found, owners), missed: [new Reset(found.position)] };
+      return snapshotOf(found, owners, removalsOf(found.gone));
+    }
+    case 'user':
+      return snapshotOf(await readModel.userHandOver(viewerId, timeline.ownerId, after, limit), [timeline.ownerId]);
+    case 'public':
+      return snapshotOf(await readModel.publicHandOver(viewerId, timeline.tag, after, limit), []);
+    case 'notifications': {
+      const { position, rows } = await readModel.notifications(timeline.viewerId, { take: 'last', count: limit + 1, before: after });
+      return { position, view: viewOf(viewerId, []), missed: rows.toReversed().map((row) => NotificationEntry.of(row)) };
+    }
+  }
+}
+
+type Standing = Pick<HandOver, 'blocked' | 'blockedBy' | 'muted'>;
+
+function viewOf(
+  viewerId: UserId | null,
+  owners: Iterable<UserId>,
+  { blocked, blockedBy, muted }: Standing = { blocked: [], blockedBy: [], muted: [] },
+): AudienceView {
+  return { viewerId, owners: new Set(owners), blocked: new Set(blocked), blockedBy: new Set(blockedBy), muted: new Set(muted) };
+}
+
+function inOrder(items: readonly FeedItem[]): FeedItem[] {
+  return items.toSorted((a, b) => comparePositions(a.position, b.position));
 }

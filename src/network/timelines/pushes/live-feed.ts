@@ -1,125 +1,95 @@
-import type { Clock } from '../../../clock.ts';
-import { LogCorrupt, LogEndLost } from '../../../events/event-log.ts';
-import type { EventLog, RecordedCommit } from '../../../events/event-log.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { comparePositions, lastPositionOf } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
-import type { Logger } from '../../../logger.ts';
 import { observeDelay } from '../../../metrics.ts';
 import type { Metrics } from '../../../metrics.ts';
-import type { ReadModel } from '../../read-model.ts';
-import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
 import type { PostTraces } from '../../machine-room/post-traces.ts';
-import type { Sessions } from '../../../gateway/sessions/sessions.ts';
-import { startOfLog } from '../../../gateway/connections.ts';
-import { Audiences, shows } from './audiences.ts';
-import type { Timeline } from './audiences.ts';
-import { CatchUp } from './catch-up.ts';
-import { Entries } from './entries/entries.ts';
-import type { NotificationEntry } from './entries/notification-entry.ts';
-import { PostEntry } from './entries/post-entry.ts';
-import { feedEventsOf } from './feed-events.ts';
-import type { FeedEvent } from './feed-events.ts';
 import { HandOvers } from './hand-over.ts';
-import { LiveStream } from '../../../gateway/live/live-stream.ts';
-import type { FeedItem } from '../../../gateway/live/pushed.ts';
-import { RecentEvents } from './recent-events.ts';
-import { createRetry } from '../../../gateway/live/retry.ts';
-import type { Retry } from '../../../gateway/live/retry.ts';
-import { takenBackBy } from './entries/taken-back.ts';
-import type { Throughput } from '../../../gateway/live/throughput.ts';
-import { TimeSlice } from '../../../gateway/live/time-slice.ts';
+import type { LogCorrupt } from '../../../events/event-log.ts';
+import { comparePositions, placeOf } from '../../../events/position.ts';
+import { LiveStream, TimeSlice } from '../../../gateway/live/live-stream.ts';
+import { Entry, PushedPost, withCounts } from '../entry.ts';
+import type { FeedItem, TakenBack } from '../entry.ts';
+import { checkNotBehind } from '../follower.ts';
+import type { Batch, Follower, FollowerPorts, Happened } from '../follower.ts';
+import type { Recording } from './hand-over.ts';
+import { NotificationEntry, removalsOf } from './items.ts';
+import { Audiences, feedEventOf, shows, takenBackBy } from './who-gets-a-push.ts';
+import type { FeedEvent, Timeline } from './who-gets-a-push.ts';
 
-// Who is pushed what. Each gateway has one live feed, which goes through the log batch by batch:
+// The subscriptions of one gateway. For each batch of the follower:
 //
-// 1. The log says what happened, and whom it concerns.
-// 2. The feed waits until the read model has applied the batch. Then it reads what somebody will see, in one statement for each kind.
-// 3. It hands each entry to its subscribers (audiences.ts), in the order of the log.
+// 1. Posts that somebody here may see take the entries that the index has made. All else is read, in one statement for each kind.
+// 2. Each item goes to its subscribers (who-gets-a-push.ts), in the order of the log.
 //
-// What fails is tried again from the same position, so that nothing is lost and nothing comes twice.
 // A new subscriber first gets what it has missed (hand-over.ts). A slow one has a line of its own (live-stream.ts).
 
-export type PostStream = LiveStream<PostEntry>;
+export type PostStream = LiveStream<PushedPost>;
 
-export interface LiveFeedPorts {
-  readonly log: EventLog;
-  readonly readModel: ReadModel;
-  readonly caughtUp: CaughtUp;
-  /** Counts the events that the feed sees. */
-  readonly throughput: Throughput;
+export interface LiveFeedPorts extends Pick<FollowerPorts, 'log' | 'readModel' | 'caughtUp' | 'clock'> {
   /** Told the way of new posts. */
   readonly posts?: Pick<PostTraces, 'add'>;
-  /** Told whose sessions the log has ended, once the read model knows it too. */
-  readonly sessions?: Pick<Sessions, 'checkAgain'>;
-  readonly clock: Clock;
-  readonly logger: Logger;
   readonly metrics: Metrics;
 }
+
+/** A post that comes later than this may be deleted or hidden by events that the follower has not seen yet. So the read model is asked. */
+export const lateMs = 500;
 
 export class LiveFeed {
   /** Resolves when the feed knows the end of the log. Subscriptions wait for it. */
   readonly started: Promise<void>;
   readonly #ports: LiveFeedPorts;
-  readonly #closing = new AbortController();
-  readonly #retry: Retry;
-  readonly #catchUp: CatchUp;
-  readonly #following: Promise<void>;
+  readonly #follower: Follower;
   /** All open subscriptions. They join the audiences once they have got what they missed. */
   readonly #streams = new Set<LiveStream<FeedItem>>();
   readonly #audiences = new Audiences();
   readonly #handOvers: HandOvers;
-  /** Delivered events that new subscribers may have missed. */
-  readonly #recent = new RecentEvents();
-  readonly #entries: Entries;
+  readonly #recordings = new Set<Recording>();
+  #streamsWithCounts = 0;
   #position: Position;
   #damage: LogCorrupt | undefined;
 
-  constructor(ports: LiveFeedPorts) {
+  /** Starts the follower. */
+  constructor(ports: LiveFeedPorts, follower: Follower) {
     this.#ports = ports;
-    this.#position = startOfLog(ports.log.id);
-    this.#retry = createRetry({ ...ports, signal: this.#closing.signal });
-    this.#entries = new Entries(ports.readModel, this.#retry);
-    this.#handOvers = new HandOvers({
-      ...ports,
-      audiences: this.#audiences,
-      recent: this.#recent,
-      entries: this.#entries,
-      position: () => this.#position,
-    });
-    this.started = this.#retry('find the end of the log', async () => {
-      this.#position = (await ports.log.tail())?.position ?? this.#position;
-    });
-    this.#catchUp = new CatchUp(ports, this.#retry, this.#closing.signal);
-    this.#following = this.started.then(async () => {
-      await Promise.all([this.#catchUp.begin(this.#position), this.#retry('follow the log', () => this.#follow())]);
+    this.#follower = follower;
+    this.#position = follower.position;
+    this.#handOvers = new HandOvers({ ...ports, audiences: this.#audiences, recordings: this.#recordings, position: () => this.#position });
+    this.started = follower.start({
+      begin: (position) => (this.#position = position),
+      push: (batches) => this.#push(batches),
+      fail: (damage) => {
+        this.#damage = damage;
+        for (const stream of this.#streams) stream.fail(damage);
+      },
     });
   }
 
   // `since`: first everything after it. Undefined: from now. `viewerId` is null when nobody is signed in.
+  // `counts` false: the subscriber does not look at the counts of posts and their authors, so they may be old.
 
   /** Posts of the viewer and of users whom the viewer follows. */
-  homeTimeline(viewerId: UserId, since: Position | undefined): PostStream {
-    return this.#subscribe('homeTimeline', { kind: 'home', viewerId }, since);
+  homeTimeline(viewerId: UserId, since: Position | undefined, counts = true): PostStream {
+    return this.#subscribe('homeTimeline', { kind: 'home', viewerId }, since, counts);
   }
 
   /** The same, and also what goes. */
-  homeTimelineChanges(viewerId: UserId, since: Position | undefined): LiveStream<FeedItem> {
-    return this.#subscribe('homeTimelineChanges', { kind: 'changes', viewerId }, since);
+  homeTimelineChanges(viewerId: UserId, since: Position | undefined, counts = true): LiveStream<FeedItem> {
+    return this.#subscribe('homeTimelineChanges', { kind: 'changes', viewerId }, since, counts);
   }
 
   /** What a user posts and reposts, as the viewer sees it. */
-  userTimeline(viewerId: UserId | null, ownerId: UserId, since: Position | undefined): PostStream {
-    return this.#subscribe('userTimeline', { kind: 'user', ownerId, viewerId }, since);
+  userTimeline(viewerId: UserId | null, ownerId: UserId, since: Position | undefined, counts = true): PostStream {
+    return this.#subscribe('userTimeline', { kind: 'user', ownerId, viewerId }, since, counts);
   }
 
   /** Public posts of everybody, as the viewer sees them; with a tag only those that have it. */
-  publicTimeline(viewerId: UserId | null, tag: string | null, since: Position | undefined): PostStream {
-    return this.#subscribe(tag === null ? 'publicTimeline' : 'hashtagTimeline', { kind: 'public', tag, viewerId }, since);
+  publicTimeline(viewerId: UserId | null, tag: string | null, since: Position | undefined, counts = true): PostStream {
+    return this.#subscribe(tag === null ? 'publicTimeline' : 'hashtagTimeline', { kind: 'public', tag, viewerId }, since, counts);
   }
 
   /** What others do that concerns the viewer. */
   notifications(viewerId: UserId, since: Position | undefined): LiveStream<NotificationEntry> {
-    return this.#subscribe('notifications', { kind: 'notifications', viewerId }, since);
+    return this.#subscribe('notifications', { kind: 'notifications', viewerId }, since, false);
   }
 
   /** What subscribers have been handed, or are handed now. */
@@ -132,28 +102,30 @@ export class LiveFeed {
     return this.#damage?.message ?? null;
   }
 
+  /** Ends all subscriptions, and the follower. */
   async close(): Promise<void> {
-    this.#closing.abort();
     for (const stream of this.#streams) stream.end();
-    await this.#following;
+    await this.#follower.close();
   }
 
   /** A timeline decides which items come. */
-  #subscribe<Item extends FeedItem>(field: string, timeline: Timeline, since: Position | undefined): LiveStream<Item> {
+  #subscribe<Item extends FeedItem>(field: string, timeline: Timeline, since: Position | undefined, counts: boolean): LiveStream<Item> {
     const { log, metrics } = this.#ports;
     const stream = new LiveStream<Item>({
-      load: (items) => this.#entries.load(items),
+      load: (items) => this.#load(items),
       shows: (item) => {
         const audience = this.#audiences.find(timeline);
-        return !(item instanceof PostEntry) || audience === undefined || shows(audience, item, log.namespace);
+        return !(item instanceof PushedPost) || audience === undefined || shows(audience, item, log.namespace);
       },
       onEnd: () => {
         this.#streams.delete(stream);
+        if (counts) this.#streamsWithCounts -= 1;
         this.#audiences.leave(timeline, stream);
         metrics.subscribers.dec({ field });
       },
     });
     this.#streams.add(stream);
+    if (counts) this.#streamsWithCounts += 1;
     metrics.subscribers.inc({ field });
     this.#begin(timeline, stream, since).catch((error: unknown) => stream.fail(error instanceof Error ? error : new Error(String(error))));
     return stream;
@@ -165,57 +137,32 @@ export class LiveFeed {
     await this.#handOvers.run(timeline, stream, since);
   }
 
-  /** Returns when the feed closes, or when the log is damaged: to try again would not mend it. */
-  async #follow(): Promise<void> {
-    const { log, throughput } = this.#ports;
-    const { signal } = this.#closing;
-    try {
-      for await (const commits of log.subscribe(this.#position.commit === 0 ? 'start' : this.#position, signal)) {
-        throughput.countCommits(commits);
-        await this.#process(commits);
-        if (signal.aborted) return;
-      }
-    } catch (error) {
-      // One that has lost its end may get it back.
-      if (error instanceof LogCorrupt && !(error instanceof LogEndLost)) return this.#stop(error);
-      throw error;
-    }
-    if (!signal.aborted) throw new Error('the subscription of the log ended');
-  }
-
-  async #process(commits: readonly RecordedCommit[]): Promise<void> {
-    const { log } = this.#ports;
-    const last = commits.at(-1);
-    if (last === undefined) return;
-    const end = lastPositionOf(log.id, last);
-    const events = feedEventsOf(log, commits);
-    const { clock, metrics, posts } = this.#ports;
-    const committedAt = clock.now();
-    let projectedAt = committedAt;
-    await this.#catchUp.logOut(commits, end);
+  async #push(batches: readonly Batch[]): Promise<void> {
+    const { log, clock, metrics, posts } = this.#ports;
+    const { end } = batches.at(-1)!;
+    // An earlier try has failed half-way: nothing may come twice.
+    if (comparePositions(end, this.#position) <= 0) return;
+    const happened = this.#streams.size === 0 ? [] : batches.flatMap((batch) => batch.events);
+    const events = happened.map((each) => feedEventOf(each, log.namespace));
+    const taken = takenBackBy(events);
     if (events.length > 0) {
-      await this.#catchUp.reach(end);
-      projectedAt = clock.now();
-      await this.#entries.load(this.#wantedEntries(events));
-      await this.#entries.loadRemovals(events.filter((event) => event.kind === 'deleted'));
-      if (this.#closing.signal.aborted) return;
+      const wanted = events.flatMap(({ items }) => items.filter((item) => this.#audiences.want(item)));
+      await this.#takeEntries(wanted, happened, taken);
+      await this.#load(wanted);
+      await this.#loadRemovals(events);
+      if (this.#follower.isClosed) return;
     }
-    // From here on the batch counts as delivered. A hand-over that ends in a pause of `#deliver` takes all of it from the recent events.
+    // From here on the events count as delivered. A hand-over that ends in a pause of `#deliver` takes all of them from its recording.
     this.#position = end;
-    this.#recent.add(events);
-    this.#takeBack(events);
+    for (const recording of this.#recordings) recording.add(events);
+    // What is deleted or undone may still wait for a slow subscriber.
+    if (taken !== undefined) for (const stream of this.#streams) for (const item of stream.waiting()) item.heed?.(taken);
     await this.#deliver(events);
-    posts?.add(commits, { committedAt, projectedAt, pushedAt: clock.now() });
-    if (events.some(({ kind }) => kind === 'posted')) observeDelay(metrics.pushSeconds, clock.now() - last.time);
-  }
-
-  /** What somebody here may be shown. */
-  #wantedEntries(events: readonly FeedEvent[]): FeedItem[] {
-    const audiences = this.#audiences;
-    return events.flatMap((event): FeedItem[] => {
-      if (event.kind === 'posted') return audiences.of(event.entry).size > 0 ? [event.entry] : [];
-      return event.kind === 'notified' && audiences.areNotified(event.entry.recipient) ? [event.entry] : [];
-    });
+    const pushedAt = clock.now();
+    for (const { commits, events: all, committedAt, projectedAt } of batches) {
+      posts?.add(commits, { committedAt, projectedAt, pushedAt });
+      if (all.some(({ posted }) => posted !== undefined)) observeDelay(metrics.pushSeconds, pushedAt - commits.at(-1)!.time);
+    }
   }
 
   async #deliver(events: readonly FeedEvent[]): Promise<void> {
@@ -233,17 +180,60 @@ export class LiveFeed {
     }
   }
 
-  /** What is deleted or undone may still wait for a slow subscriber. It is not shown to that one either. */
-  #takeBack(events: readonly FeedEvent[]): void {
-    const taken = takenBackBy(events);
-    if (taken === undefined) return;
-    for (const stream of this.#streams) for (const item of stream.waiting()) item.heed?.(taken);
+  /** Gives posts the entries that the index has made. Those that get none are read. */
+  async #takeEntries(items: readonly FeedItem[], happened: readonly Happened[], taken: TakenBack | undefined): Promise<void> {
+    const { clock, readModel } = this.#ports;
+    const now = clock.now();
+    // An event and its items share the object of their position.
+    const made = new Map<Position, Entry>();
+    for (const { position, time, entry } of happened) if (entry && Math.abs(now - time) <= lateMs) made.set(position, entry);
+    const posts = items.filter((item) => item instanceof PushedPost).filter(({ position }) => made.has(position));
+    if (posts.length === 0) return;
+    const needsCounts = this.#streamsWithCounts > 0;
+    // If this fails, `#load` tries until the database is back.
+    const counts = needsCounts ? await readModel.countsOfPosts(posts.map(({ postId }) => postId)).catch(() => undefined) : undefined;
+    for (const post of posts) {
+      const [entry, found] = [made.get(post.position)!, counts?.get(post.postId)];
+      post.entry = needsCounts ? found && new Entry(withCounts(entry.row, found), entry.repost) : entry;
+      if (taken !== undefined) post.heed(taken);
+    }
   }
 
-  #stop(damage: LogCorrupt): void {
-    this.#damage = damage;
-    this.#ports.logger.error({ err: damage }, 'the log is damaged: the live feed has stopped');
-    for (const stream of this.#streams) stream.fail(damage);
-    this.#ports.throughput.fail(damage);
+  /** Reads the fields of those that have none. What is deleted or hidden by then is `gone`. */
+  async #load(items: readonly FeedItem[]): Promise<void> {
+    const posts = items.filter((item) => item instanceof PushedPost).filter(({ loaded }) => !loaded);
+    const rows = await this.#follower.readRows(posts, 'postsAsOf');
+    for (const post of posts) {
+      const row = rows.get(post);
+      // It may have been deleted while the statement ran: that is for ever.
+      if (!post.loaded) post.entry = row ? new Entry(row, post.repost) : null;
+    }
+    await this.#loadNotifications(items.filter((item) => item instanceof NotificationEntry));
+  }
+
+  async #loadNotifications(entries: readonly NotificationEntry[]): Promise<void> {
+    // Something that concerns them may happen while the statement runs.
+    for (let unread = entries; unread.length > 0 && !this.#follower.isClosed; unread = unread.filter(({ loaded }) => !loaded)) {
+      await this.#follower.retry('read the notifications of a batch', async () => {
+        const fills = unread.map((entry) => entry.reading());
+        const { position, notifications } = await this.#ports.readModel.notificationsAt(unread);
+        checkNotBehind(position, unread);
+        for (const [index, fill] of fills.entries()) fill(notifications[index] ?? null);
+      });
+    }
+  }
+
+  /** Which entries the events have taken out of timelines. */
+  async #loadRemovals(events: readonly FeedEvent[]): Promise<void> {
+    const deletions = events.flatMap(({ event, position, items }) =>
+      event.type === 'PostDeleted' || event.type === 'RepostUndone' ? { postId: event.postId, position, items } : [],
+    );
+    if (deletions.length === 0) return;
+    await this.#follower.retry('read what was deleted in a batch', async () => {
+      const { position, entries } = await this.#ports.readModel.goneEntries([...new Set(deletions.map(({ postId }) => postId))]);
+      checkNotBehind(position, deletions);
+      const itemsAt = new Map(deletions.map((each) => [placeOf(each.position), each.items]));
+      for (const removal of removalsOf(entries)) itemsAt.get(placeOf(removal.position))?.push(removal);
+    });
   }
 }

@@ -1,0 +1,357 @@
+import type { PostId } from '../posts/ids.ts';
+import type { UserId } from '../../events/ids.ts';
+import { comparePositions, positionOrNull } from '../../events/position.ts';
+import type { Position } from '../../events/position.ts';
+import { connectionOf } from '../../gateway/connections.ts';
+import { postEdge } from '../rows.ts';
+import type { Connection } from '../../gateway/connections.ts';
+import type { CountsOfPost } from '../counts.ts';
+import type { HandOver, PostRow, ProfileFilter, ReadModel } from '../read-model.ts';
+import type { PageRange } from '../../projections/pages.ts';
+import { showsInHome, showsInPublic, showsOnProfile, withCounts } from './entry.ts';
+import type { Entry, Viewpoint } from './entry.ts';
+import type { FollowedIndex, FollowerPorts } from './follower.ts';
+import { everybody, placeOf, placeOfEntry } from './memory/timeline-index.ts';
+import type { EntryLists, TimelineIndex } from './memory/timeline-index.ts';
+import type { MostFollowed } from '../search/most-followed.ts';
+import { findCheckpoint } from '../../projections/runner/checkpoints.ts';
+import type { Checkpoint } from '../../projections/runner/checkpoints.ts';
+
+// The way of a page of a home, a profile or the public timeline:
+//
+// 1. Who: how the viewer stands to others (`viewOf`).
+// 2. Which rows: the newest entries of some owners, merged (`homeIn`, `profileIn`, `publicIn`).
+// 3. Rules: nobody who is away, and only what the viewer may see, as with pushes.
+// 4. Shape: edges that all viewers share, with the counts of now if they are asked for (`TimelinePages`).
+//
+// Where memory is behind or has dropped entries of the page, it gives undefined, and PostgreSQL answers.
+
+/** `own`: with what the viewer wrote and reposted. */
+export function homeIn(index: TimelineIndex, viewer: UserId, own: boolean, range: IndexedRange): IndexedPage | undefined {
+  const view = viewOf(index, viewer);
+  const shows = (entry: Entry) => isThere(index, entry) && showsInHome(entry, view, index.namespace);
+  return mergePage(index.entries, ownersOfHome(index, viewer, own), shows, range);
+}
+
+export function profileIn(
+  index: TimelineIndex,
+  viewer: UserId | null,
+  user: UserId,
+  { replies, reposts }: ProfileFilter,
+  range: IndexedRange,
+): IndexedPage | undefined {
+  const view = viewOf(index, viewer);
+  const isWanted = ({ row, repost }: Entry) => (repost === null ? replies || row.inReplyTo === null : reposts);
+  const shows = (entry: Entry) => isThere(index, entry) && isWanted(entry) && showsOnProfile([user, entry.row.author.id], view);
+  return mergePage(index.entries, Int32Array.of(index.relations.numberOf(user)), shows, range);
+}
+
+export function publicIn(index: TimelineIndex, viewer: UserId | null, range: IndexedRange): IndexedPage | undefined {
+  const view = viewOf(index, viewer);
+  const shows = (entry: Entry) => isThere(index, entry) && showsInPublic(entry, null, view, index.namespace);
+  return mergePage(index.publicEntries, Int32Array.of(everybody), shows, range);
+}
+
+const nobody: ReadonlySet<never> = new Set();
+const signedOut: Viewpoint = { viewerId: null, owners: nobody, blocked: nobody, blockedBy: nobody, muted: nobody };
+
+function viewOf({ relations }: TimelineIndex, viewerId: UserId | null): Viewpoint {
+  if (viewerId === null) return signedOut;
+  return {
+    viewerId,
+    owners: { has: (other) => other === viewerId || relations.follows(viewerId, other) },
+    blocked: relations.blocked.get(viewerId),
+    blockedBy: relations.blockedBy.get(viewerId),
+    muted: relations.muted.get(viewerId),
+  };
+}
+
+function ownersOfHome({ relations }: TimelineIndex, viewer: UserId, own: boolean): Int32Array {
+  const followees = relations.followees(viewer);
+  if (!own) return followees;
+  const owners = new Int32Array(followees.length + 1);
+  owners.set(followees, 1);
+  owners[0] = relations.numberOf(viewer);
+  return owners;
+}
+
+function isThere({ relations }: TimelineIndex, { ownerId, row }: Entry): boolean {
+  return !relations.isAway(ownerId) && !relations.isAway(row.author.id);
+}
+
+/** Entries of a page, the newest first. */
+export interface IndexedPage {
+  readonly entries: readonly Entry[];
+  readonly hasNextPage: boolean;
+  readonly hasPreviousPage: boolean;
+}
+
+type IndexedRange = Omit<PageRange, 'take'>;
+
+type Shows = (entry: Entry) => boolean;
+
+/** What some owners have, as one timeline. Undefined if entries that have been dropped would be part of it. */
+function mergePage(lists: EntryLists, owners: Int32Array, shows: Shows, { count, after, before }: IndexedRange): IndexedPage | undefined {
+  const below = after === undefined ? Infinity : placeOf(after);
+  const end = before === undefined ? -1 : placeOf(before);
+  const entries = newestOf(lists, owners, shows, { below, end, count: count + 1 });
+  const oldest = entries.length > count ? placeOfEntry(entries.at(-1)!) : end;
+  if (lists.lacksAnyAfter(oldest, owners)) return undefined;
+  return {
+    entries: entries.slice(0, count),
+    hasNextPage: entries.length > count,
+    hasPreviousPage: after !== undefined && hasAnyFrom(below, lists, owners, shows),
+  };
+}
+
+/** Those between two places. Whose newest entry is older than all that was found costs one comparison. */
+function newestOf(
+  lists: EntryLists,
+  owners: Int32Array,
+  shows: Shows,
+  range: { readonly below: number; readonly end: number; readonly count: number },
+): Entry[] {
+  const found: Entry[] = [];
+  let { end } = range;
+  const { newest } = lists;
+  for (const owner of owners) {
+    // An owner without entries may have none here.
+    if (!(newest[owner]! > end)) continue;
+    const owned = lists.of(owner);
+    for (let at = countBelow(owned, range.below) - 1; at >= 0; at -= 1) {
+      const entry = owned[at]!;
+      if (placeOfEntry(entry) <= end) break;
+      if (!shows(entry)) continue;
+      insert(found, entry);
+      if (found.length > range.count) found.pop();
+      if (found.length === range.count) end = placeOfEntry(found.at(-1)!);
+    }
+  }
+  return found;
+}
+
+function hasAnyFrom(place: number, lists: EntryLists, owners: Int32Array, shows: Shows): boolean {
+  for (const owner of owners) {
+    if (!(lists.newest[owner]! >= place)) continue;
+    const owned = lists.of(owner);
+    for (let at = owned.length - 1; at >= 0 && placeOfEntry(owned[at]!) >= place; at -= 1) if (shows(owned[at]!)) return true;
+  }
+  return false;
+}
+
+/** How many of the entries, which stand in the order of the log, are older than `place`. */
+function countBelow(entries: readonly Entry[], place: number): number {
+  if (place === Infinity) return entries.length;
+  let [low, high] = [0, entries.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (placeOfEntry(entries[middle]!) < place) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** `entries`: the newest first. */
+function insert(entries: Entry[], entry: Entry): void {
+  let at = entries.length;
+  const place = placeOfEntry(entry);
+  for (; at > 0 && placeOfEntry(entries[at - 1]!) < place; at -= 1) entries[at] = entries[at - 1]!;
+  entries[at] = entry;
+}
+
+/** The index is mostly a few milliseconds behind the read model. After that long the read model answers itself. */
+const indexBehindMs = 50;
+
+type EdgeOf = (entry: Entry) => Connection<PostRow>['edges'][number];
+
+interface FromMemory {
+  /** Undefined for a page that memory does not know. */
+  readonly find: (index: TimelineIndex) => readonly (IndexedPage | undefined)[];
+  /** All viewers share it. */
+  readonly edgeOf: EdgeOf;
+}
+
+/** Timelines: from memory, or from the read model where memory does not know the answer. They are never older than what the read model shows. */
+export class TimelinePages {
+  readonly #ports: FollowerPorts;
+  readonly #memory: FollowedIndex;
+  readonly #counts: FreshCounts;
+  readonly #checkpoint: SharedRead<Checkpoint | undefined>;
+  /** The index was too far behind when it was last asked. */
+  #isBehind = false;
+
+  constructor(ports: FollowerPorts, memory: FollowedIndex) {
+    this.#ports = ports;
+    this.#memory = memory;
+    this.#counts = new FreshCounts(ports.readModel);
+    this.#checkpoint = new SharedRead(() => findCheckpoint(ports.database, 'network4'));
+  }
+
+  // `counts` false: nobody looks at the counts of posts and their authors, so they may be old.
+
+  /** `own`: with what the viewer wrote and reposted. */
+  async home(viewer: UserId, own: boolean, range: PageRange, counts: boolean): Promise<Connection<PostRow>> {
+    const { readModel, log } = this.#ports;
+    const found = await this.#remember(range, counts, {
+      find: (index) => [homeIn(index, viewer, own, range)],
+      edgeOf: (entry) => entry.homeEdge,
+    });
+    return found?.[0] ?? connectionOf(await readModel.homeTimeline(viewer, range, own), log.id, (row) => postEdge('home', row));
+  }
+
+  /** `viewer`: null when nobody is signed in. */
+  async public(viewer: UserId | null, range: PageRange, counts: boolean): Promise<Connection<PostRow>> {
+    const { readModel, log } = this.#ports;
+    const found = await this.#remember(range, counts, {
+      find: (index) => [publicIn(index, viewer, range)],
+      edgeOf: (entry) => entry.publicEdge,
+    });
+    return found?.[0] ?? connectionOf(await readModel.publicTimeline(viewer, range), log.id, (row) => postEdge('public', row));
+  }
+
+  /** What `users` wrote and reposted, in their order. */
+  async profiles(
+    viewer: UserId | null,
+    users: readonly UserId[],
+    filter: ProfileFilter,
+    range: PageRange,
+    counts: boolean,
+  ): Promise<readonly Connection<PostRow>[]> {
+    const { readModel, log } = this.#ports;
+    const found = await this.#remember(range, counts, {
+      find: (index) => users.map((user) => profileIn(index, viewer, user, filter, range)),
+      edgeOf: (entry) => entry.profileEdge,
+    });
+    if (found !== undefined) return found;
+    const pages = await readModel.userTimelines(viewer, users, filter, range);
+    return pages.map((page, index) => connectionOf(page, log.id, (row) => postEdge(`user/${users[index]!}`, row)));
+  }
+
+  /** The first `count` of a large network, as the read model knows them now. Undefined while memory does not know them. */
+  async mostFollowed(count: number): Promise<MostFollowed | undefined> {
+    return (await this.#currentIndex())?.relations.mostFollowed(count);
+  }
+
+  /** What subscriptions begin with, as the read model gives it. */
+  readonly handOvers: Pick<ReadModel, 'homeHandOver' | 'homeChangesHandOver'> = {
+    homeHandOver: async (...args) => (await this.#handOver(...args)) ?? this.#ports.readModel.homeHandOver(...args),
+    homeChangesHandOver: async (...args) => {
+      const found = await this.#handOver(...args, (index) => index.hasOnlyGrownSince(args[1]));
+      return found ? { ...found, gone: [], reset: false } : this.#ports.readModel.homeChangesHandOver(...args);
+    },
+  };
+
+  /** Undefined if memory does not know all of the pages. */
+  async #remember(range: PageRange, counts: boolean, { find, edgeOf }: FromMemory): Promise<readonly Connection<PostRow>[] | undefined> {
+    if (range.take === 'last' || range.count === 0) return undefined;
+    const index = await this.#currentIndex();
+    if (index === undefined) return undefined;
+    const { position } = index;
+    const pages = find(index);
+    if (!pages.every((page) => page !== undefined)) return undefined;
+    const toEdge = counts ? await this.#countedEdges(edgeOf, pages) : edgeOf;
+    return toEdge && pages.map(({ entries, ...page }) => connectionOf({ ...page, rows: entries, position }, this.#ports.log.id, toEdge));
+  }
+
+  /**
+   * The index, if it knows all that the read model knows. It changes with the log, so take what you need at once.
+   * PostgreSQL is asked also where the projection runs in this process: that one hears of a replay or a successor only afterwards.
+   */
+  async #currentIndex(): Promise<TimelineIndex | undefined> {
+    const memory = this.#memory;
+    const { index } = memory;
+    if (!index?.position) return undefined;
+    const before = index.position;
+    const checkpoint = await this.#checkpoint.ask();
+    if (checkpoint?.generation !== index.generation) memory.reload(index);
+    const position = positionOrNull(before.logId, checkpoint?.place ?? null);
+    // A crash of the database may have taken rows back.
+    if (memory.index !== index || position === null || comparePositions(position, before) < 0) return undefined;
+    if (index.hasReached(position)) this.#isBehind = false;
+    else if (!this.#isBehind) this.#isBehind = !(await memory.waitFor(position, indexBehindMs));
+    return this.#isBehind || memory.index !== index ? undefined : index;
+  }
+
+  /** Edges with the counts of now. Undefined if one of the posts is gone by now. */
+  async #countedEdges(edgeOf: EdgeOf, pages: readonly IndexedPage[]): Promise<EdgeOf | undefined> {
+    const entries = pages.flatMap((page) => page.entries);
+    const rows = await this.#counts.rowsOf(entries);
+    const nodes = rows && new Map(entries.map((entry, index) => [entry, rows[index]!]));
+    return nodes && ((entry) => ({ cursor: edgeOf(entry).cursor, node: nodes.get(entry)! }));
+  }
+
+  async #handOver(
+    viewer: UserId,
+    after: Position | undefined,
+    limit: number,
+    knows: (index: TimelineIndex) => boolean = () => true,
+  ): Promise<HandOver | undefined> {
+    const index = await this.#currentIndex();
+    if (index === undefined || after === undefined || !knows(index)) return undefined;
+    const { position } = index;
+    const found = homeIn(index, viewer, true, { count: limit, before: after });
+    if (found === undefined || found.hasNextPage) return undefined;
+    const standing = index.relations.standingOf(viewer);
+    const rows = await this.#counts.rowsOf(found.entries);
+    return rows && { position, ...standing, entries: rows.toReversed() };
+  }
+}
+
+/** The counts of posts, which change all the time: read in one statement for all pages that ask at the same time. */
+export class FreshCounts {
+  readonly #read: SharedRead<ReadonlyMap<PostId, CountsOfPost>>;
+  /** Whose counts the next statement reads. */
+  #wanted = new Set<PostId>();
+
+  constructor({ countsOfPosts }: Pick<ReadModel, 'countsOfPosts'>) {
+    this.#read = new SharedRead(() => {
+      const posts = [...this.#wanted];
+      this.#wanted = new Set();
+      return countsOfPosts(posts);
+    });
+  }
+
+  /** The posts of entries as they are now. Undefined if one of them is gone. */
+  async rowsOf(entries: readonly Entry[]): Promise<readonly PostRow[] | undefined> {
+    if (entries.length === 0) return [];
+    for (const { postId } of entries) this.#wanted.add(postId);
+    const counts = await this.#read.ask();
+    const rows: PostRow[] = [];
+    for (const { postId, row } of entries) {
+      const found = counts.get(postId);
+      if (found === undefined) return undefined;
+      rows.push(withCounts(row, found));
+    }
+    return rows;
+  }
+}
+
+/** Answers many who ask at the same time with one read. It begins after all of them have asked, so that none gets an old answer. */
+class SharedRead<Answer> {
+  readonly #read: () => Promise<Answer>;
+  #running: Promise<Answer> | undefined;
+  #next: Promise<Answer> | undefined;
+
+  constructor(read: () => Promise<Answer>) {
+    this.#read = read;
+  }
+
+  ask(): Promise<Answer> {
+    if (this.#running === undefined) return this.#begin();
+    return (this.#next ??= this.#running.then(
+      () => this.#begin(),
+      () => this.#begin(),
+    ));
+  }
+
+  #begin(): Promise<Answer> {
+    this.#next = undefined;
+    const running = this.#read();
+    this.#running = running;
+    const end = () => {
+      if (this.#running === running) this.#running = undefined;
+    };
+    running.then(end, end);
+    return running;
+  }
+}
