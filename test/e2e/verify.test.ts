@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { silentLogger } from '../../src/logger.ts';
@@ -6,7 +6,8 @@ import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { writeClientRecords } from '../support/client-records.ts';
 import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { startLoad } from '../support/load.ts';
-import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
+import { startPostgresWithTls } from '../support/postgres-with-tls.ts';
+import { endOrphans, launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
@@ -86,4 +87,33 @@ test('verify finds nothing in a sound system, running and stopped, and what was 
   );
   const again = await start();
   expect((await fetch(`${again.url}/healthz`)).status).toBe(200);
+});
+
+test('verify takes a replica, and a role that may only read, and leaves nothing when it is killed', async () => {
+  const access = ['host all all 127.0.0.1/32 trust'];
+  const primary = await startPostgresWithTls(access, ['synchronous_commit=remote_apply', 'synchronous_standby_names=*']);
+  onTestFinished(() => primary.stop());
+  const replica = await startPostgresWithTls(access, [], primary);
+  onTestFinished(() => replica.stop());
+  const url = (role: string, { port }: { port: number }) => `postgresql://${role}@127.0.0.1:${port}/postgres`;
+  const [data, TMPDIR] = [await tempDir('data'), await tempDir('tmp')];
+  const follows = join(await tempDir('files'), 'follows.txt');
+  await writeFile(follows, '1 2\n2 3\n');
+  await runStarling(['import', '--data', data, '--follows', follows], { env: { DATABASE_URL: url('starling', primary) } });
+  const database = await openDatabase({ url: url('starling', primary) }, { logger: silentLogger });
+  const text = `update network4.users set bio = 'other' where handle = 'u1';
+    create role reader login in role pg_read_all_data; revoke temporary on database postgres from public`;
+  await database.query({ text }).finally(() => database.close());
+  const scratches = async () => (await readdir(TMPDIR)).filter((name) => name.startsWith('starling-node-'));
+
+  const { output } = await runStarling(['verify', '--data', data], { env: { TMPDIR, DATABASE_URL: url('starling', replica) } });
+  expect(output.match(/^ {2}network4\..*/gm), output).toEqual([expect.stringMatching(/users \(handle u1, .*another bio/)]);
+  expect(await scratches()).toEqual([]);
+
+  const { child } = launchStarling(['verify', '--data', data], { TMPDIR, DATABASE_URL: url('reader', primary) });
+  const lockFile = async () => readFile(join(TMPDIR, (await scratches())[0]!, 'postgres/cluster/postmaster.pid'), 'utf8');
+  const pid = await eventually(async () => Number.parseInt(await lockFile()), 'it has started a PostgreSQL', 60_000);
+  child.kill('SIGKILL');
+  await eventually(async () => (await scratches()).length === 0, 'its files are gone');
+  await eventually(async () => (await readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '')) === '', 'its server has ended');
 });

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createFindings } from '../../src/cli/verify/findings.ts';
-import { createNetworkModel } from '../../src/cli/verify/network-model.ts';
-import type { NetworkModel } from '../../src/cli/verify/network-model.ts';
-import type { ModelPost, ModelUser } from '../../src/cli/verify/network/model-rows.ts';
+import { createNetworkModel } from '../support/model/network-model.ts';
+import type { NetworkModel } from '../support/model/network-model.ts';
+import type { ModelPost, ModelUser } from '../support/model/model-rows.ts';
 import { parseHandle, userIdOf } from '../../src/events/ids.ts';
 import type { UserId } from '../../src/events/ids.ts';
 import type { Page, PageRange, PostRow, ReadModel, UserList } from '../../src/network/read-model.ts';

@@ -2,11 +2,8 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import type { JobContext } from '../../src/cli/control/server.ts';
-import { compareTimelines } from '../../src/cli/verify/timelines/compare-timelines.ts';
-import { createFindings, faultKinds } from '../../src/cli/verify/findings.ts';
+import { faultKinds } from '../../src/cli/verify/findings.ts';
 import type { FaultKind, Report } from '../../src/cli/verify/findings.ts';
-import { hasLeftRows } from '../../src/cli/verify/network/left-rows.ts';
-import { createNetworkModel } from '../../src/cli/verify/network-model.ts';
 import { readCommandRecords, readPushRecords } from '../../src/cli/verify/records.ts';
 import type { CommandRecord, PushRecord } from '../../src/cli/verify/records.ts';
 import { verifySystem } from '../../src/cli/verify/verify-system.ts';
@@ -19,7 +16,12 @@ import { formatPosition } from '../../src/events/position.ts';
 import { formatCursor } from '../../src/gateway/cursors.ts';
 import type { Position } from '../../src/events/position.ts';
 import { headAfter } from '../../src/events/stream-chain.ts';
-import type { Database } from '../../src/projections/postgres/database.ts';
+import type { Database, Session, Statement } from '../../src/projections/postgres/database.ts';
+import { systemClock } from '../../src/clock.ts';
+import { silentLogger } from '../../src/logger.ts';
+import { networkProjection } from '../../src/network/tables.ts';
+import { replay } from '../../src/projections/replay/replay.ts';
+import { compareWithModel } from '../support/model/verify-with-model.ts';
 import { seededRandom } from '../../src/random.ts';
 import { forgeLog } from '../support/forged-log.ts';
 import { tempDir } from '../support/temp-dir.ts';
@@ -32,6 +34,15 @@ const quiet: JobContext = { signal: new AbortController().signal, report: () => 
 const sample = { users: 100, seed: 1 };
 
 const verify = (log: EventLog, database?: Database, options: object = {}) => verifySystem({ log, database }, { sample, ...options }, quiet);
+
+const hasLeftRows = (database: Database) => networkProjection.cleanUp!.isNeeded(database, 'network4');
+const examplesOf = ({ faults }: Report) => faults.flatMap(({ examples }) => examples);
+
+/** Statements of transactions go through `query`. */
+function intercepted(database: Database, query: (statement: Statement, session: Session) => Promise<object[]>): Database {
+  const through = (session: Session) => ({ query: (statement) => query(statement, session) }) as Session;
+  return { ...database, transaction: (settings, work) => database.transaction(settings, (session) => work(through(session))) };
+}
 
 /** Counts that are not 0. */
 function faultsOf(report: Report): Partial<Record<FaultKind, number>> {
@@ -133,53 +144,35 @@ test('a query that takes everybody for away as soon as one is, is noticed by the
   const { database, reach } = await postgres.project(writer.log);
   await reach(await writer.append(userStreamOf(writer.userId(3)), [{ type: 'AccountSuspended' }]));
   expect(faultsOf(await verify(writer.log, database))).toEqual({});
-  const wrong: Database = {
-    ...database,
-    transaction: (settings, work) =>
-      database.transaction(settings, (session) =>
-        work({
-          query: ({ text, values }) =>
-            session.query({
-              text: text.replaceAll('absences.user_id = likes.user_id', 'absences.user_id = absences.user_id'),
-              ...(values && { values }),
-            }),
-        }),
-      ),
-  };
+  const wrong = intercepted(database, ({ text, values = [] }, session) =>
+    session.query({ text: text.replaceAll('absences.user_id = likes.user_id', 'absences.user_id = absences.user_id'), values }),
+  );
   expect(faultsOf(await verify(writer.log, wrong))).toEqual({ lists: 1 });
 });
 
-test('all read models are looked at as of one moment', async () => {
+test('all tables of a read model are looked at as of one moment', async () => {
   const { writer, last } = await smallNetwork();
   const { database, reach } = await postgres.project(writer.log);
   await reach(last);
   // In the middle of it everything goes.
-  const meanwhile: Database = {
-    ...database,
-    transaction: (settings, work) =>
-      database.transaction(settings, (session) =>
-        work({
-          async query(statement) {
-            if (statement.text.includes('from network4.follows')) await database.query({ text: 'delete from network4.posts' });
-            return session.query(statement);
-          },
-        }),
-      ),
-  };
+  const meanwhile = intercepted(database, async (statement, session) => {
+    if (statement.text.includes('from network4.follows')) await database.query({ text: 'delete from network4.posts' });
+    return session.query(statement);
+  });
   expect(faultsOf(await verify(writer.log, meanwhile))).toEqual({});
   expect(faultsOf(await verify(writer.log, database))).toMatchObject({ posts: 20 });
 });
 
 describe('read models', () => {
   const faults: readonly (readonly [string, Partial<Record<FaultKind, number>>])[] = [
-    ['delete from network4.users where handle = $9', { users: 1, lists: 1, search: 3, entriesMissing: 2, notifications: 1 }],
-    [`update network4.users set handle = 'somebody' where handle = $9`, { users: 1, search: 2 }],
-    [`update network4.users set name = 'somebody' where handle = $9`, { users: 1, search: 3 }],
+    ['delete from network4.users where handle = $9', { users: 1, lists: 1, entriesMissing: 2, notifications: 1 }],
+    [`update network4.users set handle = 'somebody' where handle = $9`, { users: 1 }],
+    [`update network4.users set name = 'somebody' where handle = $9`, { users: 1 }],
     ['update network4.users set created_at = created_at + 1 where handle = $9', { users: 1 }],
     ['update network4.users set post_count = 5, follower_count = 5 where handle = $9', { counts: 2 }],
     [
       `insert into network4.users select '00000000-0000-4000-8000-000000000001', 7, created_at, 0, 0, 0, 'nobody', 'Nobody', '', '', 0, null from network4.users where handle = $9`,
-      { users: 1, search: 1 },
+      { users: 1 },
     ],
     [
       'delete from network4.follows where follower = (select id from network4.users where handle = $9)',
@@ -191,29 +184,26 @@ describe('read models', () => {
     ],
     ['update network4.follows set followed_at = 7 where follower = (select id from network4.users where handle = $9)', { follows: 1 }],
     // Of user 9 nobody but 9 has them.
-    [
-      `delete from network4.posts where author_id = (select id from network4.users where handle = $9)`,
-      { posts: 2, search: 1, entriesMissing: 2 },
-    ],
+    [`delete from network4.posts where author_id = (select id from network4.users where handle = $9)`, { posts: 2, entriesMissing: 2 }],
     [`update network4.posts set text = text || '!' where author_id = (select id from network4.users where handle = $9)`, { posts: 2 }],
     ['update network4.posts set created_at = 7 where author_id = (select id from network4.users where handle = $9)', { posts: 2 }],
     [
       `insert into network4.posts select gen_random_uuid(), id, 7, 7, null, null, '', null, false, null, false, 0, 0, 0 from network4.users where handle = $9`,
-      { posts: 1, search: 1, entriesForeign: 1 },
+      { posts: 1, entriesForeign: 1 },
     ],
     [
       `update network4.posts set author_id = (select id from network4.users where handle = $8) where author_id = (select id from network4.users where handle = $9)`,
-      { posts: 2, search: 1, entriesMissing: 2, entriesForeign: 2 },
+      { posts: 2, entriesMissing: 2, entriesForeign: 2 },
     ],
     [
       `alter table network4.posts drop constraint posts_pkey; drop index network4.posts_by_place;
        insert into network4.posts select * from network4.posts where author_id = (select id from network4.users where handle = $9)`,
-      { posts: 2, search: 4, entriesDoubled: 2 * 4 - 2 },
+      { posts: 2, entriesDoubled: 2 * 4 - 2 },
     ],
     [`update statistics.types set amount = amount + 1 where type = 'PostCreated'`, { statistics: 1 }],
     [`delete from statistics.types where type = 'PostCreated'`, { statistics: 1 }],
     [`update statistics.seconds set amount = amount + 1 where type = 'UserRegistered'`, { statistics: 1 }],
-    [`update statistics.seconds set second = second + 7 where type = 'PostCreated'`, { statistics: 1 }],
+    [`update statistics.seconds set second = second + 7 where type = 'PostCreated'`, { statistics: 2 }],
     [`insert into statistics.seconds select run_id, 1, 'Other', 1, 1 from statistics.types limit 1`, { statistics: 1 }],
     [`update statistics.types set peak = peak + 1 where type = 'PostCreated'`, { statistics: 1 }],
     ['update statistics.runs set ended_at = 7', { statistics: 1 }],
@@ -222,11 +212,11 @@ describe('read models', () => {
     [`update statistics.runs set label = 'other'`, { statistics: 1 }],
     ['delete from statistics.runs', { statistics: 1 }],
     [`update network4.users set bio = 'other' where handle = $9`, { users: 1 }],
-    ['delete from network4.post_words where post_id in (select post_id from network4.post_words limit 1)', { search: 3 }],
-    [`update network4.user_words set name_words = '{other}'`, { search: 2 }],
+    ['delete from network4.post_words where post_id in (select post_id from network4.post_words limit 1)', { rows: 1, search: 3 }],
+    [`update network4.user_words set name_words = '{other}'`, { rows: 10, search: 2 }],
     [
       `insert into network4.posts select '00000000-0000-0000-0000-000000000000', id, 7, 7, null, null, '', null, false, null, false, 0, 0, 0 from network4.users where handle = $9`,
-      { posts: 1, search: 1, entriesForeign: 1 },
+      { posts: 1, entriesForeign: 1 },
     ],
     [`update starling.checkpoints set place = place + 1024 where projection = 'network4'`, { beyondLog: 1 }],
     [`delete from starling.checkpoints where projection = 'network4'`, { noCheckpoint: 1 }],
@@ -241,9 +231,11 @@ describe('read models', () => {
     const report = await verify(writer.log, database);
     expect(report.sound).toBe(false);
     expect(faultsOf(report)).toEqual(expected);
+    if (/^delete from (?!starling)/.test(sql)) expect(await compareWithModel(writer.log, database)).not.toEqual([]);
   });
 
   const marks: readonly (readonly [string, Partial<Record<FaultKind, number>>])[] = [
+    ['select', {}],
     ['delete from network4.likes', { marks: 1, lists: 1 }],
     ['delete from network4.reposts', { marks: 1, lists: 1, entriesMissing: 1 }],
     ['update network4.bookmarks set place = 7', { marks: 1 }],
@@ -251,9 +243,9 @@ describe('read models', () => {
     [`insert into network4.hashtags select 'other', post_id, place from network4.hashtags`, { marks: 1 }],
     ['delete from network4.mutes', { marks: 1, lists: 1, entriesForeign: 1 }],
     ['insert into network4.blocks select muter, muted, place from network4.mutes', { marks: 1, lists: 3 }],
-    [`delete from network4.notifications where kind = 'LIKE'`, { notifications: 1 }],
-    ['update network4.notifications set undone = true', { notifications: 3 }],
-    ['delete from network4.mentions', { notifications: 1, entriesForeign: 1, entriesInMemory: 2 }],
+    [`delete from network4.notifications where kind = 'LIKE'`, { rows: 1, notifications: 1 }],
+    ['update network4.notifications set undone = true', { rows: 3, notifications: 3 }],
+    ['delete from network4.mentions', { rows: 1, notifications: 1, entriesForeign: 1, entriesInMemory: 2 }],
   ];
   test.each(marks)('%s', async (sql, expected) => {
     const writer = createWriter();
@@ -273,9 +265,9 @@ describe('read models', () => {
     const { database, reach, running } = await postgres.project(writer.log);
     await reach((await writer.log.tail())!.position);
     for (const each of running) await each.stop();
-    expect(faultsOf(await verify(writer.log, database))).toEqual({});
     await database.query({ text: sql });
     expect(faultsOf(await verify(writer.log, database))).toEqual(expected);
+    expect((await compareWithModel(writer.log, database)).length > 0).toBe(sql !== 'select');
   });
 
   test('of another log are refused', async () => {
@@ -287,24 +279,56 @@ describe('read models', () => {
     );
   });
 
-  test('a timeline that is out of order is noticed', async () => {
+  async function projected() {
     const { writer } = await smallNetwork();
-    const findings = createFindings(5);
-    const model = createNetworkModel(writer.log.namespace, findings);
-    for (const commit of await commitsOf(writer.log)) model.apply(commit);
-    const user = model.users.get(writer.userId(0))!;
-    const rows = [...user.posts.values()].map(({ id, place }) => ({
-      post_id: id,
-      place,
-      post_place: place,
-      read_at: '1',
-      user_id: user.id,
-      handle: user.handle,
-    }));
-    const session = { query: async <Row extends object>() => rows as unknown as Row[] };
-    const only = { ...model, users: new Map([[user.id, user]]) };
-    await compareTimelines({ session, model: only, findings, logId: writer.log.id, ...quiet }, [user.id]);
-    expect(faultsOf(findings.report())).toEqual({ entriesUnordered: 1 });
+    const { database, reach } = await postgres.project(writer.log);
+    await reach(await writer.post(1, 50, '#secret'));
+    return { writer, log: writer.log, database, reach };
+  }
+
+  test('a timeline that is out of order is noticed', async () => {
+    const { log, database } = await projected();
+    const reversed = intercepted(database, async (statement, session) => {
+      const rows = await session.query(statement);
+      return statement.name?.startsWith('home-timeline') ? rows.toReversed() : rows;
+    });
+    expect(faultsOf(await verify(log, reversed))).toHaveProperty('entriesUnordered');
+  });
+
+  test('a fault names table, row and column, also of a table that verify does not know, and no text of users', async () => {
+    const { log, database } = await projected();
+    const post = postIdOf(50);
+    await database.query({ text: `delete from network4.hashtags; update network4.entries set reposted = true where post_id = '${post}'` });
+    expect(examplesOf(await verify(log, database))).toEqual([
+      `network4.hashtags (post_id ${post}, tag …): missing`,
+      `network4.entries (post_id ${post}, place ${64 * 1024}): the log has another reposted`,
+    ]);
+  });
+
+  test('new events, a replay and another verify in the middle of it are no faults, and no table is left', async () => {
+    const { writer, log, database, reach } = await projected();
+    let other: Report | undefined;
+    const disturbed = intercepted(database, async (statement, session) => {
+      if (other === undefined && statement.text.startsWith('lock table')) {
+        await reach(await writer.post(2, 51));
+        other = await verify(log, database);
+        await replay({ projections: [networkProjection], log, database, clock: systemClock, logger: silentLogger });
+      }
+      return session.query(statement);
+    });
+    for (const report of [await verify(log, disturbed), other])
+      expect(report).toMatchObject({ sound: true, looked: { 'read models': { posts: 22 } } });
+    expect(await database.query({ text: `select relname from pg_class where relpersistence = 't'` })).toEqual([]);
+  });
+
+  test('a log of which no rows can be made is a finding', async () => {
+    const { writer, log, database, reach } = await projected();
+    // So many that the two stand in different batches.
+    for (let post = 100; post < 5_300; post += 1) await writer.append(userStreamOf(writer.userId(1)), [{ type: 'CommandNoted' }]);
+    await reach(await writer.post(2, 50));
+    const report = await verify(log, database);
+    expect(faultsOf(report)).toEqual({ impossibleEvents: 1, rows: 1 });
+    expect(examplesOf(report)[1]).toContain('network: cannot be rebuilt from the log');
   });
 });
 
@@ -373,6 +397,19 @@ describe('the log', () => {
     const report = await verify(await forged(change));
     expect(faultsOf(report)).toEqual(expected);
     expect(report.faults.flatMap(({ examples }) => examples).join('\n')).toMatch(example);
+  });
+
+  test('follows that no actor decides are found, and those after a block are none', async () => {
+    const { writer } = await smallNetwork();
+    for (const type of ['UserBlocked', 'UserUnblocked'] as const)
+      for (const user of [4, 5]) await writer.append(userStreamOf(writer.userId(0)), [{ type, blockedId: writer.userId(user) }]);
+    await writer.follow(4, 0);
+    await writer.unfollow(5, 0);
+    expect(faultsOf(await verify(writer.log))).toEqual({});
+    await writer.follow(4, 0);
+    await writer.unfollow(5, 0);
+    await writer.follow(6, 6);
+    expect(faultsOf(await verify(writer.log))).toEqual({ impossibleEvents: 3 });
   });
 
   test('an index by which a user has not done the last of it', async () => {

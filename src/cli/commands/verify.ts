@@ -35,6 +35,7 @@ export const spec: CommandSpec = {
   environment: serverSettings,
   notes: [
     'It changes nothing, and Starling may run meanwhile. Run it after a crash, a restore, a move or an upgrade. Exit code: 0 sound, 1 something was found.',
+    'It rebuilds the read models in temporary tables, which need as much room. With a read-only replica, or a role without the right TEMPORARY, it starts a PostgreSQL for them below TMPDIR.',
     'For a cluster, name the log and the database: --log jetstream with NATS_URL and DATABASE_URL. Without DATABASE_URL it reads the log alone.',
     'It waits until the rows of deleted accounts are gone. Where Starling does not run, nobody removes them, and it reads the log alone.',
   ],

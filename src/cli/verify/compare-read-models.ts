@@ -1,94 +1,105 @@
-import type { EventLog } from '../../events/event-log.ts';
+import { systemClock } from '../../clock.ts';
 import { lastCommitFrom } from '../../events/confirmed-end.ts';
-import { loadTimelineIndex } from '../../network/timelines/memory/load.ts';
+import { projections } from '../../node/read-side.ts';
 import { commitOfPlace } from '../../projections/places.ts';
-import type { Session } from '../../projections/postgres/database.ts';
+import type { Database, Session } from '../../projections/postgres/database.ts';
 import { liveSchemas } from '../../projections/projection.ts';
-import { projectionNames } from '../../network/read-model.ts';
-import type { ProjectionName } from '../../network/read-model.ts';
+import type { Projection } from '../../projections/projection.ts';
 import { findCheckpoint, refuseDatabaseOfAnotherLog } from '../../projections/runner/checkpoints.ts';
-import { compareMemory } from './timelines/compare-memory.ts';
-import { compareFollows, comparePosts, compareUsers } from './compare-rows.ts';
-import type { Comparing } from './compare-rows.ts';
-import { compareTimelines, drawUsers } from './timelines/compare-timelines.ts';
-import type { TimelineSample } from './timelines/compare-timelines.ts';
-import type { LogWalk } from './log-walk.ts';
-import { compareLists } from './marks/compare-lists.ts';
-import { compareMarks } from './marks/compare-marks.ts';
-import { compareNotifications } from './marks/compare-notifications.ts';
-import { compareSearch } from './marks/compare-search.ts';
-import type { MarksModel } from './marks/marks-model.ts';
-import { compareReports } from './reports.ts';
-import type { StatisticsModel } from './statistics-model.ts';
+import { compareQueries } from './compare-queries.ts';
+import { compareTables } from './compare-tables.ts';
+import type { Comparing } from './compare-tables.ts';
+import { withRebuilt } from './rebuild.ts';
+import type { Rebuilt } from './rebuild.ts';
+import type { Sample } from './sample.ts';
 
-/** Room for timelines in memory, as a gateway has it if nothing else is set. */
-const memoryBytesMax = 256 * 1024 ** 2;
+/** How often to look whether the last rows of deleted accounts have gone. */
+const lookEveryMs = 250;
 
-/** Reads the log up to the checkpoint of each projection, and compares its tables there. `session`: a snapshot of the database. */
-export async function compareReadModels(
-  ports: Comparing & {
-    readonly log: EventLog;
-    readonly walk: LogWalk;
-    readonly marks: MarksModel;
-    readonly statistics: StatisticsModel;
-    readonly sample: TimelineSample;
-  },
-): Promise<void> {
-  const { session, log, walk, findings } = ports;
-  // The session is idle while the log is read, which may take long.
-  await session.query({ text: 'set local idle_in_transaction_session_timeout = 0' });
-  await refuseDatabaseOfAnotherLog(session, log.id);
-  const compare: Record<ProjectionName, () => Promise<void>> = {
-    async network() {
-      await compareUsers(ports);
-      await compareFollows(ports);
-      await comparePosts(ports);
-      await compareReports(session, ports.model.reports, findings);
-      await compareMarks(ports, ports.marks);
-      await compareSearch(ports);
-      const drawn = drawUsers(ports.model, ports.sample);
-      const { index: memory } = await loadTimelineIndex(session, log, memoryBytesMax);
-      await compareTimelines({ ...ports, logId: log.id }, drawn);
-      await compareMemory({ ...ports, logId: log.id, memory }, drawn);
-      await compareLists(ports, ports.marks, log.id, drawn);
-      await compareNotifications(ports, ports.marks, log.id, drawn);
-    },
-    statistics: () => ports.statistics.compare(session),
-  };
-  for (const name of await findWithoutCheckpoint(session)) {
-    findings.looked('read models', {});
-    findings.found('noCheckpoint', `${name}: nothing says up to where, and nobody goes on with it`);
-  }
-  const checkpoints = await findCheckpoints(session);
-  const end = await lastCommitFrom(log, checkpoints.at(-1)?.commit ?? 0);
-  for (const { name, commit } of checkpoints) {
-    findings.looked('read models', { [`${name} at commit`]: commit });
-    await walk.to(Math.min(commit, end));
-    if (commit <= end) await compare[name]();
-    else findings.found('beyondLog', `${name}: stands at commit ${commit}, and the log ends with commit ${end}`);
+/** After a crash, another node goes on within this time. */
+const nextNodeWithin = '10 s';
+
+interface Ports extends Omit<Comparing, 'live' | 'rebuilt'> {
+  readonly database: Database;
+  readonly scratch: Database;
+  readonly sample: Sample;
+}
+
+/** Rebuilds each projection from the log up to its checkpoint, and compares a snapshot of the live rows with that. */
+export async function compareReadModels(ports: Ports): Promise<void> {
+  const { database, log, findings } = ports;
+  if (!(await finds(database, `select where to_regclass('starling.checkpoints') is not null`))) return;
+  await refuseDatabaseOfAnotherLog(database, log.id);
+  for (const projection of projections) {
+    const commit = await checkpointOf(projection, database, ports);
+    if (commit === undefined) continue;
+    if (!(await waitUntilClean(projection, ports))) return findings.postponed();
+    await withRebuilt(projection, ports, async (rebuilt) => {
+      // Most of the log is applied before the snapshot is taken, so that the snapshot does not get old.
+      await rebuilt.advanceTo(commit);
+      while (!(await compareSnapshot(projection, rebuilt, ports)))
+        if (!(await waitUntilClean(projection, ports))) return findings.postponed();
+    }).catch((error: unknown) => {
+      // SQLSTATE class 23: the events break a constraint, as two posts with one id do.
+      if (!/^23...$/.test(String((error as { code?: unknown }).code))) throw error;
+      findings.looked('read models', {});
+      findings.found('rows', `${projection.name}: cannot be rebuilt from the log, and was not compared: ${(error as Error).message}`);
+    });
+    if (findings.report().postponed) return;
   }
 }
 
-export async function hasReadModels(session: Session): Promise<boolean> {
-  const [found] = await session.query<{ there: boolean }>({ text: `select to_regclass('starling.checkpoints') is not null as there` });
-  return found!.there;
-}
-
-/** Projections whose tables exist without a checkpoint. The two are always made together, so this is a fault. */
-async function findWithoutCheckpoint(session: Session): Promise<readonly string[]> {
-  const found = await session.query<{ name: string }>({
-    text: `select nspname as name from pg_namespace where nspname = any($1) and nspname not in (select projection from starling.checkpoints) order by 1`,
-    values: [Object.values(liveSchemas)],
+/** Returns false where an account was deleted meanwhile, whose rows have to go first. */
+function compareSnapshot(projection: Projection, rebuilt: Rebuilt, ports: Ports): Promise<boolean> {
+  const { database, findings } = ports;
+  const schema = liveSchemas[projection.name];
+  return database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (live) => {
+    await live.query({ text: 'set local idle_in_transaction_session_timeout = 0' });
+    // Before the snapshot begins: a replay must not swap other tables in under it.
+    await live.query({ text: `lock table ${schema}.${projection.tables[0]!.name} in access share mode` });
+    if (await projection.cleanUp?.isNeeded(live, schema)) return false;
+    const commit = await checkpointOf(projection, live, ports);
+    if (commit === undefined) return true;
+    findings.looked('read models', { [`${projection.name} at commit`]: commit });
+    await rebuilt.advanceTo(commit);
+    await compareTables({ ...ports, live, rebuilt }, projection);
+    if (projection.name === 'network') await compareQueries({ ...ports, live, rebuilt }, ports.sample);
+    return true;
   });
-  return found.map(({ name }) => name);
 }
 
-/** In the order of the log. */
-export async function findCheckpoints(session: Session): Promise<{ readonly name: ProjectionName; readonly commit: number }[]> {
-  const found: { name: ProjectionName; commit: number }[] = [];
-  for (const name of projectionNames) {
-    const checkpoint = await findCheckpoint(session, liveSchemas[name]);
-    if (checkpoint) found.push({ name, commit: checkpoint.place === null ? 0 : commitOfPlace(checkpoint.place) });
+/** The commit that the live rows stand at. Undefined where there is nothing to compare. */
+async function checkpointOf({ name }: Projection, session: Session, { log, findings }: Ports): Promise<number | undefined> {
+  const schema = liveSchemas[name];
+  const checkpoint = await findCheckpoint(session, schema);
+  if (checkpoint === undefined) {
+    // Tables and their checkpoint are always made together.
+    const alone = 'select from pg_namespace where nspname = $1 and nspname not in (select projection from starling.checkpoints)';
+    if (!(await finds(session, alone, schema))) return undefined;
+    findings.looked('read models', {});
+    findings.found('noCheckpoint', `${schema}: nothing says up to where, and nobody goes on with it`);
+    return undefined;
   }
-  return found.toSorted((a, b) => a.commit - b.commit);
+  const commit = commitOfPlace(checkpoint.place ?? '0');
+  const end = await lastCommitFrom(log, commit);
+  if (commit <= end) return commit;
+  findings.looked('read models', { [`${name} at commit`]: commit });
+  findings.found('beyondLog', `${name}: stands at commit ${commit}, and the log ends with commit ${end}`);
+  return undefined;
+}
+
+/** Rows of deleted accounts go in steps. Returns false where no node removes them: Starling does not run, or could not apply an event. */
+async function waitUntilClean({ name, cleanUp }: Projection, { database, report, signal }: Ports): Promise<boolean> {
+  const held = `select from starling.leases where projection = $1 and stopped_by is null and expires_at > clock_timestamp() - $2::interval`;
+  while (await cleanUp?.isNeeded(database, liveSchemas[name])) {
+    signal.throwIfAborted();
+    if (!(await finds(database, held, liveSchemas[name], nextNodeWithin))) return false;
+    report({ phase: 'waiting until the rows of deleted accounts are gone', done: 0, total: 0, unit: 'rows' });
+    await systemClock.sleep(lookEveryMs, signal);
+  }
+  return true;
+}
+
+async function finds(session: Session, text: string, ...values: string[]): Promise<boolean> {
+  return (await session.query({ text, values })).length > 0;
 }

@@ -17,6 +17,7 @@ export const faultKinds = {
   lists: ['read models', 'lists of people, such as who likes a post, with too few or too many'],
   search: ['read models', 'words that find too much or too little'],
   statistics: ['read models', 'statistics wrong'],
+  rows: ['read models', 'rows of other tables missing, wrong or too many'],
   entriesMissing: ['home timelines', 'entries missing'],
   entriesDoubled: ['home timelines', 'entries doubled'],
   entriesForeign: ['home timelines', 'entries gone, or from a user not followed'],

@@ -16,9 +16,11 @@ export interface Visitor {
   visit(commit: RecordedCommit): void;
   /** `commit`: the number of the damaged one. Undefined when nothing after the last visited commit can be read. */
   undecodable(commit: number | undefined, why: string): void;
+  /** The walk waits for it after each batch of commits. */
+  afterBatch?(): Promise<void>;
 }
 
-export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report }: JobContext): LogWalk {
+export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report }: JobContext, phase = 'log'): LogWalk {
   let after: Position | 'start' = 'start';
   let stopped = false;
 
@@ -53,7 +55,8 @@ export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report 
         try {
           for await (const batch of readCommits(log, after, last, signal)) {
             for (const commit of batch) visit(commit);
-            report({ phase: 'log', done: reached(), total: last, unit: 'commits' });
+            await visitor.afterBatch?.();
+            report({ phase, done: reached(), total: last, unit: 'commits' });
           }
           return;
         } catch (error) {

@@ -41,7 +41,7 @@ interface Watched extends Subscriber {
   readonly candidates: Entry[];
 }
 
-/** Of timelines. Notifications are checked in `marks`. */
+/** Of timelines. Notifications are checked in `notified-check.ts`. */
 export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber[], findings: Findings): PushesCheck {
   const ofTimelines = subscribers.filter(({ timeline }) => timeline !== 'notifications');
   const all = ofTimelines.map((subscriber): Watched => ({ ...subscriber, follows: new Map(), muted: new Set(), candidates: [] }));

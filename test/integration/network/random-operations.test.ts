@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
+import { verifyWithModel } from '../../support/model/verify-with-model.ts';
 import { newSeeds } from '../../simulation/seeds.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
@@ -22,8 +22,7 @@ test(
     expect(Object.keys(asked).length).toBeGreaterThan(10);
     await system.caughtUp();
     const { log, readSide } = system.node;
-    const report = await verifySystem({ log, database: readSide!.database }, { sample: { users: 50, seed: seed! } }, quiet);
-    expect(report.faults.filter(({ count }) => count > 0)).toEqual([]);
+    expect(await verifyWithModel(log, readSide!.database)).toEqual([]);
     const replayed = await system.runJob({ job: 'replay', arguments: {} }, quiet);
     expect(replayed).toMatchObject({ projections: [{ outcome: 'equal' }, { outcome: 'equal' }] });
   },

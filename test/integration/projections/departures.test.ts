@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
+import { verifyWithModel } from '../../support/model/verify-with-model.ts';
 import { systemClock } from '../../../src/clock.ts';
 import type { DomainEvent } from '../../../src/network/events.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
@@ -14,15 +14,13 @@ import { createWriter, handleOf, postIdOf } from './writer.ts';
 import type { Writer } from './writer.ts';
 
 const postgres = usePostgres();
-const quiet = { signal: new AbortController().signal, report: () => undefined };
 
 const isClean = async ({ database }: Projected) => !(await networkProjection.cleanUp!.isNeeded(database, 'network4'));
 
 async function expectSound({ log }: Writer, projected: Projected) {
   await eventually(() => isClean(projected), 'the rows of deleted accounts are gone', 60_000);
   const { database } = projected;
-  const report = await verifySystem({ log, database }, { sample: { users: 20, seed: 1 } }, quiet);
-  expect(report.faults.filter(({ count }) => count > 0)).toEqual([]);
+  expect(await verifyWithModel(log, database)).toEqual([]);
   const { projections } = await replay({ projections: bothProjections, log, database, clock: systemClock, logger: silentLogger });
   expect(projections.flatMap(({ tables }) => tables.filter(({ equal }) => !equal))).toEqual([]);
   expect(projections.map(({ outcome }) => outcome)).toEqual(['equal', 'equal']);

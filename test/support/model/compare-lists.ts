@@ -1,11 +1,11 @@
-import type { LogId, PostId, UserId } from '../../../events/ids.ts';
-import { placeOf } from '../../../events/position.ts';
-import { limits } from '../../../limits.ts';
-import { readUserLists } from '../../../network/follows/queries.ts';
-import type { UserList } from '../../../network/read-model.ts';
-import type { Comparing } from '../compare-rows.ts';
-import type { NetworkModel } from '../network-model.ts';
-import type { ModelUser } from '../network/model-rows.ts';
+import type { LogId, PostId, UserId } from '../../../src/events/ids.ts';
+import { placeOf } from '../../../src/events/position.ts';
+import { limits } from '../../../src/limits.ts';
+import { readUserLists } from '../../../src/network/follows/queries.ts';
+import type { UserList } from '../../../src/network/read-model.ts';
+import type { Comparing } from './compare-rows.ts';
+import type { NetworkModel } from './network-model.ts';
+import type { ModelUser } from './model-rows.ts';
 import type { MarksModel } from './marks-model.ts';
 
 /** By user: the place where somebody came into a list. */

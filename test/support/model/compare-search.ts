@@ -1,13 +1,13 @@
 import { crc32 } from 'node:zlib';
-import type { PostId, UserId } from '../../../events/ids.ts';
-import { authorWord, partsOfName, wordsOfUser } from '../../../network/search/tables.ts';
-import { textArray } from '../../../projections/postgres/array-literals.ts';
-import { wordsOf } from '../../../words/search-words.ts';
-import type { Comparing } from '../compare-rows.ts';
-import { rowsOf } from '../compare-rows.ts';
+import type { PostId, UserId } from '../../../src/events/ids.ts';
+import { authorWord, partsOfName, wordsOfUser } from '../../../src/network/search/tables.ts';
+import { textArray } from '../../../src/projections/postgres/array-literals.ts';
+import { wordsOf } from '../../../src/words/search-words.ts';
+import type { Comparing } from './compare-rows.ts';
+import { rowsOf } from './compare-rows.ts';
 
 /** Words of posts, and as many of people, whose finds are counted. */
-const verifyWords = 100;
+const wordsCounted = 100;
 
 /** Counts who has a word, in texts that were compared with the log before, and what the index finds by it. */
 export async function compareSearch({ session, findings, signal }: Comparing): Promise<void> {
@@ -49,7 +49,7 @@ function createWordSample(): WordSample {
         const count = counts.get(word);
         if (count === undefined && crc32(word) >= bound) continue;
         counts.set(word, (count ?? 0) + 1);
-        if (counts.size <= verifyWords) continue;
+        if (counts.size <= wordsCounted) continue;
         const highest = [...counts.keys()].reduce((one, other) => (crc32(one) > crc32(other) ? one : other));
         bound = crc32(highest);
         counts.delete(highest);

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import type { Handle, PostId, UserId } from '../../../events/ids.ts';
+import type { Handle, PostId, UserId } from '../../../src/events/ids.ts';
 
 // What the model keeps of users and posts.
 

@@ -1,5 +1,5 @@
-import type { Comparing } from '../compare-rows.ts';
-import { rowsOf } from '../compare-rows.ts';
+import type { Comparing } from './compare-rows.ts';
+import { rowsOf } from './compare-rows.ts';
 import { markTables } from './marks-model.ts';
 import type { MarksModel, MarkTable } from './marks-model.ts';
 

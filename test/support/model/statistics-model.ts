@@ -1,9 +1,9 @@
-import type { RecordedCommit } from '../../events/event-log.ts';
-import { runsStream } from '../../events/ids.ts';
-import type { RunId } from '../../events/ids.ts';
-import type { Session } from '../../projections/postgres/database.ts';
-import { placeOfEvent } from '../../projections/places.ts';
-import type { Findings } from './findings.ts';
+import type { RecordedCommit } from '../../../src/events/event-log.ts';
+import { runsStream } from '../../../src/events/ids.ts';
+import type { RunId } from '../../../src/events/ids.ts';
+import type { Session } from '../../../src/projections/postgres/database.ts';
+import { placeOfEvent } from '../../../src/projections/places.ts';
+import type { Findings } from '../../../src/cli/verify/findings.ts';
 
 // The runs, and how many events of each type they have. An event belongs to the last run that was started before it.
 // The distribution over the seconds is kept as two sums, of the seconds and of their squares: a long log has too many seconds for the memory.

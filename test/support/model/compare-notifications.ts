@@ -1,9 +1,9 @@
-import type { LogId, UserId } from '../../../events/ids.ts';
-import { placeOf } from '../../../events/position.ts';
-import { limits } from '../../../limits.ts';
-import { readNotifications } from '../../../network/notifications/queries.ts';
-import type { Comparing } from '../compare-rows.ts';
-import type { NetworkModel } from '../network-model.ts';
+import type { LogId, UserId } from '../../../src/events/ids.ts';
+import { placeOf } from '../../../src/events/position.ts';
+import { limits } from '../../../src/limits.ts';
+import { readNotifications } from '../../../src/network/notifications/queries.ts';
+import type { Comparing } from './compare-rows.ts';
+import type { NetworkModel } from './network-model.ts';
 import type { MarksModel, Told } from './marks-model.ts';
 
 /** Compares the newest notifications of some users with the model. It reads them with the query of the gateway. */
@@ -39,7 +39,7 @@ function newest(told: readonly Told[]): readonly Told[] {
 }
 
 /** Has nothing undone it, and is its actor there, and nobody whom a block or a mute hides? */
-export function holds({ users, posts }: NetworkModel, recipient: UserId, { kind, actor, postId }: Told): boolean {
+function holds({ users, posts }: NetworkModel, recipient: UserId, { kind, actor, postId }: Told): boolean {
   const { blocked, blockedBy, muted } = users.get(recipient)!;
   if (blocked.has(actor) || blockedBy.has(actor) || muted.has(actor)) return false;
   if (users.get(actor)!.standing !== 'there') return false;

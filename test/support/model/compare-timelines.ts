@@ -1,19 +1,12 @@
-import type { LogId, PostId, UserId } from '../../../events/ids.ts';
-import { comparePositions, placeOf } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
-import { limits } from '../../../limits.ts';
-import { readHomeTimeline } from '../../../network/timelines/home.ts';
-import type { PostRow } from '../../../network/read-model.ts';
-import { seededRandom } from '../../../random.ts';
-import type { Comparing } from '../compare-rows.ts';
-import type { NetworkModel } from '../network-model.ts';
-import type { ModelPost, ModelUser, When } from '../network/model-rows.ts';
-
-export interface TimelineSample {
-  /** How many users, at the most. */
-  readonly users: number;
-  readonly seed: number;
-}
+import type { LogId, PostId, UserId } from '../../../src/events/ids.ts';
+import { comparePositions, placeOf } from '../../../src/events/position.ts';
+import type { Position } from '../../../src/events/position.ts';
+import { limits } from '../../../src/limits.ts';
+import { readHomeTimeline } from '../../../src/network/timelines/home.ts';
+import type { PostRow } from '../../../src/network/read-model.ts';
+import type { Comparing } from './compare-rows.ts';
+import type { NetworkModel } from './network-model.ts';
+import type { ModelPost, ModelUser, When } from './model-rows.ts';
 
 interface Timelines extends Comparing {
   readonly logId: LogId;
@@ -29,19 +22,6 @@ export async function compareTimelines(comparing: Timelines, viewers: readonly U
     report({ phase: 'home timelines', done: index + 1, total: viewers.length, unit: 'users' });
   }
   findings.looked('home timelines', { users: viewers.length, 'of users': model.users.size, entries });
-}
-
-/** The same seed draws the same users. */
-export function drawUsers({ users }: NetworkModel, sample: TimelineSample): UserId[] {
-  const there = [...users.values()].filter(({ standing }) => standing === 'there');
-  const all = there.map(({ id }) => id).toSorted();
-  if (all.length <= sample.users) return all;
-  const random = seededRandom(sample.seed);
-  for (let index = 0; index < sample.users; index += 1) {
-    const other = index + Math.floor(random.float() * (all.length - index));
-    [all[index], all[other]] = [all[other]!, all[index]!];
-  }
-  return all.slice(0, sample.users);
 }
 
 /** Returns how many entries were compared. */

@@ -1,16 +1,16 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { PostId, UserId } from '../../events/ids.ts';
-import type { Session } from '../../projections/postgres/database.ts';
-import type { JobContext } from '../control/server.ts';
-import type { Findings } from './findings.ts';
+import type { PostId, UserId } from '../../../src/events/ids.ts';
+import type { Session } from '../../../src/projections/postgres/database.ts';
+import type { JobContext } from '../../../src/cli/control/server.ts';
+import type { Findings } from '../../../src/cli/verify/findings.ts';
 import type { NetworkModel } from './network-model.ts';
-import { digestOf, digestsOf } from './network/model-rows.ts';
-import type { ModelUser } from './network/model-rows.ts';
+import { digestOf, digestsOf } from './model-rows.ts';
+import type { ModelUser } from './model-rows.ts';
 
 // Compares the tables of the network with the model, row by row, in the order of their keys.
 
-/** Rows that `verify` reads with one statement. */
-const verifyRowsPerStatement = 5_000;
+/** Rows that are read with one statement. */
+const rowsPerStatement = 5_000;
 
 export interface Comparing extends JobContext {
   readonly session: Session;
@@ -125,7 +125,7 @@ export async function* rowsOf<Row extends Readonly<Record<Key, string>>, Key ext
   for (;;) {
     signal.throwIfAborted();
     const text = `select ${columns} from network4.${table} ${after.length > 0 ? beyond : ''} order by ${order} limit $1`;
-    const rows = await session.query<Row>({ text, values: [verifyRowsPerStatement, ...after] });
+    const rows = await session.query<Row>({ text, values: [rowsPerStatement, ...after] });
     yield* rows;
     const last = rows.at(-1);
     if (last === undefined) return;

@@ -1,12 +1,12 @@
-import type { RecordedCommit } from '../../events/event-log.ts';
-import type { UserEvent } from '../../network/events.ts';
-import { userIdOf, userOfStream } from '../../events/ids.ts';
-import type { Handle, PostId, UserId } from '../../events/ids.ts';
-import { placeOf } from '../../events/position.ts';
-import { entitiesOf } from '../../words/entities.ts';
-import type { Findings } from './findings.ts';
-import { digestOf, digestsOf } from './network/model-rows.ts';
-import type { ModelPost, ModelUser, When } from './network/model-rows.ts';
+import type { RecordedCommit } from '../../../src/events/event-log.ts';
+import type { UserEvent } from '../../../src/network/events.ts';
+import { userIdOf, userOfStream } from '../../../src/events/ids.ts';
+import type { Handle, PostId, UserId } from '../../../src/events/ids.ts';
+import { placeOf } from '../../../src/events/position.ts';
+import { entitiesOf } from '../../../src/words/entities.ts';
+import type { Findings } from '../../../src/cli/verify/findings.ts';
+import { digestOf, digestsOf } from './model-rows.ts';
+import type { ModelPost, ModelUser, When } from './model-rows.ts';
 import { applyReport } from './reports.ts';
 import type { ReportModel } from './reports.ts';
 
@@ -106,11 +106,8 @@ function applyEvent(state: State, id: UserId, event: UserEvent, when: When): str
       return undefined;
     case 'AccountDeleted':
       return depart(state, user);
-    // Bookmarks are counted nowhere.
-    case 'SessionsEnded':
-    case 'PostBookmarked':
-    case 'BookmarkRemoved':
-    case 'CommandNoted':
+    // What the model does not know changes nothing in it.
+    default:
       return undefined;
   }
 }

@@ -1,7 +1,7 @@
-import type { PostId, ReportId, UserId } from '../../events/ids.ts';
-import type { ReportClosed, ReportMade } from '../../network/reports/events.ts';
-import type { Session } from '../../projections/postgres/database.ts';
-import type { Findings } from './findings.ts';
+import type { PostId, ReportId, UserId } from '../../../src/events/ids.ts';
+import type { ReportClosed, ReportMade } from '../../../src/network/reports/events.ts';
+import type { Session } from '../../../src/projections/postgres/database.ts';
+import type { Findings } from '../../../src/cli/verify/findings.ts';
 
 /** What users told the operators, made from the log: one event after the other. */
 export type ReportModel = Map<ReportId, ModelReport>;

@@ -1,0 +1,88 @@
+import { hash } from 'node:crypto';
+import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
+import type { Database, Session } from '../../projections/postgres/database.ts';
+import { inSchema, liveSchemas, tableSql } from '../../projections/projection.ts';
+import type { Projection } from '../../projections/projection.ts';
+import { eventsPerReplayBatchMax } from '../../projections/replay/catch-up.ts';
+import { startLoad } from '../../projections/replay/shadow.ts';
+import type { JobContext } from '../control/server.ts';
+import { createLogWalk } from './log-walk.ts';
+
+// Rows are rebuilt as a replay does it, but in temporary tables. No other connection sees those, their rows reach no replica,
+// and PostgreSQL drops them when the connection ends.
+
+/** A session in which the names of the live tables mean the rebuilt ones. */
+export interface Rebuilt extends Session {
+  /** Applies the log up to and including this commit. */
+  advanceTo(commit: number): Promise<void>;
+}
+
+export async function takesTemporaryTables(session: Session): Promise<boolean> {
+  const text = `select where has_database_privilege(current_database(), 'temporary') and current_setting('transaction_read_only') = 'off'`;
+  return (await session.query({ text })).length > 0;
+}
+
+/** One long transaction would keep vacuum from the live tables. Older servers do not have all of these settings. */
+const nextTransaction = `commit and chain; set local plan_cache_mode = auto; set local default_statistics_target = 10;
+  select set_config(name, '0', true) from pg_settings where name in ('statement_timeout', 'transaction_timeout', 'idle_in_transaction_session_timeout')`;
+
+/** Gives `work` the empty tables of a projection. */
+export function withRebuilt(
+  projection: Projection,
+  context: JobContext & { readonly log: EventLog; readonly scratch: Database },
+  work: (rebuilt: Rebuilt) => Promise<void>,
+): Promise<void> {
+  const schema = liveSchemas[projection.name];
+  return context.scratch.transaction({ unlimited: true, synchronousCommit: false }, async (session) => {
+    const query: Session['query'] = ({ name, text, values = [] }) => {
+      context.signal.throwIfAborted();
+      const temporary = text.replaceAll(`${schema}.`, 'pg_temp.').replace('create unlogged table', 'create table');
+      return session.query({ text: temporary, values, ...(name !== undefined && { name: hash('sha1', temporary) }) });
+    };
+    // A rebuild that failed has left its tables on the connection.
+    await session.query({ text: `discard temp; set temp_buffers = '128MB'; ${nextTransaction}` });
+    for (const table of projection.tables) await query({ text: inSchema(table.indexedAfterLoad ? table.create : tableSql(table), schema) });
+    await work({ query, advanceTo: createAdvance({ query }, projection, context) });
+    await session.query({ text: 'discard temp' });
+  });
+}
+
+/** The first call loads in bulk and makes the indexes. Later ones write as the live projection does. */
+function createAdvance(session: Session, projection: Projection, context: JobContext & { readonly log: EventLog }): Rebuilt['advanceTo'] {
+  const { name, tables, cleanUp } = projection;
+  const schema = liveSchemas[name];
+  const loader = startLoad(projection, schema);
+  const waiting: RecordedCommit[] = [];
+  let isLoaded = false;
+
+  async function write(commitsMin: number): Promise<void> {
+    if (waiting.length < commitsMin) return;
+    const commits = waiting.splice(0);
+    if (!isLoaded) for (const commit of commits) loader.add(commit);
+    await (isLoaded ? projection.write(session, schema, commits) : loader.take()(session));
+    await session.query({ text: nextTransaction });
+  }
+
+  async function finishLoad(): Promise<void> {
+    const indexing = tables.flatMap(({ indexedAfterLoad, indexes, key }) => (indexedAfterLoad ? [...indexes, key] : []));
+    // Autovacuum does not see temporary tables.
+    const analyze = `analyze ${tables.map((table) => `schema.${table.name}`).join()}`;
+    for (const sql of [analyze, ...loader.afterLoad(), ...indexing])
+      await session.query({ text: `set local enable_seqscan = on; ${inSchema(sql, schema)}; ${nextTransaction}` });
+    isLoaded = true;
+  }
+
+  const visitor = {
+    visit: (commit: RecordedCommit) => void waiting.push(commit),
+    afterBatch: () => write(eventsPerReplayBatchMax),
+    // The check of the log counts these.
+    undecodable: () => undefined,
+  };
+  const walk = createLogWalk(context.log, visitor, context, `rebuilding ${name}`);
+  return async (commit) => {
+    await walk.to(commit);
+    await write(1);
+    if (!isLoaded) await finishLoad();
+    while (await cleanUp?.step(session, schema)) await session.query({ text: nextTransaction });
+  };
+}

@@ -1,0 +1,61 @@
+import { createFindings } from '../../../src/cli/verify/findings.ts';
+import type { Fault } from '../../../src/cli/verify/findings.ts';
+import { createLogWalk } from '../../../src/cli/verify/log-walk.ts';
+import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
+import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
+import { commitOfPlace } from '../../../src/projections/places.ts';
+import type { Database } from '../../../src/projections/postgres/database.ts';
+import { liveSchemas } from '../../../src/projections/projection.ts';
+import type { LiveSchema } from '../../../src/projections/projection.ts';
+import { findCheckpoint } from '../../../src/projections/runner/checkpoints.ts';
+import { compareLists } from './compare-lists.ts';
+import { compareMarks } from './compare-marks.ts';
+import { compareNotifications } from './compare-notifications.ts';
+import { compareFollows, comparePosts, compareUsers } from './compare-rows.ts';
+import { compareSearch } from './compare-search.ts';
+import { compareTimelines } from './compare-timelines.ts';
+import { createMarksModel } from './marks-model.ts';
+import { createNetworkModel } from './network-model.ts';
+import { compareReports } from './reports.ts';
+import { createStatisticsModel } from './statistics-model.ts';
+
+// `verify` rebuilds rows with the projections' own code, so it cannot see a mistake in that code. The model in this folder can: it is written apart
+// from them. It passes over events, tables and columns that it does not know.
+
+const quiet = { signal: new AbortController().signal, report: () => undefined };
+
+/** All that `verify` and the model find, for all users. */
+export async function verifyWithModel(log: EventLog, database: Database): Promise<Fault[]> {
+  // First, since it waits until the rows of deleted accounts are gone.
+  const { faults } = await verifySystem({ log, database }, { sample: { users: Infinity, seed: 1 } }, quiet);
+  return [...faults.filter(({ count }) => count > 0), ...(await compareWithModel(log, database))];
+}
+
+export async function compareWithModel(log: EventLog, database: Database): Promise<Fault[]> {
+  const findings = createFindings(5);
+  const model = createNetworkModel(log.namespace, findings);
+  const marks = createMarksModel(model);
+  const statistics = createStatisticsModel(findings);
+  await database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (session) => {
+    await session.query({ text: 'set local idle_in_transaction_session_timeout = 0' });
+    const fill = async (schema: LiveSchema, models: readonly { apply(commit: RecordedCommit): void }[]) => {
+      const visit = (commit: RecordedCommit) => {
+        for (const each of models) each.apply(commit);
+      };
+      const walk = createLogWalk(log, { visit, undecodable: (_, why) => findings.found('undecodable', why) }, quiet);
+      await walk.to(commitOfPlace((await findCheckpoint(session, schema))?.place ?? '0'));
+    };
+    await fill(liveSchemas.network, [model, marks]);
+    await fill(liveSchemas.statistics, [statistics]);
+    const comparing = { session, model, findings, logId: log.id, ...quiet };
+    const viewers = [...model.users.values()].flatMap(({ id, standing }) => (standing === 'there' ? [id] : []));
+    for (const compare of [compareUsers, compareFollows, comparePosts, compareSearch]) await compare(comparing);
+    await compareReports(session, model.reports, findings);
+    await compareMarks(comparing, marks);
+    await compareTimelines(comparing, viewers);
+    await compareLists(comparing, marks, log.id, viewers);
+    await compareNotifications(comparing, marks, log.id, viewers);
+    await statistics.compare(session);
+  });
+  return findings.report().faults.filter(({ count }) => count > 0);
+}
