@@ -23,7 +23,7 @@ async function commandsPage(): Promise<string> {
     Object.values(commands).map(async ({ load }) => {
       const command = await load();
       if (!('actions' in command)) return [command.spec];
-      return Promise.all(Object.values(command.actions).map(async (action) => (await action()).spec));
+      return Object.values(command.actions).map(({ spec }) => spec);
     }),
   );
   return page(

@@ -2,7 +2,7 @@ import { systemClock } from '../clock.ts';
 import { ConfigError, unknownVariables } from '../config.ts';
 import { readVersion } from '../version.ts';
 import { UsageError, helpText, hint, parseArguments, section, unknownVariableText } from './terminal/arguments.ts';
-import type { CommandGroup, CommandModule } from './command.ts';
+import type { CommandContext, CommandGroup, CommandModule } from './command.ts';
 import { watchInterrupts } from './terminal/interrupts.ts';
 import type { Terminal } from './terminal/terminal.ts';
 import { openTerminal } from './terminal/terminal.ts';
@@ -20,12 +20,12 @@ export const commands: Readonly<Record<string, { readonly summary: string; load(
   verify: { summary: 'count faults in the log and the read models', load: () => import('./commands/verify.ts') },
   user: {
     summary: 'list users, open accounts, give passwords, suspend, delete',
-    load: async () => (await import('./commands/moderation/groups.ts')).user,
+    load: async () => (await import('./commands/user.ts')).group,
   },
-  post: { summary: 'delete posts of anybody', load: async () => (await import('./commands/moderation/groups.ts')).post },
+  post: { summary: 'delete posts of anybody', load: async () => (await import('./commands/post.ts')).group },
   report: {
     summary: 'list and close what users have reported',
-    load: async () => (await import('./commands/moderation/groups.ts')).report,
+    load: async () => (await import('./commands/report.ts')).group,
   },
   registration: { summary: 'open or close registration', load: () => import('./commands/registration.ts') },
   unlock: { summary: 'lift all locks on log-ins', load: () => import('./commands/unlock.ts') },
@@ -50,7 +50,7 @@ export async function runCommandLine(argv: readonly string[]): Promise<number> {
     if (first === 'help') return await help(argv.slice(1), terminal);
     const { command: module, rest } = await find(argv);
     if ('actions' in module) {
-      terminal.print(await groupText(module));
+      terminal.print(groupText(module));
       return rest.includes('--help') || rest.includes('-h') ? 0 : 2;
     }
     const given = parseArguments(module.spec, rest);
@@ -60,8 +60,16 @@ export async function runCommandLine(argv: readonly string[]): Promise<number> {
     }
     for (const name of unknownVariables()) terminal.say(`${terminal.red('starling:')} ${unknownVariableText(name)}`);
     const interrupts = watchInterrupts(terminal, systemClock);
+    const context: CommandContext = {
+      terminal,
+      clock: systemClock,
+      interrupts,
+      // Handed to commands, since a node loads their files for the jobs in them.
+      doJob: async ({ name }, wish, where) =>
+        (await import('./control/do-job.ts')).doJob({ job: name, arguments: wish }, where, context) as never,
+    };
     try {
-      return await module.run(given, { terminal, clock: systemClock, interrupts });
+      return await module.run(given, context);
     } catch (error) {
       if (!interrupts.signal.aborted) throw error;
       terminal.say('cancelled');
@@ -81,7 +89,7 @@ async function help(argv: readonly string[], terminal: Terminal): Promise<number
   const names = argv.filter((word) => !word.startsWith('-'));
   const command = names.length === 0 ? undefined : (await find(names)).command;
   if (command === undefined) terminal.print(overview());
-  else terminal.print('actions' in command ? await groupText(command) : helpText(command.spec));
+  else terminal.print('actions' in command ? groupText(command) : helpText(command.spec));
   return 0;
 }
 
@@ -90,8 +98,7 @@ async function find([name, ...rest]: readonly string[]): Promise<{ command: Comm
   const command = await load(name!);
   const [action, ...others] = rest;
   if (!('actions' in command) || action === undefined || action.startsWith('-')) return { command, rest };
-  const loadAction = Object.hasOwn(command.actions, action) ? command.actions[action] : undefined;
-  if (loadAction !== undefined) return { command: await loadAction(), rest: others };
+  if (Object.hasOwn(command.actions, action)) return { command: command.actions[action]!, rest: others };
   throw new UsageError(`there is no command "${name} ${action}"${hint(action, Object.keys(command.actions), `${name} `)}`);
 }
 
@@ -116,8 +123,8 @@ function overview(): string {
   ].join('\n');
 }
 
-async function groupText({ name, summary, actions }: CommandGroup): Promise<string> {
-  const specs = await Promise.all(Object.values(actions).map(async (loadAction) => (await loadAction()).spec));
+function groupText({ name, summary, actions }: CommandGroup): string {
+  const specs = Object.values(actions).map(({ spec }) => spec);
   const rows = specs.map((spec) => [[spec.name, ...(spec.positionals ?? []).map((each) => each.name)].join(' '), spec.summary] as const);
   return [
     summary,

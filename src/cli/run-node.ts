@@ -9,7 +9,7 @@ import type { Node } from '../node/node.ts';
 import { createShutdownStack } from '../node/shutdown-stack.ts';
 import { loadSavedSessions } from './backup/saved-sessions.ts';
 import { serveControl } from './control/server.ts';
-import { createJobs } from './jobs/jobs.ts';
+import { createJobs } from './control/jobs.ts';
 import { networkFileSystemOf } from '../disk/network-file-system.ts';
 import { openTemporaryDirectory } from '../disk/temporary-directory.ts';
 

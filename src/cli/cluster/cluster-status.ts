@@ -8,8 +8,8 @@ import { systemRandom } from '../../random.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import { connectNats } from '../../transport/nats-transport.ts';
 import { configuredLog, openLogToRead } from '../copy/log-address.ts';
-import { logStatusOf, nodeStatusOf, problemsOf, projectionStatusOf, warningsOf } from '../jobs/status-job.ts';
-import type { NodeStatus, ReadModelStatus, StatusReport } from '../jobs/status-job.ts';
+import { logStatusOf, nodeStatusOf, problemsOf, projectionStatusOf, warningsOf } from '../control/status-report.ts';
+import type { NodeStatus, ReadModelStatus, StatusReport } from '../control/status-report.ts';
 
 /** A cluster, seen from outside. */
 export interface ClusterReport {

@@ -1,14 +1,23 @@
-import { access } from 'node:fs/promises';
+import { access, open, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { readConfig } from '../../config.ts';
 import type { Config } from '../../config.ts';
 import { DataDirectoryError } from '../../disk/data-directory-error.ts';
-import { postgresFolder, requireDataDirectory } from '../../disk/data-directory.ts';
-import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
-import { doJob } from '../control/do-job.ts';
-import type { Manifest } from '../backup/manifest.ts';
-import { savedSessionsName } from '../backup/saved-sessions.ts';
+import { postgresFolder } from '../../disk/data-directory.ts';
+import { exists } from '../../disk/exists.ts';
+import type { LmdbEventLog } from '../../events/lmdb/log.ts';
+import { logFileName, openLmdbLog } from '../../events/lmdb/log.ts';
+import { formatPosition } from '../../events/position.ts';
+import type { Node } from '../../node/node.ts';
+import { forgetDeletedOwners } from '../../trackers/deleted-owners.ts';
+import { assertReplaceable, pack, refuseToReplace } from '../backup/archive.ts';
+import { type Manifest, createManifest, formatFor, manifestName } from '../backup/manifest.ts';
+import { gatherBeside } from '../backup/partial.ts';
+import { saveSessions, savedSessionsName } from '../backup/saved-sessions.ts';
+import { existingSystem } from '../command.ts';
 import type { CommandContext } from '../command.ts';
+import { aPath, aSwitch, job, readSideOf } from '../control/job.ts';
+import { JobFailed } from '../control/protocol.ts';
+import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { counted } from '../terminal/counted.ts';
 
 export const spec: CommandSpec = {
@@ -27,14 +36,60 @@ export const spec: CommandSpec = {
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
   const file = resolve(given.positionals[0]!);
-  const config = readConfig(given.flags);
-  // With the log on servers, the node refuses and says what to do instead.
-  if (config.logEngine === 'lmdb') await requireDataDirectory(config.dataDirectory);
-  const manifest = (await doJob(config, { job: 'backup', arguments: { file, force: given.switches.has('force') } }, [], context, () =>
-    requireSessions(config),
-  )) as Manifest;
+  const system = { ...(await existingSystem(given)), beforeOwnNode: requireSessions };
+  const manifest = await context.doJob(backupJob, { file, force: given.switches.has('force') }, system);
   context.terminal.print(`Saved ${counted(manifest.commits, 'commit')} and ${counted(manifest.sessions, 'session')} to ${file}.`);
   return 0;
+}
+
+/** Copies the sessions and the log into one file while the node works. Sessions first, so that the log has the users of all of them. */
+export const backupJob = job('backup', { file: aPath, force: aSwitch }, async (node, { file, force: replace }, context) => {
+  const log = embeddedLogOf(node);
+  if (replace) await assertReplaceable(file);
+  else if (await exists(file)) refuseToReplace(file)({ code: 'EEXIST' });
+
+  const step = (phase: string): void => {
+    context.signal.throwIfAborted();
+    context.report({ phase, done: 0, total: 0, unit: 'files' });
+  };
+  return gatherBeside(file, async (folder) => {
+    step('saving sessions');
+    const { database } = readSideOf(node);
+    await forgetDeletedOwners(database);
+    const sessionsFile = await open(join(folder, savedSessionsName), 'wx', 0o600);
+    const { sessions, others } = await saveSessions(database, sessionsFile).finally(() => sessionsFile.close());
+    step('copying the log');
+    await log.backup(join(folder, logFileName));
+    step('checking the copy');
+    const about = await describeCopy(folder, node);
+    const manifest = await createManifest(
+      { format: formatFor(others), createdAt: new Date(node.clock.now()).toISOString(), ...about, sessions },
+      [join(folder, logFileName), join(folder, savedSessionsName)],
+    );
+    await writeFile(join(folder, manifestName), `${JSON.stringify(manifest, null, 2)}\n`);
+    step('packing');
+    await pack(folder, [manifestName, logFileName, savedSessionsName], file, { replace, signal: context.signal });
+    return manifest;
+  });
+});
+
+/** Opens the copy as a log, to make sure that it can be restored. */
+async function describeCopy(folder: string, node: Node): Promise<Pick<Manifest, 'logId' | 'commits' | 'position'>> {
+  const copy = await openLmdbLog({ directory: folder, readOnly: true, random: node.random, logger: node.logger });
+  try {
+    const tail = await copy.tail();
+    return { logId: copy.id, commits: copy.commitCount, position: tail === undefined ? null : formatPosition(tail.position) };
+  } finally {
+    await copy.close();
+  }
+}
+
+function embeddedLogOf(node: Node): LmdbEventLog {
+  if (node.embeddedLog) return node.embeddedLog;
+  throw new JobFailed(
+    'NO_EMBEDDED_LOG',
+    'a backup is of an embedded log, and this system keeps its log on servers: copy it into a data directory with "starling log copy"',
+  );
 }
 
 /** Without this check our node would start an empty PostgreSQL: the backup would have no sessions, and look like a good one. */

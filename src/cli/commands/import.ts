@@ -1,12 +1,16 @@
 import { resolve } from 'node:path';
 import { readConfig } from '../../config.ts';
+import { hashPassword } from '../../gateway/sessions/passwords.ts';
 import { limits } from '../../limits.ts';
+import type { Node } from '../../node/node.ts';
 import { serverSettings } from '../../settings.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { UsageError } from '../terminal/arguments.ts';
-import { doJob } from '../control/do-job.ts';
+import { aHandle, aNumber, aPath, aText, job, oneOf, optional, wrong } from '../control/job.ts';
+import { JobFailed } from '../control/protocol.ts';
+import type { JobContext } from '../control/server.ts';
 import type { CommandContext } from '../command.ts';
-import type { ImportSummary } from '../import/import-network.ts';
+import { type ImportSummary, importNetwork } from '../import/import-network.ts';
 import { postsFormats } from '../import/posts-format.ts';
 import { counted } from '../terminal/counted.ts';
 import { duration } from '../terminal/progress.ts';
@@ -60,17 +64,9 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   if (postsFormat !== undefined && !postsFormats.some((format) => format === postsFormat))
     throw new UsageError(`--posts-format: "${postsFormat}" is neither ${postsFormats.join(' nor ')}`);
   const config = readConfig(given.flags);
-  const wish = {
-    seed,
-    inFlight,
-    ...(follows === undefined ? {} : { follows: resolve(follows) }),
-    ...(posts === undefined ? {} : { posts: resolve(posts) }),
-    ...(author === undefined ? {} : { author }),
-    ...(reactions === undefined ? {} : { reactions: resolve(reactions) }),
-    ...(postsFormat === undefined ? {} : { postsFormat }),
-    ...(password === undefined ? {} : { password }),
-  };
-  const summary = (await doJob(config, { job: 'import', arguments: wish }, ['actors', 'projections'], context)) as ImportSummary;
+  const path = (file: string | undefined) => (file === undefined ? undefined : resolve(file));
+  const wish = { follows: path(follows), posts: path(posts), reactions: path(reactions), postsFormat, author, password, seed, inFlight };
+  const summary = await context.doJob(importJob, wish, { config, roles: ['actors', 'projections'] });
   const { terminal } = context;
   const { users, knownUsers, absent, leftOut } = summary;
   const came = `${counted(users, 'user')}, ${counted(summary.follows, 'follow')} and ${counted(summary.posts, 'post')}`;
@@ -83,6 +79,61 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   if (users > knownUsers && password === undefined)
     terminal.print('Nobody can log in as the new users yet: "starling user password HANDLE" gives one of them a password.');
   return 0;
+}
+
+/** Stands in place of a hash. No password has this one, so nobody can log in. */
+const noPassword = '!';
+
+/** Nodes that run an import. A second one would only fill the mailboxes. */
+const importing = new WeakSet<Node>();
+
+const takes = {
+  follows: optional(aPath),
+  posts: optional(aPath),
+  postsFormat: optional(oneOf(postsFormats)),
+  author: optional(aHandle),
+  reactions: optional(aPath),
+  password: optional(aText),
+  seed: aNumber(1, 0, 2 ** 32 - 1),
+  inFlight: aNumber(limits.importInFlightDefault, 1, limits.importInFlightMax),
+};
+
+export const importJob = job('import', takes, async (node, { password, ...wish }, context) => {
+  if (wish.follows === undefined && wish.posts === undefined) throw wrong('follows', 'is needed, or "posts"');
+  if (importing.has(node)) throw new JobFailed('BUSY', 'another import is running: wait for its end');
+  importing.add(node);
+  try {
+    const summary = await importNetwork(
+      { ...wish, passwordHash: password === undefined ? noPassword : await hashPassword(password) },
+      { commands: node.commands, namespace: node.log.namespace, clock: node.clock, ...context },
+    );
+    await waitUntilProjected(node, context);
+    return summary;
+  } finally {
+    importing.delete(node);
+  }
+});
+
+/** Waits until the read models have all events that are in the log now. Returns at once on a node without projections. */
+async function waitUntilProjected(node: Node, context: JobContext): Promise<void> {
+  const tail = await node.log.tail();
+  const { projections = [], caughtUp } = node.readSide ?? {};
+  if (tail === undefined || projections.length === 0) return;
+  const total = tail.position.commit;
+  for (;;) {
+    const statuses = await Promise.all(projections.map((projection) => projection.status()));
+    const stopped = statuses.find((status) => status.stoppedBy !== null);
+    if (stopped) throw new JobFailed('PROJECTION_STOPPED', `the read model "${stopped.name}" has stopped: ${stopped.stoppedBy}`);
+    const done = Math.min(...statuses.map((status) => status.position?.commit ?? 0));
+    context.report({ phase: 'read models', done, total, unit: 'commits' });
+    if (done >= total) return;
+    context.signal.throwIfAborted();
+    await caughtUp?.waitFor(
+      statuses.map((status) => status.name),
+      tail.position,
+      500,
+    );
+  }
 }
 
 /** People who are named in the result: with more, the list would push away all else. */

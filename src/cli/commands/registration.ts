@@ -1,8 +1,7 @@
-import { readConfig } from '../../config.ts';
-import { requireDataDirectory } from '../../disk/data-directory.ts';
-import { serverSettings } from '../../settings.ts';
+import { closeRegistration, openRegistration } from '../../gateway/sessions/operator-locks.ts';
+import { existingSystem, systemSettings } from '../command.ts';
 import type { CommandContext } from '../command.ts';
-import { doJob } from '../control/do-job.ts';
+import { aSwitch, job, readSideOf } from '../control/job.ts';
 import { UsageError } from '../terminal/arguments.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 
@@ -10,18 +9,21 @@ export const spec: CommandSpec = {
   name: 'registration',
   summary: 'Open or close registration, for all gateways. While it is closed, nobody can open a new account.',
   positionals: [{ name: 'STATE', says: 'open or close' }],
-  settings: ['data', 'log', 'space', 'logLevel'],
-  environment: serverSettings,
+  ...systemSettings,
   notes: [
     'People who have an account can still log in. It is kept in PostgreSQL and in backups: with a new database, registration is open.',
   ],
 };
 
-export async function run({ positionals: [state], flags }: Arguments, context: CommandContext): Promise<number> {
+export async function run(given: Arguments, context: CommandContext): Promise<number> {
+  const [state] = given.positionals;
   if (state !== 'open' && state !== 'close') throw new UsageError(`registration can be told to open or to close, not "${state}"`);
-  const config = readConfig(flags);
-  if (config.logEngine === 'lmdb') await requireDataDirectory(config.dataDirectory);
-  await doJob(config, { job: 'registration', arguments: { open: state === 'open' } }, [], context);
+  await context.doJob(registrationJob, { open: state === 'open' }, await existingSystem(given));
   context.terminal.print(state === 'open' ? 'Registration is open.' : 'Registration is closed.');
   return 0;
 }
+
+export const registrationJob = job('registration', { open: aSwitch }, async (node, { open }) => {
+  await (open ? openRegistration : closeRegistration)(readSideOf(node).database);
+  return {};
+});

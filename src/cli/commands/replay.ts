@@ -1,12 +1,14 @@
-import { readConfig } from '../../config.ts';
-import { requireDataDirectory } from '../../disk/data-directory.ts';
 import { projectionNames } from '../../network/read-model.ts';
-import type { ProjectionReplay, ReplayReport } from '../../projections/replay/replay.ts';
-import { serverSettings } from '../../settings.ts';
+import type { Node } from '../../node/node.ts';
+import { projections } from '../../node/read-side.ts';
+import { replay, rollback } from '../../projections/replay/replay.ts';
+import type { ProjectionReplay } from '../../projections/replay/replay.ts';
+import { existingSystem, systemSettings } from '../command.ts';
+import type { CommandContext } from '../command.ts';
+import { aSwitch, job, oneOf, optional, readSideOf } from '../control/job.ts';
+import type { JobContext } from '../control/server.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { UsageError, hint } from '../terminal/arguments.ts';
-import { doJob } from '../control/do-job.ts';
-import type { CommandContext } from '../command.ts';
 import { duration } from '../terminal/progress.ts';
 
 export const spec: CommandSpec = {
@@ -17,8 +19,7 @@ export const spec: CommandSpec = {
     force: { says: 'swap although rows differ' },
     rollback: { says: 'put the rows from before the last replay back, brought up to date' },
   },
-  settings: ['data', 'log', 'space', 'logLevel'],
-  environment: serverSettings,
+  ...systemSettings,
   notes: [
     'The live read models serve on meanwhile. Where rows differ, every table is named, nothing is swapped and the exit code is 1.',
     'A database or schema that was lost needs no replay: it is filled again by itself. Only sessions end.',
@@ -31,24 +32,14 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     throw new UsageError(`there is no projection "${projection}"${hint(projection, projectionNames)}: ${projectionNames.join(', ')} are`);
   }
   if (given.switches.has('rollback') && given.switches.has('force')) throw new UsageError('--rollback and --force do not go together');
-  const config = readConfig(given.flags);
-  // With the log on servers there need not be one on this machine.
-  if (config.logEngine === 'lmdb') await requireDataDirectory(config.dataDirectory);
-  const chosen = projection === undefined ? {} : { projection };
+  const system = await existingSystem(given);
   const { terminal } = context;
   if (given.switches.has('rollback')) {
-    const { projections } = (await doJob(config, { job: 'rollback', arguments: chosen }, [], context)) as {
-      projections: readonly string[];
-    };
-    terminal.print(`Rolled back: ${projections.join(', ')}.`);
+    const done = await context.doJob(rollbackJob, { projection }, system);
+    terminal.print(`Rolled back: ${done.projections.join(', ')}.`);
     return 0;
   }
-  const report = (await doJob(
-    config,
-    { job: 'replay', arguments: { ...chosen, force: given.switches.has('force') } },
-    [],
-    context,
-  )) as ReplayReport;
+  const report = await context.doJob(replayJob, { projection, force: given.switches.has('force') }, system);
   const count = (value: number): string => Math.round(value).toLocaleString('en-US');
   terminal.print(
     `${count(report.events)} events in ${duration(report.seconds)}, ${count(report.events / Math.max(report.seconds, 0.001))} events/s`,
@@ -59,16 +50,41 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   return swapped ? 0 : 1;
 }
 
-function describe(replay: ProjectionReplay, count: (value: number) => string): string[] {
+const aProjection = optional(oneOf(projectionNames));
+
+export const replayJob = job('replay', { projection: aProjection, force: aSwitch }, (node, { projection, force }, context) => {
+  const { replayEvents } = node.metrics;
+  return replay({
+    ...optionsOf(node, projection, context),
+    force,
+    onProgress: ({ phase, eventsDone, eventsTotal }) => {
+      replayEvents.set({ are: 'done' }, eventsDone);
+      replayEvents.set({ are: 'total' }, eventsTotal);
+      if (phase === 'loading') context.report({ phase: 'rebuilding', done: eventsDone, total: eventsTotal, unit: 'events' });
+      else if (phase !== 'done') context.report({ phase, done: 0, total: 0, unit: 'events' });
+    },
+  }).finally(() => replayEvents.reset());
+});
+
+export const rollbackJob = job('rollback', { projection: aProjection }, (node, { projection }, context) =>
+  rollback(optionsOf(node, projection, context)),
+);
+
+function optionsOf(node: Node, only: string | undefined, { signal }: JobContext) {
+  const chosen = projections.filter(({ name }) => only === undefined || name === only);
+  return { projections: chosen, log: node.log, database: readSideOf(node).database, clock: node.clock, logger: node.logger, signal };
+}
+
+function describe(result: ProjectionReplay, count: (value: number) => string): string[] {
   const outcome = {
     equal: 'the rows are equal',
     different: 'ROWS DIFFER',
     built: 'built; there was nothing to compare with',
-    'not-comparable': replay.detail ?? 'not comparable',
-  }[replay.outcome];
-  const tables = replay.tables.map(
+    'not-comparable': result.detail ?? 'not comparable',
+  }[result.outcome];
+  const tables = result.tables.map(
     ({ table, liveRows, rebuiltRows, equal }) =>
       `  ${equal ? 'equal    ' : 'DIFFERENT'} ${table}: ${count(liveRows)} rows live, ${count(rebuiltRows)} rebuilt`,
   );
-  return [`${replay.projection}: ${outcome}${replay.swapped ? ', swapped' : ''}`, ...tables];
+  return [`${result.projection}: ${outcome}${result.swapped ? ', swapped' : ''}`, ...tables];
 }

@@ -9,7 +9,7 @@ import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import type { ClusterReport } from '../cluster/cluster-status.ts';
 import type { CommandContext } from '../command.ts';
 import { NotRunning, requestJob } from '../control/client.ts';
-import type { LogStatus, NodeStatus, StatusReport } from '../jobs/status-job.ts';
+import type { LogStatus, NodeStatus, StatusReport } from '../control/status-report.ts';
 import { duration } from '../terminal/progress.ts';
 
 /** How long `status` waits for the node: longer than the node needs to notice that its log or database is away. */

@@ -1,23 +1,21 @@
-import { readConfig } from '../../config.ts';
-import { requireDataDirectory } from '../../disk/data-directory.ts';
-import { serverSettings } from '../../settings.ts';
+import { liftLocks } from '../../gateway/sessions/operator-locks.ts';
+import { existingSystem, systemSettings } from '../command.ts';
 import type { CommandContext } from '../command.ts';
-import { doJob } from '../control/do-job.ts';
-import type { Unlocked } from '../jobs/operator-locks-job.ts';
+import { job, readSideOf } from '../control/job.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 
 export const spec: CommandSpec = {
   name: 'unlock',
   summary: 'Let everybody log in again who is locked out by too many attempts.',
-  settings: ['data', 'log', 'space', 'logLevel'],
-  environment: serverSettings,
+  ...systemSettings,
   notes: ['The locks also end by themselves, after 15 minutes.'],
 };
 
-export async function run({ flags }: Arguments, context: CommandContext): Promise<number> {
-  const config = readConfig(flags);
-  if (config.logEngine === 'lmdb') await requireDataDirectory(config.dataDirectory);
-  const { anybody } = (await doJob(config, { job: 'unlock', arguments: {} }, [], context)) as Unlocked;
+export async function run(given: Arguments, context: CommandContext): Promise<number> {
+  const { anybody } = await context.doJob(unlockJob, {}, await existingSystem(given));
   context.terminal.print(anybody === false ? 'Nobody was locked out.' : 'Whoever was locked out can log in again.');
   return 0;
 }
+
+/** `anybody`: false where certainly nobody was locked out. */
+export const unlockJob = job('unlock', {}, async (node) => ({ anybody: await liftLocks(readSideOf(node).database, node.clock.now()) }));

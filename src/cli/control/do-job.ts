@@ -1,27 +1,18 @@
-import type { Config } from '../../config.ts';
-import type { Role } from '../../settings.ts';
 import { controlSocketOf } from '../../disk/data-directory.ts';
 import { DirectoryInUse } from '../../disk/directory-lock.ts';
 import { createLogger } from '../../logger.ts';
-import type { CommandContext } from '../command.ts';
+import type { CommandContext, JobPlace } from '../command.ts';
 import { NotRunning, requestJob } from './client.ts';
 import type { ControlRequest } from './protocol.ts';
 import { JobFailed } from './protocol.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
 
-/**
- * Does a job in the node that runs on the data directory. Where none runs, it starts one with these roles for the time of the job.
- * `beforeOwnNode`: may throw to prevent that.
- * @throws {JobFailed} and the errors of a node that cannot start.
- */
+/** Asks the node that runs on the data directory. Where none runs, it starts one for the time of the job. */
 export async function doJob(
-  config: Config,
   request: ControlRequest,
-  roles: readonly Role[],
-  context: CommandContext,
-  beforeOwnNode: () => Promise<void> = async () => undefined,
+  { config, roles = [], beforeOwnNode }: JobPlace,
+  { terminal, clock, interrupts }: CommandContext,
 ): Promise<unknown> {
-  const { terminal, clock, interrupts } = context;
   const display = createProgressDisplay(terminal, clock);
   const options = { signal: interrupts.signal, report: display.show };
   const socket = await controlSocketOf(config.dataDirectory);
@@ -32,7 +23,7 @@ export async function doJob(
   } finally {
     display.finish();
   }
-  await beforeOwnNode();
+  await beforeOwnNode?.(config);
   const { runNode } = await import('../run-node.ts');
   // In a cluster other nodes have the roles, and ours only talks to them.
   const own = await runNode(config, config.logEngine === 'lmdb' ? roles : [], createLogger(config.logLevel)).catch((error: unknown) => {

@@ -1,6 +1,6 @@
 import { Happenings } from '../../gateway/machine-room/happenings.ts';
 import type { CommandContext } from '../command.ts';
-import type { NodeStatus } from '../jobs/status-job.ts';
+import type { NodeStatus } from '../control/status-report.ts';
 import { section } from './arguments.ts';
 import type { Terminal } from './terminal.ts';
 

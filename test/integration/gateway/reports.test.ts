@@ -1,9 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { JobContext } from '../../../src/cli/control/server.ts';
-import { closeReportJob, listReportsJob } from '../../../src/cli/jobs/reports-job.ts';
-import { deletePostJob } from '../../../src/cli/jobs/delete-post-job.ts';
-import { deleteUserJob, restoreJob, suspendJob } from '../../../src/cli/jobs/standing-job.ts';
-import { createUserJob, listUsersJob, passwordJob } from '../../../src/cli/jobs/users-job.ts';
+import { closeReportJob, listReportsJob } from '../../../src/cli/commands/report.ts';
+import { deletePostJob } from '../../../src/cli/commands/post.ts';
+import { createUserJob, deleteUserJob, listUsersJob, passwordJob, restoreJob, suspendJob } from '../../../src/cli/commands/user.ts';
 import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
 import { systemClock } from '../../../src/clock.ts';
 import { limits } from '../../../src/limits.ts';
@@ -39,7 +38,7 @@ describe('a report', () => {
     const post = await system.createPost(eve.token, 'Buy followers');
     expect(await report(ada.token, { postId: post.id, reason: ' spam ' })).toEqual([]);
     expect(await report(ada.token, { handle: '@Eve1', reason: 'all of it' })).toEqual([]);
-    const { reports } = await listReportsJob(node, { count: 2 }, job);
+    const { reports } = await listReportsJob.run(node, { count: 2 }, job);
     expect(reports).toMatchObject([
       { reporter: 'ada1', user: 'eve1', postId: null, postText: null, reason: 'all of it', closedAt: null },
       { reporter: 'ada1', user: 'eve1', postId: post.id, postText: 'Buy followers', reason: 'spam', closedAt: null },
@@ -67,11 +66,11 @@ describe('a report', () => {
   test('that is repeated with its commandId is one report', async () => {
     const { token } = await system.register('ada3');
     await system.register('eve3');
-    const before = await listReportsJob(node, {}, job);
+    const before = await listReportsJob.run(node, {}, job);
     const input = { handle: 'eve3', reason: 'spam', commandId: 'once' };
     for (let time = 0; time < 3; time++) expect(await report(token, input)).toEqual([]);
     expect(await report(token, { ...input, reason: 'other' })).toEqual([{ code: 'command-id-reused', field: ['input', 'commandId'] }]);
-    expect((await listReportsJob(node, {}, job)).open).toBe(before.open + 1);
+    expect((await listReportsJob.run(node, {}, job)).open).toBe(before.open + 1);
   });
 
   test('comes only so often from one user', async () => {
@@ -86,24 +85,24 @@ describe('a report', () => {
     const { token } = await system.register('ada5');
     await system.register('eve5');
     for (const reason of ['first', 'second', 'third']) await report(token, { handle: 'eve5', reason });
-    const [third, second] = (await listReportsJob(node, { count: 3 }, job)).reports;
-    expect(await closeReportJob(node, { id: second!.id }, job)).toEqual({ id: second!.id, changed: true });
-    expect(await closeReportJob(node, { id: second!.id }, job)).toEqual({ id: second!.id, changed: false });
-    const both = await Promise.all([0, 1].map(() => closeReportJob(node, { id: third!.id }, job)));
+    const [third, second] = (await listReportsJob.run(node, { count: 3 }, job)).reports;
+    expect(await closeReportJob.run(node, { id: second!.id }, job)).toEqual({ id: second!.id, changed: true });
+    expect(await closeReportJob.run(node, { id: second!.id }, job)).toEqual({ id: second!.id, changed: false });
+    const both = await Promise.all([0, 1].map(() => closeReportJob.run(node, { id: third!.id }, job)));
     expect(both.map(({ id }) => id)).toEqual([third!.id, third!.id]);
-    await expect(closeReportJob(node, { id: 'x' }, job)).rejects.toThrow('there is no report "x"');
+    await expect(closeReportJob.run(node, { id: 'x' }, job)).rejects.toThrow('there is no report "x"');
 
-    const { open, closed } = await listReportsJob(node, { count: 1 }, job);
+    const { open, closed } = await listReportsJob.run(node, { count: 1 }, job);
     expect(closed).toBe(2);
     const seen = [];
     for (let after: string | null | undefined; after !== null;) {
-      const page = await listReportsJob(node, { count: 7, ...(after !== undefined && { after }) }, job);
+      const page = await listReportsJob.run(node, { count: 7, ...(after !== undefined && { after }) }, job);
       seen.push(...page.reports);
       after = page.next;
     }
     expect(new Set(seen.map(({ id }) => id)).size).toBe(open + closed);
     expect(seen.map(({ closedAt }) => closedAt !== null)).toEqual([...Array(open).fill(false), ...Array(closed).fill(true)]);
-    expect((await listReportsJob(node, { count: 1_000, onlyOpen: true }, job)).reports.length).toBe(open);
+    expect((await listReportsJob.run(node, { count: 1_000, onlyOpen: true }, job)).reports.length).toBe(open);
   });
 });
 
@@ -112,22 +111,24 @@ describe('an operator', () => {
     (await system.gql('mutation ($input: LoginInput!) { login(input: $input) { token } }', { input: { handle, password } })).login.token;
 
   test('opens accounts, whose handles are taken then', async () => {
-    expect(await createUserJob(node, { handle: 'New_One', name: 'New  One', password: 'correct horse' }, job)).toMatchObject({
+    expect(await createUserJob.run(node, { handle: 'New_One', name: 'New  One', password: 'correct horse' }, job)).toMatchObject({
       handle: 'new_one',
     });
     expect(await logIn('new_one', 'correct horse')).toMatch(/^st_/);
-    await expect(createUserJob(node, { handle: 'new_one', password: 'correct horse' }, job)).rejects.toThrow('taken');
-    await expect(createUserJob(node, { handle: 'no-handle', password: 'correct horse' }, job)).rejects.toThrow('is no handle');
-    await expect(createUserJob(node, { handle: 'x', name: 'a\nb', password: 'correct horse' }, job)).rejects.toThrow('one line');
+    await expect(createUserJob.run(node, { handle: 'new_one', password: 'correct horse' }, job)).rejects.toThrow('taken');
+    await expect(createUserJob.run(node, { handle: 'no-handle', password: 'correct horse' }, job)).rejects.toThrow('is no handle');
+    await expect(createUserJob.run(node, { handle: 'x', name: 'a\nb', password: 'correct horse' }, job)).rejects.toThrow('one line');
+    await expect(createUserJob.run(node, { handle: 'x' }, job)).rejects.toThrow('argument "password" is needed');
+    await expect(createUserJob.run(node, { bio: 'x' }, job)).rejects.toThrow('argument "bio" is not known: handle, name, password are');
   });
 
   test('gives a password, which ends all sessions', async () => {
     const { token } = await system.register('forgetful');
-    await passwordJob(node, { handle: 'forgetful', password: 'another horse' }, job);
+    await passwordJob.run(node, { handle: 'forgetful', password: 'another horse' }, job);
     expect((await system.ask('{ viewer { id } }', {}, token)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
     expect(await logIn('forgetful', 'correct horse')).toBeNull();
     expect(await logIn('forgetful', 'another horse')).toMatch(/^st_/);
-    await expect(passwordJob(node, { handle: 'forgetfull', password: 'another horse' }, job)).rejects.toThrow(
+    await expect(passwordJob.run(node, { handle: 'forgetfull', password: 'another horse' }, job)).rejects.toThrow(
       'there is no user "forgetfull"; did you mean forgetful?',
     );
   });
@@ -141,41 +142,41 @@ describe('an operator', () => {
       });
       return [user?.name, found?.text];
     };
-    const suspended = async () => (await listUsersJob(node, { suspended: true }, job)).users.map(({ handle }) => handle);
-    await suspendJob(node, { handle: 'loud' }, job);
+    const suspended = async () => (await listUsersJob.run(node, { suspended: true }, job)).users.map(({ handle }) => handle);
+    await suspendJob.run(node, { handle: 'loud' }, job);
     expect(await seen()).toEqual([undefined, undefined]);
     expect(await suspended()).toEqual(['loud']);
-    expect((await listUsersJob(node, { prefix: 'loud' }, job)).users).toMatchObject([{ handle: 'loud', suspended: true }]);
+    expect((await listUsersJob.run(node, { prefix: 'loud' }, job)).users).toMatchObject([{ handle: 'loud', suspended: true }]);
     expect((await system.ask('{ viewer { id } }', {}, token)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
-    await expect(suspendJob(node, { handle: 'loud' }, job)).rejects.toThrow('loud is suspended already');
-    await restoreJob(node, { handle: 'loud' }, job);
+    await expect(suspendJob.run(node, { handle: 'loud' }, job)).rejects.toThrow('loud is suspended already');
+    await restoreJob.run(node, { handle: 'loud' }, job);
     expect(await seen()).toEqual(['loud', 'LOUD']);
     expect(await suspended()).toEqual([]);
-    await expect(restoreJob(node, { handle: 'loud' }, job)).rejects.toThrow('loud is not suspended');
-    await expect(restoreJob(node, { handle: 'lout' }, job)).rejects.toThrow('there is no user "lout"; did you mean loud?');
+    await expect(restoreJob.run(node, { handle: 'loud' }, job)).rejects.toThrow('loud is not suspended');
+    await expect(restoreJob.run(node, { handle: 'lout' }, job)).rejects.toThrow('there is no user "lout"; did you mean loud?');
   });
 
   test('deletes posts and accounts, and still sees what was reported', async () => {
     const [troll, calm] = await Promise.all(['troll', 'calm', 'fan'].map((handle) => system.register(handle)));
     const post = await system.createPost(troll!.token, 'grr');
     const other = await system.createPost(troll!.token, 'grr grr');
-    const before = (await listReportsJob(node, {}, job)).open;
+    const before = (await listReportsJob.run(node, {}, job)).open;
     await report(calm!.token, { postId: post.id, reason: 'rude' });
     await report(calm!.token, { postId: other.id, reason: 'rude' });
     await report(calm!.token, { handle: 'troll', reason: 'rude' });
     await report(troll!.token, { handle: 'calm', reason: 'boring' });
-    expect(await deletePostJob(node, { id: post.id }, job)).toEqual({ id: post.id, author: 'troll' });
-    expect((await listReportsJob(node, { count: 4 }, job)).reports).toMatchObject([
+    expect(await deletePostJob.run(node, { id: post.id }, job)).toEqual({ id: post.id, author: 'troll' });
+    expect((await listReportsJob.run(node, { count: 4 }, job)).reports).toMatchObject([
       { reporter: 'troll', user: 'calm', userDeleted: false },
       { user: 'troll', postId: null, postText: null, deletedText: null, userDeleted: false },
       { postText: 'grr grr', deletedText: null },
       { postText: null, deletedText: 'grr' },
     ]);
     expect((await system.gql('query ($id: ID!) { post(id: $id) { text } }', { id: post.id })).post).toBeNull();
-    await expect(deletePostJob(node, { id: post.id }, job)).rejects.toThrow('there is no post');
+    await expect(deletePostJob.run(node, { id: post.id }, job)).rejects.toThrow('there is no post');
 
-    await deleteUserJob(node, { handle: 'troll' }, job);
-    const { open, reports } = await listReportsJob(node, { count: 4 }, job);
+    await deleteUserJob.run(node, { handle: 'troll' }, job);
+    const { open, reports } = await listReportsJob.run(node, { count: 4 }, job);
     expect(open).toBe(before + 4);
     expect(reports).toMatchObject([
       { reporter: null, user: 'calm', reason: 'boring' },
@@ -183,18 +184,18 @@ describe('an operator', () => {
       { reporter: 'calm', user: 'troll', userDeleted: true, postText: null, deletedText: 'grr grr' },
       { reporter: 'calm', user: 'troll', userDeleted: true, postText: null, deletedText: 'grr' },
     ]);
-    for (const { id } of reports) expect(await closeReportJob(node, { id }, job)).toEqual({ id, changed: true });
-    expect((await listReportsJob(node, {}, job)).open).toBe(before);
+    for (const { id } of reports) expect(await closeReportJob.run(node, { id }, job)).toEqual({ id, changed: true });
+    expect((await listReportsJob.run(node, {}, job)).open).toBe(before);
     for (const change of [deleteUserJob, suspendJob, restoreJob])
-      await expect(change(node, { handle: 'troll' }, job)).rejects.toThrow('the account of troll is deleted, for good');
-    await expect(createUserJob(node, { handle: 'troll', password: 'correct horse' }, job)).rejects.toThrow('taken');
-    expect((await listUsersJob(node, { prefix: 'troll' }, job)).users).toEqual([]);
+      await expect(change.run(node, { handle: 'troll' }, job)).rejects.toThrow('the account of troll is deleted, for good');
+    await expect(createUserJob.run(node, { handle: 'troll', password: 'correct horse' }, job)).rejects.toThrow('taken');
+    expect((await listUsersJob.run(node, { prefix: 'troll' }, job)).users).toEqual([]);
   });
 
   test('pages through users by handle, by prefix and from the newest on', async () => {
     for (const handle of ['list_b', 'list_c', 'list_a']) await system.register(handle);
     const handles = async (given: object) => {
-      const { users, total, next } = await listUsersJob(node, { prefix: 'List_', ...given }, job);
+      const { users, total, next } = await listUsersJob.run(node, { prefix: 'List_', ...given }, job);
       return [users.map(({ handle }) => handle).join(' '), total, next];
     };
     expect(await handles({})).toEqual(['list_a list_b list_c', 3, null]);
@@ -215,7 +216,7 @@ test('reports are the same after a replay, and `verify` compares them with the l
     return found.faults.find(({ kind }) => kind === 'reports')?.count;
   };
   expect(await faults()).toBe(0);
-  const { reports } = await listReportsJob(node, { count: 3 }, job);
+  const { reports } = await listReportsJob.run(node, { count: 3 }, job);
   await database.query({ text: `update network4.reports set reason = 'other' where id = $1`, values: [reports[0]!.id] });
   await database.query({ text: 'delete from network4.reports where id = $1', values: [reports[1]!.id] });
   expect(await faults()).toBe(2);

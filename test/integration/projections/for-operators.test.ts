@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DomainEvent } from '../../../src/network/events.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
-import { listAccounts, similarHandles } from '../../../src/network/for-operators.ts';
+import { listAccounts, similarHandles } from '../../../src/network/accounts/operator-queries.ts';
 import { usePostgres } from './setup.ts';
 import { createWriter } from './writer.ts';
 

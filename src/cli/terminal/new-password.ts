@@ -1,11 +1,11 @@
-import { isStorable } from '../../../actors/user/fields.ts';
-import { limits } from '../../../limits.ts';
-import type { Random } from '../../../random.ts';
-import { systemRandom } from '../../../random.ts';
-import type { CommandContext } from '../../command.ts';
-import { UsageError } from '../../terminal/arguments.ts';
-import type { Arguments } from '../../terminal/arguments.ts';
-import { askSecret, isAskedByPerson, readFirstLine } from '../../terminal/questions.ts';
+import { isStorable } from '../../actors/user/fields.ts';
+import { limits } from '../../limits.ts';
+import type { Random } from '../../random.ts';
+import { systemRandom } from '../../random.ts';
+import type { CommandContext } from '../command.ts';
+import { UsageError } from './arguments.ts';
+import type { Arguments } from './arguments.ts';
+import { askSecret, isAskedByPerson, readFirstLine } from './questions.ts';
 
 // A password is never an argument: everybody on the machine can read the arguments of a process.
 

@@ -6,7 +6,8 @@ import type { Node } from '../../node/node.ts';
 import { readStatuses } from '../../node/read-side.ts';
 import type { ProjectionStatus } from '../../projections/runner/statuses.ts';
 import { shardCount } from '../../transport/subjects.ts';
-import type { JobContext } from '../control/server.ts';
+import type { Job } from './job.ts';
+import type { JobContext } from './server.ts';
 
 /** Time in which `status` counts commands, to show a rate. */
 const statusSampleMs = 250;
@@ -69,7 +70,9 @@ export interface ReadModelStatus {
   readonly heldBy: string | null;
 }
 
-export async function statusJob(node: Node, context: JobContext): Promise<StatusReport> {
+export const statusJob: Job<StatusReport> = { name: 'status', run: (node, _, context) => statusOf(node, context) };
+
+async function statusOf(node: Node, context: JobContext): Promise<StatusReport> {
   const { clock, metrics } = node;
   const [before, begun] = [await sum(metrics.commands), clock.monotonicMs()];
   await clock.sleep(statusSampleMs, context.signal);

@@ -1,0 +1,210 @@
+import { userIdOf } from '../../events/ids.ts';
+import type { Handle } from '../../events/ids.ts';
+import { hashPassword } from '../../gateway/sessions/passwords.ts';
+import { isDeletedAccount, listAccounts, similarHandles } from '../../network/accounts/operator-queries.ts';
+import type { Command } from '../../network/commands.ts';
+import { parseName } from '../../network/names.ts';
+import type { Node } from '../../node/node.ts';
+import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
+import type { CommandContext, CommandGroup, CommandModule } from '../command.ts';
+import { sendAsOperator, waitUntilReadable } from '../control/as-operator.ts';
+import { aHandle, aNumber, aSwitch, aText, job, optional, readSideOf } from '../control/job.ts';
+import { JobFailed } from '../control/protocol.ts';
+import type { JobName } from '../control/protocol.ts';
+import type { JobContext } from '../control/server.ts';
+import { hint } from '../terminal/arguments.ts';
+import type { Arguments } from '../terminal/arguments.ts';
+import { passwordNotes, passwordOption, readNewPassword } from '../terminal/new-password.ts';
+import { askOnTerminal, isAskedByPerson } from '../terminal/questions.ts';
+import { jsonDocument, minuteOf, onOneLine } from '../terminal/users-text.ts';
+import { wholeNumber } from '../terminal/whole-number.ts';
+
+/** Users that one call shows. */
+const countDefault = 100;
+const countMax = 10_000;
+
+/** Handles among which a similar one is looked for. */
+const similarHandlesMax = 100_000;
+
+const list: CommandModule = {
+  spec: {
+    ...systemSettings,
+    name: 'user list',
+    summary: 'List users, in the order of their handles.',
+    options: {
+      prefix: { placeholder: 'TEXT', says: 'only handles that begin with this' },
+      suspended: { says: 'only those who are suspended' },
+      newest: { says: 'the last ones to register first' },
+      count: { placeholder: 'NUMBER', says: `how many, up to ${countMax} (default ${countDefault})` },
+      after: { placeholder: 'HANDLE', says: 'go on after this one, the last of the page before' },
+      ...jsonOption,
+    },
+  },
+  async run(given, context) {
+    const { prefix, after } = given.text;
+    const count = wholeNumber(given, 'count', countDefault, 1, countMax);
+    const wanted = { prefix, after, count, newest: given.switches.has('newest'), suspended: given.switches.has('suspended') };
+    const page = await context.doJob(listUsersJob, wanted, await moderated(given));
+    const { terminal } = context;
+    if (given.switches.has('json')) {
+      const users = page.users.map((user) => ({ ...user, createdAt: new Date(user.createdAt).toISOString() }));
+      terminal.print(jsonDocument({ ...page, users }));
+      return 0;
+    }
+    const row = (handle: string, since: string, posts: string, followers: string, name: string) =>
+      `${handle.padEnd(30)}  ${since.padEnd(16)}  ${posts.padStart(9)}  ${followers.padStart(9)}  ${name}`;
+    if (page.users.length > 0) terminal.print(terminal.bold(row('HANDLE', 'SINCE (UTC)', 'POSTS', 'FOLLOWERS', 'NAME')));
+    for (const { handle, createdAt, posts, followers, name, suspended } of page.users)
+      terminal.print(row(handle, minuteOf(createdAt), `${posts}`, `${followers}`, `${suspended ? '(suspended) ' : ''}${onOneLine(name)}`));
+    terminal.say(`${page.users.length} of ${page.total} users${page.next === null ? '' : `; go on with --after ${page.next}`}`);
+    return 0;
+  },
+};
+
+export const listUsersJob = job(
+  'list-users',
+  { prefix: optional(aText), suspended: aSwitch, newest: aSwitch, after: optional(aHandle), count: aNumber(countDefault, 1, countMax) },
+  async (node, { prefix = '', suspended, newest, after = null, count }, context) => {
+    await waitUntilReadable(node, context);
+    const filter = { prefix: prefix.replace(/^@/, '').toLowerCase(), onlySuspended: suspended, newest, after, count: count + 1 };
+    const { accounts, total } = await listAccounts(readSideOf(node).database, filter);
+    const users = accounts.slice(0, count);
+    return { users, total, next: accounts.length > count ? users.at(-1)!.handle : null };
+  },
+);
+
+const create: CommandModule = {
+  spec: {
+    ...systemSettings,
+    name: 'user create',
+    summary: 'Open an account, also while registration is closed.',
+    positionals: [{ name: 'HANDLE', says: 'of the new user; it is never renamed' }],
+    options: { name: { placeholder: 'TEXT', says: 'the name to show (default: the handle)' }, ...passwordOption, ...jsonOption },
+    notes: passwordNotes,
+  },
+  async run(given, context) {
+    const { password, generated } = await readNewPassword(given, context);
+    const wanted = { handle: given.positionals[0], password, name: given.text['name'] };
+    const user = await context.doJob(createUserJob, wanted, await moderated(given));
+    const sentence = `${user.handle} can log in${generated ? ` with the password ${password}` : ''}.`;
+    return answer(given, context, { ...user, ...(generated && { password }) }, sentence);
+  },
+};
+
+export const createUserJob = job(
+  'create-user',
+  { handle: aHandle, name: optional(aName), password: aText },
+  async (node, { handle, name = handle, password }, context) =>
+    send(node, handle, { type: 'RegisterUser', handle, name, passwordHash: await hashPassword(password) }, context),
+);
+
+const givePassword: CommandModule = {
+  spec: {
+    ...systemSettings,
+    name: 'user password',
+    summary: 'Give a user another password, and end all sessions of that user.',
+    positionals: [{ name: 'HANDLE', says: 'whose password it is' }],
+    options: { ...passwordOption, ...jsonOption },
+    notes: passwordNotes,
+  },
+  async run(given, context) {
+    const { password, generated } = await readNewPassword(given, context);
+    const user = await context.doJob(passwordJob, { handle: given.positionals[0], password }, await moderated(given));
+    const sentence = `${user.handle} has ${generated ? `the new password ${password}` : 'a new password'}, and is signed out everywhere.`;
+    return answer(given, context, { ...user, ...(generated && { password }) }, sentence);
+  },
+};
+
+export const passwordJob = job('password', { handle: aHandle, password: aText }, async (node, { handle, password }, context) =>
+  send(node, handle, { type: 'ChangePassword', passwordHash: await hashPassword(password), byOperator: true }, context),
+);
+
+const suspend: CommandModule = {
+  spec: {
+    ...systemSettings,
+    name: 'user suspend',
+    summary: 'Hide a user with all posts and marks, and let that user log in no more, until the account is restored.',
+    positionals: [{ name: 'HANDLE', says: 'who is suspended' }],
+    options: jsonOption,
+  },
+  run: (given, context) => change(given, context, suspendJob, 'is suspended.'),
+};
+
+export const suspendJob = changeJob('suspend-user', { type: 'SuspendAccount', byOperator: true }, 'is suspended already');
+
+const restore: CommandModule = {
+  spec: {
+    ...systemSettings,
+    name: 'user restore',
+    summary: 'Show a suspended user again, whole as before.',
+    positionals: [{ name: 'HANDLE', says: 'who is suspended' }],
+    options: jsonOption,
+    notes: ['A deleted account cannot be restored.'],
+  },
+  run: (given, context) => change(given, context, restoreJob, 'is there again, and can log in.'),
+};
+
+export const restoreJob = changeJob('restore-user', { type: 'RestoreAccount', byOperator: true }, 'is not suspended');
+
+const remove: CommandModule = {
+  spec: {
+    ...systemSettings,
+    name: 'user delete',
+    summary: 'Delete an account for good, with all posts and marks. Its handle is never given again.',
+    positionals: [{ name: 'HANDLE', says: 'whose account it is' }],
+    options: { yes: { says: 'ask nothing; without a terminal nothing is asked either' }, ...jsonOption },
+    notes: ['To hide a user for some time, take "starling user suspend". Texts stay in the event log, and in backups.'],
+  },
+  async run(given, context) {
+    const [handle] = given.positionals;
+    if (isAskedByPerson() && !given.switches.has('yes')) {
+      const typed = await askOnTerminal(`This cannot be undone. Type ${handle} to delete the account: `, context.interrupts.signal);
+      if (typed.trim() !== handle) {
+        context.terminal.say('Nothing was deleted.');
+        return 1;
+      }
+    }
+    return change(given, context, deleteUserJob, 'is deleted.');
+  },
+};
+
+export const deleteUserJob = changeJob('delete-user', { type: 'DeleteAccount', byOperator: true }, 'is deleted already');
+
+export const group: CommandGroup = {
+  name: 'user',
+  summary: 'See who is there, open accounts, give passwords, suspend and delete.',
+  actions: { list, create, password: givePassword, suspend, restore, delete: remove },
+};
+
+/** `says`: what is so afterwards. */
+async function change(given: Arguments, context: CommandContext, by: ReturnType<typeof changeJob>, says: string): Promise<number> {
+  const user = await context.doJob(by, { handle: given.positionals[0] }, await moderated(given));
+  return answer(given, context, user, `${user.handle} ${says}`);
+}
+
+function changeJob(name: JobName, command: Command, unchanged: string) {
+  return job(name, { handle: aHandle }, (node, { handle }, context) => send(node, handle, command, context, unchanged));
+}
+
+/** `unchanged`: what the job fails with where nothing had to be done. */
+async function send(node: Node, handle: Handle, command: Command, context: JobContext, unchanged?: string) {
+  const id = userIdOf(handle, node.log.namespace);
+  const changed = await sendAsOperator(node, id, command, context).catch(async (error: unknown) => {
+    if (!(error instanceof JobFailed) || error.code !== 'USER_NOT_FOUND') throw error;
+    const { database } = readSideOf(node);
+    if (await isDeletedAccount(database, handle)) throw new JobFailed('USER_DELETED', `the account of ${handle} is deleted, for good`);
+    const similar = await similarHandles(database, handle, similarHandlesMax);
+    throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}"${hint(handle, similar)}`);
+  });
+  if (!changed && unchanged !== undefined) throw new JobFailed('UNCHANGED', `${handle} ${unchanged}`);
+  return { handle, id };
+}
+
+function aName(value: unknown, name: string): string | undefined {
+  const typed = aText(value, name);
+  try {
+    return parseName(typed);
+  } catch (error) {
+    throw new JobFailed('NAME_INVALID', (error as Error).message);
+  }
+}

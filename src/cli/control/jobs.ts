@@ -1,0 +1,28 @@
+import type { Node } from '../../node/node.ts';
+import type { Job } from './job.ts';
+import type { JobName } from './protocol.ts';
+import type { RunJob } from './server.ts';
+
+const jobs: Readonly<Record<JobName, () => Promise<Job<unknown>>>> = {
+  status: async () => (await import('./status-report.ts')).statusJob,
+  import: async () => (await import('../commands/import.ts')).importJob,
+  replay: async () => (await import('../commands/replay.ts')).replayJob,
+  rollback: async () => (await import('../commands/replay.ts')).rollbackJob,
+  backup: async () => (await import('../commands/backup.ts')).backupJob,
+  registration: async () => (await import('../commands/registration.ts')).registrationJob,
+  unlock: async () => (await import('../commands/unlock.ts')).unlockJob,
+  'list-users': async () => (await import('../commands/user.ts')).listUsersJob,
+  'create-user': async () => (await import('../commands/user.ts')).createUserJob,
+  password: async () => (await import('../commands/user.ts')).passwordJob,
+  'suspend-user': async () => (await import('../commands/user.ts')).suspendJob,
+  'restore-user': async () => (await import('../commands/user.ts')).restoreJob,
+  'delete-user': async () => (await import('../commands/user.ts')).deleteUserJob,
+  'delete-post': async () => (await import('../commands/post.ts')).deletePostJob,
+  'list-reports': async () => (await import('../commands/report.ts')).listReportsJob,
+  'close-report': async () => (await import('../commands/report.ts')).closeReportJob,
+};
+
+/** The jobs that a running node does for the command line. Each is loaded at its first use. */
+export function createJobs(node: Node): RunJob {
+  return async (request, context) => (await jobs[request.job]()).run(node, request.arguments, context);
+}

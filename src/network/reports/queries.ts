@@ -1,0 +1,56 @@
+import type { Handle, PostId, ReportId, UserId } from '../../events/ids.ts';
+import type { Session } from '../../projections/postgres/database.ts';
+
+// Only operators read reports, on the command line.
+
+export interface ReportRow {
+  readonly id: ReportId;
+  readonly reportedAt: number;
+  readonly closedAt: number | null;
+  readonly reason: string;
+  readonly reporterId: UserId;
+  /** Null when the account is deleted. */
+  readonly reporter: Handle | null;
+  /** Who is reported, or wrote the post that is. */
+  readonly user: Handle | null;
+  readonly userDeleted: boolean;
+  readonly postId: PostId | null;
+  /** Null also when the post is gone. */
+  readonly postText: string | null;
+  /** The place of the event that has the text, also of a post that is gone. */
+  readonly postPlace: string | null;
+}
+
+const isDeleted = (user: string) => `exists (select from network4.absences where absences.user_id = ${user} and state <> 'suspended')`;
+
+/** A float8 arrives as a number, a bigint as text. */
+const reportColumns = `reports.id, reported_at::float8 as "reportedAt", closed_at::float8 as "closedAt", reason,
+  reporter_id as "reporterId", reporter.handle as reporter, reported.handle as "user", ${isDeleted('reported.id')} as "userDeleted",
+  reports.post_id as "postId", posts.text as "postText", created.place as "postPlace"
+  from network4.reports
+    left join network4.users reporter on reporter.id = reporter_id and not ${isDeleted('reporter.id')}
+    left join network4.users reported on reported.id = reports.user_id
+    left join network4.posts on posts.id = reports.post_id and not ${isDeleted('posts.author_id')}
+    left join network4.entries created on created.post_id = reports.post_id and not reposted`;
+
+/** Open ones first, and of each kind the newest first. */
+export async function listReports(
+  session: Session,
+  { onlyOpen, after, count }: { readonly onlyOpen: boolean; readonly after: ReportId | null; readonly count: number },
+): Promise<{ readonly reports: readonly ReportRow[]; readonly open: number; readonly closed: number }> {
+  const reports = await session.query<ReportRow>({
+    text: `select ${reportColumns} where (closed_at is null or not $1)
+      and ($2::uuid is null or (closed_at is not null, -reports.place) > (select closed_at is not null, -place from network4.reports where id = $2))
+      order by closed_at is not null, reports.place desc limit $3`,
+    values: [onlyOpen, after, count],
+  });
+  const [counts] = await session.query<{ open: string; closed: string }>({
+    text: 'select count(*) filter (where closed_at is null) as open, count(closed_at) as closed from network4.reports',
+  });
+  return { reports, open: Number(counts!.open), closed: Number(counts!.closed) };
+}
+
+export async function findReport(session: Session, id: ReportId): Promise<ReportRow | undefined> {
+  const [found] = await session.query<ReportRow>({ text: `select ${reportColumns} where reports.id = $1`, values: [id] });
+  return found;
+}
