@@ -3,11 +3,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { commands } from '../src/cli/command-line.ts';
-import { optionsOf } from '../src/cli/terminal/arguments.ts';
 import type { CommandSpec } from '../src/cli/terminal/arguments.ts';
 import { limits } from '../src/limits.ts';
 import { settings } from '../src/settings.ts';
-import type { Setting, SettingName } from '../src/settings.ts';
+import type { Setting } from '../src/settings.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -28,7 +27,7 @@ async function commandsPage(): Promise<string> {
   );
   return page(
     '# Commands',
-    'How is Starling started, filled, looked at and repaired? `npx starling COMMAND --help` says the same.',
+    'How is Starling started, filled, looked at and repaired? `npx starling COMMAND --help` explains each argument, and lists the settings that a command takes.',
     table(
       ['exit code', 'means'],
       Object.entries({ 0: 'done', 1: 'it failed, or found something wrong', 2: 'it was called wrongly', 130: 'it was interrupted' }),
@@ -39,25 +38,17 @@ async function commandsPage(): Promise<string> {
   );
 }
 
-/** What most commands take: said once. */
-const usualSettings: readonly SettingName[] = ['data', 'log', 'space', 'logLevel'];
-const usualOption = 'json';
+/** Their notes are to be read before one runs them, since they are about data. Those of others stand in `--help` alone. */
+const withNotes = ['import', 'replay', 'backup', 'restore', 'log', 'verify', 'user delete', 'post delete', 'registration'];
 
-function commandSection(spec: CommandSpec): string[] {
-  const positionals = (spec.positionals ?? []).map(({ name, optional, says }) => [optional ? `[${name}]` : name, says]);
-  const own = [...optionsOf(spec)].filter(([name, { setting }]) => setting === undefined && name !== 'help' && name !== usualOption);
-  const options = own.map(([name, { placeholder, needed, says }]) => [
-    `--${name}${placeholder === undefined ? '' : ` ${placeholder}`}`,
-    `${says}${needed ? ' (needed)' : ''}`,
-  ]);
-  const taken = (spec.settings ?? [])
-    .filter((name) => !usualSettings.includes(name))
-    .map((name) => code(`--${(settings[name] as Setting).flag}`));
-  const rows = [
-    ...[...positionals, ...options].map(([what, says]) => `- ${code(what!)}: ${escaped(says!)}`),
-    ...(taken.length === 0 ? [] : [`- settings: ${taken.join(', ')}`]),
-  ];
-  return [`## ${spec.name}`, escaped(spec.summary), ...(rows.length === 0 ? [] : [rows.join('\n')]), ...(spec.notes ?? []).map(escaped)];
+function commandSection({ name, summary, positionals = [], options = {}, notes = [] }: CommandSpec): string[] {
+  const words = positionals.map((each) => (each.optional ? `[${each.name}]` : each.name));
+  const flags = Object.entries(options).map(([flag, { placeholder, needed }]) => {
+    const text = placeholder === undefined ? `--${flag}` : `--${flag} ${placeholder}`;
+    return needed ? text : `[${text}]`;
+  });
+  const usage = code(['starling', name, ...words, ...flags].join(' '));
+  return [`## ${name}`, usage, ...[summary, ...(withNotes.includes(name) ? notes : [])].map(escaped)];
 }
 
 function settingsPage(): string {
