@@ -309,7 +309,7 @@ describe('read models', () => {
     const { writer, log, database, reach } = await projected();
     let other: Report | undefined;
     const disturbed = intercepted(database, async (statement, session) => {
-      if (other === undefined && statement.text.startsWith('lock table')) {
+      if (other === undefined && statement.text.includes('lock table')) {
         await reach(await writer.post(2, 51));
         other = await verify(log, database);
         await replay({ projections: [networkProjection], log, database, clock: systemClock, logger: silentLogger });

@@ -19,7 +19,9 @@ const wordsSearched = 100;
 
 /** Reads as the gateway does, for some users. Right rows do not make right pages where an index is damaged. */
 export async function compareQueries(comparing: Comparing, sample: Sample): Promise<void> {
-  const { rebuilt, findings, report } = comparing;
+  const { live, rebuilt, findings, report } = comparing;
+  // As in the gateway: to plan these queries anew takes longer than to carry them out.
+  for (const session of [live, rebuilt]) await session.query({ text: 'set local plan_cache_mode = force_generic_plan' });
   const viewers = await drawViewers(rebuilt, sample);
   let [entries, notifications] = [0, 0];
   for (const [index, viewer] of viewers.entries()) {
@@ -80,7 +82,8 @@ async function compareNotifications({ live, rebuilt, log, findings }: Comparing,
  * gateway, so a wrong query shows too.
  */
 async function compareLists({ live, rebuilt, log, findings }: Comparing, viewer: Viewer, owner: UserId): Promise<void> {
-  const ids = async (text: string, ...values: unknown[]) => (await rebuilt.query<{ id: string }>({ text, values })).map(({ id }) => id);
+  const ids = async (text: string, ...values: unknown[]) =>
+    (await rebuilt.query<{ id: string }>({ name: text, text, values })).map(({ id }) => id);
   const [post] = await ids('select id from network4.posts where author_id = $1 order by like_count desc, place limit 1', owner);
   const blocks =
     'select blocked as id from network4.blocks where blocker = $1 union select blocker from network4.blocks where blocked = $1';

@@ -9,7 +9,7 @@ import { findCheckpoint, refuseDatabaseOfAnotherLog } from '../../projections/ru
 import { compareQueries } from './compare-queries.ts';
 import { compareTables } from './compare-tables.ts';
 import type { Comparing } from './compare-tables.ts';
-import { withRebuilt } from './rebuild.ts';
+import { noTimeLimits, withRebuilt } from './rebuild.ts';
 import type { Rebuilt } from './rebuild.ts';
 import type { Sample } from './sample.ts';
 
@@ -54,9 +54,10 @@ function compareSnapshot(projection: Projection, rebuilt: Rebuilt, ports: Ports)
   const { database, findings } = ports;
   const schema = liveSchemas[projection.name];
   return database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (live) => {
-    await live.query({ text: 'set local idle_in_transaction_session_timeout = 0' });
-    // Before the snapshot begins: a replay must not swap other tables in under it.
-    await live.query({ text: `lock table ${schema}.${projection.tables[0]!.name} in access share mode` });
+    // The lock keeps a replay from swapping in tables that the snapshot cannot see. It must come first, and `unlimited` has taken a snapshot already.
+    await live.query({
+      text: `commit and chain; lock table ${schema}.${projection.tables[0]!.name} in access share mode; ${noTimeLimits}`,
+    });
     if (await projection.cleanUp?.isNeeded(live, schema)) return false;
     const commit = await checkpointOf(projection, live, ports);
     if (commit === undefined) return true;

@@ -22,9 +22,12 @@ export async function takesTemporaryTables(session: Session): Promise<boolean> {
   return (await session.query({ text })).length > 0;
 }
 
-/** One long transaction would keep vacuum from the live tables. Older servers do not have all of these settings. */
-const nextTransaction = `commit and chain; set local plan_cache_mode = auto; set local default_statistics_target = 10;
-  select set_config(name, '0', true) from pg_settings where name in ('statement_timeout', 'transaction_timeout', 'idle_in_transaction_session_timeout')`;
+/** Older servers do not have all of these settings. */
+export const noTimeLimits = `select set_config(name, '0', true) from pg_settings
+  where name in ('statement_timeout', 'transaction_timeout', 'idle_in_transaction_session_timeout')`;
+
+/** One long transaction would keep vacuum from the live tables. */
+const nextTransaction = `commit and chain; set local plan_cache_mode = auto; set local default_statistics_target = 10; ${noTimeLimits}`;
 
 /** Gives `work` the empty tables of a projection. */
 export function withRebuilt(

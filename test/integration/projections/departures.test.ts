@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { verifyWithModel } from '../../support/model/verify-with-model.ts';
+import { compareWithModel } from '../../support/model/verify-with-model.ts';
 import { systemClock } from '../../../src/clock.ts';
 import type { DomainEvent } from '../../../src/network/events.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
@@ -20,7 +20,7 @@ const isClean = async ({ database }: Projected) => !(await networkProjection.cle
 async function expectSound({ log }: Writer, projected: Projected) {
   await eventually(() => isClean(projected), 'the rows of deleted accounts are gone', 60_000);
   const { database } = projected;
-  expect(await verifyWithModel(log, database)).toEqual([]);
+  expect(await compareWithModel(log, database)).toEqual([]);
   const { projections } = await replay({ projections: bothProjections, log, database, clock: systemClock, logger: silentLogger });
   expect(projections.flatMap(({ tables }) => tables.filter(({ equal }) => !equal))).toEqual([]);
   expect(projections.map(({ outcome }) => outcome)).toEqual(['equal', 'equal']);
