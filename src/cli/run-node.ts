@@ -4,8 +4,8 @@ import type { Logger } from '../logger.ts';
 import type { Node } from '../node/node.ts';
 import { loadSavedSessions } from './backup/saved-sessions.ts';
 import { serveControl } from './control/server.ts';
-import { createJobs } from './jobs/jobs.ts';
 import { launchNode } from '../node/launch.ts';
+import { createJobs } from './control/jobs.ts';
 
 /** A node in this process, with its data directory and control socket. */
 export interface OwnNode {

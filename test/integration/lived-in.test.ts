@@ -1,8 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createFindings } from '../../src/cli/verify/findings.ts';
-import { createNetworkModel } from '../../src/cli/verify/network-model.ts';
-import type { NetworkModel } from '../../src/cli/verify/network-model.ts';
-import type { ModelPost, ModelUser } from '../../src/cli/verify/network/model-rows.ts';
 import { parseHandle, userIdOf } from '../../src/events/ids.ts';
 import type { UserId } from '../../src/events/ids.ts';
 import type { Page, PageRange } from '../../src/projections/pages.ts';
@@ -12,6 +9,9 @@ import { readAll } from '../support/whole-log.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
 import { createReadModel } from '../../src/network/create-read-model.ts';
+import { createNetworkModel } from '../support/model/network-model.ts';
+import type { NetworkModel } from '../support/model/network-model.ts';
+import type { ModelPost, ModelUser } from '../support/model/model-rows.ts';
 
 // Every list of a system in which people have left, come back, blocked and muted each other, beside what the log says of it.
 

@@ -1,8 +1,8 @@
 import { Happenings } from '../../network/machine-room/happenings.ts';
 import type { CommandContext } from '../command.ts';
-import type { NodeStatus } from '../jobs/status-job.ts';
 import { section } from './arguments.ts';
 import type { Terminal } from './terminal.ts';
+import type { NodeStatus } from '../control/status-report.ts';
 
 const pauseMs = 750;
 const happeningsShown = 8;

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
 import { systemClock } from '../../../src/clock.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
@@ -12,17 +11,16 @@ import { bothProjections, usePostgres } from './setup.ts';
 import type { Projected } from './setup.ts';
 import { createWriter, handleOf, postIdOf } from './writer.ts';
 import type { Writer } from './writer.ts';
+import { compareWithModel } from '../../support/model/verify-with-model.ts';
 
 const postgres = usePostgres();
-const quiet = { signal: new AbortController().signal, report: () => undefined };
 
 const isClean = async ({ database }: Projected) => !(await networkProjection.cleanUp!.isNeeded(database, 'network4'));
 
 async function expectSound({ log }: Writer, projected: Projected) {
   await eventually(() => isClean(projected), 'the rows of deleted accounts are gone', 60_000);
   const { database } = projected;
-  const report = await verifySystem({ log, database }, { sample: { users: 20, seed: 1 } }, quiet);
-  expect(report.faults.filter(({ count }) => count > 0)).toEqual([]);
+  expect(await compareWithModel(log, database)).toEqual([]);
   const { projections } = await replay({ projections: bothProjections, log, database, clock: systemClock, logger: silentLogger });
   expect(projections.flatMap(({ tables }) => tables.filter(({ equal }) => !equal))).toEqual([]);
   expect(projections.map(({ outcome }) => outcome)).toEqual(['equal', 'equal']);

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
-import { listAccounts, similarHandles } from '../../../src/network/for-operators.ts';
 import { usePostgres } from './setup.ts';
 import { createWriter } from './writer.ts';
+import { listAccounts, similarHandles } from '../../../src/network/accounts/operator-queries.ts';
 
 const postgres = usePostgres();
 

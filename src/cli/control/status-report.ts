@@ -1,0 +1,161 @@
+import type { Member } from '../../actors/cluster/members.ts';
+import type { EventLog, LogCopies } from '../../events/event-log.ts';
+import { formatPosition } from '../../events/position.ts';
+import { limits } from '../../limits.ts';
+import type { Node } from '../../node/node.ts';
+import { readStatuses } from '../../node/read-side.ts';
+import type { ProjectionStatus } from '../../projections/runner/statuses.ts';
+import { shardCount } from '../../transport/transport.ts';
+import type { Job } from './job.ts';
+import type { JobContext } from './server.ts';
+
+/** Time in which `status` counts commands, to show a rate. */
+const statusSampleMs = 250;
+
+export interface StatusReport {
+  /** There is no problem. */
+  readonly healthy: boolean;
+  /** What is wrong, in sentences. */
+  readonly problems: readonly string[];
+  /** What does no harm yet, but would with the next failure. */
+  readonly warnings: readonly string[];
+  readonly node: {
+    readonly id: string;
+    readonly pid: number;
+    readonly roles: readonly string[];
+    readonly startedAt: string;
+    readonly uptimeSeconds: number;
+  };
+  readonly gateway: { readonly url: string; readonly subscribers: number } | null;
+  readonly transport: { readonly name: string; readonly connected: boolean };
+  readonly log: LogStatus;
+  readonly actors: { readonly active: number; readonly waiting: number; readonly commandsPerSecond: number };
+  /** All nodes that respond, this one first. */
+  readonly nodes: readonly NodeStatus[];
+  readonly projections: readonly ReadModelStatus[];
+}
+
+export interface LogStatus {
+  readonly id: string;
+  readonly commits: number;
+  readonly position: string | null;
+  /** Null where the log has none, or while nobody can tell. */
+  readonly copies: LogCopies | null;
+}
+
+export interface NodeStatus {
+  readonly id: string;
+  /** As `--name` says; nodes of older versions have none. */
+  readonly name?: string;
+  readonly pid?: number;
+  readonly roles: readonly string[];
+  readonly phase: string;
+  readonly startedAt: string;
+  readonly lastSeenAt: string;
+  readonly shards: number;
+  readonly activeActors: number;
+  readonly commandsPerSecond: number;
+}
+
+export interface ReadModelStatus {
+  readonly name: string;
+  readonly position: string | null;
+  readonly lagEvents: number;
+  readonly eventsPerSecond: number;
+  readonly rebuilding: boolean;
+  readonly stoppedBy: string | null;
+  /** What this node waits for before it applies more. */
+  readonly waitsFor: string | null;
+  /** Id of the node that applies events to it. Null when none does. */
+  readonly heldBy: string | null;
+}
+
+export const statusJob: Job<StatusReport> = { name: 'status', run: (node, _, context) => statusOf(node, context) };
+
+async function statusOf(node: Node, context: JobContext): Promise<StatusReport> {
+  const { clock, metrics } = node;
+  const [before, begun] = [await sum(metrics.commands), clock.monotonicMs()];
+  await clock.sleep(statusSampleMs, context.signal);
+  const commandsPerSecond = ((await sum(metrics.commands)) - before) / ((clock.monotonicMs() - begun) / 1000);
+  const log = await logStatusOf(node.log);
+  const projections = node.readSide ? (await readStatuses(node.readSide, node.log)).map(projectionStatusOf) : [];
+  const nodes = node.membership.members().map(nodeStatusOf);
+  const { problems: known = [] } = (await node.ready()).details;
+  const problems = [
+    ...known,
+    ...problemsOf(
+      nodes,
+      projections.filter(({ name }) => !known.some((problem) => problem.includes(`"${name}"`))),
+    ),
+  ];
+  return {
+    healthy: problems.length === 0,
+    problems,
+    warnings: warningsOf(log),
+    node: {
+      id: node.id,
+      pid: process.pid,
+      roles: node.roles,
+      startedAt: new Date(node.startedAt).toISOString(),
+      uptimeSeconds: (clock.now() - node.startedAt) / 1000,
+    },
+    gateway: node.url === undefined ? null : { url: node.url, subscribers: await sum(metrics.subscribers) },
+    transport: { name: node.transport.name, connected: node.transport.connected() },
+    log,
+    actors: { active: node.actors?.activeActors ?? 0, waiting: await sum(metrics.mailboxDepth), commandsPerSecond },
+    nodes,
+    projections,
+  };
+}
+
+export async function logStatusOf(log: EventLog): Promise<LogStatus> {
+  const [tail, copies] = await Promise.all([log.tail(), log.copies?.().catch(() => undefined)]);
+  const { position } = tail ?? {};
+  return { id: log.id, commits: position?.commit ?? 0, position: position ? formatPosition(position) : null, copies: copies ?? null };
+}
+
+export function warningsOf({ copies }: LogStatus): string[] {
+  if (copies === null || copies.silent.length === 0) return [];
+  const { all, silent } = copies;
+  return [
+    `${silent.length} of ${all} copies of the event log do not answer: start or restart ${silent.join(' and ')}, before another server of NATS fails`,
+  ];
+}
+
+/** What anybody can see who looks at the nodes and the read models. */
+export function problemsOf(nodes: readonly NodeStatus[], projections: readonly ReadModelStatus[]): string[] {
+  const unserved = shardCount - nodes.reduce((total, { shards }) => total + shards, 0);
+  const ofShards = `${unserved} of ${shardCount} shards have no owner, and their users can change nothing: start a node with the role actors`;
+  return [...(unserved > 0 ? [ofShards] : []), ...projections.flatMap((projection) => problemOf(projection) ?? [])];
+}
+
+function problemOf({ name, stoppedBy, waitsFor, heldBy, lagEvents }: ReadModelStatus): string | undefined {
+  if (stoppedBy !== null) return `the read model "${name}" has stopped`;
+  if (waitsFor !== null) return `the read model "${name}" stands still: ${waitsFor}`;
+  if (heldBy === null) return `no node fills the read model "${name}": start one with the role projections`;
+  return lagEvents > limits.readyLagCommitsMax ? `the read model "${name}" is far behind` : undefined;
+}
+
+export function nodeStatusOf(member: Member): NodeStatus {
+  const { id, name, pid, roles, phase, startedAt, lastSeenAt, shards, activeActors, commandsPerSecond } = member;
+  return {
+    id,
+    ...(name !== undefined && { name }),
+    ...(pid !== undefined && { pid }),
+    roles,
+    phase,
+    startedAt: new Date(startedAt).toISOString(),
+    lastSeenAt: new Date(lastSeenAt).toISOString(),
+    shards: shards.length,
+    activeActors,
+    commandsPerSecond,
+  };
+}
+
+export function projectionStatusOf(status: ProjectionStatus): ReadModelStatus {
+  return { ...status, position: status.position && formatPosition(status.position) };
+}
+
+async function sum(metric: { get(): Promise<{ values: readonly { value: number }[] }> }): Promise<number> {
+  return (await metric.get()).values.reduce((total, { value }) => total + value, 0);
+}

@@ -1,0 +1,122 @@
+import type { LogId, UserId } from '../../../src/events/ids.ts';
+import type { PostId } from '../../../src/network/posts/ids.ts';
+import { comparePositions, placeOf } from '../../../src/events/position.ts';
+import type { Position } from '../../../src/events/position.ts';
+import { limits } from '../../../src/limits.ts';
+import { readHomeTimeline } from '../../../src/network/timelines/home.ts';
+import type { PostRow } from '../../../src/network/read-model.ts';
+import type { Comparing } from './compare-rows.ts';
+import type { NetworkModel } from './network-model.ts';
+import type { ModelPost, ModelUser, When } from './model-rows.ts';
+
+interface Timelines extends Comparing {
+  readonly logId: LogId;
+}
+
+/** Compares the newest entries of home timelines with the model. It reads them in pages, with the query of the gateway. */
+export async function compareTimelines(comparing: Timelines, viewers: readonly UserId[]): Promise<void> {
+  const { model, findings, report, signal } = comparing;
+  let entries = 0;
+  for (const [index, viewer] of viewers.entries()) {
+    signal.throwIfAborted();
+    entries += await compareTimeline(comparing, viewer);
+    report({ phase: 'home timelines', done: index + 1, total: viewers.length, unit: 'users' });
+  }
+  findings.looked('home timelines', { users: viewers.length, 'of users': model.users.size, entries });
+}
+
+/** Returns how many entries were compared. */
+async function compareTimeline(comparing: Timelines, viewer: UserId): Promise<number> {
+  const { model, findings } = comparing;
+  const missing = expectedEntries(model, model.users.get(viewer)!);
+  const seen = new Set<string>();
+  let before: Position | undefined;
+  for await (const { id, position: ownPosition, author, entry } of entriesOf(comparing, viewer)) {
+    const position = entry?.position ?? ownPosition;
+    const place = placeOf(position).toString();
+    const what = `timeline of ${model.users.get(viewer)!.handle}: post ${id} by ${author.handle}`;
+    if (seen.has(place)) findings.found('entriesDoubled', what);
+    else if (!missing.delete(place)) findings.found('entriesForeign', `${what}, ${whyForeign(model, id, author.id)}`);
+    if (before !== undefined && comparePositions(position, before) > 0) findings.found('entriesUnordered', what);
+    seen.add(place);
+    before = position;
+  }
+  for (const [, { post, what }] of missing)
+    findings.found('entriesMissing', `timeline of ${model.users.get(viewer)!.handle}: ${what} ${post.id}`);
+  return seen.size;
+}
+
+interface Expected {
+  readonly post: ModelPost;
+  readonly place: string;
+  readonly what: 'post' | 'repost of';
+}
+
+/** The newest entries by their place, by the rules of the home timeline. */
+function expectedEntries({ users, posts }: NetworkModel, viewer: ModelUser): Map<string, Expected> {
+  const known = [viewer, ...[...viewer.followees.keys()].flatMap((followee) => users.get(followee) ?? [])];
+  const owners = known.filter(({ standing }) => standing === 'there');
+  const all = owners.flatMap((owner): Expected[] => [
+    ...newest([...owner.posts.values()], (post) => showsPost(post, viewer)).map((post) => ({
+      post,
+      place: post.place,
+      what: 'post' as const,
+    })),
+    ...newest(
+      [...owner.reposts].filter(([id]) => users.get(posts.get(id)!.author)!.standing === 'there'),
+      ([id, when]) => showsRepost(posts.get(id)!, owner.id, when, viewer),
+    ).map(([id, { place }]) => ({
+      post: posts.get(id)!,
+      place,
+      what: 'repost of' as const,
+    })),
+  ]);
+  all.sort((a, b) => (BigInt(a.place) < BigInt(b.place) ? 1 : -1));
+  return new Map(all.slice(0, limits.verifyEntriesPerUserMax).map((expected) => [expected.place, expected]));
+}
+
+/** The last of those that fulfil the condition, as many as are compared. */
+function newest<Item>(items: readonly Item[], shows: (item: Item) => boolean): Item[] {
+  const found: Item[] = [];
+  for (let at = items.length - 1; at >= 0 && found.length < limits.verifyEntriesPerUserMax; at -= 1)
+    if (shows(items[at]!)) found.push(items[at]!);
+  return found;
+}
+
+function showsPost(post: ModelPost, viewer: ModelUser): boolean {
+  if (post.author === viewer.id) return true;
+  const answered = post.parentAuthor;
+  const toStranger = answered !== null && answered !== post.author && answered !== viewer.id && !viewer.followees.has(answered);
+  return !toStranger && showsPeople([post.author, answered, ...post.mentioned], viewer);
+}
+
+function showsRepost(post: ModelPost, reposter: UserId, { time }: When, viewer: ModelUser): boolean {
+  const others = post.author === viewer.id ? [] : [post.author, post.parentAuthor, ...post.mentioned];
+  if (!showsPeople([reposter, ...others], viewer)) return false;
+  const isKnown = post.author === viewer.id || viewer.followees.has(post.author);
+  const wasSeen = isKnown && showsPost(post, viewer) && time - post.createdAt < 24 * 3_600_000;
+  return !wasSeen;
+}
+
+function showsPeople(people: readonly (UserId | null)[], { blocked, blockedBy, muted }: ModelUser): boolean {
+  return !people.some((id) => id !== null && (blocked.has(id) || blockedBy.has(id) || muted.has(id)));
+}
+
+async function* entriesOf({ session, logId }: Timelines, viewer: UserId): AsyncGenerator<PostRow> {
+  let after: Position | undefined;
+  for (let left = limits.verifyEntriesPerUserMax; left > 0; left -= limits.pageSizeMax) {
+    const page = await readHomeTimeline(session, logId, viewer, { take: 'first', count: limits.pageSizeMax, ...(after && { after }) });
+    yield* page.rows;
+    const oldest = page.rows.at(-1);
+    const last = oldest?.entry?.position ?? oldest?.position;
+    // Without progress from page to page, this would never end.
+    if (!page.hasNextPage || last === undefined || (after !== undefined && comparePositions(last, after) >= 0)) return;
+    after = last;
+  }
+}
+
+function whyForeign({ posts }: NetworkModel, id: PostId, author: UserId): string {
+  const post = posts.get(id);
+  if (post === undefined) return 'which is gone or never was';
+  return post.author === author ? 'whom the user does not follow' : 'which is by somebody else';
+}

@@ -1,0 +1,216 @@
+import type { RecordedCommit } from '../../../src/events/event-log.ts';
+import type { UserEvent } from '../../../src/events/event-types.ts';
+import { userIdOf, userOfStream } from '../../../src/events/ids.ts';
+import type { Handle, UserId } from '../../../src/events/ids.ts';
+import type { PostId } from '../../../src/network/posts/ids.ts';
+import { placeOf } from '../../../src/events/position.ts';
+import { entitiesOf } from '../../../src/words/entities.ts';
+import type { Findings } from '../../../src/cli/verify/findings.ts';
+import { digestOf, digestsOf } from './model-rows.ts';
+import type { ModelPost, ModelUser, When } from './model-rows.ts';
+import { applyReport } from './reports.ts';
+import type { ReportModel } from './reports.ts';
+
+// Users, follows and posts, made from the log in the simplest way: one event after the other. The projection that is compared with this model
+// works in batches, counts in SQL and loads in bulk. Texts are kept as hashes, to save memory.
+
+export interface NetworkModel {
+  readonly users: ReadonlyMap<UserId, ModelUser>;
+  readonly posts: ReadonlyMap<PostId, ModelPost>;
+  readonly reports: ReportModel;
+  apply(commit: RecordedCommit): void;
+}
+
+export function createNetworkModel(namespace: string, findings: Findings): NetworkModel {
+  const state: State = { namespace, users: new Map(), posts: new Map(), reports: new Map(), early: new Map() };
+  return {
+    users: state.users,
+    posts: state.posts,
+    reports: state.reports,
+    apply(commit) {
+      const id = userOfStream(commit.stream);
+      for (const [index, event] of commit.events.entries()) {
+        // The statistics check these.
+        if (event.type === 'RunStarted' || event.type === 'RunEnded') continue;
+        const place = placeOf({ logId: '' as never, commit: commit.commit, index }).toString();
+        const wrong =
+          id === undefined
+            ? 'stands outside of the stream of a user'
+            : applyEvent(state, id, event, { commit: commit.commit, place, time: commit.time });
+        if (wrong !== undefined) findings.found('impossibleEvents', `commit ${commit.commit} (${commit.stream}): ${event.type} ${wrong}`);
+      }
+    },
+  };
+}
+
+interface State {
+  readonly namespace: string;
+  readonly users: Map<UserId, ModelUser>;
+  readonly posts: Map<PostId, ModelPost>;
+  readonly reports: ReportModel;
+  /** Followers of users who have not registered. Nobody should have any. */
+  readonly early: Map<UserId, number>;
+}
+
+/** Applies one event. Returns what is wrong where no actor could have decided it. */
+function applyEvent(state: State, id: UserId, event: UserEvent, when: When): string | undefined {
+  if (event.type === 'UserRegistered') return register(state, id, event, when);
+  const user = state.users.get(id);
+  if (user === undefined) return 'comes before its user has registered';
+  switch (event.type) {
+    case 'UserFollowed':
+      return follow(state, user, event.followeeId, when);
+    case 'UserUnfollowed':
+      if (endFollow(state, user, event.followeeId)) return undefined;
+      return user.lostFollows.delete(event.followeeId) ? undefined : 'ends a follow that is none';
+    case 'UserBlocked':
+      return block(state, user, event.blockedId);
+    case 'UserUnblocked':
+      user.blocked.delete(event.blockedId);
+      state.users.get(event.blockedId)?.blockedBy.delete(id);
+      return undefined;
+    case 'UserMuted':
+      if (!isDeleted(state, event.mutedId)) user.muted.add(event.mutedId);
+      return undefined;
+    case 'UserUnmuted':
+      user.muted.delete(event.mutedId);
+      return undefined;
+    case 'PostLiked':
+      state.posts.get(event.postId)?.likes.add(id);
+      return undefined;
+    case 'PostUnliked':
+      state.posts.get(event.postId)?.likes.delete(id);
+      return undefined;
+    case 'PostReposted':
+      return repost(state, user, event.postId, when);
+    case 'RepostUndone':
+      user.reposts.delete(event.postId);
+      state.posts.get(event.postId)?.reposters.delete(id);
+      return undefined;
+    case 'PostCreated':
+      return createPost(state, user, event, when);
+    case 'PostDeleted':
+      return deletePost(state, user, event.postId);
+    case 'ProfileChanged':
+      if (event.name !== undefined) user.texts.name = digestOf(event.name);
+      if (event.bio !== undefined) user.texts.bio = digestOf(event.bio);
+      return undefined;
+    case 'ReportMade':
+    case 'ReportClosed':
+      return applyReport(state.reports, id, event, when);
+    case 'PasswordChanged':
+      user.texts.password_hash = digestOf(event.passwordHash);
+      return undefined;
+    case 'AccountSuspended':
+    case 'AccountRestored':
+      user.standing = event.type === 'AccountSuspended' ? 'suspended' : 'there';
+      return undefined;
+    case 'AccountDeleted':
+      return depart(state, user);
+    // What the model does not know changes nothing in it.
+    default:
+      return undefined;
+  }
+}
+
+type EventOf<Type extends UserEvent['type']> = Extract<UserEvent, { type: Type }>;
+
+function register(state: State, id: UserId, event: EventOf<'UserRegistered'>, { place, time }: When): string | undefined {
+  if (state.users.has(id)) return 'registers a second time';
+  const { handle, name, passwordHash } = event;
+  const followers = state.early.get(id) ?? 0;
+  const texts = digestsOf({ name, bio: '', password_hash: passwordHash });
+  const sets = { lostFollows: new Set<UserId>(), blocked: new Set<UserId>(), blockedBy: new Set<UserId>(), muted: new Set<UserId>() };
+  const maps = { followees: new Map(), posts: new Map(), reposts: new Map() };
+  state.users.set(id, { id, handle, place, createdAt: time, texts, standing: 'there', followers, ...sets, ...maps });
+  return id === userIdOf(handle, state.namespace) ? undefined : 'registers a handle that belongs to another id';
+}
+
+function createPost(state: State, author: ModelUser, event: EventOf<'PostCreated'>, { commit, place, time }: When): string | undefined {
+  const { postId: id, text, inReplyTo } = event;
+  if (state.posts.has(id)) return 'gives the id of another post';
+  const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, state.namespace));
+  const parent = { inReplyTo: inReplyTo?.postId ?? null, parentAuthor: inReplyTo?.authorId ?? null };
+  const marks = { likes: new Set<UserId>(), reposters: new Set<UserId>(), replies: 0 };
+  const known = mentioned.filter((user) => state.users.has(user));
+  const post = { id, author: author.id, commit, place, createdAt: time, ...parent, mentioned: known, text: digestOf(text), ...marks };
+  state.posts.set(id, post);
+  author.posts.set(id, post);
+  const answered = inReplyTo && state.posts.get(inReplyTo.postId);
+  if (answered) answered.replies += 1;
+  return undefined;
+}
+
+function deletePost({ users, posts }: State, author: ModelUser, id: PostId): string | undefined {
+  const post = author.posts.get(id);
+  if (post === undefined) return 'deletes what is no post of the user';
+  author.posts.delete(id);
+  posts.delete(id);
+  for (const reposter of post.reposters) users.get(reposter)?.reposts.delete(id);
+  const answered = post.inReplyTo === null ? undefined : posts.get(post.inReplyTo);
+  if (answered) answered.replies -= 1;
+  return undefined;
+}
+
+function repost({ posts }: State, user: ModelUser, id: PostId, when: When): undefined {
+  const post = posts.get(id);
+  if (post === undefined || post.reposters.has(user.id)) return;
+  post.reposters.add(user.id);
+  user.reposts.set(id, when);
+}
+
+function follow(state: State, user: ModelUser, followee: UserId, when: When): string | undefined {
+  if (followee === user.id) return 'follows the user itself';
+  if (user.followees.has(followee)) return 'follows whom the user follows already';
+  if (user.blocked.has(followee) || user.blockedBy.has(followee) || isDeleted(state, followee)) {
+    user.lostFollows.add(followee);
+    return undefined;
+  }
+  user.lostFollows.delete(followee);
+  user.followees.set(followee, when);
+  countFollower(state, followee, 1);
+  return undefined;
+}
+
+function endFollow(state: State, user: ModelUser, followee: UserId): boolean {
+  const ended = user.followees.delete(followee);
+  if (ended) countFollower(state, followee, -1);
+  return ended;
+}
+
+function block(state: State, user: ModelUser, otherId: UserId): string | undefined {
+  if (otherId === user.id) return 'blocks the user itself';
+  const other = state.users.get(otherId);
+  if (isDeleted(state, otherId)) return undefined;
+  user.blocked.add(otherId);
+  other?.blockedBy.add(user.id);
+  if (endFollow(state, user, otherId)) user.lostFollows.add(otherId);
+  if (other && endFollow(state, other, user.id)) other.lostFollows.add(user.id);
+  return undefined;
+}
+
+function isDeleted({ users }: State, id: UserId): boolean {
+  return users.get(id)?.standing === 'deleted';
+}
+
+/** Takes back all that the user did, and what others did to the user. */
+function depart(state: State, user: ModelUser): undefined {
+  user.standing = 'deleted';
+  Object.assign(user.texts, digestsOf({ name: '', bio: '', password_hash: '' }));
+  for (const id of [...user.posts.keys()]) deletePost(state, user, id);
+  for (const id of user.reposts.keys()) state.posts.get(id)?.reposters.delete(user.id);
+  user.reposts.clear();
+  for (const post of state.posts.values()) post.likes.delete(user.id);
+  for (const followee of [...user.followees.keys()]) endFollow(state, user, followee);
+  for (const other of state.users.values()) {
+    if (endFollow(state, other, user.id)) other.lostFollows.add(user.id);
+    for (const set of [other.blocked, other.blockedBy, other.muted]) set.delete(user.id);
+  }
+  for (const set of [user.blocked, user.blockedBy, user.muted]) set.clear();
+}
+
+function countFollower({ users, early }: State, followee: UserId, change: 1 | -1): void {
+  const user = users.get(followee);
+  if (user) user.followers += change;
+  else early.set(followee, (early.get(followee) ?? 0) + change);
+}
