@@ -30,7 +30,7 @@ const pages = buildPages({ configFile: join(root, 'web', 'vite.config.js'), logL
 // To find, read and link a thousand small modules takes longer than all else that a start does: so commands load a few large ones.
 const { metafile } = await build({
   metafile: true,
-  entryPoints: { main: join(dist, 'main.js'), embed: join(dist, 'cli', 'embed.js') },
+  entryPoints: { main: join(dist, 'main.js'), embed: join(dist, 'cli', 'embed.js'), decoder: join(dist, 'media', 'decoder-process.js') },
   outdir: bundle,
   bundle: true,
   splitting: true,
@@ -40,7 +40,7 @@ const { metafile } = await build({
   sourcemap: true,
   logLevel: 'warning',
   // Native code, a large client that few need, and what is there in development alone.
-  external: ['@eventstore/db-client', '@node-rs/argon2', 'esbuild', 'lmdb'],
+  external: ['@eventstore/db-client', '@node-rs/argon2', 'esbuild', 'lmdb', 'sharp'],
   // Packages written for `require`.
   banner: {
     js: "import { createRequire as createRequireOfBundle } from 'node:module'; const require = createRequireOfBundle(import.meta.url);",

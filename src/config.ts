@@ -3,7 +3,10 @@ import { resolve } from 'node:path';
 import type { Handle } from './events/ids.ts';
 import { limits } from './limits.ts';
 import type { LogLevel } from './logger.ts';
+import { parseStoreAddress } from './media/store/address.ts';
+import type { StoreAddress } from './media/store/address.ts';
 import {
+  parseCount,
   parseDatabaseConnections,
   parseDatabaseUrl,
   parseDays,
@@ -79,6 +82,12 @@ export interface Config {
   readonly keepDays: number;
   /** Room for the home timelines that a gateway keeps in memory, in megabytes; 0: none. */
   readonly timelineMemoryMb: number;
+  /** Where pictures are kept; undefined: nowhere. May have a password, so it is never shown. */
+  readonly media: StoreAddress | undefined;
+  /** Stands in links to pictures instead of `publicUrl`. */
+  readonly mediaUrl: string | undefined;
+  /** Pictures of unknown posts that one sweep may delete. */
+  readonly sweepMax: number | undefined;
   /** Port for metrics and health alone. */
   readonly metricsPort: number | undefined;
 }
@@ -158,6 +167,9 @@ export function readConfig(
     sources: read('sources', parseOutsideSources) ?? [],
     keepDays: read('keepDays', parseDays) ?? 30,
     timelineMemoryMb: read('timelineMemory', parseMegabytes) ?? 256,
+    media: read('media', parseStoreAddress),
+    mediaUrl: read('mediaUrl', parsePublicUrl),
+    sweepMax: read('sweepMax', parseCount),
     metricsPort: read('metricsPort', parsePort),
   };
 
@@ -170,7 +182,9 @@ export function readConfig(
     refuse('log', 'eventstoredb needs EVENTSTOREDB_URL, the address of its server');
   if ((config.natsFiles.certFile === undefined) !== (config.natsFiles.keyFile === undefined))
     refuse('natsCert', 'a certificate and its key belong together: NATS_KEY_FILE');
-  return config;
+  // Where log and database are on servers there may be other gateways, which would not find the files of this one.
+  const isOnlyGateway = config.logEngine === 'lmdb' || config.databaseUrl === undefined;
+  return isOnlyGateway && !config.media ? { ...config, media: { folder: resolve(config.dataDirectory, 'media') } } : config;
 }
 
 function fromEnvironment(environment: NodeJS.ProcessEnv, name: SettingName): string | undefined {

@@ -28,6 +28,40 @@ export const limits = {
   /** Trackers of one user that run: each costs a little with every message. */
   trackersPerUserMax: 100,
 
+  // ---- pictures
+  /** Pictures of a post. */
+  mediaPerPostMax: 4,
+  /** Graphemes of a description, and its bytes as UTF-8. */
+  mediaDescriptionGraphemesMax: 1_500,
+  mediaDescriptionBytesMax: 8 * 1024,
+  /** Bytes of a file that is sent. */
+  mediaBytesMax: 16 * 1024 * 1024,
+  /** Its pixels; fewer for AVIF and progressive files, which are in memory as a whole. */
+  mediaPixelsMax: 64_000_000,
+  mediaProgressivePixelsMax: 25_000_000,
+  /** Frames of an animation, and the pixels of all of them. */
+  mediaFramesMax: 500,
+  mediaFramePixelsMax: 32_000_000,
+  /** Pixels that are kept: an area, so that tall screenshots stay readable. */
+  mediaPixelsKept: 3_840 * 2_160,
+  /** Pictures that wait for the decoder of a gateway, and how long it may take for one. */
+  mediaWaitingMax: 32,
+  mediaDecodeMs: 90_000,
+  /** How long S3 may take to answer. */
+  mediaStoreMs: 15_000,
+  /** Bytes that pictures leave free on their disk: the log may be there too. */
+  mediaFreeBytesMin: 256 * 1024 * 1024,
+  /** How long a slow phone may take to send a picture. */
+  uploadTimeoutMs: 10 * 60_000,
+  /** Uploads under way at one gateway, and those of one user. */
+  uploadsAtOnceMax: 256,
+  uploadsAtOncePerUserMax: 8,
+  /** Unused uploads of one user, and how long each is kept. */
+  uploadsUnusedMax: 100,
+  uploadLeaseMs: 24 * 3_600_000,
+  /** Pictures of unknown posts that one sweep deletes, or 1 % of all: more look like lost posts. */
+  sweepDoubtfulMax: 100,
+
   // ---- event log
   /** Events of one commit: the index must fit the ten bits it has inside a place (see `events/position.ts`). */
   eventsPerCommitMax: 1024,

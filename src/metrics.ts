@@ -51,6 +51,12 @@ export function createMetrics(options: { process?: boolean } = {}) {
     httpSeconds: histogram('starling_http_request_seconds', 'Time to answer an HTTP request', ['route', 'status']),
     graphqlErrors: counter('starling_graphql_errors_total', 'GraphQL errors by code', ['code']),
     logInAttempts: counter('starling_log_in_attempts_total', 'Log-ins by outcome', ['outcome']),
+    mediaUploads: counter('starling_media_uploads_total', 'Uploads of pictures by outcome', ['outcome']),
+    mediaSeconds: histogram('starling_media_seconds', 'Time from the last byte of an upload until its files are stored'),
+    mediaWaiting: gauge('starling_media_waiting', 'Pictures that wait for the decoder or are in it'),
+    mediaBytes: counter('starling_media_stored_bytes_total', 'Bytes of pictures that were stored'),
+    mediaSwept: counter('starling_media_swept_total', 'Unused pictures that were deleted'),
+    mediaSpared: gauge('starling_media_spared', 'Pictures of unknown posts that the last sweep did not dare to delete'),
     malformedMessages: counter('starling_malformed_messages_total', 'Messages from the transport that no node of this version sends'),
     /** Calls `update` before each page, for values that are looked up instead of counted. The returned function ends that. */
     beforePage(update: () => Promise<void>): () => void {

@@ -135,3 +135,8 @@ function addressWith(protocol: RegExp, problem: string): (text: string) => strin
     throw new Error(problem);
   };
 }
+
+export function parseCount(text: string): number {
+  if (!/^\d{1,9}$/.test(text)) throw new TypeError(`"${text}" is not a whole number`);
+  return Number(text);
+}

@@ -116,6 +116,23 @@ export const settings = {
     placeholder: 'MB',
     says: 'memory of a gateway for timelines; older entries come from PostgreSQL, and with 0 all do. A million users who follow 50 others each take 700 (default 256)',
   },
+  media: {
+    environment: 'STARLING_MEDIA',
+    placeholder: 'PLACE',
+    says: 'where pictures are kept: a folder, or S3 as https://KEY:SECRET@HOST/BUCKET?region=REGION (default: media in the data directory; none for gateways of a cluster)',
+  },
+  mediaUrl: {
+    environment: 'STARLING_MEDIA_URL',
+    flag: 'media-url',
+    placeholder: 'URL',
+    says: 'another address of the gateway for links to pictures, such as that of a CDN',
+  },
+  sweepMax: {
+    environment: 'STARLING_SWEEP_MAX',
+    flag: 'sweep-max',
+    placeholder: 'NUMBER',
+    says: 'pictures of unknown posts that may be deleted at once (default 100)',
+  },
   metricsPort: {
     environment: 'STARLING_METRICS_PORT',
     flag: 'metrics-port',

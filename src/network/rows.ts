@@ -2,6 +2,8 @@ import type { Handle, LogId, PostId, UserId } from '../events/ids.ts';
 import { positionOf } from '../events/position.ts';
 import type { Rows } from '../projections/pages.ts';
 import type { PostCounts, UserCounts } from './counts.ts';
+import type { Picture } from './media/picture.ts';
+import type { PostCreated } from './posts/events.ts';
 import type { PostRow, UserRow } from './read-model.ts';
 
 // Counts and times come as text, like every 64-bit integer.
@@ -34,13 +36,16 @@ export function postCounts(found: PostCountColumns): PostCounts {
 }
 
 /** Columns of a user as queries select them from `users`. */
-export const userColumns = `users.id as user_id, users.handle, users.name, users.bio, users.created_at as user_created_at, ${userCountColumns}`;
+export const userColumns = `users.id as user_id, users.handle, users.name, users.bio, users.avatar, users.header,
+  users.created_at as user_created_at, ${userCountColumns}`;
 
 export interface UserColumns extends UserCountColumns {
   readonly user_id: UserId;
   readonly handle: Handle;
   readonly name: string;
   readonly bio: string;
+  readonly avatar: string | null;
+  readonly header: string | null;
   readonly user_created_at: string;
 }
 
@@ -52,6 +57,8 @@ export function userRow(found: UserColumns): UserRow {
     bio: found.bio,
     createdAt: Number(found.user_created_at),
     ...userCounts(found),
+    ...(found.avatar !== null && { avatar: JSON.parse(found.avatar) as Picture }),
+    ...(found.header !== null && { header: JSON.parse(found.header) as Picture }),
   };
 }
 
@@ -66,11 +73,12 @@ export interface PostColumns extends UserColumns, PostCountColumns {
   readonly sensitive: boolean;
   readonly language: string | null;
   readonly unlisted: boolean;
+  readonly media: string | null;
 }
 
 /** Of a post from `post`, an alias, and its author from `users`. */
 export const postColumns = `post.id as post_id, post.text, post.created_at as post_created_at, post.place as post_place,
-  post.in_reply_to, post.parent_author_id, post.content_warning, post.sensitive, post.language, post.unlisted,
+  post.in_reply_to, post.parent_author_id, post.content_warning, post.sensitive, post.language, post.unlisted, post.media,
   ${postCountColumns}, ${userColumns}`;
 
 export function postRow(logId: LogId, found: PostColumns): PostRow {
@@ -87,7 +95,13 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     language: found.language,
     unlisted: found.unlisted,
     ...postCounts(found),
+    ...(found.media !== null && { media: JSON.parse(found.media) as Picture[] }),
   };
+}
+
+/** For a row that is made of the event instead of columns. */
+export function mediaOf({ details }: PostCreated): Pick<PostRow, 'media'> | undefined {
+  return details?.media && { media: details.media };
 }
 
 export interface EntryColumns extends PostColumns {

@@ -42,7 +42,7 @@ export async function startNodes(
       name,
       command: process.execPath,
       args: role === 'projections' ? [...nodeOptions, ...args] : args,
-      env,
+      env: role === 'gateway' ? { ...env, STARLING_MEDIA: directory.inside('media') } : env,
       shows: isWorthShowing,
     });
   }

@@ -21,6 +21,8 @@ export const spec: CommandSpec = {
     'metricsPort',
     'keepDays',
     'timelineMemory',
+    'mediaUrl',
+    'sweepMax',
     'logLevel',
     'label',
     'name',
@@ -31,7 +33,7 @@ export const spec: CommandSpec = {
     'space',
     'databaseConnections',
   ],
-  environment: [...serverSettings, 'sources'],
+  environment: [...serverSettings, 'sources', 'media'],
   notes: [
     'Ctrl-C or SIGTERM: finish what runs, then stop. A second one, a second later, does not wait.',
     'npm start does the same, with a larger young generation for Node. One data directory belongs to one process at a time.',

@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import { access, mkdir, open, opendir, rename, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { syncPath } from '../../disk/sync-path.ts';
-import { isMediaKey, MediaStoreUnavailable } from './media-store.ts';
+import { checkKey, isMediaKey, MediaStoreUnavailable, typeOfContent } from './media-store.ts';
 import type { MediaKey, MediaStore, StoredFile } from './media-store.ts';
 
 /**
@@ -11,16 +11,13 @@ import type { MediaKey, MediaStore, StoredFile } from './media-store.ts';
  */
 export async function openFileStore(folder: string): Promise<MediaStore> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
-  const pathOf = (key: MediaKey): string => {
-    if (!isMediaKey(key)) throw new TypeError(`${JSON.stringify(key)} is no key of a file`);
-    return join(folder, key.slice(0, 2), key);
-  };
+  const pathOf = (key: MediaKey): string => join(folder, key.slice(0, 2), checkKey(key));
 
   /** A folder that has gone, as with a disk that is not mounted, says nothing about its files. */
   async function missing(cause: unknown): Promise<undefined> {
-    if ((cause as NodeJS.ErrnoException).code !== 'ENOENT') throw unavailable(cause);
+    if ((cause as NodeJS.ErrnoException).code !== 'ENOENT') throw diskFailure(cause);
     await access(folder).catch((gone: unknown) => {
-      throw unavailable(gone);
+      throw diskFailure(gone);
     });
   }
 
@@ -36,7 +33,7 @@ export async function openFileStore(folder: string): Promise<MediaStore> {
         // Another process may have made the inner folder just now.
         await Promise.all([syncPath(dirname(target)), syncPath(folder)]);
       } catch (cause) {
-        throw unavailable(cause);
+        throw diskFailure(cause);
       }
     },
     async get(key) {
@@ -59,7 +56,7 @@ export async function openFileStore(folder: string): Promise<MediaStore> {
           if (found) yield { key: name, bytes: found.size };
         }
       } catch (cause) {
-        throw cause instanceof MediaStoreUnavailable ? cause : unavailable(cause);
+        throw diskFailure(cause);
       }
     },
   };
@@ -70,13 +67,14 @@ async function typeOf(path: string): Promise<StoredFile['type']> {
   const file = await open(path);
   try {
     const { buffer } = await file.read(Buffer.alloc(4), 0, 4, 0);
-    return buffer.toString('latin1') === 'RIFF' ? 'image/webp' : 'image/jpeg';
+    return typeOfContent(buffer);
   } finally {
     await file.close();
   }
 }
 
-function unavailable(cause: unknown): MediaStoreUnavailable {
+export function diskFailure(cause: unknown): MediaStoreUnavailable {
+  if (cause instanceof MediaStoreUnavailable) return cause;
   const { code, message } = cause as NodeJS.ErrnoException;
   return new MediaStoreUnavailable(code === 'ENOSPC' || code === 'EDQUOT' ? 'the disk of the pictures is full' : message, { cause });
 }

@@ -33,3 +33,14 @@ const keyPattern = /^[\w-]{2,64}\.(?:original|small)$/;
 export function isMediaKey(text: string): text is MediaKey {
   return keyPattern.test(text);
 }
+
+/** A key becomes a part of a path. @throws {TypeError} */
+export function checkKey(key: MediaKey): MediaKey {
+  if (!isMediaKey(key)) throw new TypeError(`${JSON.stringify(key)} is no key of a file`);
+  return key;
+}
+
+/** Four bytes are enough. */
+export function typeOfContent(content: Buffer): StoredFile['type'] {
+  return content.toString('latin1', 0, 4) === 'RIFF' ? 'image/webp' : 'image/jpeg';
+}

@@ -9,6 +9,9 @@ import type { Payload } from '../../gateway/send-command.ts';
 import { allowAttempt, checkPassword, confirmPassword } from '../../gateway/sessions/check-password.ts';
 import { isLongEnough } from '../../gateway/sessions/passwords.ts';
 import { checkStorable } from '../../gateway/storable-text.ts';
+import { claimPicture } from '../media/api.ts';
+import { faces, facesOf } from './events.ts';
+import type { Faces } from './events.ts';
 import { signIn } from './sessions-api.ts';
 import type { SessionPayload } from './sessions-api.ts';
 
@@ -28,6 +31,8 @@ interface ChangePasswordInput {
 interface UpdateProfileInput {
   readonly name?: string | null;
   readonly bio?: string | null;
+  readonly avatar?: string | null;
+  readonly header?: string | null;
   readonly commandId?: string | null;
 }
 
@@ -107,7 +112,17 @@ export const accounts = {
       // Who takes the name away is shown by the handle again.
       const name = input.name == null ? undefined : (typed ?? (await context.loaders.users.load(viewerId))?.handle);
       const bio = input.bio == null ? undefined : parseBio(input.bio);
-      const command = { type: 'UpdateProfile', ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) } as const;
+      const changed: Faces = {};
+      for (const face of faces) {
+        const id = input[face];
+        if (id === undefined) continue;
+        changed[face] = id === null ? null : await claimPicture(context, face, { id });
+        if (changed[face] === undefined) return refused('MEDIA_NOT_FOUND', 'input', face);
+      }
+      const texts = { ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) };
+      const command = facesOf(changed)
+        ? ({ type: 'ChangeFaces', faces: changed, ...texts } as const)
+        : ({ type: 'UpdateProfile', ...texts } as const);
       return payloadOf(await sendCommand(context, command, input.commandId), 'commandId');
     },
   },

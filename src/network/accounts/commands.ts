@@ -4,6 +4,8 @@ import type { Operated } from '../../events/types/definition.ts';
 import { accept, reject } from '../../actors/user/concern.ts';
 import type { Changes, CommandEntry } from '../../actors/user/concern.ts';
 import { formatOfOperators, parseOperated, parsed, storableText } from '../../actors/user/fields.ts';
+import { areFaces } from './events.ts';
+import type { Faces } from './events.ts';
 
 /** UTF-16 units of a display name, a bio and a password hash as they travel: what the gateway lets through, and argon2id with room to grow. */
 const nameLengthMax = 4_096;
@@ -20,6 +22,8 @@ export type RegisterUser = { readonly type: 'RegisterUser'; readonly handle: Han
 
 /** What is absent stays as it is. */
 export type UpdateProfile = { readonly type: 'UpdateProfile'; readonly name?: string; readonly bio?: string };
+/** The same with pictures, which older nodes would pass over. */
+export type ChangeFaces = { readonly type: 'ChangeFaces'; readonly faces: Faces } & Omit<UpdateProfile, 'type'>;
 
 /** That the user knows the old password was checked by the gateway. */
 export type ChangePassword = {
@@ -72,6 +76,22 @@ const updateProfile: Entry<UpdateProfile> = {
     name === undefined && bio === undefined
       ? accept()
       : accept({ type: 'ProfileChanged', ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) }),
+};
+
+const changeFaces: Entry<ChangeFaces> = {
+  type: 'ChangeFaces',
+  format: 6,
+  parse(body) {
+    const texts = updateProfile.parse(body);
+    return texts && areFaces(body['faces']) ? { ...texts, type: 'ChangeFaces', faces: body['faces'] } : undefined;
+  },
+  wish: ({ name, bio, faces: { avatar, header } }) => [
+    name ?? null,
+    bio ?? null,
+    ...[avatar, header].map((face) => (face === null ? '' : (face?.id ?? null))),
+  ],
+  topic: () => undefined,
+  decide: ({ faces, ...texts }) => accept({ ...texts, ...faces, type: 'ProfileChanged' }),
 };
 
 /** SHA-256 in base64url. */
@@ -157,6 +177,6 @@ const changes: Changes<AccountState> = {
 export const account = {
   initial: { registered: false, standing: 'active' } as AccountState,
   rejections,
-  commands: [registerUser, updateProfile, changePassword, endSessions, deleteAccount, suspendAccount, restoreAccount],
+  commands: [registerUser, updateProfile, changeFaces, changePassword, endSessions, deleteAccount, suspendAccount, restoreAccount],
   changes,
 } as const;

@@ -1,6 +1,9 @@
 import { defineEvent, isId, isOperatorField, isText, operatorField } from '../../events/types/definition.ts';
 import type { Operated } from '../../events/types/definition.ts';
 import type { Handle } from '../../events/ids.ts';
+import { isRecord } from '../../json.ts';
+import { isPicture } from '../media/picture.ts';
+import type { Picture } from '../media/picture.ts';
 
 export type UserRegistered = {
   readonly type: 'UserRegistered';
@@ -9,7 +12,10 @@ export type UserRegistered = {
   readonly passwordHash: string;
 };
 /** What is absent stays as it was. */
-export type ProfileChanged = { readonly type: 'ProfileChanged'; readonly name?: string; readonly bio?: string };
+export type ProfileChanged = { readonly type: 'ProfileChanged'; readonly name?: string; readonly bio?: string } & Faces;
+/** The pictures of a profile. Null takes one away. */
+export type Faces = { [Face in (typeof faces)[number]]?: Picture | null };
+export const faces = ['avatar', 'header'] as const;
 /** It ends the sessions that were open, as do the next three, but for one: `keptSession`, by the hash of its token. */
 export type PasswordChanged = {
   readonly type: 'PasswordChanged';
@@ -35,13 +41,25 @@ export const accountEvents = {
     fromFields: ([handle, name, passwordHash]) => ({ type: 'UserRegistered', handle, name, passwordHash }),
   }),
 
-  ProfileChanged: defineEvent<ProfileChanged, [string | null, string | null]>({
-    version: 1,
-    generation: 2,
-    personal: ['name', 'bio'],
-    toFields: ({ name, bio }) => [name ?? null, bio ?? null],
-    fits: (fields) => fields.length === 2 && fields.every((field) => field === null || isText(field)),
-    fromFields: ([name, bio]) => ({ type: 'ProfileChanged', ...(name !== null && { name }), ...(bio !== null && { bio }) }),
+  ProfileChanged: defineEvent<ProfileChanged, [string | null, string | null, Faces?]>({
+    version: 2,
+    generation: 4,
+    personal: ['name', 'bio', ...faces],
+    oldest: (event) => (facesOf(event) ? { version: 2, generation: 4 } : { version: 1, generation: 2 }),
+    toFields(event) {
+      const [name, bio, changed] = [event.name ?? null, event.bio ?? null, facesOf(event)];
+      return changed ? [name, bio, changed] : [name, bio];
+    },
+    fits: ([name, bio, ...rest]) =>
+      [name, bio].every((field) => field === null || isText(field)) && rest.length <= 1 && rest.every(areFaces),
+    fromFields: ([name, bio, changed]) => ({
+      type: 'ProfileChanged',
+      ...(name !== null && { name }),
+      ...(bio !== null && { bio }),
+      ...changed,
+    }),
+    // Version 1 had no pictures.
+    upcasters: { 1: (fields) => fields },
   }),
 
   PasswordChanged: defineEvent<PasswordChanged, [string, (true | string)?]>({
@@ -77,6 +95,17 @@ export const accountEvents = {
 
   CommandNoted: bareEvent<CommandNoted>('CommandNoted', 1),
 };
+
+/** The pictures that change, to be spread over a row of the user; undefined if none does. */
+export function facesOf({ avatar, header }: Faces): Faces | undefined {
+  if (avatar === undefined && header === undefined) return undefined;
+  return { ...(avatar !== undefined && { avatar }), ...(header !== undefined && { header }) };
+}
+
+export function areFaces(value: unknown): value is Faces {
+  const fits = ([name, picture]: [string, unknown]) => faces.some((face) => face === name) && (picture === null || isPicture(picture));
+  return isRecord(value) && Object.entries(value).every(fits);
+}
 
 /** The hash of a token: SHA-256 in base64url. */
 function isSessionField(fields: readonly unknown[]): boolean {

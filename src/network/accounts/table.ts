@@ -15,6 +15,9 @@ export const users = table({
     handle: 'text collate "C" not null',
     name: 'text not null',
     bio: 'text not null',
+    // As JSON.
+    avatar: 'text',
+    header: 'text',
     password_hash: 'text not null',
     // Sessions that were opened before this place of the log have ended, but for the one that is kept, by the hash of its token.
     sessions_from: 'bigint not null',
@@ -31,6 +34,8 @@ export const users = table({
       handle,
       name,
       bio: '',
+      avatar: null,
+      header: null,
       password_hash: passwordHash,
       sessions_from: place,
       kept_session: null,
@@ -46,8 +51,14 @@ export const users = table({
     SessionsEnded: (_, about) => withoutSessions(about),
     AccountSuspended: (_, about) => withoutSessions(about),
     // The row stays: the handle is never given again.
-    AccountDeleted: (_, about) => ({ ...withoutSessions(about), name: '', bio: '', password_hash: '' }),
-    ProfileChanged: ({ name, bio }, { user }) => ({ id: user, ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) }),
+    AccountDeleted: (_, about) => ({ ...withoutSessions(about), name: '', bio: '', avatar: null, header: null, password_hash: '' }),
+    ProfileChanged: ({ name, bio, avatar, header }, { user }) => ({
+      id: user,
+      ...(name !== undefined && { name }),
+      ...(bio !== undefined && { bio }),
+      ...(avatar !== undefined && { avatar: avatar && JSON.stringify(avatar) }),
+      ...(header !== undefined && { header: header && JSON.stringify(header) }),
+    }),
   },
 });
 

@@ -3,6 +3,8 @@ import type { PostId } from '../../events/ids.ts';
 import { numberOf, positionOfNumber } from '../../events/position.ts';
 import type { PostDetails } from './events.ts';
 import { limits } from '../../limits.ts';
+import { claimForPost } from '../media/api.ts';
+import type { MediaInput } from '../media/api.ts';
 import type { PostRow } from '../read-model.ts';
 import { hasMoreGraphemes, isVisible } from '../../visible-text.ts';
 import type { Context } from '../../gateway/context.ts';
@@ -20,6 +22,7 @@ interface CreatePostInput {
   readonly sensitive?: boolean | null;
   readonly language?: string | null;
   readonly visibility?: 'PUBLIC' | 'UNLISTED' | null;
+  readonly media?: readonly MediaInput[] | null;
   readonly commandId?: string | null;
 }
 
@@ -55,6 +58,7 @@ export const posts = {
   },
 
   Post: {
+    media: ({ media }: PostRow) => media ?? [],
     createdAt: ({ id, createdAt }: PostRow) => timeOfPost(id, createdAt),
     url: ({ author, position }: PostRow, _: unknown, { asker }: Context) => `${asker.publicUrl}/@${author.handle}/${numberOf(position)}`,
   },
@@ -63,9 +67,15 @@ export const posts = {
     async createPost(_: unknown, { input }: { input: CreatePostInput }, context: Context): Promise<PostPayload> {
       viewerOf(context);
       checkStorable(input.text, 'text');
-      const details = detailsOf(input);
+      let details = detailsOf(input);
       const inReplyTo = await findParent(input, context);
       if (inReplyTo === null) return refused('post-not-found', 'input', 'inReplyTo');
+      if (input.media?.length) {
+        const media = await claimForPost(context, input.media);
+        if (!media.every((picture) => picture !== undefined))
+          return refused('MEDIA_NOT_FOUND', 'input', 'media', String(media.indexOf(undefined)));
+        details = { ...details, media };
+      }
       const postId = newPostId(context.services.clock, context.services.random);
       const command = {
         type: 'CreatePost',

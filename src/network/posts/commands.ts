@@ -1,13 +1,15 @@
 import { parsePostId, parseUserId } from '../../events/ids.ts';
 import type { PostId, UserId } from '../../events/ids.ts';
 import type { Operated } from '../../events/types/definition.ts';
+import { fitIntoPost } from '../media/picture.ts';
+import { areDetails, isOpen } from './events.ts';
 import type { PostDetails } from './events.ts';
 import { limits } from '../../limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../visible-text.ts';
 import { accept, reject } from '../../actors/user/concern.ts';
 import type { Changes, CommandEntry } from '../../actors/user/concern.ts';
 import { isRecord } from '../../json.ts';
-import { formatOfOperators, parseOperated, parsed, storableText } from '../../actors/user/fields.ts';
+import { formatOfOperators, isStorable, parseOperated, parsed, storableText } from '../../actors/user/fields.ts';
 import { IdSet } from '../../actors/user/id-set.ts';
 
 /** Characters of a language tag, which are 35 in the longest that BCP 47 asks programs to take. */
@@ -40,7 +42,7 @@ type Entry<Command extends { readonly type: string }> = CommandEntry<
 const createPost: Entry<CreatePost> = {
   type: 'CreatePost',
   format: 3,
-  newerFormat: ({ details }) => (details === undefined ? undefined : 4),
+  newerFormat: ({ details }) => details && (details.media || !isBuilt(details) ? 6 : 4),
   parse(body) {
     const postId = parsed(body['postId'], parsePostId);
     const text = parsed(body['text'], storableText);
@@ -54,13 +56,14 @@ const createPost: Entry<CreatePost> = {
     const plain = [text, inReplyTo?.postId ?? null];
     if (details === undefined) return plain;
     const { contentWarning = null, sensitive = null, language = null, visibility = null } = details;
-    return [...plain, contentWarning, sensitive, language, visibility];
+    const pictures = details.media?.map(({ id, description = null, focus }) => [id, description, focus?.x ?? null, focus?.y ?? null]) ?? [];
+    return [...plain, contentWarning, sensitive, language, visibility, ...pictures];
   },
   topic: ({ postId }) => postId,
   decide({ postId, text, inReplyTo, details }, state) {
     if (inReplyTo !== undefined && inReplyTo.authorId === undefined) return reject('post-not-found');
     const rejection = rejectionOfPostText(text);
-    if (rejection !== undefined) return reject(rejection);
+    if (rejection !== undefined && !(rejection === 'post-empty' && details?.media)) return reject(rejection);
     // An id that derives from content (an import begun again) comes twice, even when the command itself is forgotten.
     if (state.posts?.has(postId) || state.deletedPosts?.has(postId)) return accept();
     const parent = inReplyTo?.authorId && { postId: inReplyTo.postId, authorId: inReplyTo.authorId };
@@ -94,17 +97,16 @@ function parseParent(body: unknown): CreatePost['inReplyTo'] {
   return postId && authorId && { postId, authorId };
 }
 
-function parseDetails(body: unknown): PostDetails | undefined {
-  if (!isRecord(body)) return undefined;
-  const contentWarning = parsed(body['contentWarning'], storableText);
-  const language = parsed(body['language'], storableText);
-  if ((contentWarning?.length ?? 0) > limits.postBytesMax || (language?.length ?? 0) > languageLengthMax) return undefined;
-  return {
-    ...(contentWarning !== undefined && { contentWarning }),
-    ...(body['sensitive'] === true && { sensitive: true }),
-    ...(language !== undefined && { language }),
-    ...(body['visibility'] === 'unlisted' && { visibility: 'unlisted' }),
-  };
+function parseDetails(details: unknown): PostDetails | undefined {
+  if (!areDetails(details) || !isBuilt(details)) return undefined;
+  const { contentWarning = '', language = '', media } = details;
+  if (contentWarning.length > limits.postBytesMax || language.length > languageLengthMax) return undefined;
+  return isStorable(contentWarning) && isStorable(language) && (!media || fitIntoPost(media)) ? details : undefined;
+}
+
+/** Events can say more than is carried out so far. To drop such a wish could make a closed post public. */
+function isBuilt(details: PostDetails): boolean {
+  return isOpen(details) && !(details.quote ?? details.poll ?? details.to ?? details.answers);
 }
 
 /** Why a text cannot be a post, or undefined when it can. The cheap questions come first, so that a megabyte costs no more than a line. */

@@ -1,5 +1,6 @@
 import { entitiesOf } from '../../words/entities.ts';
 import { table } from '../../projections/tables/table.ts';
+import { isPublic } from './events.ts';
 
 /** Hashtags of public posts: an unlisted one stands in no timeline of a hashtag. */
 export const hashtags = table({
@@ -13,7 +14,7 @@ export const hashtags = table({
   indexes: { hashtags_by_tag: '(tag, place)' },
   addedBy: {
     PostCreated: ({ postId, text, details }) =>
-      details?.visibility === 'unlisted' ? [] : entitiesOf(text).hashtags.map(({ key }) => ({ tag: key, post_id: postId })),
+      !isPublic(details) ? [] : entitiesOf(text).hashtags.map(({ key }) => ({ tag: key, post_id: postId })),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,

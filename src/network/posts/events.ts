@@ -1,6 +1,9 @@
 import { defineEvent, isId, isOperatorField, isText, operatorField } from '../../events/types/definition.ts';
 import type { Operated } from '../../events/types/definition.ts';
 import type { PostId, UserId } from '../../events/ids.ts';
+import { isRecord } from '../../json.ts';
+import { isPicture } from '../media/picture.ts';
+import type { Picture } from '../media/picture.ts';
 
 export type PostCreated = {
   readonly type: 'PostCreated';
@@ -17,22 +20,36 @@ export interface PostDetails {
   readonly sensitive?: true;
   /** BCP 47. */
   readonly language?: string;
-  readonly visibility?: 'unlisted';
+  /** Ask `isPublic` or `isOpen`, so that a value which nobody thought of is closed. */
+  readonly visibility?: 'unlisted' | 'followers';
+  readonly media?: readonly Picture[];
+  // No command says the rest yet, nor `followers`. They are in the format so that clusters are upgraded once.
+  readonly quote?: { readonly postId: PostId; readonly authorId: UserId };
+  /** `endsAt`: milliseconds since the epoch. */
+  readonly poll?: { readonly options: readonly string[]; readonly endsAt: number; readonly multiple?: true; readonly hidesTotals?: true };
+  /** Who takes part in the conversation, without being named in the text. */
+  readonly to?: readonly UserId[];
+  /** Who may answer, if not everybody. */
+  readonly answers?: 'followed' | 'mentioned' | 'nobody';
 }
-const detailTypes: { readonly [Name in keyof PostDetails]-?: string } = {
-  contentWarning: 'string',
-  sensitive: 'boolean',
-  language: 'string',
-  visibility: 'string',
-};
+
+/** Does it stand in the public timeline, hashtags, search and trackers? */
+export const isPublic = (details: PostDetails | undefined): boolean => details?.visibility === undefined;
+/** May everybody read it? Other posts are shown to nobody. */
+export const isOpen = (details: PostDetails | undefined): boolean => isPublic(details) || details?.visibility === 'unlisted';
+
 export type PostDeleted = { readonly type: 'PostDeleted'; readonly postId: PostId } & Operated;
 
 export const postEvents = {
   PostCreated: defineEvent<PostCreated, [PostId, string, PostId?, UserId?] | [PostId, string, PostId | null, UserId | null, PostDetails]>({
-    version: 2,
-    generation: 2,
+    version: 3,
+    generation: 4,
     personal: ['text', 'details'],
-    oldest: ({ details }) => (details === undefined ? { version: 1, generation: 1 } : { version: 2, generation: 2 }),
+    oldest({ details }) {
+      if (details === undefined) return { version: 1, generation: 1 };
+      const { media, quote, poll, to, answers } = details;
+      return isOpen(details) && !(media ?? quote ?? poll ?? to ?? answers) ? { version: 2, generation: 2 } : { version: 3, generation: 4 };
+    },
     toFields({ postId, text, inReplyTo, details }) {
       if (details !== undefined) return [postId, text, inReplyTo?.postId ?? null, inReplyTo?.authorId ?? null, details];
       return inReplyTo ? [postId, text, inReplyTo.postId, inReplyTo.authorId] : [postId, text];
@@ -49,8 +66,8 @@ export const postEvents = {
       const reply = parentId && parentAuthorId ? { ...post, inReplyTo: { postId: parentId, authorId: parentAuthorId } } : post;
       return details === undefined ? reply : { ...reply, details };
     },
-    // Version 1 had no details, and says the rest in the same way.
-    upcasters: { 1: (fields) => fields },
+    // Version 1 had no details, and version 2 fewer. Both say the rest in the same way.
+    upcasters: { 1: (fields) => fields, 2: (fields) => fields },
   }),
 
   PostDeleted: defineEvent<PostDeleted, [PostId, true?]>({
@@ -66,11 +83,24 @@ export const postEvents = {
   }),
 };
 
+const isListOf = (list: unknown, fits: (entry: unknown) => boolean) => Array.isArray(list) && list.length > 0 && list.every(fits);
+
+const detailChecks: { readonly [Name in keyof PostDetails]-?: (value: unknown) => boolean } = {
+  contentWarning: isText,
+  sensitive: (sensitive) => typeof sensitive === 'boolean',
+  language: isText,
+  visibility: isText,
+  media: (media) => isListOf(media, isPicture),
+  quote: (quote) => isRecord(quote) && isId(quote['postId']) && isId(quote['authorId']),
+  poll: (poll) => isRecord(poll) && isListOf(poll['options'], isText) && Number.isSafeInteger(poll['endsAt']),
+  to: (to) => isListOf(to, isId),
+  answers: (answers) => answers === 'followed' || answers === 'mentioned' || answers === 'nobody',
+};
+
 /** Unknown ones are refused: a node that passed over one would show what was meant to be hidden. */
-function areDetails(details: unknown): boolean {
+export function areDetails(details: unknown): details is PostDetails {
   return (
-    typeof details === 'object' &&
-    details !== null &&
-    Object.entries(details).every(([name, value]) => typeof value === detailTypes[name as keyof PostDetails])
+    isRecord(details) &&
+    Object.entries(details).every(([name, value]) => Object.hasOwn(detailChecks, name) && detailChecks[name as keyof PostDetails](value))
   );
 }

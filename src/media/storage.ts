@@ -1,0 +1,54 @@
+import { mkdir, mkdtemp, readdir, rm, stat } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Clock } from '../clock.ts';
+import { freeBytes } from '../disk/disk-space.ts';
+import { limits } from '../limits.ts';
+import type { StoreAddress } from './store/address.ts';
+import { diskFailure, openFileStore } from './store/in-files.ts';
+import { openS3Store } from './store/in-s3.ts';
+import { MediaStoreUnavailable } from './store/media-store.ts';
+import type { MediaStore } from './store/media-store.ts';
+
+/** No upload takes so long. Younger folders may be those of another gateway. */
+const abandonedMs = 3_600_000;
+const prefix = 'starling-upload-';
+
+/** A store, and room for files on their way into it. */
+export interface Storage {
+  readonly store: MediaStore;
+  /** Lends an empty folder. @throws {MediaStoreUnavailable} */
+  withFolder<T>(work: (folder: string) => Promise<T>): Promise<T>;
+  /** Removes the folders of processes that were killed. */
+  removeAbandoned(): Promise<void>;
+}
+
+export async function openStorage(address: StoreAddress, clock: Clock): Promise<Storage> {
+  const inFiles = 'folder' in address;
+  const store = inFiles ? await openFileStore(join(address.folder, 'files')) : openS3Store(address, clock);
+  const incoming = inFiles ? join(address.folder, 'incoming') : tmpdir();
+  await mkdir(incoming, { recursive: true, mode: 0o700 });
+
+  async function makeFolder(): Promise<string> {
+    if (inFiles && (await freeBytes(incoming)) < limits.mediaFreeBytesMin)
+      throw new MediaStoreUnavailable('the disk of the pictures is nearly full');
+    return mkdtemp(join(incoming, prefix));
+  }
+
+  return {
+    store,
+    async withFolder(work) {
+      const folder = await makeFolder().catch((cause: unknown) => Promise.reject(diskFailure(cause)));
+      return work(folder).finally(() => remove(folder));
+    },
+    async removeAbandoned() {
+      for (const name of await readdir(incoming)) {
+        const found = name.startsWith(prefix) && (await stat(join(incoming, name)).catch(() => undefined));
+        if (found && found.mtimeMs < clock.now() - abandonedMs) await remove(join(incoming, name));
+      }
+    },
+  };
+}
+
+/** What stays is tried again as abandoned. */
+const remove = (folder: string) => rm(folder, { recursive: true, force: true }).catch(() => undefined);

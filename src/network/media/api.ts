@@ -1,0 +1,51 @@
+import type { Context } from '../../gateway/context.ts';
+import { badUserInput } from '../../gateway/errors.ts';
+import { viewerOf } from '../../gateway/send-command.ts';
+import { checkStorable } from '../../gateway/storable-text.ts';
+import { limits } from '../../limits.ts';
+import { hasMoreGraphemes, isVisible } from '../../visible-text.ts';
+import { isFocus, isPictureId } from './picture.ts';
+import type { Caption, Picture, Purpose } from './picture.ts';
+
+/** What is absent stays as it was uploaded, and null takes it away. */
+export interface MediaInput {
+  readonly id: string;
+  readonly description?: string | null | undefined;
+  readonly focus?: Caption['focus'] | null;
+}
+
+export const media = {
+  Media: {
+    url: ({ id }: Picture, _: unknown, { services, asker }: Context) => services.pictures.urlOf(id, 'original', asker.publicUrl),
+    previewUrl: ({ id }: Picture, _: unknown, { services, asker }: Context) => services.pictures.urlOf(id, 'small', asker.publicUrl),
+  },
+};
+
+/** The pictures of a new post; undefined for each that the viewer does not have. @throws BAD_USER_INPUT */
+export function claimForPost(context: Context, inputs: readonly MediaInput[]): Promise<(Picture | undefined)[]> {
+  if (inputs.length > limits.mediaPerPostMax) throw badUserInput(`A post has at most ${limits.mediaPerPostMax} pictures.`);
+  if (new Set(inputs.map(({ id }) => id)).size < inputs.length) throw badUserInput('A post has each picture once.');
+  return Promise.all(inputs.map((input) => claimPicture(context, 'post', input)));
+}
+
+/** An upload of the viewer, ready for a command. @throws BAD_USER_INPUT */
+export async function claimPicture(context: Context, purpose: Purpose, input: MediaInput): Promise<Picture | undefined> {
+  const found = isPictureId(input.id) ? await context.services.pictures.uploads.claim(viewerOf(context), input.id) : undefined;
+  if (found === undefined) return undefined;
+  if (found.purpose !== purpose)
+    throw badUserInput(`This picture was uploaded with the purpose "${found.purpose}". Upload it with "${purpose}".`);
+  const { description: described, focus: focused, ...facts } = found.picture;
+  const { description = described, focus = focused } = input;
+  return { ...facts, ...parseCaption({ description, focus }) };
+}
+
+/** @throws BAD_USER_INPUT */
+export function parseCaption({ description: typed, focus }: Omit<MediaInput, 'id'>): Caption {
+  const description = typed?.trim() ?? '';
+  const { mediaDescriptionGraphemesMax: graphemesMax, mediaDescriptionBytesMax: bytesMax } = limits;
+  checkStorable(description, 'description');
+  if (Buffer.byteLength(description) > bytesMax || hasMoreGraphemes(description, graphemesMax))
+    throw badUserInput(`A description has at most ${graphemesMax} characters, and ${bytesMax} bytes.`);
+  if (focus && !isFocus(focus)) throw badUserInput('A focus is two numbers from -1 to 1, x and y: in a form "0.5,-0.25".');
+  return { ...(isVisible(description) && { description }), ...(focus && { focus: { x: focus.x, y: focus.y } }) };
+}

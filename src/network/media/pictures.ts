@@ -1,0 +1,102 @@
+import { join } from 'node:path';
+import type { Clock } from '../../clock.ts';
+import type { EventLog } from '../../events/event-log.ts';
+import type { UserId } from '../../events/ids.ts';
+import { limits } from '../../limits.ts';
+import { Decoder } from '../../media/decoder.ts';
+import { createSignatures } from '../../media/links.ts';
+import { MediaRefused, variants } from '../../media/picture.ts';
+import type { Variant } from '../../media/picture.ts';
+import { openStorage } from '../../media/storage.ts';
+import type { StoreAddress } from '../../media/store/address.ts';
+import type { Metrics } from '../../metrics.ts';
+import type { Database } from '../../projections/postgres/database.ts';
+import type { Random } from '../../random.ts';
+import { crops } from './picture.ts';
+import type { Caption, Picture, Purpose } from './picture.ts';
+import { createUploads } from './uploads.ts';
+
+interface PicturePorts {
+  readonly log: Pick<EventLog, 'namespace'>;
+  readonly database: Database;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly metrics: Metrics;
+}
+
+interface PictureSettings {
+  /** Without one, pictures are refused. */
+  readonly media?: StoreAddress | undefined;
+  readonly mediaUrl?: string | undefined;
+}
+
+/** Where a picture comes from. */
+export interface Sender {
+  /** Writes the file to `path`. */
+  send(path: string): Promise<Caption & { readonly purpose: Purpose }>;
+  readonly isWaiting?: () => boolean;
+}
+
+export type Pictures = Awaited<ReturnType<typeof startPictures>>;
+
+/** All that a gateway needs for pictures. Close it after the gateway. */
+export async function startPictures({ log, database, clock, random, metrics }: PicturePorts, { media, mediaUrl }: PictureSettings) {
+  const storage = media && (await openStorage(media, clock));
+  const uploads = createUploads(database);
+  const decoder = new Decoder(clock);
+  const stopMeasuring = metrics.beforePage(async () => metrics.mediaWaiting.set(decoder.waiting));
+  /** The owner of each upload that is under way. */
+  const sending: UserId[] = [];
+
+  function requireStorage() {
+    if (storage) return storage;
+    throw new MediaRefused('media-unavailable', 'This network has no place for pictures yet. Its operator names one with STARLING_MEDIA.');
+  }
+
+  async function takeIn(folder: string, owner: UserId, sender: Sender): Promise<Picture> {
+    const path = join(folder, 'sent');
+    const { purpose, ...caption } = await sender.send(path);
+    const measure = metrics.mediaSeconds.startTimer();
+    const { files, ...facts } = await decoder.encode({ path, folder, crop: crops[purpose] }, sender.isWaiting);
+    const picture = { id: Buffer.from(random.bytes(16)).toString('hex'), ...facts, ...caption };
+    // The row comes first, so that no crash leaves files of which the sweeper knows nothing.
+    await uploads.add(owner, purpose, picture, files);
+    try {
+      for (const variant of variants) await requireStorage().store.put(`${picture.id}.${variant}`, join(folder, variant));
+    } catch (cause) {
+      await uploads.giveUp(picture.id);
+      throw cause;
+    }
+    measure();
+    metrics.mediaBytes.inc(files.original.bytes + files.small.bytes);
+    return picture;
+  }
+
+  return {
+    uploads,
+    storage,
+    requireStorage,
+    // All nodes know the name space, no client does, and it outlives PostgreSQL.
+    signatures: createSignatures(log.namespace, clock),
+    urlOf: (id: string, variant: Variant, publicUrl: string) => `${mediaUrl ?? publicUrl}/media/${id}/${variant}`,
+
+    /** Resolves when its files are stored. @throws {MediaRefused} @throws {MediaStoreUnavailable} */
+    async take(owner: UserId, sender: Sender): Promise<Picture> {
+      if (sending.length >= limits.uploadsAtOnceMax) throw new MediaRefused('media-unavailable');
+      if (sending.filter((other) => other === owner).length >= limits.uploadsAtOncePerUserMax)
+        throw new MediaRefused('media-too-many-uploads', `Send at most ${limits.uploadsAtOncePerUserMax} pictures at the same time.`);
+      sending.push(owner);
+      try {
+        if ((await uploads.countUnused(owner)) >= limits.uploadsUnusedMax) throw new MediaRefused('media-too-many-uploads');
+        return await requireStorage().withFolder((folder) => takeIn(folder, owner, sender));
+      } finally {
+        sending.splice(sending.indexOf(owner), 1);
+      }
+    },
+
+    async close(): Promise<void> {
+      stopMeasuring();
+      await decoder.close();
+    },
+  };
+}

@@ -1,0 +1,112 @@
+import DataLoader from 'dataloader';
+import type { FastifyInstance, FastifyPluginAsync, FastifyReply } from 'fastify';
+import type { GatewayServices } from '../../gateway/context.ts';
+import { apiError, statusOf } from '../../gateway/errors.ts';
+import { publicUrlOf } from '../../gateway/http/public-url.ts';
+import { waitForLogTail } from '../../gateway/read-your-writes.ts';
+import { findSession } from '../../gateway/sessions/find-session.ts';
+import { MediaRefused } from '../../media/picture.ts';
+import type { Variant } from '../../media/picture.ts';
+import { receiveForm } from '../../media/receive.ts';
+import { createFileServer } from '../../media/serve.ts';
+import { isMediaKey, MediaStoreUnavailable } from '../../media/store/media-store.ts';
+import { createRarely } from '../../rarely.ts';
+import { parseCaption } from './api.ts';
+import { crops, isPictureId } from './picture.ts';
+import type { Purpose } from './picture.ts';
+
+const retryAfterSeconds = 5;
+
+/** `POST /media` takes a picture, and `GET /media/ID/original` and `/small` serve it. */
+export function mediaRoutes(services: GatewayServices): FastifyPluginAsync {
+  return async (app) => {
+    // The route reads the body itself, once it knows who sends it.
+    app.removeAllContentTypeParsers();
+    app.addContentTypeParser('*', (_, __, done) => done(null));
+    answerRefusals(app, services);
+    addUpload(app, services);
+    addFiles(app, services);
+  };
+}
+
+function addUpload(app: FastifyInstance, { sessions, pictures, metrics, publicUrl }: GatewayServices): void {
+  app.post('/media', { config: { slowBody: true } }, async ({ raw, headers }, reply) => {
+    const session = await findSession(sessions, headers.authorization);
+    if (session === null) throw apiError('UNAUTHENTICATED');
+    const picture = await pictures.take(session.userId, {
+      send: async (path) => parseFields(await receiveForm(raw, path)),
+      isWaiting: () => !reply.raw.destroyed,
+    });
+    metrics.mediaUploads.inc({ outcome: 'taken' });
+    const { id, description = null, focus = null } = picture;
+    const link = (variant: Variant) =>
+      `${pictures.urlOf(id, variant, publicUrlOf(raw, publicUrl))}?signature=${pictures.signatures.sign(id)}`;
+    return { ...picture, description, focus, url: link('original'), previewUrl: link('small') };
+  });
+}
+
+function parseFields(fields: ReadonlyMap<string, string>) {
+  const purpose = fields.get('purpose') || 'post';
+  if (!Object.hasOwn(crops, purpose)) throw new MediaRefused('media-field-invalid', 'A purpose is "post", "avatar" or "header".');
+  const typed = fields.get('focus');
+  const [, x, y] = /^([^,]+),([^,]+)$/.exec(typed ?? '') ?? [];
+  const focus = typed ? { x: Number(x), y: Number(y) } : undefined;
+  try {
+    return { purpose: purpose as Purpose, ...parseCaption({ description: fields.get('description'), focus }) };
+  } catch (error) {
+    throw new MediaRefused('media-field-invalid', (error as Error).message);
+  }
+}
+
+function addFiles(app: FastifyInstance, services: GatewayServices): void {
+  const { pictures } = services;
+  const serve = createFileServer((key) => pictures.requireStorage().store.get(key));
+  // Nothing is remembered, so a deletion holds at once. Requests that come together share a statement.
+  const accesses = new DataLoader((ids: readonly string[]) => pictures.uploads.accessTo(ids), {
+    cache: false,
+    batchScheduleFn: setImmediate,
+  });
+
+  async function isAllowed(id: string, isSigned: boolean): Promise<boolean> {
+    const access = await accesses.load(id);
+    if (isSigned) return access !== 'none';
+    if (access !== 'claimed') return access === 'public';
+    await waitForLogTail(services);
+    return (await accesses.load(id)) === 'public';
+  }
+
+  type Asked = { Params: { id: string; variant: string }; Querystring: { signature?: unknown } };
+  app.route<Asked>({
+    method: ['GET', 'HEAD'],
+    url: '/media/:id/:variant',
+    async handler({ params: { id, variant }, query, raw }, reply) {
+      const key = `${id}.${variant}`;
+      const isSigned = pictures.signatures.holds(id, query.signature);
+      if (!isPictureId(id) || !isMediaKey(key) || !(await isAllowed(id, isSigned))) throw new MediaRefused('media-not-found');
+      const { status, headers, body } = await serve(key, raw, isSigned ? 'private' : 'public');
+      return reply.code(status).headers(headers).send(body);
+    },
+  });
+}
+
+function answerRefusals(app: FastifyInstance, { clock, logger, metrics, maskError }: GatewayServices): void {
+  const rarely = createRarely(clock);
+
+  function describe(error: Error & { code?: string }): { status: number; code: string; message: string; cause?: unknown } {
+    if (error instanceof MediaRefused) return error;
+    if (error instanceof MediaStoreUnavailable) return new MediaRefused('media-unavailable', undefined, { cause: error.message });
+    if (error.code === 'FST_ERR_CTP_INVALID_MEDIA_TYPE') return new MediaRefused('media-form-invalid');
+    const { message, extensions } = maskError(error);
+    const code = String(extensions?.['code']);
+    return { status: code === 'NOT_CAUGHT_UP' ? 503 : statusOf(code), code, message };
+  }
+
+  app.setErrorHandler((error: Error, { method }, reply): FastifyReply => {
+    const { status, code, message, cause } = describe(error);
+    if (cause !== undefined) rarely((skipped) => logger.warn({ error: cause, skipped }, 'a picture could not be stored or read'));
+    if (method === 'POST') metrics.mediaUploads.inc({ outcome: code });
+    if (status === 503 || status === 429) reply.header('retry-after', retryAfterSeconds);
+    if (status === 401) reply.header('www-authenticate', 'Bearer');
+    return reply.code(status).header('cache-control', 'no-store').send({ error: { code, message } });
+  });
+}
