@@ -19,6 +19,7 @@ import type { TimelinePages } from '../network/timelines/memory/timeline-pages.t
 import { Loaders } from '../network/loaders.ts';
 import type { MachineRoom } from './machine-room/machine-room.ts';
 import type { Operators } from './operators.ts';
+import type { Pictures } from '../network/media/pictures.ts';
 import type { ReadMarks } from '../network/notifications/read-marks.ts';
 import type { AttemptLimits } from './attempts/attempt-limits.ts';
 import type { Passwords } from './sessions/passwords.ts';
@@ -39,6 +40,7 @@ export interface GatewayServices {
   readonly throughput: Throughput;
   readonly pushCounts: PushCounts;
   readonly sessions: Sessions;
+  readonly pictures: Pictures;
   readonly readMarks: ReadMarks;
   readonly trackers: TrackerStore;
   /** Undefined for a source that the operator has not allowed. */

@@ -86,6 +86,7 @@ const userErrorMessages = {
   'registration-closed': 'New accounts cannot be opened at the moment.',
   'password-too-short': `A password has at least ${limits.passwordLengthMin} characters.`,
   'wrong-credentials': 'Handle or password are wrong.',
+  MEDIA_NOT_FOUND: 'You have no such picture, or it was not used for a day. Upload it again.',
   'track-invalid': `A tracker has 1 to ${keywordsMax} keywords, each with a letter or digit and at most ${keywordLengthMax} characters.`,
   'source-not-allowed': 'The operator has configured no such source.',
   'too-many-trackers': `At most ${limits.trackersPerUserMax} of your trackers can run: stop another one first.`,

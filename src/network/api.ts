@@ -3,6 +3,7 @@ import { accounts } from './accounts/api.ts';
 import { blocks } from './blocks/api.ts';
 import { cluster } from '../gateway/resolvers/cluster.ts';
 import { follows } from './follows/api.ts';
+import { media } from './media/api.ts';
 import { node, typeOfNode } from './node-api.ts';
 import { posts } from './posts/api.ts';
 import { notifications } from './notifications/api.ts';
@@ -24,6 +25,7 @@ export const resolvers: readonly Resolvers[] = [
   cluster,
   follows,
   machineRoom,
+  media,
   node,
   notifications,
   posts,

@@ -4,6 +4,7 @@ import type { Credentials } from './accounts/credentials.ts';
 import type { FindMostFollowed } from '../projections/most-followed.ts';
 import type { WantedPost } from './posts/wanted-post.ts';
 import type { CountsOfPost, PostCounts, UserCounts } from './counts.ts';
+import type { Picture } from './media/picture.ts';
 
 // What can be read: the queries that the gateway asks. Rows are plain and immutable; times are milliseconds since the epoch.
 
@@ -15,6 +16,8 @@ export interface UserRow extends UserCounts {
   readonly handle: Handle;
   readonly name: string;
   readonly bio: string;
+  readonly avatar?: Picture | null;
+  readonly header?: Picture | null;
   readonly createdAt: number;
 }
 
@@ -32,6 +35,7 @@ export interface PostRow extends PostCounts {
   /** BCP 47. */
   readonly language: string | null;
   readonly unlisted: boolean;
+  readonly media?: readonly Picture[];
   /** Where it stands in the list that was read, if that is not the place of the post itself: it was reposted, liked or bookmarked there. */
   readonly entry?: { readonly position: Position; readonly repostedBy: UserId | null };
 }

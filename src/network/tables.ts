@@ -7,7 +7,7 @@ import { hashtags, mentions } from './posts/entities-tables.ts';
 import { follows } from './follows/table.ts';
 import { mutes } from './blocks/mutes-table.ts';
 import { notifications } from './notifications/table.ts';
-import { posts } from './posts/table.ts';
+import { pictureUses, posts } from './posts/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
 import { replies } from './threads/table.ts';
 import { reports } from './reports/table.ts';
@@ -21,6 +21,7 @@ const tables = [
   mutes,
   follows,
   posts,
+  pictureUses,
   replies,
   hashtags,
   mentions,

@@ -16,6 +16,9 @@ import { PushCounts } from '../gateway/live/push-counts.ts';
 import { Throughput } from '../gateway/live/throughput.ts';
 import { MachineRoom } from '../gateway/machine-room/machine-room.ts';
 import { Operators } from '../gateway/operators.ts';
+import { startPictures } from '../network/media/pictures.ts';
+import { mediaRoutes } from '../network/media/routes.ts';
+import { startSweeper } from '../network/media/sweeper.ts';
 import { createReadMarks } from '../network/notifications/read-marks.ts';
 import { createPostgresAttemptLimits } from '../gateway/attempts/attempt-limits-postgres.ts';
 import { shareReads } from '../network/loaders.ts';
@@ -68,6 +71,10 @@ export async function startGateway(ports: GatewayPorts, config: Config, stack: S
   const readModel = { ...ports.readModel, ...timelinePages.handOvers };
   const liveFeed = new LiveFeed({ ...ports, readModel, throughput, sessions, posts: machineRoom.posts });
   stack.push('live feed', () => liveFeed.close());
+  const pictures = await startPictures(ports, config);
+  stack.push('pictures', () => pictures.close());
+  const sweeper = startSweeper({ ...ports, pictures }, config);
+  stack.push('sweeper of pictures', () => sweeper.stop());
   const services: GatewayServices = {
     ...ports,
     readModel: shareReads(ports.readModel),
@@ -83,6 +90,7 @@ export async function startGateway(ports: GatewayPorts, config: Config, stack: S
     throughput,
     pushCounts: new PushCounts(ports),
     sessions,
+    pictures,
     readMarks: createReadMarks(database),
     trackers: createTrackerStore(database),
     trackerSources: createSources(config.sources, ports),
@@ -95,6 +103,8 @@ export async function startGateway(ports: GatewayPorts, config: Config, stack: S
   const gateway = await createGateway(services, {
     schema,
     site,
+    routes: mediaRoutes(services),
+    mediaUrl: config.mediaUrl,
     trustedProxies,
     origins,
     keepAliveMs: config.keepAliveMs,

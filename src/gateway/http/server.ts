@@ -1,7 +1,7 @@
 import type { Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
 import { fastify } from 'fastify';
-import type { FastifyInstance, FastifyReply, RouteShorthandOptions, onRequestHookHandler } from 'fastify';
+import type { FastifyInstance, FastifyPluginAsync, FastifyReply, RouteShorthandOptions, onRequestHookHandler } from 'fastify';
 import type { GraphQLFormattedError, GraphQLSchema } from 'graphql';
 import type { Clock } from '../../clock.ts';
 import { limits } from '../../limits.ts';
@@ -39,6 +39,10 @@ export interface GatewayOptions {
   readonly attach?: (server: Server) => { close(): Promise<void> };
   /** Folder of the site that was built; by default there is none. */
   readonly site?: string;
+  /** More routes. Those with `config: { slowBody: true }` may take `limits.uploadTimeoutMs` for their bodies. */
+  readonly routes?: FastifyPluginAsync;
+  /** Where the pages get pictures from, if not from here. */
+  readonly mediaUrl?: string | undefined;
   /** Proxies whose X-Forwarded-For is believed; by default none. */
   readonly trustedProxies?: TrustedProxies;
   /** Pages of other origins that may read answers; by default none. */
@@ -63,7 +67,7 @@ export async function createGateway(services: GatewayServices, options: GatewayO
   const app = fastify({
     logger: false,
     bodyLimit: limits.bodyBytesMax,
-    requestTimeout: limits.requestTimeoutMs,
+    requestTimeout: limits.uploadTimeoutMs,
     connectionTimeout: limits.connectionSilentMs,
     keepAliveTimeout: options.keepAliveMs ?? limits.keepAliveTimeoutMs,
     forceCloseConnections: 'idle',
@@ -74,6 +78,7 @@ export async function createGateway(services: GatewayServices, options: GatewayO
     frameworkErrors: (_, request, reply) =>
       void sendFault(reply.headers(origins.headersFor(request.raw)), 400, maskError(badUserInput('This request cannot be understood.'))),
   });
+  limitSlowBodies(app, services.clock);
   protectAndMeasure(app, services, origins);
   warnOfUnknownProxy(app, services, options.trustedProxies);
   const admission = new Admission({ clock: services.clock, isDatabaseBusy: options.isDatabaseBusy ?? (() => false) });
@@ -84,7 +89,14 @@ export async function createGateway(services: GatewayServices, options: GatewayO
   const ready = async (): Promise<Readiness> => (stopping ? { ready: false, details: { stopping } } : options.ready());
   addOperatingRoutes(app, services, ready);
   await addRestRoutes(app, { services, answerOperation, admit, ready });
-  await addSiteRoutes(app, { folder: options.site, ask: answerOperation, admit, publicUrl: services.publicUrl });
+  if (options.routes) await app.register(options.routes);
+  await addSiteRoutes(app, {
+    folder: options.site,
+    ask: answerOperation,
+    admit,
+    publicUrl: services.publicUrl,
+    mediaUrl: options.mediaUrl,
+  });
   await app.ready();
   app.server.maxConnections = connectionsPossible();
   const attached = options.attach?.(app.server);
@@ -121,6 +133,27 @@ async function drain(server: Server, clock: Clock, drained: AbortSignal): Promis
     await clock.sleep(drainLookMs, drained);
   }
   if (!drained.aborted) server.closeAllConnections();
+}
+
+/** Node has one time-out for all requests, which is that of uploads. This keeps the shorter one for others, and for uploads that were refused. */
+function limitSlowBodies(app: FastifyInstance, clock: Clock): void {
+  const newest = new Map<Socket, { readonly reply: FastifyReply; readonly since: number }>();
+  let cancel: (() => void) | undefined;
+  function check(): void {
+    for (const [socket, { reply, since }] of newest) {
+      const { request } = reply;
+      if (request.raw.complete || socket.destroyed) newest.delete(socket);
+      else if (clock.monotonicMs() - since >= limits.requestTimeoutMs && (reply.sent || !('slowBody' in request.routeOptions.config)))
+        app.server.emit('clientError', Object.assign(new Error('Request timeout'), { code: 'ERR_HTTP_REQUEST_TIMEOUT' }), socket);
+    }
+    cancel = newest.size > 0 ? clock.after(timeoutsCheckMs, check) : undefined;
+  }
+  app.addHook('onRequest', ({ raw }, reply, done) => {
+    newest.set(raw.socket, { reply, since: clock.monotonicMs() });
+    cancel ??= clock.after(timeoutsCheckMs, check);
+    done();
+  });
+  app.addHook('onClose', async () => cancel?.());
 }
 
 const guards = {

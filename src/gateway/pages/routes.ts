@@ -12,13 +12,16 @@ import { postView, profileView } from './views.ts';
 import type { View } from './views.ts';
 
 /** Scripts and styles come from our own files alone. */
-const policy = [
-  "default-src 'none'",
-  ...['script', 'style', 'font', 'img', 'connect'].map((kind) => `${kind}-src 'self'`),
-  "base-uri 'self'",
-  "form-action 'self'",
-  "frame-ancestors 'none'",
-].join('; ');
+const policyOf = (mediaUrl: string | undefined) =>
+  [
+    "default-src 'none'",
+    ...['script', 'style', 'font', 'connect'].map((kind) => `${kind}-src 'self'`),
+    // The site shows what somebody has chosen before it is sent.
+    `img-src 'self' blob: data:${mediaUrl === undefined ? '' : ` ${new URL(mediaUrl).origin}`}`,
+    "base-uri 'self'",
+    "form-action 'self'",
+    "frame-ancestors 'none'",
+  ].join('; ');
 
 /** Places of the site that say nothing to readers without JavaScript. What they show, the scripts in `web/` decide. */
 const places = ['everyone', 'search', 'notifications', 'bookmarks', 'likes', 'settings', 'login', 'join', 'tags'];
@@ -44,6 +47,7 @@ export interface SiteOptions {
   readonly admit: onRequestHookHandler;
   /** As `--public-url` gives it. */
   readonly publicUrl: string | undefined;
+  readonly mediaUrl?: string | undefined;
 }
 
 /**
@@ -51,7 +55,8 @@ export interface SiteOptions {
  *
  * Each address gives the same page with the same scripts. Those of people and posts also say in plain HTML what they are about.
  */
-export async function addSiteRoutes(app: FastifyInstance, { folder = '', ask, admit, publicUrl }: SiteOptions): Promise<void> {
+export async function addSiteRoutes(app: FastifyInstance, { folder = '', ask, admit, publicUrl, mediaUrl }: SiteOptions): Promise<void> {
+  const policy = policyOf(mediaUrl ?? publicUrl);
   const hasSite = existsSync(join(folder, 'index.html'));
   // Crawlers that run scripts need `/graphql`, as the pages do.
   app.get('/robots.txt', (_, reply) => reply.type('text/plain; charset=utf-8').send('User-agent: *\nDisallow: /rest\n'));
@@ -82,7 +87,7 @@ export async function addSiteRoutes(app: FastifyInstance, { folder = '', ask, ad
     const [, name] = /^([\w-]+)\.html$/.exec(page) ?? [];
     if (name === undefined || name === 'index') continue;
     const text = readFileSync(join(folder, page), 'utf8');
-    app.get(`/${name}`, (_, reply) => sendPage(reply, 200, text));
+    app.get(`/${name}`, (_, reply) => sendPage(reply, 200, text, policy));
   }
   const show = (request: FastifyRequest, reply: FastifyReply) => send(request, reply, 200, front);
   await app.register(async (site) => {
@@ -113,7 +118,7 @@ export async function addSiteRoutes(app: FastifyInstance, { folder = '', ask, ad
   }
 
   function send(request: FastifyRequest, reply: FastifyReply, status: number, content: PageContent): FastifyReply {
-    return sendPage(reply, status, makePage(pathOf(request), content, publicUrlOf(request.raw, publicUrl)));
+    return sendPage(reply, status, makePage(pathOf(request), content, publicUrlOf(request.raw, publicUrl)), policy);
   }
 }
 
@@ -125,7 +130,7 @@ async function leaveSlashOut(request: FastifyRequest, reply: FastifyReply): Prom
   if (last !== undefined) return reply.redirect(`../${last}${request.url.slice(path.length)}`, 301);
 }
 
-function sendPage(reply: FastifyReply, status: number, page: string): FastifyReply {
+function sendPage(reply: FastifyReply, status: number, page: string, policy: string): FastifyReply {
   return reply
     .code(status)
     .headers({ 'content-security-policy': policy, 'cache-control': 'no-cache' })

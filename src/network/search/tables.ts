@@ -1,5 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
 import { table } from '../../projections/tables/table.ts';
+import { isPublic } from '../posts/events.ts';
 import { wordsOf } from '../../words/search-words.ts';
 
 // The words by which posts and people are found. All of one post stand in one row: a row for each word took three times as long to write, and four times
@@ -20,9 +21,7 @@ export const postWords = table({
   indexes: { post_words_by_word: `using gin (words) ${pendingWords}` },
   addedBy: {
     PostCreated: ({ postId, text, details }, { user }) =>
-      details?.visibility === 'unlisted'
-        ? []
-        : { post_id: postId, words: [authorWord(user), ...wordsOf(visibleText(text, details))].join(' ') },
+      !isPublic(details) ? [] : { post_id: postId, words: [authorWord(user), ...wordsOf(visibleText(text, details))].join(' ') },
   },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,

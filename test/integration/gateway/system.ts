@@ -17,6 +17,7 @@ import { TimelinePages } from '../../../src/network/timelines/memory/timeline-pa
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import { MachineRoom } from '../../../src/gateway/machine-room/machine-room.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
+import { startPictures } from '../../../src/network/media/pictures.ts';
 import { createReadMarks } from '../../../src/network/notifications/read-marks.ts';
 import { shareReads } from '../../../src/network/loaders.ts';
 import { createPasswords, hashPassword } from '../../../src/gateway/sessions/passwords.ts';
@@ -108,6 +109,7 @@ export async function startSystem(
     throughput: {} as Throughput,
     pushCounts: {} as PushCounts,
     sessions: options.sessions?.(sessions) ?? sessions,
+    pictures: await startPictures({ ...ports, log, database }, {}),
     readMarks: createReadMarks(counted),
     trackers: createTrackerStore(counted),
     trackerSources: sources,
