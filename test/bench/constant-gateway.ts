@@ -50,7 +50,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     machineRoom: {} as MachineRoom,
     operators: new Operators([], log.namespace),
     sessions,
-    pictures: await startPictures({ ...node, ...node.readSide! }, {}),
+    pictures: {} as GatewayServices['pictures'],
     readMarks: createReadMarks(database),
     trackers: {} as TrackerStore,
     trackerSources: () => undefined,

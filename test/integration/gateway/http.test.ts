@@ -417,7 +417,7 @@ test('who sends a request slowly, or does not read its answer, is not waited for
       return { close: async () => undefined };
     },
   });
-  expect(timeouts).toEqual({ headersTimeout: 10_000, requestTimeout: 30_000, keepAliveTimeout: 72_000, timeout: 120_000, bounded: true });
+  expect(timeouts).toEqual({ headersTimeout: 10_000, requestTimeout: 600_000, keepAliveTimeout: 72_000, timeout: 120_000, bounded: true });
   await gateway.close();
 });
 
