@@ -28,6 +28,14 @@ groups:
         for: 5m
         annotations:
           summary: 'Requests are refused: the log has no room or no leader, the database is away, or there is too much to do'
+      - alert: StarlingPicturesRefused
+        expr: sum(increase(starling_media_uploads_total{outcome="media-unavailable"}[15m])) > 3
+        annotations:
+          summary: 'Pictures are refused: their store is full or away, or too many wait'
+      - alert: StarlingPicturesSpared
+        expr: max(starling_media_spared) > 0
+        annotations:
+          summary: 'Many pictures are for posts that the read model lacks: see docs/pictures.md'
       - alert: StarlingBug
         expr: sum by (instance) (increase(starling_graphql_errors_total{code="INTERNAL"}[10m])) > 0
         annotations:

@@ -23,7 +23,7 @@ RUN npm ci --omit=dev --ignore-scripts
 FROM node:${NODE}
 ENV NODE_ENV=production STARLING_DATA=/data STARLING_HOST=0.0.0.0
 WORKDIR /app
-RUN ln -s /app/bin/starling.js /usr/local/bin/starling && install --directory --owner=1000 --group=1000 --mode=0700 /data
+RUN ln -s /app/bin/starling.js /usr/local/bin/starling && install --directory --owner=1000 --group=1000 --mode=0700 /data /pictures
 COPY package.json LICENSE ./
 COPY bin bin
 COPY --from=packages /app/node_modules node_modules

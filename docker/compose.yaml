@@ -7,7 +7,7 @@ x-every: &every
   security_opt: ['no-new-privileges:true']
   logging: { driver: json-file, options: { max-size: 10m, max-file: '3' } }
 
-# A node of ours keeps nothing: the log is with NATS, what can be read with PostgreSQL, snapshots with NATS.
+# A node of ours keeps nothing: the log is with NATS, what can be read with PostgreSQL, snapshots with NATS, pictures in a volume.
 x-node: &node
   <<: *every
   image: starling:local
@@ -97,8 +97,12 @@ services:
       STARLING_HOST: 0.0.0.0
       STARLING_PORT: '8080'
       STARLING_TRUST_PROXY: ${TRUST_PROXY:-172.31.243.2}
+      STARLING_MEDIA: ${MEDIA:-/pictures}
+    volumes: ['media:/pictures']
+    # Uploads wait here on their way to S3.
+    tmpfs: ['/tmp:size=256m,mode=1777']
     networks: [front, back]
-    deploy: { replicas: 2, resources: { limits: { memory: 1g, cpus: '2' } } }
+    deploy: { replicas: 2, resources: { limits: { memory: 2g, cpus: '2' } } }
     healthcheck:
       <<: *status
       test:
@@ -179,6 +183,7 @@ networks:
     internal: true
 
 volumes:
+  media:
   nats-1:
   nats-2:
   nats-3:

@@ -25,9 +25,11 @@ export interface Storage {
 
 export async function openStorage(address: StoreAddress, clock: Clock): Promise<Storage> {
   const inFiles = 'folder' in address;
-  const store = inFiles ? await openFileStore(join(address.folder, 'files')) : openS3Store(address, clock);
   const incoming = inFiles ? join(address.folder, 'incoming') : tmpdir();
-  await mkdir(incoming, { recursive: true, mode: 0o700 });
+  await mkdir(incoming, { recursive: true, mode: 0o700 }).catch((cause: Error) => {
+    throw new MediaStoreUnavailable(`pictures cannot be kept (${cause.message}): name a folder that can be written with STARLING_MEDIA`);
+  });
+  const store = inFiles ? await openFileStore(join(address.folder, 'files')) : openS3Store(address, clock);
 
   async function makeFolder(): Promise<string> {
     if (inFiles && (await freeBytes(incoming)) < limits.mediaFreeBytesMin)

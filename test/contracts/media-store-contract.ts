@@ -24,7 +24,7 @@ export function mediaStoreContract(name: string, create: () => Promise<MediaStor
       harness = await create();
       ({ store } = harness);
     });
-    afterEach(() => harness.close());
+    afterEach(() => harness?.close());
 
     async function put(at: MediaKey, bytes: Buffer): Promise<string> {
       const path = join(harness.folder, 'draft');

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { mkdir, open, rm } from 'node:fs/promises';
+import { mkdir, open, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parsePosition } from '../../src/events/position.ts';
@@ -7,6 +7,7 @@ import { freshData } from '../support/fresh-data.ts';
 import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
 import { subscribeLive } from '../support/live-entries.ts';
+import { formOf, sample, upload } from '../support/pictures.ts';
 import { isRunning, postgresPidOf } from '../support/postgres-of.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
@@ -29,8 +30,8 @@ interface Page {
 
 const followers = 'subscription ($since: Position) { homeTimeline(since: $since) { cursor node { id } } }';
 
-async function startNode(dataDirectory: string): Promise<StarlingProcess> {
-  const node = await startStarling({ dataDirectory });
+async function startNode(dataDirectory: string, env = {}): Promise<StarlingProcess> {
+  const node = await startStarling({ dataDirectory, env });
   onTestFinished(async () => {
     await node.stop();
     await endOrphans(dataDirectory);
@@ -288,6 +289,35 @@ test.skipIf(!canMount())('a data directory that cannot be written is named with 
   expect(refused.output).toContain(`the data directory ${disk}/data cannot be used: its file system is read-only`);
   expect(refused.exitCode).toBe(1);
 });
+
+test.skipIf(!canMount())(
+  'pictures leave room on their disk, and one that fills up under an upload costs only that (needs to mount a tmpfs)',
+  async () => {
+    const disk = await mountDisk('size=200m');
+    const resize = (size: string) => execFileSync('mount', ['-o', `remount,size=${size}`, disk]);
+    const incoming = () => readdir(join(disk, 'incoming'));
+    const node = await startNode(await freshData('full'), { STARLING_MEDIA: disk });
+    const { token } = await register(node.url, 'ada');
+    expect((await upload(node.url, token)).status).toBe(503);
+    await eventually(() => node.output().includes('the disk of the pictures is nearly full'), 'the log says why');
+
+    resize('300m');
+    const form = new Response(formOf(Buffer.concat([sample('location.jpg'), Buffer.alloc(2 ** 20)])));
+    async function* slowly() {
+      const bytes = Buffer.from(await form.arrayBuffer());
+      yield bytes.subarray(0, 500);
+      await eventually(async () => (await incoming()).length, 'the upload has begun');
+      resize('64k');
+      yield bytes.subarray(500);
+    }
+    const headers = { ...Object.fromEntries(form.headers), authorization: `Bearer ${token}` };
+    const request = { method: 'POST', headers, body: slowly() as never, duplex: 'half' } as const;
+    expect((await fetch(`${node.url}/media`, request)).status).toBe(503);
+    expect(await incoming()).toEqual([]);
+    resize('300m');
+    expect((await upload(node.url, token)).status).toBe(200);
+  },
+);
 
 async function mountDisk(options: string): Promise<string> {
   const disk = join(await tempDir('disk'), 'disk');

@@ -1,4 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { register } from '../support/graphql-client.ts';
+import { download, postPictures, upload } from '../support/pictures.ts';
 import { isRunning } from '../support/postgres-of.ts';
 import { endOrphans, launchStarling, runStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
@@ -70,12 +72,17 @@ test(
   },
 );
 
-test('one NATS server is enough for a cluster, and stays alone', { timeout: 120_000 }, async () => {
+test('one NATS server is enough for a cluster, and stays alone; its gateways share their pictures', { timeout: 120_000 }, async () => {
   const directory = await tempDir('cluster');
-  const { child, output, ended } = launchStarling(['cluster', '--data', directory, '--nats-servers', '1', ...small]);
+  const { child, output, ended } = launchStarling(['cluster', '--data', directory, '--nats-servers', '1', ...small.with(1, '2')]);
   onTestFinished(() => endOrphans(directory));
+  onTestFinished(async () => void (child.kill('SIGINT') && (await ended)));
   await eventually(() => output().includes('Ctrl-C stops it.'), 'the cluster is ready', 60_000);
   expect(output()).not.toContain('nats-2');
+  const [, one = '', other = ''] = /Gateways +(\S+) +(\S+)/.exec(output())!;
+  const { token } = await register(one, 'ada');
+  const { post } = await postPictures(other, token, [{ id: (await upload(one, token)).id }]);
+  expect((await download(post.media[0].url)).status).toBe(200);
   child.kill('SIGINT');
   expect(await ended, output()).toBe(0);
 

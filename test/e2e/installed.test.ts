@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
 import { makeFreshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
+import { upload } from '../support/pictures.ts';
 import { startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
@@ -32,6 +33,7 @@ test('packed and installed elsewhere, it starts, takes a post, and runs inside a
   const node = await startStarling({ dataDirectory: join(folder, 'data'), program: join(installed, 'bin', 'starling.js') });
   const { token } = await register(node.url, 'ada');
   expect(await gql(node.url, post, {}, token)).toMatchObject({ createPost: { post: { text: 'installed' } } });
+  expect(await upload(node.url, token)).toMatchObject({ status: 200 });
   for (const path of ['/everyone', '/graphiql/graphiql.js']) expect([path, (await fetch(node.url + path)).status]).toEqual([path, 200]);
   expect(await node.stop()).toBe(0);
 

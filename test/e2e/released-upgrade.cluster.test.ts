@@ -1,11 +1,12 @@
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { startBalancer } from '../../src/cli/cluster/balancer.ts';
 import { writeClientRecords } from '../support/client-records.ts';
-import { gql } from '../support/graphql-client.ts';
+import { gql, register } from '../support/graphql-client.ts';
 import { startLoad } from '../support/load.ts';
 import type { Load } from '../support/load.ts';
 import { startNatsCluster } from '../support/nats-cluster.ts';
 import type { NatsCluster } from '../support/nats-cluster.ts';
+import { postPictures, upload } from '../support/pictures.ts';
 import { startTestPostgres } from '../support/postgres.ts';
 import type { TestPostgres } from '../support/postgres.ts';
 import { releasedProgram } from '../support/released-version.ts';
@@ -50,7 +51,7 @@ async function createSystem(space: string) {
       const node = await startStarling({
         dataDirectory: await tempDir('node'),
         args: ['--roles', roles],
-        env,
+        env: { ...env, ...(version === 'present' && { STARLING_MEDIA: await tempDir('media') }) },
         program: programOf(version),
       });
       onTestFinished(() => node.kill());
@@ -138,6 +139,12 @@ test.each<[gateway: Version, actors: Version]>([
   await goOn(load, 'the start');
   await goOn(load, 'some time');
   await load.finish();
+  if (gateway === 'present') {
+    // Older actors would make a post without its picture.
+    const { token } = await register(front.url, 'photographer');
+    const { id } = await upload(front.url, token);
+    await expect(postPictures(front.url, token, [{ id }], { text: 'look' })).rejects.toThrow('OVERLOADED');
+  }
   // It reads everything that the present one wrote.
   await system.expectSound(load, ['released']);
 });

@@ -188,7 +188,8 @@ describe.each(engines)('the cluster with %s', (engine, compose) => {
     expect(config).toMatchObject({ logEngine: engine, logReplicas: 3, space: 'starling' });
     expect(config.natsUrl).toHaveLength(3);
     const heapMb = Number(/--max-old-space-size=(\d+)/.exec(service.environment?.['NODE_OPTIONS'] ?? '')?.[1]);
-    expect(service.deploy?.resources?.limits?.memory).toBe('1g');
+    // A gateway has the decoder of pictures beside it.
+    expect(service.deploy?.resources?.limits?.memory).toBe(config.media ? '2g' : '1g');
     expect(heapMb).toBeLessThan(1_024);
   });
 

@@ -1,6 +1,6 @@
 import { entitiesOf } from '../../words/entities.ts';
 import { table } from '../../projections/tables/table.ts';
-import { isPublic } from './events.ts';
+import { isOpen, isPublic } from './events.ts';
 
 /** Hashtags of public posts: an unlisted one stands in no timeline of a hashtag. */
 export const hashtags = table({
@@ -33,7 +33,8 @@ export const mentions = table({
   key: ['post_id', 'handle'],
   indexes: { mentions_by_handle: '(handle, place)' },
   addedBy: {
-    PostCreated: ({ postId, text }) => entitiesOf(text).handles.map((handle, number) => ({ post_id: postId, handle, number })),
+    PostCreated: ({ postId, text, details }) =>
+      !isOpen(details) ? [] : entitiesOf(text).handles.map((handle, number) => ({ post_id: postId, handle, number })),
   },
   unless: 'not exists (select from schema.users where users.handle = new.handle and users.place < new.place)',
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },

@@ -283,7 +283,7 @@ describe('the codec', () => {
   it('knows what is personal in each event', () => {
     const personal = Object.fromEntries(Object.entries(eventTypes).map(([type, { personal: fields }]) => [type, fields]));
     expect(personal).toEqual({
-      ProfileChanged: ['name', 'bio'],
+      ProfileChanged: ['name', 'bio', 'avatar', 'header'],
       ReportMade: ['reason'],
       ReportClosed: [],
       PasswordChanged: ['passwordHash'],

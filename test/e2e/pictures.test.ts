@@ -1,0 +1,108 @@
+import { readdir, readFile } from 'node:fs/promises';
+import { getPriority } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { freshData } from '../support/fresh-data.ts';
+import { gql, register } from '../support/graphql-client.ts';
+import { download, formOf, postPictures, sample, upload } from '../support/pictures.ts';
+import { isRunning } from '../support/postgres-of.ts';
+import { s3Missing, startS3Server } from '../support/s3-server.ts';
+import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
+import { eventually } from '../support/wait-for.ts';
+
+async function start(dataDirectory: string, env: Record<string, string> = {}) {
+  const node = await startStarling({ dataDirectory, env });
+  onTestFinished(() => node.kill().then(() => endOrphans(dataDirectory)));
+  return node;
+}
+
+async function decoderOf(pid: number): Promise<number> {
+  for (const child of (await readFile(`/proc/${pid}/task/${pid}/children`, 'utf8')).trim().split(' '))
+    if ((await readFile(`/proc/${child}/cmdline`, 'utf8')).includes('decoder.js')) return Number(child);
+  throw new Error('no decoder runs');
+}
+
+/** Four clients post pictures without a pause, until `kill` has ended each of them. Returns the ids of the posts that were acknowledged. */
+async function postUntil(kill: () => Promise<void>, url: string, token: string): Promise<string[]> {
+  const posts: string[] = [];
+  const clients = Promise.allSettled(
+    Array.from({ length: 4 }, async () => {
+      for (;;) posts.push((await postPictures(url, token, [{ id: (await upload(url, token)).id }])).post.id);
+    }),
+  );
+  await eventually(() => posts.length >= 6, 'pictures are posted', 60_000, 50);
+  await kill();
+  await clients;
+  return posts;
+}
+
+/** Their files are those that the same photo gives now. */
+async function expectWhole(posts: readonly string[], url: string, token: string): Promise<void> {
+  const fresh = await upload(url, token);
+  await postPictures(url, token, [{ id: fresh.id }]);
+  for (const id of posts) {
+    const { post } = await gql(url, `{ post(id: "${id}") { media { url previewUrl } } }`);
+    for (const file of ['url', 'previewUrl'] as const) {
+      const { status, bytes } = await download(post.media[0][file]);
+      expect([status, bytes.equals((await download(fresh[file])).bytes)]).toEqual([200, true]);
+    }
+  }
+}
+
+test('kill -9 of the decoder costs one upload, and of the node no picture of a post; a replay gives the same rows', async ({ skip }) => {
+  skip(process.platform !== 'linux', 'it finds the decoder in /proc');
+  const data = await freshData('pictures');
+  const node = await start(data);
+  const { token } = await register(node.url, 'ada');
+  const face = await upload(node.url, token, formOf(sample('photo.avif'), { purpose: 'avatar' }));
+  for (const avatar of [face.id, null, face.id, face.id])
+    await gql(node.url, 'mutation ($avatar: ID) { updateProfile(input: { avatar: $avatar }) { user { id } } }', { avatar }, token);
+  const first = await decoderOf(node.pid);
+  for (const thread of await readdir(`/proc/${first}/task`)) expect(getPriority(Number(thread))).toBeGreaterThanOrEqual(10);
+
+  process.kill(first, 'SIGSTOP');
+  const uploads = Promise.all([upload(node.url, token), upload(node.url, token)]);
+  const bothWait = async () => (await download(`${node.url}/metrics`)).bytes.includes('starling_media_waiting 2');
+  await eventually(bothWait, 'both wait').finally(() => process.kill(first, 'SIGKILL'));
+  expect(new Set((await uploads).map(({ status }) => status))).toEqual(new Set([200, 503]));
+  expect(await readdir(join(data, 'media', 'incoming'))).toEqual([]);
+
+  const second = await decoderOf(node.pid);
+  const [deleted, ...posts] = await postUntil(() => node.kill(), node.url, token);
+  await eventually(async () => !(await isRunning(second)), 'the decoder follows its node');
+  const again = await start(data);
+  await gql(again.url, `mutation { deletePost(input: { id: "${deleted}" }) { position } }`, {}, token);
+  for (const command of ['replay', 'verify']) {
+    const { exitCode, output } = await runStarling([command, '--data', data]);
+    expect(exitCode, output).toBe(0);
+  }
+  await expectWhole(posts, again.url, token);
+  expect(await again.stop()).toBe(0);
+});
+
+test('kill -9 of the S3 server loses no picture of a post, and text goes on meanwhile', async ({ skip }) => {
+  skip(s3Missing !== undefined, s3Missing);
+  const server = await startS3Server();
+  onTestFinished(() => server.remove());
+  const node = await start(await freshData('s3'), { STARLING_MEDIA: await server.createBucket() });
+  const { url } = node;
+  const { token } = await register(url, 'ada');
+  const early = await upload(url, token);
+  const posts = await postUntil(server.kill, url, token);
+
+  expect([await upload(url, token), await download(early.url), await download(`${url}/readyz`)].map(({ status }) => status)).toEqual([
+    503, 503, 200,
+  ]);
+  expect((await postPictures(url, token, [], { text: 'words' })).userErrors).toEqual([]);
+  expect(node.output()).toContain('a picture could not be stored or read');
+  expect(node.output()).not.toContain('secret');
+  server.startAgain();
+  await eventually(async () => (await download(early.url)).status === 200, 'S3 is back', 60_000, 100);
+  await expectWhole(posts, url, token);
+});
+
+test('links name the address for pictures, and the pages may load from there', async () => {
+  const { url } = await start(await freshData('links'), { STARLING_MEDIA_URL: 'https://pictures.example' });
+  expect((await upload(url, (await register(url, 'ada')).token)).url).toMatch(/^https:\/\/pictures\.example\/media\//);
+  expect((await download(url)).headers['content-security-policy']).toContain("img-src 'self' blob: data: https://pictures.example;");
+});

@@ -1,0 +1,37 @@
+import { readFileSync } from 'node:fs';
+import { gql } from './graphql-client.ts';
+
+/** A file of test/pictures. Seen upright, each scene is red at the top left. */
+export const sample = (name: string): Buffer => readFileSync(new URL(`../pictures/${name}`, import.meta.url));
+
+/** The file comes first, and is always called a JPEG. */
+export function formOf(file: Buffer, fields: Record<string, string | Blob> = {}): FormData {
+  const form = new FormData();
+  form.set('file', new Blob([new Uint8Array(file)], { type: 'image/jpeg' }), 'photo.jpg');
+  for (const [name, value] of Object.entries(fields)) form.append(name, value);
+  return form;
+}
+
+interface Uploaded {
+  readonly id: string;
+  readonly url: string;
+  readonly previewUrl: string;
+  readonly error?: { readonly code: string; readonly message: string };
+}
+
+export async function upload(url: string, token: string, body: FormData | Blob = formOf(sample('location.jpg'))) {
+  const response = await fetch(`${url}/media`, { method: 'POST', headers: { authorization: `Bearer ${token}` }, body });
+  return { status: response.status, headers: response.headers, ...((await response.json()) as Uploaded) };
+}
+
+export async function download(url: string, request?: RequestInit) {
+  const response = await fetch(url, request);
+  return { status: response.status, headers: Object.fromEntries(response.headers), bytes: Buffer.from(await response.arrayBuffer()) };
+}
+
+/** The payload of a post without text. */
+export async function postPictures(url: string, token: string, media: readonly object[], more: object = {}) {
+  const document = `mutation ($input: CreatePostInput!) { createPost(input: $input) {
+    post { id media { id url previewUrl description focus { x y } } } userErrors { code field } } }`;
+  return (await gql(url, document, { input: { text: '', media, ...more } }, token)).createPost;
+}

@@ -1,0 +1,64 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { delimiter, join } from 'node:path';
+import { AwsClient } from 'aws4fetch';
+import { freePorts } from '../../src/cli/cluster/free-ports.ts';
+import { endWithRunner } from './end-with-runner.ts';
+import { makeTempDir } from './temp-dir.ts';
+import { eventually } from './wait-for.ts';
+
+const program = (process.env['PATH'] ?? '')
+  .split(delimiter)
+  .map((folder) => join(folder, 'weed'))
+  .find((path) => existsSync(path));
+
+/** Why tests of S3 are skipped, if they are. */
+export const s3Missing = program ? undefined : 'no "weed" on PATH: conda-forge has it as seaweedfs';
+
+export type S3Server = Awaited<ReturnType<typeof startS3Server>>;
+
+/** SeaweedFS, in one process. */
+export async function startS3Server() {
+  const folder = await makeTempDir('s3');
+  const [accessKey, secretKey] = ['starling', 'a/secret+key'];
+  const identities = [{ name: 'test', credentials: [{ accessKey, secretKey }], actions: ['Admin', 'Read', 'Write', 'List'] }];
+  await writeFile(join(folder.path, 's3.json'), JSON.stringify({ identities }));
+  const ports = await freePorts(8);
+  const args = [
+    ...'server -dir=. -ip=127.0.0.1 -ip.bind=127.0.0.1 -master.peers=none -master.telemetry=false -volume.max=200'.split(' '),
+    ...'-s3 -s3.config=s3.json -s3.port.iceberg=0 -s3.localSocket=s3.sock -filer.localSocket=filer.sock'.split(' '),
+    ...['s3', 'master', 'volume', 'filer'].flatMap((part, index) => [
+      `-${part}.port=${ports[index]}`,
+      `-${part}.port.grpc=${ports[index + 4]}`,
+    ]),
+  ];
+  const client = new AwsClient({ accessKeyId: accessKey, secretAccessKey: secretKey, service: 's3', retries: 0 });
+  const host = `127.0.0.1:${ports[0]}`;
+  let buckets = 0;
+
+  function launch() {
+    const child = spawn(program!, args, { cwd: folder.path, env: { TMPDIR: folder.path }, stdio: 'ignore' });
+    endWithRunner(child);
+    return { child, ended: once(child, 'exit') };
+  }
+  let running = launch();
+  async function kill(): Promise<void> {
+    running.child.kill('SIGKILL');
+    await running.ended;
+  }
+
+  return {
+    /** Its address, as `STARLING_MEDIA` takes it. */
+    async createBucket(): Promise<string> {
+      const bucket = `${host}/pictures-${++buckets}`;
+      await eventually(async () => (await client.fetch(`http://${bucket}`, { method: 'PUT' })).ok, 'S3 makes a bucket', 60_000, 100);
+      return `http://${accessKey}:${encodeURIComponent(secretKey)}@${bucket}`;
+    },
+    signal: (signal: 'SIGSTOP' | 'SIGCONT') => running.child.kill(signal),
+    kill,
+    startAgain: () => void (running = launch()),
+    remove: () => kill().then(() => folder.remove()),
+  };
+}
