@@ -189,7 +189,7 @@ describe.each(engines)('the cluster with %s', (engine, compose) => {
     expect(config.natsUrl).toHaveLength(3);
     const heapMb = Number(/--max-old-space-size=(\d+)/.exec(service.environment?.['NODE_OPTIONS'] ?? '')?.[1]);
     // A gateway has the decoder of pictures beside it.
-    expect(service.deploy?.resources?.limits?.memory).toBe(config.media ? '2g' : '1g');
+    expect(service.deploy?.resources?.limits?.memory).toBe(service.command?.includes('gateway') ? '2g' : '1g');
     expect(heapMb).toBeLessThan(1_024);
   });
 
