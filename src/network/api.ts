@@ -16,6 +16,7 @@ import type { Api, Resolvers } from '../gateway/graphql/schema.ts';
 import { trackers } from './trackers/api.ts';
 import { users } from './accounts/users-api.ts';
 import { readSchemaText } from './schema.ts';
+import { media } from './media/api.ts';
 
 /** One file for each concern, with all its queries, mutations, subscriptions and fields of types. A new concern is a file and a line here. */
 const resolvers: readonly Resolvers[] = [
@@ -24,6 +25,7 @@ const resolvers: readonly Resolvers[] = [
   cluster,
   follows,
   machineRoom,
+  media,
   node,
   notifications,
   posts,

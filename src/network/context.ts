@@ -19,12 +19,14 @@ import type { GatewayContext, GatewayServices } from '../gateway/context.ts';
 import type { Source, SourceName } from '../trackers/message.ts';
 import type { ReadMarks } from './notifications/read-marks.ts';
 import { MachineRoom } from './machine-room/machine-room.ts';
+import type { Pictures } from './media/pictures.ts';
 
 /** What the resolvers of the network use, as long as the gateway lives. */
 export interface NetworkServices extends GatewayServices {
   readonly readModel: ReadModel;
   readonly timelinePages: Pick<TimelinePages, 'home' | 'public' | 'profiles' | 'mostFollowed'>;
   readonly liveFeed: LiveFeed;
+  readonly pictures: Pictures;
   readonly readMarks: ReadMarks;
   readonly trackers: TrackerStore;
   /** Undefined for a source that the operator has not allowed. */

@@ -7,7 +7,6 @@ import { hashtags, mentions } from './posts/entities-tables.ts';
 import { follows } from './follows/table.ts';
 import { mutes } from './blocks/mutes-table.ts';
 import { notifications } from './notifications/table.ts';
-import { posts } from './posts/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
 import { replies } from './threads/table.ts';
 import { reports } from './reports/table.ts';
@@ -17,6 +16,7 @@ import type { Projection } from '../projections/projection.ts';
 import { live, tablesVersion } from './live-schema.ts';
 import type { NonEmpty } from '../events/event-log.ts';
 import { statisticsProjection } from '../projections/statistics/projection.ts';
+import { pictureUses, posts } from './posts/table.ts';
 
 const tables = [
   users,
@@ -25,6 +25,7 @@ const tables = [
   mutes,
   follows,
   posts,
+  pictureUses,
   replies,
   hashtags,
   mentions,

@@ -15,6 +15,8 @@ import { createReadModel } from '../network/create-read-model.ts';
 import { networkRoutes } from '../network/routes.ts';
 import type { NetworkServices } from '../network/context.ts';
 import { startTimelines } from '../network/timelines/start.ts';
+import { startPictures } from '../network/media/pictures.ts';
+import { startSweeper } from '../network/media/sweeper.ts';
 
 /** Where the build puts the pages of `web/`. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
@@ -35,11 +37,16 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     posts: machineRoom.posts,
   });
   stack.push('timelines', close);
+  const pictures = await startPictures(ports, config);
+  stack.push('pictures', () => pictures.close());
+  const sweeper = startSweeper({ ...ports, pictures }, config);
+  stack.push('sweeper of pictures', () => sweeper.stop());
   const services: NetworkServices = {
     ...machine,
     createLoaders,
     readModel: shareReads(readModel),
     liveFeed,
+    pictures,
     timelinePages,
     machineRoom,
     readMarks: createReadMarks(database),
@@ -53,7 +60,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   }
   return {
     services,
-    routes: networkRoutes(services, site),
+    routes: networkRoutes(services, site, config.mediaUrl),
     async ready() {
       const { ready, details } = await ports.ready();
       if (liveFeed.stoppedBy === null) return { ready, details: { ...details, liveFeed: 'running' } };

@@ -56,6 +56,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     machineRoom: {} as MachineRoom,
     operators: new Operators([], log.namespace),
     sessions,
+    pictures: {} as NetworkServices['pictures'],
     readMarks: createReadMarks(database),
     trackers: {} as TrackerStore,
     trackerSources: () => undefined,

@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { startBalancer } from '../../src/cli/cluster/balancer.ts';
 import { writeClientRecords } from '../support/client-records.ts';
-import { gql } from '../support/graphql-client.ts';
 import { startLoad } from '../support/load.ts';
 import type { Load } from '../support/load.ts';
 import { startNatsCluster } from '../support/nats-cluster.ts';
@@ -13,6 +12,8 @@ import { launchStarling, runStarling, startStarling } from '../support/starling-
 import type { StarlingProcess } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
+import { gql, register } from '../support/graphql-client.ts';
+import { postPictures, upload } from '../support/pictures.ts';
 
 // The released version and this one in one cluster, as real processes, while clients write, read what they wrote, and are pushed. In the end all that they were
 // told is held against the log.
@@ -50,7 +51,7 @@ async function createSystem(space: string) {
       const node = await startStarling({
         dataDirectory: await tempDir('node'),
         args: ['--roles', roles],
-        env,
+        env: { ...env, ...(version === 'present' && { STARLING_MEDIA: await tempDir('media') }) },
         program: programOf(version),
       });
       onTestFinished(() => node.kill());
@@ -138,6 +139,12 @@ test.each<[gateway: Version, actors: Version]>([
   await goOn(load, 'the start');
   await goOn(load, 'some time');
   await load.finish();
+  if (gateway === 'present') {
+    // Older actors would make a post without its picture.
+    const { token } = await register(front.url, 'photographer');
+    const { id } = await upload(front.url, token);
+    await expect(postPictures(front.url, token, [{ id }], { text: 'look' })).rejects.toThrow('OVERLOADED');
+  }
   // It reads everything that the present one wrote.
   await system.expectSound(load, ['released']);
 });

@@ -1,7 +1,5 @@
 import type { Server } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { fastify } from 'fastify';
-import type { FastifyInstance, FastifyReply, RouteShorthandOptions, onRequestHookHandler } from 'fastify';
 import type { GraphQLFormattedError, GraphQLSchema } from 'graphql';
 import type { Clock } from '../../clock.ts';
 import { limits } from '../../limits.ts';
@@ -14,6 +12,8 @@ import { listenFailure } from './listening.ts';
 import { connectionsPossible } from './open-files.ts';
 import { Origins } from './asker.ts';
 import type { AnswerOperation } from './graphql-route.ts';
+import type { AddressInfo, Socket } from 'node:net';
+import type { FastifyInstance, FastifyReply, RouteShorthandOptions, onRequestHookHandler } from 'fastify';
 
 /** How often a closing gateway closes the connections that have become idle. */
 const drainLookMs = 20;
@@ -45,7 +45,7 @@ export interface GatewayOptions {
   readonly ready: () => Promise<Readiness>;
   /** Takes WebSockets on the server. It is closed first, since its connections would hold the server open. */
   readonly attach?: (server: Server) => { close(): Promise<void> };
-  /** What the application serves beside GraphQL. */
+  /** What the application serves beside GraphQL. Routes with `config: { slowBody: true }` may take `limits.uploadTimeoutMs` for their bodies. */
   readonly routes?: Routes | undefined;
   /** Proxies whose X-Forwarded-For is believed; by default none. */
   readonly trustedProxies?: TrustedProxies;
@@ -71,7 +71,7 @@ export async function createGateway(services: GatewayServices, options: GatewayO
   const app = fastify({
     logger: false,
     bodyLimit: limits.bodyBytesMax,
-    requestTimeout: limits.requestTimeoutMs,
+    requestTimeout: limits.uploadTimeoutMs,
     connectionTimeout: limits.connectionSilentMs,
     keepAliveTimeout: options.keepAliveMs ?? limits.keepAliveTimeoutMs,
     forceCloseConnections: 'idle',
@@ -82,6 +82,7 @@ export async function createGateway(services: GatewayServices, options: GatewayO
     frameworkErrors: (_, request, reply) =>
       void sendFault(reply.headers(origins.headersFor(request.raw)), 400, maskError(badUserInput('This request cannot be understood.'))),
   });
+  limitSlowBodies(app, services.clock);
   protectAndMeasure(app, services, origins);
   warnOfUnknownProxy(app, services, options.trustedProxies);
   const admission = new Admission({ clock: services.clock, isDatabaseBusy: options.isDatabaseBusy ?? (() => false) });
@@ -127,6 +128,27 @@ async function drain(server: Server, clock: Clock, drained: AbortSignal): Promis
     await clock.sleep(drainLookMs, drained);
   }
   if (!drained.aborted) server.closeAllConnections();
+}
+
+/** Node has one time-out for all requests, which is that of uploads. This keeps the shorter one for others, and for uploads that were refused. */
+function limitSlowBodies(app: FastifyInstance, clock: Clock): void {
+  const newest = new Map<Socket, { readonly reply: FastifyReply; readonly since: number }>();
+  let cancel: (() => void) | undefined;
+  function check(): void {
+    for (const [socket, { reply, since }] of newest) {
+      const { request } = reply;
+      if (request.raw.complete || socket.destroyed) newest.delete(socket);
+      else if (clock.monotonicMs() - since >= limits.requestTimeoutMs && (reply.sent || !('slowBody' in request.routeOptions.config)))
+        app.server.emit('clientError', Object.assign(new Error('Request timeout'), { code: 'ERR_HTTP_REQUEST_TIMEOUT' }), socket);
+    }
+    cancel = newest.size > 0 ? clock.after(timeoutsCheckMs, check) : undefined;
+  }
+  app.addHook('onRequest', ({ raw }, reply, done) => {
+    newest.set(raw.socket, { reply, since: clock.monotonicMs() });
+    cancel ??= clock.after(timeoutsCheckMs, check);
+    done();
+  });
+  app.addHook('onClose', async () => cancel?.());
 }
 
 const guards = {

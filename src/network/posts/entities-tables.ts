@@ -1,5 +1,6 @@
 import { entitiesOf } from '../../words/entities.ts';
 import { table } from '../../projections/tables/table.ts';
+import { isOpen, isPublic } from './events.ts';
 
 /** Hashtags of public posts: an unlisted one stands in no timeline of a hashtag. */
 export const hashtags = table({
@@ -13,7 +14,7 @@ export const hashtags = table({
   indexes: { hashtags_by_tag: '(tag, place)' },
   addedBy: {
     PostCreated: ({ postId, text, details }) =>
-      details?.visibility === 'unlisted' ? [] : entitiesOf(text).hashtags.map(({ key }) => ({ tag: key, post_id: postId })),
+      !isPublic(details) ? [] : entitiesOf(text).hashtags.map(({ key }) => ({ tag: key, post_id: postId })),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
@@ -32,7 +33,8 @@ export const mentions = table({
   key: ['post_id', 'handle'],
   indexes: { mentions_by_handle: '(handle, place)' },
   addedBy: {
-    PostCreated: ({ postId, text }) => entitiesOf(text).handles.map((handle, number) => ({ post_id: postId, handle, number })),
+    PostCreated: ({ postId, text, details }) =>
+      !isOpen(details) ? [] : entitiesOf(text).handles.map((handle, number) => ({ post_id: postId, handle, number })),
   },
   unless: 'not exists (select from schema.users where users.handle = new.handle and users.place < new.place)',
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },

@@ -12,6 +12,7 @@ import type { PostRow, UserRow } from '../read-model.ts';
 import { freshMs } from './home.ts';
 import { entitiesOf, parseHashtag } from '../../words/entities.ts';
 import type { Hashtag, TextEntities } from '../../words/entities.ts';
+import { isPublic } from '../posts/events.ts';
 
 // An entry of timelines, for pages from memory and for pushes alike: its row, who sees it, and its edges.
 // `home.ts` and `queries.ts` have the same rules in SQL, and a test holds the two against each other.
@@ -34,10 +35,11 @@ export function rowOfNewPost(
     contentWarning: details?.contentWarning ?? null,
     sensitive: details?.sensitive ?? false,
     language: details?.language ?? null,
-    unlisted: details?.visibility === 'unlisted',
+    unlisted: !isPublic(details),
     replyCount: 0,
     repostCount: 0,
     likeCount: 0,
+    ...(details?.media && { media: details.media }),
   };
 }
 

@@ -19,6 +19,7 @@ import { loadTimelineIndex } from './memory/load.ts';
 import type { TimelineIndex } from './memory/timeline-index.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../projections/runner/caught-up.ts';
+import { isOpen } from '../posts/events.ts';
 
 // Each gateway follows the log once, from where it ended at the start. Batch by batch:
 //
@@ -318,7 +319,7 @@ export class FollowedIndex {
     const events = all.filter(({ event, position }) => changesTimelines.has(event.type) && !index.hasReached(position));
     const made = events.map(({ event, user, position, time }) => {
       const author = index.author(user);
-      return author && event.type === 'PostCreated' ? rowOfNewPost(event, author, position, time) : undefined;
+      return author && event.type === 'PostCreated' && isOpen(event.details) ? rowOfNewPost(event, author, position, time) : undefined;
     });
     // Reposts, and posts of new authors. Also of those who are away: they may come back.
     const unknown = events.flatMap(({ posted }, at) => (posted && !made[at] ? posted : []));

@@ -4,6 +4,7 @@ import { lastPositionOf, placeOf, positionOf } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { BatchBuilder } from '../message.ts';
 import type { Batch, Source } from '../message.ts';
+import { isPublic } from '../../network/posts/events.ts';
 
 /**
  * The public posts of this system, out of its log. The cursor is a place, which a restored log has too. `untilReadable`: waits until the read models have
@@ -34,7 +35,7 @@ function batchOf(commits: readonly RecordedCommit[], cursor: string): Batch {
     for (const event of events) {
       if (event.type === 'PostDeleted') batch.delete(event.postId);
       if (event.type === 'AccountDeleted' && author !== undefined) batch.deleteAuthor(author);
-      if (event.type !== 'PostCreated' || author === undefined || event.details?.visibility === 'unlisted') continue;
+      if (event.type !== 'PostCreated' || author === undefined || !isPublic(event.details)) continue;
       batch.add({ id: event.postId, postId: event.postId, authorId: author, authorName: '', text: event.text, createdAt: time });
     }
   }

@@ -46,6 +46,7 @@ import { networkApi } from '../../../src/network/api.ts';
 import { networkRoutes } from '../../../src/network/routes.ts';
 import type { PushCounts, Throughput } from '../../../src/gateway/live/throughput.ts';
 import { startTimelines } from '../../../src/network/timelines/start.ts';
+import { startPictures } from '../../../src/network/media/pictures.ts';
 
 const operator = 'olga' as Handle;
 
@@ -114,6 +115,7 @@ export async function startSystem(
     throughput: {} as Throughput,
     pushCounts: {} as PushCounts,
     sessions: options.sessions?.(sessions) ?? sessions,
+    pictures: await startPictures({ ...ports, log, database }, {}),
     readMarks: createReadMarks(counted),
     trackers: createTrackerStore(counted),
     trackerSources: sources,
