@@ -6,7 +6,7 @@ import { reactions } from './reactions/commands.ts';
 import { reports } from './reports/commands.ts';
 import type { ActorState } from '../actors/decider.ts';
 import { deciderOf } from '../actors/decider.ts';
-import type { PostId } from './posts/ids.ts';
+import type { PostId } from './posts/events.ts';
 
 /** What users can do. Snapshots keep sets in this order, so a new concern goes to the end. */
 const concerns = [account, follows, posts, blocks, reactions, reports] as const;

@@ -1,22 +1,26 @@
 import DataLoader from 'dataloader';
 import { visit, BREAK } from 'graphql';
 import type { GraphQLResolveInfo, OperationDefinitionNode } from 'graphql';
-import type { PostId } from './posts/ids.ts';
+import type { PostId } from './posts/events.ts';
 import type { UserId } from '../events/ids.ts';
 import { comparePositions, placeOf, positionOf } from '../events/position.ts';
 import type { Position } from '../events/position.ts';
-import type { Marks, PostRow, ProfileFilter, ReadModel, RelatedUserRow, Relation, UserList, UserRow } from './read-model.ts';
+import type { Marks } from './reactions/queries.ts';
+import type { PostRow, UserRow } from './rows.ts';
+import type { ProfileFilter } from './timelines/queries.ts';
+import type { ReadModel } from './read-model.ts';
+import type { RelatedUserRow, Relation, UserList } from './follows/queries.ts';
 import type { Page, PageRange } from '../projections/pages.ts';
-import type { WantedPost } from './posts/wanted-post.ts';
+import type { WantedPost } from './posts/queries.ts';
 import type { TimelinePages } from './timelines/pages.ts';
 import type { Connection } from '../gateway/connections.ts';
 import { limits } from '../limits.ts';
 import type { ProjectionName } from '../projections/projection.ts';
 import { apiError } from '../gateway/errors.ts';
 import { LiveFeed } from './timelines/pushes/live-feed.ts';
-import type { TrackerStore } from '../trackers/store.ts';
+import type { TrackerStore } from './trackers/store.ts';
 import type { GatewayContext, GatewayServices } from '../gateway/context.ts';
-import type { Source, SourceName } from '../trackers/message.ts';
+import type { Source, SourceName } from './trackers/message.ts';
 import type { ReadMarks } from './notifications/read-marks.ts';
 import { MachineRoom } from './machine-room/machine-room.ts';
 import type { Pictures } from './media/pictures.ts';
@@ -70,40 +74,40 @@ export class Loaders {
   }
 
   get users(): DataLoader<UserId, UserRow | null> {
-    return this.#once('users', () => new DataLoader((ids) => this.#readModel.usersById(ids)));
+    return this.once('users', () => new DataLoader((ids) => this.#readModel.usersById(ids)));
   }
 
   get posts(): DataLoader<PostId, PostRow | null> {
-    return this.#once('posts', () => new DataLoader((ids) => this.#readModel.postsById(ids.map((id) => ({ id, viewer: this.#viewerId })))));
+    return this.once('posts', () => new DataLoader((ids) => this.#readModel.postsById(ids.map((id) => ({ id, viewer: this.#viewerId })))));
   }
 
   /** Between the viewer and another user. Only with a session. */
   get relations(): DataLoader<UserId, Relation> {
-    return this.#once('relations', () => new DataLoader((others) => this.#readModel.relations(this.#viewer(), others)));
+    return this.once('relations', () => new DataLoader((others) => this.#readModel.relations(this.#viewer(), others)));
   }
 
   /** What the viewer did with a post. Only with a session. */
   get marks(): DataLoader<PostId, Marks> {
-    return this.#once('marks', () => new DataLoader((posts) => this.#readModel.marks(this.#viewer(), posts)));
+    return this.once('marks', () => new DataLoader((posts) => this.#readModel.marks(this.#viewer(), posts)));
   }
 
   get mentions(): DataLoader<PostId, UserRow[]> {
-    return this.#once('mentions', () => new DataLoader((posts) => this.#readModel.mentions(this.#viewerId, posts)));
+    return this.once('mentions', () => new DataLoader((posts) => this.#readModel.mentions(this.#viewerId, posts)));
   }
 
   /** Posts of users, by what else of their profile is wanted. `counts`: see `TimelinePages`. */
   profiles(filter: ProfileFilter, counts: boolean): PageLoader<UserId, Connection<PostRow>> {
-    return this.#once(`posts ${filter.replies} ${filter.reposts} ${counts}`, () =>
+    return this.once(`posts ${filter.replies} ${filter.reposts} ${counts}`, () =>
       createPageLoader((users, range) => this.#timelinePages.profiles(this.#viewerId, users, filter, range, counts)),
     );
   }
 
   get replies(): PageLoader<PostId, Page<PostRow>> {
-    return this.#once('replies', () => createPageLoader((posts, range) => this.#readModel.replies(this.#viewerId, posts, range)));
+    return this.once('replies', () => createPageLoader((posts, range) => this.#readModel.replies(this.#viewerId, posts, range)));
   }
 
   userLists(list: UserList): PageLoader<UserId | PostId, Page<RelatedUserRow>> {
-    return this.#once(list, () => createPageLoader((owners, range) => this.#readModel.userLists(this.#viewerId, list, owners, range)));
+    return this.once(list, () => createPageLoader((owners, range) => this.#readModel.userLists(this.#viewerId, list, owners, range)));
   }
 
   /** The read model has reached a position that a field needs. Forgets what other fields have read: it may be older. */
@@ -114,7 +118,8 @@ export class Loaders {
     this.#madeAt = position;
   }
 
-  #once<Loader>(name: string, make: () => Loader): Loader {
+  /** A loader that only one subject uses stands there, and is kept here by its name. */
+  once<Loader>(name: string, make: () => Loader): Loader {
     this.#made ??= new Map();
     if (!this.#made.has(name)) this.#made.set(name, make());
     return this.#made.get(name) as Loader;

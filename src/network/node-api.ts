@@ -1,11 +1,12 @@
 import { Kind } from 'graphql';
 import type { FragmentDefinitionNode, GraphQLResolveInfo, SelectionNode } from 'graphql';
-import { parsePostId } from './posts/ids.ts';
+import { parsePostId } from './posts/events.ts';
 import { parseRunId, parseUserId } from '../events/ids.ts';
-import type { NotificationRow, PostRow, UserRow } from './read-model.ts';
+import type { NotificationRow } from './notifications/queries.ts';
+import type { PostRow, UserRow } from './rows.ts';
 import type { ProjectionName } from '../projections/projection.ts';
 import type { RunRow } from '../projections/statistics/queries.ts';
-import type { KeptMessage, TrackerRow } from '../trackers/store.ts';
+import type { KeptMessage, TrackerRow } from './trackers/store.ts';
 import type { AtLeast, Context } from './context.ts';
 import { findTracked } from './trackers/find.ts';
 import { findNotification } from './notifications/api.ts';

@@ -1,6 +1,6 @@
 import type { Rejection } from '../actors/decider.ts';
 import { limits } from '../limits.ts';
-import { keywordLengthMax, keywordsMax } from '../trackers/matcher.ts';
+import { keywordLengthMax, keywordsMax } from './trackers/matcher.ts';
 import type { CommandId } from '../events/ids.ts';
 import type { Position } from '../events/position.ts';
 import { badUserInput } from '../gateway/errors.ts';

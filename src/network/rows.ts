@@ -1,12 +1,41 @@
 import type { Handle, LogId, UserId } from '../events/ids.ts';
-import type { PostId } from './posts/ids.ts';
+import type { PostId } from './posts/events.ts';
 import { positionOf } from '../events/position.ts';
 import type { Rows } from '../projections/pages.ts';
-import type { PostCounts, UserCounts } from './counts.ts';
-import type { PostRow, UserRow } from './read-model.ts';
 import type { CursorKind } from '../gateway/connections.ts';
 import { Edge } from '../gateway/connections.ts';
 import type { Picture } from './media/picture.ts';
+import type { Position } from '../events/position.ts';
+import { live } from './live-schema.ts';
+
+export interface UserRow extends UserCounts {
+  readonly id: UserId;
+  readonly handle: Handle;
+  readonly name: string;
+  readonly bio: string;
+  readonly avatar?: Picture | null;
+  readonly header?: Picture | null;
+  readonly createdAt: number;
+}
+
+export interface PostRow extends PostCounts {
+  readonly id: PostId;
+  readonly text: string;
+  readonly createdAt: number;
+  readonly position: Position;
+  readonly author: UserRow;
+  readonly inReplyTo: PostId | null;
+  /** Also of a parent that is gone. */
+  readonly parentAuthorId: UserId | null;
+  readonly contentWarning: string | null;
+  readonly sensitive: boolean;
+  /** BCP 47. */
+  readonly language: string | null;
+  readonly unlisted: boolean;
+  readonly media?: readonly Picture[];
+  /** Where it stands in the list that was read, if that is not the place of the post itself: it was reposted, liked or bookmarked there. */
+  readonly entry?: { readonly position: Position; readonly repostedBy: UserId | null };
+}
 
 // Counts and times come as text, like every 64-bit integer.
 
@@ -109,7 +138,7 @@ export interface EntryColumns extends PostColumns {
 /** Entries (place, post_id, reposted_by) as posts with their authors. */
 export const entryRows: Rows<EntryColumns, PostRow> = {
   columns: `entry.place, entry.reposted_by, ${postColumns}`,
-  from: 'entry join network4.posts post on post.id = entry.post_id join network4.users on users.id = post.author_id',
+  from: `entry join ${live}.posts post on post.id = entry.post_id join ${live}.users on users.id = post.author_id`,
   toRow(logId, found) {
     const post = postRow(logId, found);
     // Elsewhere than the post itself, where somebody reposted, liked or bookmarked it.
@@ -121,4 +150,23 @@ export const entryRows: Rows<EntryColumns, PostRow> = {
 /** The edge of a post, the same from a query and from a push. It stands where the post does, or where it was reposted, liked or bookmarked. */
 export function postEdge(kind: CursorKind, row: PostRow): Edge<PostRow> {
   return new Edge(kind, row.entry?.position ?? row.position, row.id, row);
+}
+
+// What others change of users and posts all the time.
+
+export interface UserCounts {
+  readonly postCount: number;
+  readonly followerCount: number;
+  readonly followingCount: number;
+}
+
+export interface PostCounts {
+  readonly replyCount: number;
+  readonly repostCount: number;
+  readonly likeCount: number;
+}
+
+export interface CountsOfPost {
+  readonly post: PostCounts;
+  readonly author: UserCounts;
 }

@@ -1,11 +1,10 @@
 import { projectionOf } from '../projections/tables/projection-of.ts';
 import { absences } from './accounts/absences.ts';
-import { blocks } from './blocks/table.ts';
+import { blocks, mutes } from './blocks/tables.ts';
 import { accountChanges, endedRelations, entries } from './timelines/changes-tables.ts';
 import { departuresOf } from './accounts/departures.ts';
-import { hashtags, mentions } from './posts/entities-tables.ts';
+import { hashtags, mentions, pictureUses, posts } from './posts/tables.ts';
 import { follows } from './follows/table.ts';
-import { mutes } from './blocks/mutes-table.ts';
 import { notifications } from './notifications/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
 import { replies } from './threads/table.ts';
@@ -16,7 +15,9 @@ import type { Projection } from '../projections/projection.ts';
 import { live, tablesVersion } from './live-schema.ts';
 import type { NonEmpty } from '../events/event-log.ts';
 import { statisticsProjection } from '../projections/statistics/projection.ts';
-import { pictureUses, posts } from './posts/table.ts';
+import { readMarksTable } from './notifications/read-marks.ts';
+import { trackerTables } from './trackers/tables.ts';
+import { uploadsTable } from './media/uploads.ts';
 
 const tables = [
   users,
@@ -55,3 +56,6 @@ export const networkProjection = projectionOf({
 export const projections: NonEmpty<Projection> = [networkProjection, statisticsProjection];
 
 export const projectionNames = projections.map(({ name }) => name);
+
+/** What is kept beside the sessions, and not built from the log. */
+export const keptTables = [readMarksTable, trackerTables, uploadsTable];

@@ -17,6 +17,7 @@ import type { Clock } from '../clock.ts';
 import type { CommandClient } from '../actors/command-client.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import type { DataDirectory } from '../disk/data-directory.ts';
+import type { KeptTables } from '../projections/migrate.ts';
 
 /** What runs on the machine: the network (`network.ts`), or something else. */
 export interface Application {
@@ -24,6 +25,7 @@ export interface Application {
   readonly decider: Decider;
   /** Its read models. Nodes tell each other the version of the first. */
   readonly projections: NonEmpty<Projection>;
+  readonly keptTables?: readonly KeptTables[];
   /** Starts what works beside the projections, on the nodes that have this role. */
   startWorkers?(ports: WorkerPorts, config: Config, stack: ShutdownStack): Promise<void>;
   /** Called only on gateways, while the other parts start: GraphQL takes longest to load. */

@@ -1,15 +1,16 @@
-import { createSources } from '../trackers/sources/sources.ts';
+import { createSources } from '../network/trackers/sources/sources.ts';
 import { eventTypes } from '../network/events.ts';
 import { decider } from '../network/commands.ts';
-import { startTrackerWorker } from '../trackers/worker.ts';
+import { startTrackerWorker } from '../network/trackers/worker.ts';
 import type { Application } from './application.ts';
-import { projections } from '../network/tables.ts';
+import { keptTables, projections } from '../network/tables.ts';
 
 /** The network, as the machine takes it. */
 export const network: Application = {
   eventTypes,
   decider,
   projections,
+  keptTables,
   async startWorkers(ports, config, stack) {
     const sourceOf = createSources(config.sources, ports);
     const trackers = startTrackerWorker({ ...ports, node: ports.nodeId, sourceOf, keepDays: config.keepDays });

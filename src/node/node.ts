@@ -139,13 +139,14 @@ export async function startNode(application: Application, config: Config, option
   return { ...node, url: gateway?.url };
 
   function readSidePorts() {
-    const onApplied = (events: number) => meters.count('eventsProjected', events);
+    const onApplied = meters.count.bind(meters, 'eventsProjected');
     const isClusterUpToDate = () => (membership.understood().tables ?? 0) >= projections[0].version;
     const { databaseConnections, natsUrl } = config;
     return {
       ...ports,
       roles,
       ...(options.beforeServing && { beforeServing: options.beforeServing }),
+      keptTables: application.keptTables ?? [],
       isAlone: natsUrl === undefined,
       databaseConnections,
       onApplied,

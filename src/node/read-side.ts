@@ -28,6 +28,7 @@ import { readProjectionStatuses } from '../projections/runner/statuses.ts';
 import type { ProjectionStatus } from '../projections/runner/statuses.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import type { Positions } from '../projections/runner/checkpoints.ts';
+import type { KeptTables } from '../projections/migrate.ts';
 
 /** A projection gives up a batch without an answer for this long. It holds thousands of rows, and a busy server may need some time. */
 const batchAnswerMs = 30_000;
@@ -51,6 +52,7 @@ export interface ReadSidePorts {
   readonly nodeId: string;
   readonly log: EventLog;
   readonly projections: readonly Projection[];
+  readonly keptTables?: readonly KeptTables[];
   readonly roles: readonly Role[];
   /** The most connections to PostgreSQL. */
   readonly databaseConnections: number;
@@ -71,11 +73,11 @@ export interface ReadSidePorts {
 
 /** Opens the database, brings it up to date, and runs the projections where that is this node's role. @throws {DatabaseUnavailable} with the cure. */
 export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts, stack: ShutdownStack): Promise<ReadSide> {
-  const { log, projections, roles, clock, logger } = ports;
+  const { log, projections, keptTables = [], roles, clock, logger } = ports;
   const share = shareConnections(ports);
   const database = await openDatabase(target, { logger, clock, poolSize: share.requests });
   stack.push('database', () => database.close());
-  await migrate(database).catch((cause: unknown) => {
+  await migrate(database, keptTables).catch((cause: unknown) => {
     throw 'url' in target ? explainAddress(cause) : cause;
   });
   // A replay is the cure of rows that are ahead, so a node that only runs jobs takes them.
@@ -93,7 +95,7 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   const running = roles.includes('projections')
     ? await startProjections(target, { ...ports, caughtUp, isAwaited, poolSize: share.projections }, stack)
     : [];
-  const restore = async () => roles.length > 0 && makeMissingTables(database, { projections, logId: log.id, logger });
+  const restore = async () => roles.length > 0 && makeMissingTables(database, { projections, keptTables, logId: log.id, logger });
   const watch = await watchDatabase({ database, clock, logger, caughtUp, projections: running, restore });
   stack.push('watch of the database', () => watch.stop());
   return { database, positions, caughtUp, projections, running };

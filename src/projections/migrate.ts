@@ -8,24 +8,34 @@ const folder = new URL('./migrations/', import.meta.url);
 const advisoryLock = 7_254_113_001;
 
 /**
- * Columns of `starling.sessions` that the first released version does not know, and passes over. So they are no migration: its nodes would refuse the
- * database, and a cluster could not be upgraded node by node.
+ * Tables that are kept beside the sessions, and not built from the log. This is the way to make all new ones: older nodes pass over them, while they would
+ * refuse a numbered migration. `sql` runs once for each `name`. It only adds, with `if not exists`, since earlier versions made some without a record.
  */
-const laterColumns = [
-  // Where the log stood when the session was opened; null for one that a node of the first version has opened.
-  'place bigint',
-  'device text',
-  // Milliseconds since the epoch; null until it is used some time after it was opened.
-  'last_used_at bigint',
-];
+export interface KeptTables {
+  readonly name: string;
+  readonly schema: string;
+  readonly sql: string;
+}
+
+const sessionDetails: KeptTables = {
+  name: 'details of sessions',
+  schema: 'starling',
+  sql: `alter table starling.sessions
+    -- Where the log stood when the session was opened; null for one that the first version has opened.
+    add column if not exists place bigint,
+    add column if not exists device text,
+    -- Milliseconds since the epoch; null until it is used some time after it was opened.
+    add column if not exists last_used_at bigint`,
+};
 
 /**
  * Brings the shared schema `starling` up to date, all or nothing, one process at a time.
  * @throws {Error} with the cure, when a newer Starling has been here, or when a migration is not the one that ran.
  */
-export async function migrate(database: Database): Promise<void> {
+export async function migrate(database: Database, kept: readonly KeptTables[] = []): Promise<void> {
   const ours = await readMigrations();
-  await database.transaction({}, async (session) => {
+  // A new index over many rows takes its time.
+  await database.transaction({ unlimited: true }, async (session) => {
     await session.query({ text: 'select pg_advisory_xact_lock($1)', values: [advisoryLock] });
     await session.query({ text: 'create schema if not exists starling' });
     await session.query({
@@ -53,18 +63,23 @@ export async function migrate(database: Database): Promise<void> {
         );
       }
     }
-    await addLaterColumns(session);
+    await addKept(session, [sessionDetails, ...kept]);
     if (newest < known) await giveToOwner(session, 'starling');
   });
 }
 
-/** Looks first: to alter a table waits for all who read it, and lets others wait. */
-async function addLaterColumns(session: Session): Promise<void> {
-  const found = await session.query({
-    text: `select from information_schema.columns where table_schema = 'starling' and table_name = 'sessions' and column_name = 'place'`,
+async function addKept(session: Session, kept: readonly KeptTables[]): Promise<void> {
+  await session.query({ text: 'create table if not exists starling.additions (name text primary key, schema text not null)' });
+  // A schema that somebody has dropped is made again.
+  const done = await session.query<{ name: string }>({
+    text: 'select name from starling.additions where to_regnamespace(schema) is not null',
   });
-  if (found.length > 0) return;
-  await session.query({ text: `alter table starling.sessions ${laterColumns.map((column) => `add column ${column}`).join(', ')}` });
+  for (const { name, schema, sql } of kept) {
+    if (done.some((addition) => addition.name === name)) continue;
+    await session.query({ text: sql });
+    await session.query({ text: 'insert into starling.additions values ($1, $2) on conflict do nothing', values: [name, schema] });
+    await giveToOwner(session, schema);
+  }
 }
 
 async function readMigrations(): Promise<{ number: number; name: string; checksum: string; sql: string }[]> {

@@ -3,7 +3,7 @@ import type { JetStreamClient, NatsConnection } from 'nats';
 import type { Membership } from '../../src/actors/cluster/members.ts';
 import type { CommandClient } from '../../src/actors/command-client.ts';
 import type { EventLog } from '../../src/events/event-log.ts';
-import type { PostId } from '../../src/network/posts/ids.ts';
+import type { PostId } from '../../src/network/posts/events.ts';
 import type { UserId } from '../../src/events/ids.ts';
 import type { Transport } from '../../src/transport/transport.ts';
 import { built } from './built.ts';
@@ -65,7 +65,7 @@ const handlers = {
       await built('random.js'),
       await built('logger.js'),
     ];
-    const { newPostId } = await built('network/posts/ids.js');
+    const { newPostId } = await built('network/posts/events.js');
     const { openJetStreamLog } = await built('events/jetstream/log.js');
     const { connectNats } = await built('transport/nats-transport.js');
     const { startMembership } = await built('actors/cluster/membership.js');

@@ -1,6 +1,6 @@
 import type { OwnNode } from '../../src/cli/run-node.ts';
 import type { Page } from '../../src/projections/pages.ts';
-import type { PostRow } from '../../src/network/read-model.ts';
+import type { PostRow } from '../../src/network/rows.ts';
 import type { UserId } from '../../src/events/ids.ts';
 import { built } from './built.ts';
 import { serveCalls, tellProgress } from './calls.ts';
@@ -151,7 +151,7 @@ const handlers = {
   /** Gives the constant gateway a page as long as pages are in the mean, so that both serialise as much. Returns how many entries that is. */
   async prepareConstantPage(): Promise<number> {
     const { database } = running().node.readSide!;
-    const { createReadModel } = await built('network/create-read-model.js');
+    const { createReadModel } = await built('network/read-model.js');
     const readModel = createReadModel(database, running().node.log.id);
     const users = await database.query<{ id: UserId }>({ text: 'select id from network4.users order by id limit 500' });
     const pages: Page<PostRow>[] = [];

@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import { LogCorrupt, LogUnavailable, PositionOfAnotherLog } from '../../src/events/event-log.ts';
 import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
-import type { PostId } from '../../src/network/posts/ids.ts';
+import type { PostId } from '../../src/network/posts/events.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import { journalFileName, logFileName, openLmdbLog, renewLogId } from '../../src/events/lmdb/log.ts';
 import type { LmdbEventLog } from '../../src/events/lmdb/log.ts';

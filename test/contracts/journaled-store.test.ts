@@ -7,7 +7,7 @@ import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable } from '../../src/even
 import type { StreamHead } from '../../src/events/event-log.ts';
 import type { EncodedCommit, LmdbStore } from '../../src/events/lmdb/store.ts';
 import type { LogId, StreamName } from '../../src/events/ids.ts';
-import type { PostId } from '../../src/network/posts/ids.ts';
+import type { PostId } from '../../src/network/posts/events.ts';
 import { frameAlignment, journalAreaBytes, openJournal, readJournal } from '../../src/events/lmdb/journal.ts';
 import type { Journal } from '../../src/events/lmdb/journal.ts';
 import {

@@ -2,7 +2,7 @@ import { cp, rm } from 'node:fs/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../src/clock.ts';
 import type { NewCommit } from '../../src/events/event-log.ts';
-import type { PostId } from '../../src/network/posts/ids.ts';
+import type { PostId } from '../../src/network/posts/events.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
 import { silentLogger } from '../../src/logger.ts';

@@ -3,7 +3,7 @@ import type { NatsConnection, StreamConfig } from 'nats';
 import { expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../../src/clock.ts';
 import type { EventLog, ExpectedVersion, NewCommit } from '../../src/events/event-log.ts';
-import type { PostId } from '../../src/network/posts/ids.ts';
+import type { PostId } from '../../src/network/posts/events.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
 import { silentLogger } from '../../src/logger.ts';

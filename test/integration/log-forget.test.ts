@@ -7,7 +7,7 @@ import { readCommits } from '../../src/cli/copy/read-commits.ts';
 import { openLmdbImport, openLmdbLog } from '../../src/events/lmdb/log.ts';
 import type { EventLog, RecordedCommit } from '../../src/events/event-log.ts';
 import type { CommandId, UserId } from '../../src/events/ids.ts';
-import type { PostId } from '../../src/network/posts/ids.ts';
+import type { PostId } from '../../src/network/posts/events.ts';
 import type { ReportId } from '../../src/network/reports/events.ts';
 import { userStreamOf } from '../../src/events/ids.ts';
 import { silentLogger } from '../../src/logger.ts';

@@ -12,7 +12,7 @@ import { eventTypes } from '../../src/network/events.ts';
 import { newestGeneration } from '../../src/events/codec.ts';
 import type { EventTypes } from '../../src/events/event-types.ts';
 import { newCommandId, parseHandle, userIdOf, userStreamOf } from '../../src/events/ids.ts';
-import { newPostId } from '../../src/network/posts/ids.ts';
+import { newPostId } from '../../src/network/posts/events.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
 import { limits } from '../../src/limits.ts';
 import { silentLogger } from '../../src/logger.ts';

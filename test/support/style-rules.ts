@@ -57,9 +57,8 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   meters: ['transport'],
   actors: ['events', 'meters', 'transport'],
   projections: ['events'],
-  trackers: ['events', 'network', 'projections'],
   gateway: ['actors', 'meters', 'projections', 'transport', 'events'],
-  network: ['actors', 'events', 'gateway', 'media', 'meters', 'projections', 'trackers', 'transport'],
+  network: ['actors', 'events', 'gateway', 'media', 'meters', 'projections', 'transport'],
 };
 
 const layering: Rule = {
@@ -115,7 +114,7 @@ const homes: Readonly<Record<string, RegExp>> = {
   mercurius: /^src\/gateway\/http\/graphql-route\.ts$/,
   'graphql-jit': /^src\/gateway\/graphql\/compiled-operations\.ts$/,
   'graphql-ws': /^src\/(?:gateway\/websocket\/protocol|cli\/load\/subscription|cli\/track\/public-posts)\.ts$/,
-  ws: /^src\/(?:gateway\/websocket\/websocket|cli\/load\/subscription|cli\/track\/public-posts|trackers\/sources\/web-socket)\.ts$/,
+  ws: /^src\/(?:gateway\/websocket\/websocket|cli\/load\/subscription|cli\/track\/public-posts|network\/trackers\/sources\/web-socket)\.ts$/,
   fastify: /^src\/(?:gateway\/http|network\/(?:media|site|rest))\/[\w-]+\.ts$/,
   '@fastify/proxy-addr': /^src\/gateway\/http\/asker\.ts$/,
   '@fastify/static': /^src\/network\/site\/routes\.ts$/,

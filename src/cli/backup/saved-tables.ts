@@ -1,6 +1,5 @@
 import type { FileHandle } from 'node:fs/promises';
 import type { Database, Session } from '../../projections/postgres/database.ts';
-import { createTrackerTables } from '../../trackers/tables.ts';
 
 // What is kept beside the sessions and not in the log: trackers with what they kept, up to where notifications were read, and whether registration is open. A backup has these
 // rows in the file of the sessions, each with the name of its table. A table that was never needed is not there.
@@ -42,8 +41,6 @@ export function isOfTable(line: string): boolean {
 
 /** Puts rows back, given in the order in which they were saved. */
 export async function loadTables(database: Database, lines: readonly string[]): Promise<void> {
-  await createTrackerTables(database);
-  await database.query({ text: 'create table if not exists starling.read_marks (user_id uuid primary key, place bigint not null)' });
   for (const { name } of tables) {
     const rows = lines
       .filter((line) => line.startsWith(`${beginning}"${name}"`))

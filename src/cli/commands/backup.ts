@@ -8,7 +8,7 @@ import type { LmdbEventLog } from '../../events/lmdb/log.ts';
 import { logFileName, openLmdbLog } from '../../events/lmdb/log.ts';
 import { formatPosition } from '../../events/position.ts';
 import type { Node } from '../../node/node.ts';
-import { forgetDeletedOwners } from '../../trackers/deleted-owners.ts';
+import { forgetDeletedOwners } from '../../network/trackers/deleted-owners.ts';
 import { assertReplaceable, pack, refuseToReplace } from '../backup/archive.ts';
 import { type Manifest, createManifest, formatFor, manifestName } from '../backup/manifest.ts';
 import { gatherBeside } from '../backup/partial.ts';

@@ -1,4 +1,4 @@
-import { parsePostId } from '../../network/posts/ids.ts';
+import { parsePostId } from '../../network/posts/events.ts';
 import { findAuthor } from '../../network/accounts/operator-queries.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';

@@ -3,7 +3,7 @@ import type { Handle } from '../../events/ids.ts';
 import { hashPassword } from '../../gateway/sessions/passwords.ts';
 import { isDeletedAccount, listAccounts, similarHandles } from '../../network/accounts/operator-queries.ts';
 import type { Command } from '../../actors/decider.ts';
-import { parseName } from '../../network/names.ts';
+import { parseName } from '../../network/accounts/names.ts';
 import type { Node } from '../../node/node.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandContext, CommandGroup, CommandModule } from '../command.ts';

@@ -3,7 +3,7 @@ import { eventTypes } from '../../network/events.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import type { ReportId, ReportMade } from '../../network/reports/events.ts';
 import { userStreamOf } from '../../events/ids.ts';
-import type { PostId } from '../../network/posts/ids.ts';
+import type { PostId } from '../../network/posts/events.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { JobContext } from '../control/server.ts';
 import { readCommits } from './read-commits.ts';

@@ -1,8 +1,8 @@
 import type { Command } from '../../actors/decider.ts';
 import type { CreatePost } from '../../network/posts/commands.ts';
-import { newPostId } from '../../network/posts/ids.ts';
+import { newPostId } from '../../network/posts/events.ts';
 import { parseHandle, userIdOf } from '../../events/ids.ts';
-import type { PostId } from '../../network/posts/ids.ts';
+import type { PostId } from '../../network/posts/events.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { Node } from '../../node/node.ts';
 import type { Random } from '../../random.ts';

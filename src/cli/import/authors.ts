@@ -1,7 +1,7 @@
 import { hash as hashOf } from 'node:crypto';
 import type { CommandId } from '../../events/ids.ts';
-import type { PostId } from '../../network/posts/ids.ts';
-import { parsePostId, timeOfUndatedPosts } from '../../network/posts/ids.ts';
+import type { PostId } from '../../network/posts/events.ts';
+import { parsePostId, timeOfUndatedPosts } from '../../network/posts/events.ts';
 import { seededRandom } from '../../random.ts';
 import type { Population } from './population.ts';
 import type { Post } from './posts-file.ts';

@@ -1,7 +1,7 @@
 import type { Wanted } from '../../actors/command-client.ts';
 import type { Command } from '../../actors/decider.ts';
 import type { CommandId, UserId } from '../../events/ids.ts';
-import type { PostId } from '../../network/posts/ids.ts';
+import type { PostId } from '../../network/posts/events.ts';
 import type { Progress } from '../control/protocol.ts';
 import { type AbsentUser, createAbsent } from './sending/absent.ts';
 import { createCommandIds, withAuthors } from './authors.ts';

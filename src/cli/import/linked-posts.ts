@@ -1,5 +1,4 @@
-import type { PostId } from '../../network/posts/ids.ts';
-import type { PostDetails } from '../../network/posts/events.ts';
+import type { PostDetails, PostId } from '../../network/posts/events.ts';
 import { type AuthoredPost, importedPostId } from './authors.ts';
 import { type FileUser, handleOf } from './users.ts';
 

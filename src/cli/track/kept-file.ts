@@ -1,6 +1,6 @@
 import { open } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
-import type { Message } from '../../trackers/message.ts';
+import type { Message } from '../../network/trackers/message.ts';
 import { UsageError } from '../terminal/arguments.ts';
 import { jsonDocument } from '../terminal/users-text.ts';
 

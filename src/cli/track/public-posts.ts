@@ -1,7 +1,7 @@
 import { createClient } from 'graphql-ws';
 import { WebSocket } from 'ws';
-import { BatchBuilder } from '../../trackers/message.ts';
-import type { Batch, Source } from '../../trackers/message.ts';
+import { BatchBuilder } from '../../network/trackers/message.ts';
+import type { Batch, Source } from '../../network/trackers/message.ts';
 import { createHttpClient } from '../load/http-client.ts';
 
 interface Pushed {

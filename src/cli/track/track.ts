@@ -1,8 +1,8 @@
 import { readConfig } from '../../config.ts';
-import { Matcher, keywordLengthMax, keywordsMax, parseKeywords } from '../../trackers/matcher.ts';
-import { StreamRefused } from '../../trackers/message.ts';
-import type { Batch, Message, Source } from '../../trackers/message.ts';
-import { openOutsideSource } from '../../trackers/sources/sources.ts';
+import { Matcher, keywordLengthMax, keywordsMax, parseKeywords } from '../../network/trackers/matcher.ts';
+import { StreamRefused } from '../../network/trackers/message.ts';
+import type { Batch, Message, Source } from '../../network/trackers/message.ts';
+import { openOutsideSource } from '../../network/trackers/sources/sources.ts';
 import type { CommandContext } from '../command.ts';
 import { checkReachable, readUrl } from '../load/target.ts';
 import { UsageError } from '../terminal/arguments.ts';

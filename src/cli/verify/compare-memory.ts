@@ -5,7 +5,7 @@ import { readHomeTimeline } from '../../network/timelines/home.ts';
 import { readPublicTimeline, readUserTimelines } from '../../network/timelines/queries.ts';
 import { placeText } from '../../events/position.ts';
 import type { Page } from '../../projections/pages.ts';
-import type { PostRow } from '../../network/read-model.ts';
+import type { PostRow } from '../../network/rows.ts';
 import type { Comparing } from './compare-tables.ts';
 import type { Viewer } from './sample.ts';
 import { homeIn, profileIn, publicIn } from '../../network/timelines/pages.ts';

@@ -1,5 +1,5 @@
 import type { LogId, UserId } from '../../events/ids.ts';
-import type { PostId } from '../../network/posts/ids.ts';
+import type { PostId } from '../../network/posts/events.ts';
 import { comparePositions, placeOf } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { limits } from '../../limits.ts';
@@ -12,6 +12,7 @@ import { compareMemory } from './compare-memory.ts';
 import type { Comparing } from './compare-tables.ts';
 import { drawViewers } from './sample.ts';
 import type { Sample, Viewer } from './sample.ts';
+import { networkProjection } from '../../network/tables.ts';
 
 const firstPage = { take: 'first', count: limits.pageSizeMax } as const;
 
@@ -31,7 +32,11 @@ export async function compareQueries(comparing: Comparing, sample: Sample): Prom
     await compareLists(comparing, viewer, viewers[(index + 1) % viewers.length]!.id);
     report({ phase: 'timelines and lists', done: index + 1, total: viewers.length, unit: 'users' });
   }
-  findings.looked('home timelines', { users: viewers.length, 'of users': await count(rebuilt, 'network4.users'), entries });
+  findings.looked('home timelines', {
+    users: viewers.length,
+    'of users': await count(rebuilt, `${networkProjection.schema}.users`),
+    entries,
+  });
   findings.looked('notifications', { users: viewers.length, entries: notifications });
   await compareSearch(comparing);
   await compareMemory(comparing, viewers);
@@ -85,22 +90,24 @@ async function compareNotifications({ live, rebuilt, log, findings }: Comparing,
 async function compareLists({ live, rebuilt, log, findings }: Comparing, viewer: Viewer, owner: UserId): Promise<void> {
   const ids = async (text: string, ...values: unknown[]) =>
     (await rebuilt.query<{ id: string }>({ name: text, text, values })).map(({ id }) => id);
-  const [post] = await ids('select id from network4.posts where author_id = $1 order by like_count desc, place limit 1', owner);
-  const blocks =
-    'select blocked as id from network4.blocks where blocker = $1 union select blocker from network4.blocks where blocked = $1';
+  const [post] = await ids(
+    `select id from ${networkProjection.schema}.posts where author_id = $1 order by like_count desc, place limit 1`,
+    owner,
+  );
+  const blocks = `select blocked as id from ${networkProjection.schema}.blocks where blocker = $1 union select blocker from ${networkProjection.schema}.blocks where blocked = $1`;
   const hidden = await ids(blocks, viewer.id);
   const lists = [
-    ['followers', owner, 'follower from network4.follows where followee'],
-    ['following', owner, 'followee from network4.follows where follower'],
-    ['muted', viewer.id, 'muted from network4.mutes where muter'],
-    ['blocked', viewer.id, 'blocked from network4.blocks where blocker'],
-    ['likedBy', post, 'user_id from network4.likes where post_id'],
-    ['repostedBy', post, 'user_id from network4.reposts where post_id'],
+    ['followers', owner, `follower from ${networkProjection.schema}.follows where followee`],
+    ['following', owner, `followee from ${networkProjection.schema}.follows where follower`],
+    ['muted', viewer.id, `muted from ${networkProjection.schema}.mutes where muter`],
+    ['blocked', viewer.id, `blocked from ${networkProjection.schema}.blocks where blocker`],
+    ['likedBy', post, `user_id from ${networkProjection.schema}.likes where post_id`],
+    ['repostedBy', post, `user_id from ${networkProjection.schema}.reposts where post_id`],
   ] as const;
   for (const [list, of, people] of lists) {
     if (of === undefined) continue;
     const text = `select who || ' ' || since as id from (select place, ${people} = $1) listed (since, who)
-      join network4.users on users.id = who left join network4.absences on user_id = who
+      join ${networkProjection.schema}.users on users.id = who left join ${networkProjection.schema}.absences on user_id = who
       where state is null and who <> all($2) order by since desc limit ${firstPage.count}`;
     const expected = hidden.includes(of) ? [] : await ids(text, of, list === 'blocked' ? [] : hidden);
     const [page] = await readUserLists(live, log.id, viewer.id, list, [of as UserId | PostId], firstPage);
@@ -112,8 +119,13 @@ async function compareLists({ live, rebuilt, log, findings }: Comparing, viewer:
 
 async function compareSearch({ live, rebuilt, findings }: Comparing): Promise<void> {
   const indexes = [
-    ['posts', 'network4.post_words', 'words', 'words @> $1::text[]'],
-    ['people', 'network4.user_words', 'handle_words || name_words', `${wordsOfUser} @@ array_to_tsvector($1::text[])::text::tsquery`],
+    ['posts', `${networkProjection.schema}.post_words`, 'words', 'words @> $1::text[]'],
+    [
+      'people',
+      `${networkProjection.schema}.user_words`,
+      'handle_words || name_words',
+      `${wordsOfUser} @@ array_to_tsvector($1::text[])::text::tsquery`,
+    ],
   ] as const;
   let searched = 0;
   for (const [what, table, words, matches] of indexes) {

@@ -1,6 +1,6 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import { runsStream, userIdOf, userOfStream } from '../../events/ids.ts';
-import type { PostId } from '../../network/posts/ids.ts';
+import type { PostId } from '../../network/posts/events.ts';
 import type { ReportId } from '../../network/reports/events.ts';
 import type { RunId, StreamName, UserId } from '../../events/ids.ts';
 import type { DomainEvent, UserEvent } from '../../events/event-types.ts';

@@ -1,7 +1,7 @@
 import type { EventLog } from '../../events/event-log.ts';
 import { userIdOf, userOfStream } from '../../events/ids.ts';
 import type { Handle, UserId } from '../../events/ids.ts';
-import type { PostId } from '../../network/posts/ids.ts';
+import type { PostId } from '../../network/posts/events.ts';
 import { comparePositions, placeOf, placeOfEvent, positionOf } from '../../events/position.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import { entitiesOf } from '../../words/entities.ts';

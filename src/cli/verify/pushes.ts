@@ -1,7 +1,7 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import { userOfStream } from '../../events/ids.ts';
 import type { LogId, UserId } from '../../events/ids.ts';
-import type { PostId } from '../../network/posts/ids.ts';
+import type { PostId } from '../../network/posts/events.ts';
 import { comparePositions } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import type { Findings } from './findings.ts';

@@ -1,9 +1,9 @@
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { parseCommandId, parseHandle, parseUserId, userIdOf } from '../../events/ids.ts';
-import { parsePostId } from '../../network/posts/ids.ts';
+import { parsePostId } from '../../network/posts/events.ts';
 import type { CommandId, LogId, UserId } from '../../events/ids.ts';
-import type { PostId } from '../../network/posts/ids.ts';
+import type { PostId } from '../../network/posts/events.ts';
 import { parsePosition } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { parseCursor } from '../../gateway/connections.ts';

@@ -1,6 +1,7 @@
 import type { Handle, UserId } from '../../events/ids.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { seededRandom } from '../../random.ts';
+import { networkProjection } from '../../network/tables.ts';
 
 export interface Sample {
   /** How many users, at the most. */
@@ -15,7 +16,7 @@ export interface Viewer {
 
 /** Of those who are neither suspended nor deleted. The same seed draws the same users. */
 export async function drawViewers(session: Session, { users, seed }: Sample): Promise<Viewer[]> {
-  const text = 'select id, handle from network4.users where not exists (select from network4.absences where user_id = id) order by id';
+  const text = `select id, handle from ${networkProjection.schema}.users where not exists (select from ${networkProjection.schema}.absences where user_id = id) order by id`;
   const all = await session.query<Viewer>({ text });
   if (all.length <= users) return all;
   const random = seededRandom(seed);

@@ -2,7 +2,7 @@ import { userIdOf } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
 import { placeText } from '../../events/position.ts';
 import type { Context } from '../context.ts';
-import { parseBio, parseName, readHandle } from '../names.ts';
+import { parseBio, parseName, readHandle } from './names.ts';
 import { loadOrWait, waitForAtLeast, waitForPosition } from '../context.ts';
 import { checkStorable, payloadOf, refused } from '../payloads.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';

@@ -1,9 +1,9 @@
 import type { Handle } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
-import type { Credentials } from './credentials.ts';
+import type { Credentials } from './queries.ts';
 import type { Context, NetworkServices } from '../context.ts';
 import { apiError } from '../../gateway/errors.ts';
-import { readHandle } from '../names.ts';
+import { readHandle } from './names.ts';
 import type { Attempt } from '../../gateway/attempts/attempt-limits.ts';
 
 /** Longer than any handle: it is looked up like one, and nobody has it. */

@@ -1,5 +1,5 @@
 import type { UserEvent } from '../../events/event-types.ts';
-import type { PostId } from '../posts/ids.ts';
+import type { PostId } from '../posts/events.ts';
 import type { UserId } from '../../events/ids.ts';
 import { inSchema } from '../../projections/tables/table-sql.ts';
 import type { CleanUp } from '../../projections/projection.ts';

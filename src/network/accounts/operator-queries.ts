@@ -1,6 +1,7 @@
 import type { Handle, UserId } from '../../events/ids.ts';
-import type { PostId } from '../posts/ids.ts';
+import type { PostId } from '../posts/events.ts';
 import type { Session } from '../../projections/postgres/database.ts';
+import { live } from '../live-schema.ts';
 
 // What operators read, on the command line: everything, whoever is hidden from whom.
 
@@ -26,7 +27,7 @@ export interface AccountFilter {
 }
 
 /** A suspended user has a row in `absences`, and a deleted one too. */
-const everybody = 'network4.users left join network4.absences on user_id = id';
+const everybody = `${live}.users left join ${live}.absences on user_id = id`;
 const isSuspended = "state = 'suspended'";
 const isNotDeleted = `(state is null or ${isSuspended})`;
 /** A range of the index by handles. No character of a handle comes after "z". */
@@ -38,7 +39,7 @@ export async function listAccounts(
   { prefix, onlySuspended, newest, after, count }: AccountFilter,
 ): Promise<{ readonly accounts: readonly AccountRow[]; readonly total: number }> {
   const chosen = `from ${everybody} where ${begins('$1::text')} and ${onlySuspended ? isSuspended : isNotDeleted}`;
-  const beyond = newest ? 'users.place < (select place from network4.users where handle = $2)' : 'handle > $2';
+  const beyond = newest ? `users.place < (select place from ${live}.users where handle = $2)` : 'handle > $2';
   // A float8 arrives as a number, a bigint as text.
   const accounts = await session.query<AccountRow>({
     text: `select id, handle, name, created_at::float8 as "createdAt", post_count::float8 as posts,
@@ -47,11 +48,11 @@ export async function listAccounts(
     values: [prefix, after, count],
   });
   const ofAway = (states: string) =>
-    `(select count(*) from network4.absences join network4.users on id = user_id where ${begins('$1::text')} and ${states})`;
+    `(select count(*) from ${live}.absences join ${live}.users on id = user_id where ${begins('$1::text')} and ${states})`;
   // To count all who are there one by one would take seconds for a million.
   const total = onlySuspended
     ? ofAway(isSuspended)
-    : `(select count(*) from network4.users where ${begins('$1::text')}) - ${ofAway(`not (${isSuspended})`)}`;
+    : `(select count(*) from ${live}.users where ${begins('$1::text')}) - ${ofAway(`not (${isSuspended})`)}`;
   const [all] = await session.query<{ total: string }>({ text: `select ${total} as total`, values: [prefix] });
   return { accounts, total: Number(all!.total) };
 }
@@ -74,6 +75,6 @@ export async function similarHandles(session: Session, typed: string, count: num
 }
 
 export async function findAuthor(session: Session, post: PostId): Promise<{ readonly id: UserId; readonly handle: Handle } | undefined> {
-  const text = 'select users.id, handle from network4.posts join network4.users on users.id = author_id where posts.id = $1';
+  const text = `select users.id, handle from ${live}.posts join ${live}.users on users.id = author_id where posts.id = $1`;
   return (await session.query<{ id: UserId; handle: Handle }>({ text, values: [post] }))[0];
 }

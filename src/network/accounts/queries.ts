@@ -1,18 +1,26 @@
 import type { Handle, UserId } from '../../events/ids.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { Credentials } from './credentials.ts';
-import type { UserRow } from '../read-model.ts';
+import type { UserColumns, UserRow } from '../rows.ts';
 import { isAway } from '../blocks/hidden.ts';
 import { userColumns, userRow } from '../rows.ts';
-import type { UserColumns } from '../rows.ts';
+import { live } from '../live-schema.ts';
+
+/** What a log-in needs to know of a user. */
+export interface Credentials {
+  readonly userId: UserId;
+  readonly passwordHash: string;
+  /** A place of the log: sessions that were opened before it have ended. */
+  readonly sessionsFrom: string;
+  readonly suspended: boolean;
+}
 
 /** In the order asked for; null for who is not there. */
 export async function findUsersById(session: Session, ids: readonly UserId[]): Promise<(UserRow | null)[]> {
   if (ids.length === 0) return [];
   const found = await session.query<UserColumns>({
     name: 'users-by-id',
-    text: `select ${userColumns} from network4.users where id = any($1::uuid[]) and not ${isAway('users.id')}`,
+    text: `select ${userColumns} from ${live}.users where id = any($1::uuid[]) and not ${isAway('users.id')}`,
     values: [plainArray(ids)],
   });
   const byId = new Map(found.map((columns) => [columns.user_id, userRow(columns)]));
@@ -22,7 +30,7 @@ export async function findUsersById(session: Session, ids: readonly UserId[]): P
 export async function findUserByHandle(session: Session, handle: Handle): Promise<UserRow | null> {
   const [found] = await session.query<UserColumns>({
     name: 'user-by-handle',
-    text: `select ${userColumns} from network4.users where handle = $1 and not ${isAway('users.id')}`,
+    text: `select ${userColumns} from ${live}.users where handle = $1 and not ${isAway('users.id')}`,
     values: [handle],
   });
   return found ? userRow(found) : null;
@@ -33,7 +41,7 @@ export async function findCredentials(session: Session, handle: Handle): Promise
   const [found] = await session.query<{ id: UserId; password_hash: string; sessions_from: string; suspended: boolean }>({
     name: 'credentials',
     text: `select id, password_hash, sessions_from, state is not null as suspended
-      from network4.users left join network4.absences on user_id = id where handle = $1 and coalesce(state, 'suspended') = 'suspended'`,
+      from ${live}.users left join ${live}.absences on user_id = id where handle = $1 and coalesce(state, 'suspended') = 'suspended'`,
     values: [handle],
   });
   return found

@@ -1,12 +1,13 @@
 import { userIdOf } from '../../events/ids.ts';
-import type { PostId } from '../posts/ids.ts';
+import type { PostId } from '../posts/events.ts';
 import type { UserId } from '../../events/ids.ts';
-import type { UserList, UserRow } from '../read-model.ts';
+import type { UserList } from '../follows/queries.ts';
+import type { UserRow } from '../rows.ts';
 import { Edge, connectionOf, pageRange } from '../../gateway/connections.ts';
 import type { CursorKind, PageArguments } from '../../gateway/connections.ts';
 import type { AtLeast, Context } from '../context.ts';
 import { apiError } from '../../gateway/errors.ts';
-import { readHandle } from '../names.ts';
+import { readHandle } from './names.ts';
 import { loadViewer, waitForAtLeast } from '../context.ts';
 
 export const users = {

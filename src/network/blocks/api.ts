@@ -1,9 +1,10 @@
 import type { Command } from '../../actors/decider.ts';
 import type { UserId } from '../../events/ids.ts';
-import type { UserList, UserRow } from '../read-model.ts';
+import type { UserList } from '../follows/queries.ts';
+import type { UserRow } from '../rows.ts';
 import type { PageArguments } from '../../gateway/connections.ts';
 import type { AtLeast, Context } from '../context.ts';
-import { findOther } from '../find-other.ts';
+import { findOther } from '../accounts/names.ts';
 import { waitForAtLeast } from '../context.ts';
 import { payloadOf, refused } from '../payloads.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';

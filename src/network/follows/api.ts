@@ -1,9 +1,9 @@
 import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
-import type { UserRow } from '../read-model.ts';
+import type { UserRow } from '../rows.ts';
 import type { PageArguments } from '../../gateway/connections.ts';
 import type { Context } from '../context.ts';
-import { findOther } from '../find-other.ts';
+import { findOther } from '../accounts/names.ts';
 import { waitForAtLeast } from '../context.ts';
 import { payloadOf, refused } from '../payloads.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';

@@ -1,15 +1,34 @@
 import type { LogId, UserId } from '../../events/ids.ts';
-import type { PostId } from '../posts/ids.ts';
+import type { PostId } from '../posts/events.ts';
 import { positionOf } from '../../events/position.ts';
 import { readPages } from '../../projections/pages.ts';
 import type { List, Page, PageRange, Rows } from '../../projections/pages.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { RelatedUserRow, Relation, UserList } from '../read-model.ts';
 import { isAway, isBlocked } from '../blocks/hidden.ts';
 import { userColumns, userRow } from '../rows.ts';
-import type { UserColumns } from '../rows.ts';
+import type { UserColumns, UserRow } from '../rows.ts';
 import { live } from '../live-schema.ts';
+import type { Position } from '../../events/position.ts';
+
+/** Lists of users that a user or a post has. */
+export type UserList = 'followers' | 'following' | 'likedBy' | 'repostedBy' | 'blocked' | 'muted';
+
+/** A user in such a list. `position` and `relatedAt` are those of the event that brought the user there; of blocks and mutes no time is kept. */
+export interface RelatedUserRow {
+  readonly user: UserRow;
+  readonly relatedAt: number | null;
+  readonly position: Position;
+}
+
+/** How one user stands to another. */
+export interface Relation {
+  readonly follows: boolean;
+  readonly followedBy: boolean;
+  readonly blocks: boolean;
+  readonly blockedBy: boolean;
+  readonly mutes: boolean;
+}
 
 /**
  * `own`: the column that says whose list it is. Whom `$4` blocks, or is blocked by, is left out, and shows nobody either. The list of blocks is for its
@@ -25,7 +44,7 @@ function listOf(name: UserList, table: string, own: string, column: string, at =
     name,
     schema: live,
     entries: (condition) =>
-      `select ${other} as other, place, ${at} as related_at from network4.${table} where ${own} = owner.id ${shown} and ${condition}`,
+      `select ${other} as other, place, ${at} as related_at from ${live}.${table} where ${own} = owner.id ${shown} and ${condition}`,
   };
 }
 
@@ -40,7 +59,7 @@ const lists: { readonly [Name in UserList]: List } = {
 
 const relatedRows: Rows<UserColumns & { readonly related_at: string | null }, RelatedUserRow> = {
   columns: `page.place, page.related_at, ${userColumns}`,
-  from: 'page join network4.users on users.id = page.other',
+  from: `page join ${live}.users on users.id = page.other`,
   toRow: (logId, found) => ({
     user: userRow(found),
     relatedAt: found.related_at === null ? null : Number(found.related_at),
@@ -67,11 +86,11 @@ export async function findRelations(session: Session, viewer: UserId, others: re
     name: 'relations',
     text: `
       select
-        exists (select from network4.follows where follower = $1 and followee = other.id) as follows,
-        exists (select from network4.follows where follower = other.id and followee = $1) as followed_by,
-        exists (select from network4.blocks where blocker = $1 and blocked = other.id) as blocks,
-        exists (select from network4.blocks where blocker = other.id and blocked = $1) as blocked_by,
-        exists (select from network4.mutes where muter = $1 and muted = other.id) as mutes
+        exists (select from ${live}.follows where follower = $1 and followee = other.id) as follows,
+        exists (select from ${live}.follows where follower = other.id and followee = $1) as followed_by,
+        exists (select from ${live}.blocks where blocker = $1 and blocked = other.id) as blocks,
+        exists (select from ${live}.blocks where blocker = other.id and blocked = $1) as blocked_by,
+        exists (select from ${live}.mutes where muter = $1 and muted = other.id) as mutes
       from unnest($2::uuid[]) with ordinality as other (id, number) order by other.number`,
     values: [viewer, plainArray(others)],
   });

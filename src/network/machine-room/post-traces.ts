@@ -1,5 +1,5 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
-import type { PostId } from '../posts/ids.ts';
+import type { PostId } from '../posts/events.ts';
 
 /** What became of one post, in milliseconds since the epoch. */
 export interface PostTrace {

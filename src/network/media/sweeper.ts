@@ -10,6 +10,7 @@ import type { Database, Session } from '../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../projections/runner/caught-up.ts';
 import type { Pictures } from './pictures.ts';
 import { newLease, wasUsed } from './uploads.ts';
+import { live } from '../live-schema.ts';
 
 // Deletes the files that nothing shows. A post may be on its way to the log, or from there to the read model. So:
 //
@@ -71,14 +72,12 @@ export async function sweep(
   const [noted] = await database.query<{ now: string }>({ text: 'select now()::text' });
   const end = (await log.tail())?.position;
   if (end === undefined || !(await caughtUp.waitFor(['network'], end, limits.caughtUpTimeoutMs, true))) return;
-  const spared = await pictures.uploads.withTable(() =>
-    database.transaction({ unlimited: true }, async (session) => {
-      // Two sweepers could lock rows in different orders.
-      await session.query({ text: `select pg_advisory_xact_lock(hashtext('starling.sweeper'))` });
-      await followUses(session);
-      return mark(session, noted!.now, placeText(end), sweepMax);
-    }),
-  );
+  const spared = await database.transaction({ unlimited: true }, async (session) => {
+    // Two sweepers could lock rows in different orders.
+    await session.query({ text: `select pg_advisory_xact_lock(hashtext('starling.sweeper'))` });
+    await followUses(session);
+    return mark(session, noted!.now, placeText(end), sweepMax);
+  });
   metrics.mediaSpared.set(spared);
   if (spared > 0)
     logger.warn(
@@ -88,14 +87,14 @@ export async function sweep(
   await deleteMarked(ports, pictures.storage.store, signal);
 }
 
-const isInUse = 'exists (select from network4.picture_uses where picture_uses.id = uploads.id and ended is null)';
+const isInUse = `exists (select from ${live}.picture_uses where picture_uses.id = uploads.id and ended is null)`;
 
 /** What falls out of use gets one more lease, for who deletes a post to write it again. None of this shortens a picture's life. */
 async function followUses(session: Session): Promise<void> {
   const statements = [
     // After PostgreSQL was lost, the log still knows these.
     `insert into starling.uploads (id, owner, purpose, state)
-      select id, owner, purpose, 'claimed' from network4.picture_uses
+      select id, owner, purpose, 'claimed' from ${live}.picture_uses
       where ended is null and not exists (select from starling.uploads where uploads.id = picture_uses.id) on conflict do nothing`,
     `update starling.uploads set lease_ends = null, state = 'claimed' where lease_ends is not null and state <> 'going' and ${isInUse}`,
     `update starling.uploads set lease_ends = ${newLease} where lease_ends is null and not ${isInUse}`,
@@ -113,7 +112,7 @@ async function mark(session: Session, noted: string, end: string, doubtfulMax: n
       with unused as (
         select id, state = 'claimed' and not ${wasUsed} as doubtful from starling.uploads
         where lease_ends < $1 and state <> 'going' and not ${isInUse}
-          and (select place from starling.checkpoints where projection = 'network4') >= $2
+          and (select place from starling.checkpoints where projection = '${live}') >= $2
       ), spared as (
         select id from unused
         where doubtful and (select count(*) from unused where doubtful) > greatest($3, (select count(*) / 100 from starling.uploads))

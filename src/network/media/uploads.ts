@@ -3,15 +3,19 @@ import { limits } from '../../limits.ts';
 import type { Encoded } from '../../media/picture.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import { whenMade } from '../../projections/postgres/made-tables.ts';
 import { isAway } from '../blocks/hidden.ts';
 import type { Picture, Purpose } from './picture.ts';
+import { live } from '../live-schema.ts';
+import type { KeptTables } from '../../projections/migrate.ts';
 
 /**
  * A row for each picture that may have files. It is kept beside the sessions: an upload is nothing that happened to anybody else.
  * Leases go by the clock of PostgreSQL, since those of nodes may differ.
  */
-export const uploadsTable = `
+export const uploadsTable: KeptTables = {
+  name: 'uploads',
+  schema: 'starling',
+  sql: `
   create table if not exists starling.uploads (
     id text collate "C" primary key,
     owner uuid not null,
@@ -24,12 +28,13 @@ export const uploadsTable = `
     picture text,
     files text
   );
-  create index if not exists uploads_leased on starling.uploads (owner) where lease_ends is not null`;
+  create index if not exists uploads_leased on starling.uploads (owner) where lease_ends is not null`,
+};
 
 /** SQL of the end of a lease that begins now. */
 export const newLease = `now() + interval '${limits.uploadLeaseMs} milliseconds'`;
 /** SQL over a row of `uploads`: has a post or a profile ever shown it? */
-export const wasUsed = 'exists (select from network4.picture_uses where picture_uses.id = uploads.id)';
+export const wasUsed = `exists (select from ${live}.picture_uses where picture_uses.id = uploads.id)`;
 
 /** Who gets the files: everybody, or who has a signed link. `claimed`: the same, but a post with it may be on its way to the read model. */
 export type Access = 'public' | 'signed' | 'claimed' | 'none';
@@ -37,16 +42,9 @@ export type Access = 'public' | 'signed' | 'claimed' | 'none';
 export type Uploads = ReturnType<typeof createUploads>;
 
 export function createUploads(database: Database) {
-  // Two that make a table at the same time would collide.
-  const make = `do $$ begin if to_regclass('starling.uploads') is null then
-    perform pg_advisory_xact_lock(hashtext('starling.uploads')); ${uploadsTable}; end if; end $$`;
-  const withTable = whenMade(() => database.query({ text: make }));
-  const query = <Row extends object>(name: string, text: string, ...values: unknown[]) =>
-    withTable(() => database.query<Row>({ name, text, values }));
+  const query = <Row extends object>(name: string, text: string, ...values: unknown[]) => database.query<Row>({ name, text, values });
 
   return {
-    withTable,
-
     async add(owner: UserId, purpose: Purpose, picture: Picture, files: Encoded['files']): Promise<void> {
       const insert = `insert into starling.uploads values ($1, $2, $3, 'new', ${newLease}, $4, $5)`;
       await query('add-upload', insert, picture.id, owner, purpose, JSON.stringify(picture), JSON.stringify(files));
@@ -74,7 +72,7 @@ export function createUploads(database: Database) {
     async accessTo(ids: readonly string[]): Promise<Access[]> {
       const select = `select coalesce(
           (select case when ended is not null or ${isAway('uses.owner')} then 'none' when open then 'public' else 'signed' end
-            from network4.picture_uses uses where uses.id = wanted.id order by ended is null desc, open desc limit 1),
+            from ${live}.picture_uses uses where uses.id = wanted.id order by ended is null desc, open desc limit 1),
           (select case state when 'new' then 'signed' when 'claimed' then 'claimed' end
             from starling.uploads where uploads.id = wanted.id and not ${isAway('uploads.owner')}),
           'none') as access

@@ -1,5 +1,5 @@
 import { comparePositions, numberOf, placeOf, positionOf } from '../../events/position.ts';
-import type { NotificationRow } from '../read-model.ts';
+import type { NotificationRow } from './queries.ts';
 import { connectionOf, pageRange, parseCursor, startOf } from '../../gateway/connections.ts';
 import { notificationEdge } from './queries.ts';
 import type { PageArguments, Since } from '../../gateway/connections.ts';

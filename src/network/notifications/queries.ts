@@ -1,18 +1,40 @@
 import type { LogId, UserId } from '../../events/ids.ts';
-import type { PostId } from '../posts/ids.ts';
+import type { PostId } from '../posts/events.ts';
 import { placeText, positionOf, positionOrNull } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { readPage } from '../../projections/pages.ts';
 import type { List, Page, PageRange, Rows } from '../../projections/pages.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { MaybeNotified, NotificationKind, NotificationRow, NotificationsAsOf } from '../read-model.ts';
 import { hiddenFrom, isInHidden, isAway, isHidden } from '../blocks/hidden.ts';
 import type { UserSql } from '../blocks/hidden.ts';
 import { userColumns, userRow } from '../rows.ts';
-import type { UserColumns } from '../rows.ts';
+import type { UserColumns, UserRow } from '../rows.ts';
 import { live } from '../live-schema.ts';
 import { Edge } from '../../gateway/connections.ts';
+
+export type NotificationKind = 'FOLLOW' | 'MENTION' | 'REPLY' | 'REPOST' | 'LIKE';
+
+export interface NotificationRow {
+  readonly recipient: UserId;
+  readonly kind: NotificationKind;
+  readonly actor: UserRow;
+  /** What it is about; null for a follow. */
+  readonly postId: PostId | null;
+  readonly createdAt: number;
+  readonly position: Position;
+}
+
+/** One user may be told of the event at a position. */
+export interface MaybeNotified {
+  readonly recipient: UserId;
+  readonly position: Position;
+}
+
+export interface NotificationsAsOf {
+  readonly position: Position | null;
+  readonly notifications: readonly (NotificationRow | null)[];
+}
 
 /**
  * What others did that concerns the recipient, and where the recipient is mentioned. `recipient`: SQL of a user's id. `hides`: SQL of a boolean, for SQL of
@@ -20,17 +42,17 @@ import { Edge } from '../../gateway/connections.ts';
  */
 const events = (recipient: string, hides: (other: UserSql) => string, condition: string): string => `
   select * from (
-    (select place, kind, actor, case kind when 'FOLLOW' then null else about end as post_id, notified_at from network4.notifications
+    (select place, kind, actor, case kind when 'FOLLOW' then null else about end as post_id, notified_at from ${live}.notifications
       where recipient = ${recipient} and not undone and not ${hides('notifications.actor')} and ${condition})
     union all
     (select mentions.place, 'MENTION', posts.author_id, posts.id, posts.created_at
-      from (select place, post_id from network4.mentions
-        where handle = (select handle from network4.users where id = ${recipient})
+      from (select place, post_id from ${live}.mentions
+        where handle = (select handle from ${live}.users where id = ${recipient})
           -- Not in one's own post; and an answer that also mentions its receiver is an answer.
-          and exists (select from network4.posts where posts.id = post_id and author_id <> ${recipient}
+          and exists (select from ${live}.posts where posts.id = post_id and author_id <> ${recipient}
             and parent_author_id is distinct from ${recipient} and not ${hides('posts.author_id')})
           and ${condition}) mentions
-      join network4.posts on posts.id = mentions.post_id)
+      join ${live}.posts on posts.id = mentions.post_id)
   ) events where ${condition}`;
 
 /** Of the recipient `$3`. */
@@ -53,7 +75,7 @@ const columnsOf = (recipient: string): string => `
 
 const rows: Rows<Columns, NotificationRow> = {
   columns: columnsOf('$3::uuid'),
-  from: 'join network4.users on users.id = page.actor',
+  from: `join ${live}.users on users.id = page.actor`,
   toRow: (logId, found) => ({
     recipient: found.recipient,
     kind: found.kind,
@@ -74,12 +96,12 @@ export async function findNotifications(session: Session, logId: LogId, wanted: 
     name: 'notifications-at',
     text: `
       select always.read_at, rows.*
-      from (select (select place from starling.checkpoints where projection = 'network4') as read_at) always
+      from (select (select place from starling.checkpoints where projection = '${live}') as read_at) always
       left join (
         select wanted.number, ${columnsOf('wanted.recipient')}
         from unnest($1::uuid[], $2::bigint[]) with ordinality as wanted (recipient, place, number)
         cross join lateral (${events('wanted.recipient', (other) => isHidden('wanted.recipient', other), 'place = wanted.place')}) page
-        join network4.users on users.id = page.actor
+        join ${live}.users on users.id = page.actor
       ) rows on true`,
     values: [plainArray(wanted.map(({ recipient }) => recipient)), plainArray(wanted.map(({ position }) => placeText(position)))],
   });

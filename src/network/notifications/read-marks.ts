@@ -1,6 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import { whenMade } from '../../projections/postgres/made-tables.ts';
+import type { KeptTables } from '../../projections/migrate.ts';
 
 /** Up to where each user has read the notifications. It is kept beside the sessions and not in the log: it is nothing that happened. */
 export interface ReadMarks {
@@ -10,9 +10,13 @@ export interface ReadMarks {
   set(user: UserId, place: string): Promise<void>;
 }
 
+export const readMarksTable: KeptTables = {
+  name: 'read marks',
+  schema: 'starling',
+  sql: 'create table if not exists starling.read_marks (user_id uuid primary key, place bigint not null)',
+};
+
 export function createReadMarks(database: Database): ReadMarks {
-  const create = 'create table if not exists starling.read_marks (user_id uuid primary key, place bigint not null)';
-  const withTable = whenMade(() => database.query({ text: create }));
   return {
     async find(user) {
       const select = {
@@ -20,7 +24,7 @@ export function createReadMarks(database: Database): ReadMarks {
         text: 'select place from starling.read_marks where user_id = $1',
         values: [user],
       };
-      const [found] = await withTable(() => database.query<{ place: string }>(select));
+      const [found] = await database.query<{ place: string }>(select);
       return found?.place ?? null;
     },
     async set(user, place) {
@@ -30,7 +34,7 @@ export function createReadMarks(database: Database): ReadMarks {
           on conflict (user_id) do update set place = greatest(mark.place, excluded.place)`,
         values: [user, place],
       };
-      await withTable(() => database.query(upsert));
+      await database.query(upsert);
     },
   };
 }

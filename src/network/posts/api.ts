@@ -1,10 +1,9 @@
-import { newPostId, parsePostId, timeOfPost } from './ids.ts';
+import { newPostId, parsePostId, timeOfPost } from './events.ts';
 import { parseHandle } from '../../events/ids.ts';
-import type { PostId } from './ids.ts';
+import type { PostDetails, PostId } from './events.ts';
 import { numberOf, positionOfNumber } from '../../events/position.ts';
-import type { PostDetails } from './events.ts';
 import { limits } from '../../limits.ts';
-import type { PostRow } from '../read-model.ts';
+import type { PostRow } from '../rows.ts';
 import { hasMoreGraphemes, isVisible } from '../../visible-text.ts';
 import type { AtLeast, Context } from '../context.ts';
 import { badUserInput } from '../../gateway/errors.ts';

@@ -1,9 +1,8 @@
-import { parsePostId } from './ids.ts';
+import { areDetails, isOpen, parsePostId } from './events.ts';
 import { parseUserId } from '../../events/ids.ts';
-import type { PostId } from './ids.ts';
+import type { PostDetails, PostId } from './events.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { Operated } from '../operated.ts';
-import type { PostDetails } from './events.ts';
 import { limits } from '../../limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../visible-text.ts';
 import { accept, isStorable, parsed, reject, storableText } from '../../actors/decider.ts';
@@ -12,7 +11,6 @@ import { isRecord } from '../../json.ts';
 import { formatOfOperators, parseOperated } from '../operated.ts';
 import { IdSet } from '../../actors/id-set.ts';
 import { fitIntoPost } from '../media/picture.ts';
-import { areDetails, isOpen } from './events.ts';
 
 /** Characters of a language tag, which are 35 in the longest that BCP 47 asks programs to take. */
 const languageLengthMax = 35;

@@ -1,16 +1,28 @@
+import type { PostId } from './events.ts';
 import type { LogId, UserId } from '../../events/ids.ts';
-import type { PostId } from './ids.ts';
 import type { Position } from '../../events/position.ts';
 import { placeText, positionOrNull } from '../../events/position.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
-import type { CountsOfPost } from '../counts.ts';
+import type { CountsOfPost, PostColumns, PostCountColumns, PostRow, UserColumns, UserCountColumns, UserRow } from '../rows.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { Marks, PostRow, PostsAsOf, UserRow } from '../read-model.ts';
-import { forNobody } from './wanted-post.ts';
-import type { WantedPost } from './wanted-post.ts';
 import { isBlocked } from '../blocks/hidden.ts';
 import { postColumns, postCountColumns, postCounts, postRow, userColumns, userCountColumns, userCounts, userRow } from '../rows.ts';
-import type { PostColumns, PostCountColumns, UserColumns, UserCountColumns } from '../rows.ts';
+import { live } from '../live-schema.ts';
+
+/** `viewer`: who looks, null for nobody. */
+export interface WantedPost {
+  readonly id: PostId;
+  readonly viewer: UserId | null;
+}
+
+export function forNobody(ids: readonly PostId[]): WantedPost[] {
+  return ids.map((id) => ({ id, viewer: null }));
+}
+
+export interface PostsAsOf {
+  readonly position: Position | null;
+  readonly posts: readonly (PostRow | null)[];
+}
 
 /**
  * With their authors, in the order asked for, and with the position that they were read at. Null for what is not there, or hidden from its viewer by a
@@ -35,11 +47,11 @@ async function readPosts(
     name,
     text: `
       select always.read_at, rows.*
-      from (select (select place from starling.checkpoints where projection = 'network4') as read_at) always
+      from (select (select place from starling.checkpoints where projection = '${live}') as read_at) always
       left join (
         select wanted.number, ${postColumns}
         from unnest($1::uuid[], $2::uuid[]) with ordinality as wanted (id, viewer, number)
-        join network4.posts post on post.id = wanted.id join network4.users on users.id = post.author_id ${where}
+        join ${live}.posts post on post.id = wanted.id join ${live}.users on users.id = post.author_id ${where}
       ) rows on true`,
     values: [plainArray(wanted.map(({ id }) => id)), plainArray(wanted.map(({ viewer }) => viewer))],
   });
@@ -52,7 +64,7 @@ export async function findPostCounts(session: Session, ids: readonly PostId[]): 
   const found = await session.query<PostCountColumns & UserCountColumns & { id: PostId }>({
     name: 'post-counts',
     text: `select post.id, ${postCountColumns}, ${userCountColumns}
-      from network4.posts post join network4.users on users.id = post.author_id where post.id = any($1::uuid[])`,
+      from ${live}.posts post join ${live}.users on users.id = post.author_id where post.id = any($1::uuid[])`,
     values: [plainArray(ids)],
   });
   return new Map(found.map((columns) => [columns.id, { post: postCounts(columns), author: userCounts(columns) }]));
@@ -62,24 +74,10 @@ export async function findPostCounts(session: Session, ids: readonly PostId[]): 
 export async function findPostIdAt(session: Session, position: Position): Promise<PostId | null> {
   const [found] = await session.query<{ id: PostId }>({
     name: 'post-at',
-    text: 'select id from network4.posts where place = $1',
+    text: `select id from ${live}.posts where place = $1`,
     values: [placeText(position)],
   });
   return found?.id ?? null;
-}
-
-/** Whether a repost in force stands at each position, with the position that they were read at. */
-export async function findReposts(session: Session, logId: LogId, reposts: readonly Position[]) {
-  const places = reposts.map(placeText);
-  const [found] = await session.query<{ read_at: string | null; places: string | null }>({
-    name: 'reposts',
-    text: `
-      select (select place from starling.checkpoints where projection = 'network4') as read_at,
-        (select string_agg(place::text, ',') from network4.reposts where place = any($1::bigint[])) as places`,
-    values: [plainArray(places)],
-  });
-  const inForce = new Set(found?.places?.split(','));
-  return { position: positionOrNull(logId, found?.read_at ?? null), inForce: places.map((place) => inForce.has(place)) };
 }
 
 /** The users whom each post mentions, in the order of the text, without those whom a block hides from the viewer. */
@@ -88,7 +86,7 @@ export async function findMentions(session: Session, viewer: UserId | null, post
     name: 'mentions',
     text: `
       select post.number, ${userColumns} from unnest($1::uuid[]) with ordinality as post (id, number)
-      join network4.mentions on mentions.post_id = post.id join network4.users on users.handle = mentions.handle
+      join ${live}.mentions on mentions.post_id = post.id join ${live}.users on users.handle = mentions.handle
       where not ${isBlocked('$2::uuid', 'users.id')}
       order by post.number, mentions.number`,
     values: [plainArray(posts), viewer],
@@ -96,16 +94,4 @@ export async function findMentions(session: Session, viewer: UserId | null, post
   const byPost = posts.map((): UserRow[] => []);
   for (const columns of found) byPost[Number(columns.number) - 1]!.push(userRow(columns));
   return byPost;
-}
-
-/** For each of the posts, in their order: has the user liked, reposted, bookmarked it? */
-export async function findMarks(session: Session, user: UserId, posts: readonly PostId[]): Promise<Marks[]> {
-  const has = (table: string) => `exists (select from network4.${table} where user_id = $1 and post_id = post.id)`;
-  return session.query<Marks>({
-    name: 'marks',
-    text: `
-      select ${has('likes')} as liked, ${has('reposts')} as reposted, ${has('bookmarks')} as bookmarked
-      from unnest($2::uuid[]) with ordinality as post (id, number) order by number`,
-    values: [user, plainArray(posts)],
-  });
 }

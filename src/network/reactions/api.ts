@@ -1,13 +1,15 @@
 import type { Command } from '../../actors/decider.ts';
-import type { PostId } from '../posts/ids.ts';
+import type { PostId } from '../posts/events.ts';
 import type { UserId } from '../../events/ids.ts';
-import type { Marks, PostRow, ReadModel } from '../read-model.ts';
+import type { Marks } from './queries.ts';
+import type { PostRow } from '../rows.ts';
+import type { ReadModel } from '../read-model.ts';
 import type { Page, PageRange } from '../../projections/pages.ts';
 import { connectionOf, pageRange } from '../../gateway/connections.ts';
 import { postEdge } from '../rows.ts';
 import type { Edge, PageArguments } from '../../gateway/connections.ts';
 import type { AtLeast, Context } from '../context.ts';
-import { findPost } from '../find-other.ts';
+import { findPost } from '../accounts/names.ts';
 import { waitForAtLeast } from '../context.ts';
 import { payloadOf, refused } from '../payloads.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';

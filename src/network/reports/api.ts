@@ -1,4 +1,4 @@
-import type { PostId } from '../posts/ids.ts';
+import type { PostId } from '../posts/events.ts';
 import type { UserId } from '../../events/ids.ts';
 import { newReportId } from './events.ts';
 import { limits } from '../../limits.ts';
@@ -9,7 +9,7 @@ import { checkStorable, payloadOf, refused } from '../payloads.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import type { Payload } from '../payloads.ts';
 import { allowAttempt } from '../accounts/check-password.ts';
-import { findOther, findPost } from '../find-other.ts';
+import { findOther, findPost } from '../accounts/names.ts';
 
 interface ReportInput {
   readonly postId?: string | null;

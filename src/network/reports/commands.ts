@@ -1,7 +1,7 @@
-import { parsePostId } from '../posts/ids.ts';
+import { parsePostId } from '../posts/events.ts';
 import { parseReportId } from './events.ts';
 import { parseUserId } from '../../events/ids.ts';
-import type { PostId } from '../posts/ids.ts';
+import type { PostId } from '../posts/events.ts';
 import type { ReportId } from './events.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { Operated } from '../operated.ts';

@@ -1,4 +1,4 @@
-import type { PostId } from '../posts/ids.ts';
+import type { PostId } from '../posts/events.ts';
 import type { Branded, UserId } from '../../events/ids.ts';
 import { defineEvent, eventAbout, isId, isText } from '../../events/event-types.ts';
 import type { Clock } from '../../clock.ts';

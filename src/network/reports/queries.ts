@@ -1,7 +1,8 @@
 import type { Handle, UserId } from '../../events/ids.ts';
-import type { PostId } from '../posts/ids.ts';
+import type { PostId } from '../posts/events.ts';
 import type { ReportId } from './events.ts';
 import type { Session } from '../../projections/postgres/database.ts';
+import { live } from '../live-schema.ts';
 
 // Only operators read reports, on the command line.
 
@@ -23,17 +24,17 @@ export interface ReportRow {
   readonly postPlace: string | null;
 }
 
-const isDeleted = (user: string) => `exists (select from network4.absences where absences.user_id = ${user} and state <> 'suspended')`;
+const isDeleted = (user: string) => `exists (select from ${live}.absences where absences.user_id = ${user} and state <> 'suspended')`;
 
 /** A float8 arrives as a number, a bigint as text. */
 const reportColumns = `reports.id, reported_at::float8 as "reportedAt", closed_at::float8 as "closedAt", reason,
   reporter_id as "reporterId", reporter.handle as reporter, reported.handle as "user", ${isDeleted('reported.id')} as "userDeleted",
   reports.post_id as "postId", posts.text as "postText", created.place as "postPlace"
-  from network4.reports
-    left join network4.users reporter on reporter.id = reporter_id and not ${isDeleted('reporter.id')}
-    left join network4.users reported on reported.id = reports.user_id
-    left join network4.posts on posts.id = reports.post_id and not ${isDeleted('posts.author_id')}
-    left join network4.entries created on created.post_id = reports.post_id and not reposted`;
+  from ${live}.reports
+    left join ${live}.users reporter on reporter.id = reporter_id and not ${isDeleted('reporter.id')}
+    left join ${live}.users reported on reported.id = reports.user_id
+    left join ${live}.posts on posts.id = reports.post_id and not ${isDeleted('posts.author_id')}
+    left join ${live}.entries created on created.post_id = reports.post_id and not reposted`;
 
 /** Open ones first, and of each kind the newest first. */
 export async function listReports(
@@ -42,12 +43,12 @@ export async function listReports(
 ): Promise<{ readonly reports: readonly ReportRow[]; readonly open: number; readonly closed: number }> {
   const reports = await session.query<ReportRow>({
     text: `select ${reportColumns} where (closed_at is null or not $1)
-      and ($2::uuid is null or (closed_at is not null, -reports.place) > (select closed_at is not null, -place from network4.reports where id = $2))
+      and ($2::uuid is null or (closed_at is not null, -reports.place) > (select closed_at is not null, -place from ${live}.reports where id = $2))
       order by closed_at is not null, reports.place desc limit $3`,
     values: [onlyOpen, after, count],
   });
   const [counts] = await session.query<{ open: string; closed: string }>({
-    text: 'select count(*) filter (where closed_at is null) as open, count(closed_at) as closed from network4.reports',
+    text: `select count(*) filter (where closed_at is null) as open, count(closed_at) as closed from ${live}.reports`,
   });
   return { reports, open: Number(counts!.open), closed: Number(counts!.closed) };
 }

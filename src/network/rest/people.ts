@@ -1,6 +1,6 @@
 import { parseUserId } from '../../events/ids.ts';
 import { apiError } from '../../gateway/errors.ts';
-import { readHandle } from '../names.ts';
+import { readHandle } from '../accounts/names.ts';
 import { Refusal } from './endpoint.ts';
 import type { Call, GraphqlData } from './endpoint.ts';
 

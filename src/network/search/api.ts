@@ -1,7 +1,8 @@
 import { userIdOf } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
-import type { Best, HashtagRow, PostRow, UserRow } from '../read-model.ts';
+import type { Best, HashtagRow } from './queries.ts';
+import type { PostRow, UserRow } from '../rows.ts';
 import type { Page, PageRange } from '../../projections/pages.ts';
 import { parseHashtagPrefix } from '../../words/entities.ts';
 import { parsePostSearch, searchWordsOf } from '../../words/search-words.ts';
@@ -10,7 +11,7 @@ import { postEdge } from '../rows.ts';
 import type { CursorKind, PageArguments } from '../../gateway/connections.ts';
 import type { AtLeast, Context } from '../context.ts';
 import { badUserInput } from '../../gateway/errors.ts';
-import { readHandle } from '../names.ts';
+import { readHandle } from '../accounts/names.ts';
 import { typeOfNode } from '../node-api.ts';
 import { waitForAtLeast } from '../context.ts';
 import { viewerOf } from '../../gateway/context.ts';

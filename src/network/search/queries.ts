@@ -5,11 +5,24 @@ import type { List, Page, PageRange } from '../../projections/pages.ts';
 import { positionOrNull } from '../../events/position.ts';
 import { textArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { Best, HashtagRow, PostRow } from '../read-model.ts';
+import type { PostRow } from '../rows.ts';
 import { authorWord } from './tables.ts';
 import { hiddenFrom, showsNobodyHidden } from '../blocks/hidden.ts';
 import { entryRows } from '../rows.ts';
 import { live } from '../live-schema.ts';
+import type { Position } from '../../events/position.ts';
+
+/** What is best among all that was found, the best first. */
+export interface Best<Row> {
+  readonly rows: readonly Row[];
+  readonly position: Position | null;
+}
+
+export interface HashtagRow {
+  readonly tag: string;
+  /** Public posts that have it. */
+  readonly postCount: number;
+}
 
 /** Users and hashtags that a search finds at the most. */
 export const bestMax = 100;
@@ -21,7 +34,7 @@ const has = 'words @> $4::text[]';
 
 /** The first word names the author. So what an account that is away or hidden has written is left out without looking at each post. */
 const byAuthorsWhoShow = `words[1] not in (
-  select '@' || id from hidden union all select '@' || user_id from network4.absences where state <> 'gone')`;
+  select '@' || id from hidden union all select '@' || user_id from ${live}.absences where state <> 'gone')`;
 
 /**
  * `$4`: the words. A word that most posts have is found among the newest posts, one after the other, and only a rare one by the index, which gives all
@@ -32,22 +45,22 @@ const foundPosts: List = {
   schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
   entries: (condition) => `
-    select place, id as post_id, null::uuid as reposted_by from network4.posts
-    where (select ${has} from network4.post_words where post_id = posts.id) and ${showsNobodyHidden('$3::uuid')} and ${condition}`,
+    select place, id as post_id, null::uuid as reposted_by from ${live}.posts
+    where (select ${has} from ${live}.post_words where post_id = posts.id) and ${showsNobodyHidden('$3::uuid')} and ${condition}`,
   page: ({ condition, limit }) => `
     with newest as materialized (
       select place, id as post_id, null::uuid as reposted_by
-      from (select * from network4.posts where place < $1 and place > $2 order by place desc limit ${limit * newestPerEntry}) posts
-      where (select ${has} from network4.post_words where post_id = posts.id) and ${showsNobodyHidden('$3::uuid')}
+      from (select * from ${live}.posts where place < $1 and place > $2 order by place desc limit ${limit * newestPerEntry}) posts
+      where (select ${has} from ${live}.post_words where post_id = posts.id) and ${showsNobodyHidden('$3::uuid')}
       order by place desc limit ${limit})
     select * from newest where (select count(*) from newest) = ${limit}
     union all (
       select * from (
-        select place, post_id, null::uuid as reposted_by from network4.post_words
+        select place, post_id, null::uuid as reposted_by from ${live}.post_words
         where (select count(*) from newest) < ${limit} and ${has} and ${byAuthorsWhoShow} and place < $1 and place > $2
         order by place desc offset 0
       ) found
-      where exists (select from network4.posts where posts.id = found.post_id and ${showsNobodyHidden('$3::uuid')}) and ${condition})`,
+      where exists (select from ${live}.posts where posts.id = found.post_id and ${showsNobodyHidden('$3::uuid')}) and ${condition})`,
 };
 
 /** Public posts with all the words, by all the authors. */
@@ -74,14 +87,14 @@ export async function searchHashtags(session: Session, logId: LogId, prefix: str
     name: 'found-hashtags',
     text: `
       with of_away as materialized (
-        select tag, count(*) as post_count from network4.hashtags where ${begins} and post_id in (
-          select id from network4.posts where author_id in (select user_id from network4.absences where state <> 'gone'))
+        select tag, count(*) as post_count from ${live}.hashtags where ${begins} and post_id in (
+          select id from ${live}.posts where author_id in (select user_id from ${live}.absences where state <> 'gone'))
         group by tag)
       ${readAt} left join (
         select tag, all_posts.post_count - coalesce(of_away.post_count, 0) as post_count, (
-          select text from network4.posts where id = (
-            select post_id from network4.hashtags where hashtags.tag = all_posts.tag order by place desc limit 1)) as newest
-        from (select tag, count(*) as post_count from network4.hashtags where ${begins} group by tag) all_posts left join of_away using (tag)
+          select text from ${live}.posts where id = (
+            select post_id from ${live}.hashtags where hashtags.tag = all_posts.tag order by place desc limit 1)) as newest
+        from (select tag, count(*) as post_count from ${live}.hashtags where ${begins} group by tag) all_posts left join of_away using (tag)
         where all_posts.post_count > coalesce(of_away.post_count, 0) order by post_count desc, tag limit ${bestMax}
       ) rows on true order by post_count desc, tag`,
     // Nothing that begins with the prefix comes after this.

@@ -2,12 +2,13 @@ import type { Handle, LogId, UserId } from '../../events/ids.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { FindMostFollowed } from './most-followed.ts';
-import type { Best, UserRow } from '../read-model.ts';
+import type { Best } from './queries.ts';
+import type { UserColumns, UserRow } from '../rows.ts';
 import { wordsOfUser } from './tables.ts';
 import { hiddenFrom, isHidden } from '../blocks/hidden.ts';
 import { userColumns, userRow } from '../rows.ts';
-import type { UserColumns } from '../rows.ts';
 import { bestMax, bestOf, readAt } from './queries.ts';
+import { live } from '../live-schema.ts';
 
 /** Among the first so many, a search finds enough people if it fits one in ten, or one in a hundred. */
 const [mostFollowed, moreFollowed] = [1_000, 10_000];
@@ -24,22 +25,22 @@ const best = 'exact desc, known desc, follower_count desc, handle';
 /** `$2` is the viewer, and `$3` the handle. `from`: SQL of `user_words`, perhaps joined to others. */
 const fitting = (from: string): string => `
   select ${userColumns}, users.handle = $3 as exact, users.id in (select followee from followed) as known
-  from ${from} join network4.users on users.id = user_words.user_id where ${fits}`;
+  from ${from} join ${live}.users on users.id = user_words.user_id where ${fits}`;
 
 const search = (rows: string): string => `
-  with ${hiddenFrom('$2::uuid')}, followed as materialized (select followee from network4.follows where follower = $2::uuid)
+  with ${hiddenFrom('$2::uuid')}, followed as materialized (select followee from ${live}.follows where follower = $2::uuid)
   ${readAt} left join (
     select * from (${rows}) found where not ${isHidden('$2::uuid', 'found.user_id')} order by ${best} limit ${bestMax}
   ) rows on true order by ${best}`;
 
-const amongAll = search(`${fitting('network4.user_words')}
-  order by ${best} limit ${bestMax} + (select count(*) from hidden) + (select count(*) from network4.absences where state = 'suspended')`);
+const amongAll = search(`${fitting('${live}.user_words')}
+  order by ${best} limit ${bestMax} + (select count(*) from hidden) + (select count(*) from ${live}.absences where state = 'suspended')`);
 
 /** Among all who can come before somebody with `$5` followers, `$4` being those with more. */
 const amongTheBest = search(`
   select * from (${fitting(`(
-    select unnest($4::uuid[]) as id union select followee from followed union select id from network4.users where handle = $3
-  ) candidates join network4.user_words on user_words.user_id = candidates.id`)}) found where exact or known or follower_count > $5`);
+    select unnest($4::uuid[]) as id union select followee from followed union select id from ${live}.users where handle = $3
+  ) candidates join ${live}.user_words on user_words.user_id = candidates.id`)}) found where exact or known or follower_count > $5`);
 
 /**
  * Those with a word that begins like each of `words`, in the name or the handle. To sort a hundred thousand people takes a second. So in a large
@@ -76,7 +77,7 @@ export async function searchUsers(
 async function doManyFit(session: Session, wanted: string): Promise<boolean> {
   const [found] = await session.query<{ many: boolean }>({
     name: 'do-many-users-fit',
-    text: `select count(*) > ${fewFitting} as many from (select from network4.user_words where ${fits} limit ${fewFitting} + 1) found`,
+    text: `select count(*) > ${fewFitting} as many from (select from ${live}.user_words where ${fits} limit ${fewFitting} + 1) found`,
     values: [wanted],
   });
   return found!.many;

@@ -1,5 +1,5 @@
 import { entitiesOf } from '../../words/entities.ts';
-import type { PostRow } from '../read-model.ts';
+import type { PostRow } from '../rows.ts';
 import { connectionOf, pageRange } from '../../gateway/connections.ts';
 import { postEdge } from '../rows.ts';
 import type { CursorKind, PageArguments } from '../../gateway/connections.ts';

@@ -1,9 +1,10 @@
 import type { LogId, UserId } from '../../events/ids.ts';
-import type { PostId } from '../posts/ids.ts';
+import type { PostId } from '../posts/events.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { PostRow } from '../read-model.ts';
+import type { PostRow } from '../rows.ts';
 import { findPosts as readPosts } from '../posts/queries.ts';
 import { hiddenFrom, showsNobodyHidden } from '../blocks/hidden.ts';
+import { live } from '../live-schema.ts';
 
 /** Posts of one thread that are looked at, the nearest to its start first: of a larger one the rest is left out. */
 const threadPostsMax = 20_000;
@@ -21,10 +22,10 @@ export async function readAncestors(
     text: `
       with recursive ${hiddenFrom('$1::uuid')},
       above (id, number) as (
-        select in_reply_to, 1 from network4.posts where id = $2
+        select in_reply_to, 1 from ${live}.posts where id = $2
         union all
-        select posts.in_reply_to, number + 1 from above join network4.posts on posts.id = above.id where number < $3 and ${showsNobodyHidden('$1::uuid')})
-      select posts.id from above join network4.posts on posts.id = above.id where ${showsNobodyHidden('$1::uuid')} order by number desc`,
+        select posts.in_reply_to, number + 1 from above join ${live}.posts on posts.id = above.id where number < $3 and ${showsNobodyHidden('$1::uuid')})
+      select posts.id from above join ${live}.posts on posts.id = above.id where ${showsNobodyHidden('$1::uuid')} order by number desc`,
     values: [viewer, post, count],
   });
   return findPosts(session, logId, viewer, found);
@@ -41,7 +42,7 @@ export async function readThread(
 ): Promise<readonly PostRow[]> {
   // Of the answers to one post, the first so many are enough: each stands in the thread itself, before the next one.
   const answers = (parent: string) => `
-    select replies.post_id, replies.parent_id, replies.place from network4.replies join network4.posts on posts.id = replies.post_id
+    select replies.post_id, replies.parent_id, replies.place from ${live}.replies join ${live}.posts on posts.id = replies.post_id
     where replies.parent_id = ${parent} and ${showsNobodyHidden('$1::uuid')} order by replies.place limit $3`;
   const found = await session.query<{ id: PostId; parent_id: PostId }>({
     name: 'thread',

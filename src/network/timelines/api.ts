@@ -1,13 +1,14 @@
 import type { GraphQLResolveInfo } from 'graphql';
 import type { UserId } from '../../events/ids.ts';
-import type { ProfileFilter, UserRow } from '../read-model.ts';
+import type { ProfileFilter } from './queries.ts';
+import type { UserRow } from '../rows.ts';
 import { connectionOf, pageRange, startOf } from '../../gateway/connections.ts';
 import { postEdge } from '../rows.ts';
 import type { CursorKind, PageArguments, Since } from '../../gateway/connections.ts';
 import type { AtLeast, Context, NetworkServices } from '../context.ts';
 import { apiError, badUserInput } from '../../gateway/errors.ts';
 import { asksForCounts, isViewerGone, waitForAtLeast, waitForLogTail } from '../context.ts';
-import { readHandle } from '../names.ts';
+import { readHandle } from '../accounts/names.ts';
 import { viewerOf } from '../../gateway/context.ts';
 import { parseHashtag } from '../../words/entities.ts';
 import type { Hashtag } from '../../words/entities.ts';

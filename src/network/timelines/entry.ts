@@ -1,14 +1,12 @@
 import { userIdOf } from '../../events/ids.ts';
 import type { Handle, UserId } from '../../events/ids.ts';
-import type { PostId } from '../posts/ids.ts';
+import type { PostCreated, PostId } from '../posts/events.ts';
 import type { Position } from '../../events/position.ts';
 import type { Pushed } from '../../gateway/live/live-stream.ts';
 import { postEdge } from '../rows.ts';
 import type { Edge } from '../../gateway/connections.ts';
-import type { CountsOfPost } from '../counts.ts';
+import type { CountsOfPost, PostRow, UserRow } from '../rows.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
-import type { PostCreated } from '../posts/events.ts';
-import type { PostRow, UserRow } from '../read-model.ts';
 import { freshMs } from './home.ts';
 import { entitiesOf, parseHashtag } from '../../words/entities.ts';
 import type { Hashtag, TextEntities } from '../../words/entities.ts';

@@ -1,14 +1,44 @@
 import type { LogId, UserId } from '../../events/ids.ts';
-import type { PostId } from '../posts/ids.ts';
+import type { PostId } from '../posts/events.ts';
 import { placeText, positionOf, positionOrNull } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { ChangesHandOver, GoneEntry, HandOver } from '../read-model.ts';
 import { hiddenFrom, isInHidden, isBlocked, showsNobodyHidden } from '../blocks/hidden.ts';
 import { homeEntries, homeWith } from './home.ts';
 import { entryRows } from '../rows.ts';
-import type { EntryColumns } from '../rows.ts';
+import type { EntryColumns, PostRow } from '../rows.ts';
+import { live } from '../live-schema.ts';
+
+/** A post or a repost that stands in timelines no more. */
+export interface GoneEntry {
+  readonly postId: PostId;
+  /** Who posted or reposted it. */
+  readonly ownerId: UserId;
+  /** Where it stood. */
+  readonly position: Position;
+  readonly endedAt: Position;
+}
+
+/** What a live subscription starts from, read in one snapshot (see "hand-over" in gateway/live). */
+export interface HandOver {
+  /** R: the position of the read model in this snapshot. */
+  readonly position: Position | null;
+  /** How the viewer stood to others. */
+  readonly followees: readonly UserId[];
+  readonly blocked: readonly UserId[];
+  readonly blockedBy: readonly UserId[];
+  readonly muted: readonly UserId[];
+  /** Entries after the cursor up to R, oldest first; at most `limit + 1`, so that the caller sees when it is too many. */
+  readonly entries: readonly PostRow[];
+}
+
+export interface ChangesHandOver extends HandOver {
+  /** What went after the cursor, up to R; at most `limit + 1`. */
+  readonly gone: readonly GoneEntry[];
+  /** Has anything changed since the cursor in whom the viewer follows, mutes or blocks, or is blocked by, or in who is there at all? */
+  readonly reset: boolean;
+}
 
 /** SQL in which `$1` is the viewer, `$2` the place of the cursor, null without one, and `$3` the most entries. */
 interface Timeline {
@@ -35,15 +65,15 @@ const homeChanges: Timeline = {
   more: `,
     (select string_agg(concat_ws(' ', post_id, owner_id, place, ended), ',') from (
       select entries.* from known cross join lateral (
-        select post_id, owner_id, place, ended from network4.entries where owner_id = known.id and ended > $2 order by ended limit $3
+        select post_id, owner_id, place, ended from ${live}.entries where owner_id = known.id and ended > $2 order by ended limit $3
       ) entries where not ${isInHidden('known.id')} order by ended limit $3
     ) entries) as gone,
     exists (
-      select from network4.ended_relations where user_id = $1 and place > $2
-      union all select from network4.follows where follower = $1 and place > $2
-      union all select from network4.blocks where (blocker = $1 or blocked = $1) and place > $2
-      union all select from network4.mutes where muter = $1 and place > $2
-      union all select from network4.account_changes where place > $2
+      select from ${live}.ended_relations where user_id = $1 and place > $2
+      union all select from ${live}.follows where follower = $1 and place > $2
+      union all select from ${live}.blocks where (blocker = $1 or blocked = $1) and place > $2
+      union all select from ${live}.mutes where muter = $1 and place > $2
+      union all select from ${live}.account_changes where place > $2
     ) as reset`,
 };
 
@@ -52,10 +82,10 @@ const ofUser: Timeline = {
   name: 'user-hand-over',
   entries: `
     select * from (
-      (select place, id as post_id, null::uuid as reposted_by from network4.posts where author_id = $4 and ${afterCursor})
+      (select place, id as post_id, null::uuid as reposted_by from ${live}.posts where author_id = $4 and ${afterCursor})
       union all
-      (select place, post_id, user_id from network4.reposts
-        where user_id = $4 and exists (select from network4.posts where posts.id = post_id and not ${isBlocked('$1::uuid', 'posts.author_id')})
+      (select place, post_id, user_id from ${live}.reposts
+        where user_id = $4 and exists (select from ${live}.posts where posts.id = post_id and not ${isBlocked('$1::uuid', 'posts.author_id')})
           and ${afterCursor})
     ) entries where not ${isBlocked('$1::uuid', '$4::uuid')} order by place limit $3`,
 };
@@ -63,7 +93,7 @@ const ofUser: Timeline = {
 const everybody: Timeline = {
   name: 'public-hand-over',
   with: hiddenFrom('$1::uuid'),
-  entries: `select place, id as post_id, null::uuid as reposted_by from network4.posts where not unlisted and ${showsNobodyHidden('$1::uuid')} and ${afterCursor}`,
+  entries: `select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and ${showsNobodyHidden('$1::uuid')} and ${afterCursor}`,
 };
 
 /** `$4` is the tag. */
@@ -71,8 +101,8 @@ const withHashtag: Timeline = {
   name: 'hashtag-hand-over',
   with: hiddenFrom('$1::uuid'),
   entries: `
-    select place, post_id, null::uuid as reposted_by from network4.hashtags
-    where tag = $4 and exists (select from network4.posts where posts.id = post_id and ${showsNobodyHidden('$1::uuid')}) and ${afterCursor}`,
+    select place, post_id, null::uuid as reposted_by from ${live}.hashtags
+    where tag = $4 and exists (select from ${live}.posts where posts.id = post_id and ${showsNobodyHidden('$1::uuid')}) and ${afterCursor}`,
 };
 
 export async function readHomeHandOver(
@@ -106,8 +136,8 @@ export async function findGoneEntries(session: Session, logId: LogId, posts: rea
     name: 'gone-entries',
     text: `
       select always.read_at, entries.*
-      from (select (select place from starling.checkpoints where projection = 'network4') as read_at) always
-      left join (select post_id, owner_id, place, ended from network4.entries where post_id = any($1::uuid[]) and ended is not null) entries on true`,
+      from (select (select place from starling.checkpoints where projection = '${live}') as read_at) always
+      left join (select post_id, owner_id, place, ended from ${live}.entries where post_id = any($1::uuid[]) and ended is not null) entries on true`,
     values: [plainArray(posts)],
   });
   const entries = found.flatMap((columns): GoneEntry[] => {
@@ -173,14 +203,14 @@ async function readHandOver(
   { name, with: before, entries, more = '' }: Timeline,
   values: readonly unknown[],
 ): Promise<{ readonly handOver: HandOver; readonly more: Partial<ChangesColumns> | undefined }> {
-  const ids = (column: string, from: string) => `(select string_agg(${column}::text, ',') from network4.${from} = $1)`;
+  const ids = (column: string, from: string) => `(select string_agg(${column}::text, ',') from ${live}.${from} = $1)`;
   const found = await session.query<EntryColumns & Standing & Partial<ChangesColumns>>({
     name,
     text: `
       ${before === undefined ? '' : `with ${before}`}
       select standing.*, rows.*
       from (select 1::bigint as row_number,
-          (select place from starling.checkpoints where projection = 'network4') as read_at,
+          (select place from starling.checkpoints where projection = '${live}') as read_at,
           ${ids('followee', 'follows where follower')} as followees,
           ${ids('blocked', 'blocks where blocker')} as blocked,
           ${ids('blocker', 'blocks where blocked')} as blocked_by,

@@ -2,7 +2,7 @@ import type { LogId, UserId } from '../../events/ids.ts';
 import { readPage } from '../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../projections/pages.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { PostRow } from '../read-model.ts';
+import type { PostRow } from '../rows.ts';
 import { hiddenFrom, isInHidden, isAway, showsNobodyUnwanted, showsNobodyHidden } from '../blocks/hidden.ts';
 import { entryRows } from '../rows.ts';
 import { live } from '../live-schema.ts';
@@ -18,7 +18,7 @@ export const freshMs = 24 * 3_600_000;
 
 /** Common table expressions for `homeEntries`. `viewer`: SQL of a user's id. */
 export function homeWith(viewer: string): string {
-  return `known as materialized (select ${viewer}::uuid as id union all select followee from network4.follows where follower = ${viewer}),
+  return `known as materialized (select ${viewer}::uuid as id union all select followee from ${live}.follows where follower = ${viewer}),
     present as materialized (select id from known where not ${isAway('known.id')}),
     ${hiddenFrom(viewer)}`;
 }
@@ -37,12 +37,12 @@ export function homeEntries(viewer: string, condition: string, from = 'present')
     reacted_at - posts.created_at < ${freshMs} and posts.author_id in (select id from known) and ${postShows(viewer)})`;
   return `
     select newest.* from ${from} owner cross join lateral (
-      (select place, id as post_id, null::uuid as reposted_by from network4.posts
+      (select place, id as post_id, null::uuid as reposted_by from ${live}.posts
         where author_id = owner.id and ${postShows(viewer)} and ${condition})
       union all
-      (select place, post_id, user_id from network4.reposts
+      (select place, post_id, user_id from ${live}.reposts
         where user_id = owner.id and not ${isInHidden('owner.id')}
-          and exists (select from network4.posts where posts.id = post_id and ${repostShows}) and ${condition})
+          and exists (select from ${live}.posts where posts.id = post_id and ${repostShows}) and ${condition})
     ) newest`;
 }
 

@@ -1,12 +1,14 @@
-import type { PostId } from '../posts/ids.ts';
+import type { PostId } from '../posts/events.ts';
 import type { UserId } from '../../events/ids.ts';
 import { comparePositions, positionOrNull } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { connectionOf } from '../../gateway/connections.ts';
 import { postEdge } from '../rows.ts';
 import type { Connection } from '../../gateway/connections.ts';
-import type { CountsOfPost } from '../counts.ts';
-import type { HandOver, PostRow, ProfileFilter, ReadModel } from '../read-model.ts';
+import type { CountsOfPost, PostRow } from '../rows.ts';
+import type { HandOver } from './hand-over.ts';
+import type { ProfileFilter } from './queries.ts';
+import type { ReadModel } from '../read-model.ts';
 import type { PageRange } from '../../projections/pages.ts';
 import { showsInHome, showsInPublic, showsOnProfile, withCounts } from './entry.ts';
 import type { Entry, Viewpoint } from './entry.ts';
@@ -16,6 +18,7 @@ import type { EntryLists, TimelineIndex } from './memory/timeline-index.ts';
 import type { MostFollowed } from '../search/most-followed.ts';
 import { findCheckpoint } from '../../projections/runner/checkpoints.ts';
 import type { Checkpoint } from '../../projections/runner/checkpoints.ts';
+import { live } from '../live-schema.ts';
 
 // The way of a page of a home, a profile or the public timeline:
 //
@@ -184,7 +187,7 @@ export class TimelinePages {
     this.#ports = ports;
     this.#memory = memory;
     this.#counts = new FreshCounts(ports.readModel);
-    this.#checkpoint = new SharedRead(() => findCheckpoint(ports.database, 'network4'));
+    this.#checkpoint = new SharedRead(() => findCheckpoint(ports.database, live));
   }
 
   // `counts` false: nobody looks at the counts of posts and their authors, so they may be old.

@@ -1,14 +1,20 @@
 import type { LogId, UserId } from '../../events/ids.ts';
-import type { PostId } from '../posts/ids.ts';
+import type { PostId } from '../posts/events.ts';
 import { readPage, readPages } from '../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../projections/pages.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { PostRow, ProfileFilter } from '../read-model.ts';
+import type { PostRow } from '../rows.ts';
 import { hiddenFrom, isBlocked, showsNobodyHidden } from '../blocks/hidden.ts';
 import { entryRows } from '../rows.ts';
 import { live } from '../live-schema.ts';
 
 // Lists of entries: (place, post_id, reposted_by). A post stands at its own place, a repost, like or bookmark at that of its event.
+
+/** What of a profile to read besides its plain posts. */
+export interface ProfileFilter {
+  readonly replies: boolean;
+  readonly reposts: boolean;
+}
 
 /** `$3` is who looks; null when nobody is signed in. */
 const everybody: List = {
@@ -16,7 +22,7 @@ const everybody: List = {
   schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
   entries: (condition) => `
-    select place, id as post_id, null::uuid as reposted_by from network4.posts where not unlisted and ${showsNobodyHidden('$3::uuid')} and ${condition}`,
+    select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and ${showsNobodyHidden('$3::uuid')} and ${condition}`,
 };
 
 export function readPublicTimeline(session: Session, logId: LogId, viewer: UserId | null, range: PageRange): Promise<Page<PostRow>> {
@@ -29,8 +35,8 @@ const withHashtag: List = {
   schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
   entries: (condition) => `
-    select place, post_id, null::uuid as reposted_by from network4.hashtags
-    where tag = $4 and exists (select from network4.posts where posts.id = post_id and ${showsNobodyHidden('$3::uuid')}) and ${condition}`,
+    select place, post_id, null::uuid as reposted_by from ${live}.hashtags
+    where tag = $4 and exists (select from ${live}.posts where posts.id = post_id and ${showsNobodyHidden('$3::uuid')}) and ${condition}`,
 };
 
 export function readHashtagTimeline(
@@ -48,8 +54,8 @@ const marked = (table: 'likes' | 'bookmarks'): List => ({
   name: table,
   schema: live,
   entries: (condition) => `
-    select place, post_id, null::uuid as reposted_by from network4.${table}
-    where user_id = $3 and exists (select from network4.posts where posts.id = post_id and not ${isBlocked('$3', 'posts.author_id')})
+    select place, post_id, null::uuid as reposted_by from ${live}.${table}
+    where user_id = $3 and exists (select from ${live}.posts where posts.id = post_id and not ${isBlocked('$3', 'posts.author_id')})
       and ${condition}`,
 });
 const markedLists = { likes: marked('likes'), bookmarks: marked('bookmarks') };
@@ -69,10 +75,10 @@ const profile = ({ replies, reposts }: ProfileFilter): List => ({
   name: `user-timelines${replies ? ' replies' : ''}${reposts ? ' reposts' : ''}`,
   schema: live,
   entries(condition) {
-    const own = `select place, id as post_id, null::uuid as reposted_by from network4.posts
+    const own = `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
       where author_id = owner.id ${replies ? '' : 'and in_reply_to is null'} and ${condition}`;
-    const reposted = `select place, post_id, user_id from network4.reposts
-      where user_id = owner.id and exists (select from network4.posts where posts.id = post_id and not ${isBlocked('$4::uuid', 'posts.author_id')})
+    const reposted = `select place, post_id, user_id from ${live}.reposts
+      where user_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and not ${isBlocked('$4::uuid', 'posts.author_id')})
         and ${condition}`;
     const all = reposts ? `(${own}) union all (${reposted})` : own;
     return `select * from (${all}) entries where not ${isBlocked('$4::uuid', 'owner.id')} and ${condition}`;
@@ -96,8 +102,8 @@ const answers: List = {
   name: 'replies',
   schema: live,
   entries: (condition) => `
-    select place, post_id, null::uuid as reposted_by from network4.replies
-    where parent_id = owner.id and exists (select from network4.posts where posts.id = post_id and not ${isBlocked('$4::uuid', 'posts.author_id')})
+    select place, post_id, null::uuid as reposted_by from ${live}.replies
+    where parent_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and not ${isBlocked('$4::uuid', 'posts.author_id')})
       and ${condition}`,
 };
 

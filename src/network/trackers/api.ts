@@ -1,9 +1,9 @@
 import { newCommandId } from '../../events/ids.ts';
 import type { CommandId, UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
-import type { SourceType } from '../../trackers/message.ts';
-import { parseKeywords } from '../../trackers/matcher.ts';
-import type { KeptMessage, TrackerRow } from '../../trackers/store.ts';
+import type { SourceType } from './message.ts';
+import { parseKeywords } from './matcher.ts';
+import type { KeptMessage, TrackerRow } from './store.ts';
 import type { AtLeast, Context } from '../context.ts';
 import { pageRange, parseCursor, startOfLog } from '../../gateway/connections.ts';
 import type { CursorKind, PageArguments } from '../../gateway/connections.ts';

@@ -1,4 +1,4 @@
-import type { KeptMessage, TrackerRow } from '../../trackers/store.ts';
+import type { KeptMessage, TrackerRow } from './store.ts';
 import type { Context } from '../context.ts';
 import { visibleTo } from './visible.ts';
 

@@ -1,7 +1,7 @@
 import type { LogId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import type { PageRange } from '../../projections/pages.ts';
-import type { KeptMessage, NumberRange, TrackerRow } from '../../trackers/store.ts';
+import type { KeptMessage, NumberRange, TrackerRow } from './store.ts';
 import type { Connection, CursorKind } from '../../gateway/connections.ts';
 import { Edge } from '../../gateway/connections.ts';
 

@@ -1,5 +1,5 @@
 import type { Clock } from '../../clock.ts';
-import type { KeptMessage, TrackerStore } from '../../trackers/store.ts';
+import type { KeptMessage, TrackerStore } from './store.ts';
 import { LiveStream } from '../../gateway/live/live-stream.ts';
 import type { Pushed } from '../../gateway/live/live-stream.ts';
 import type { Edge } from '../../gateway/connections.ts';

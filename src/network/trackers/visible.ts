@@ -1,4 +1,4 @@
-import type { KeptMessage, NumberRange } from '../../trackers/store.ts';
+import type { KeptMessage, NumberRange } from './store.ts';
 import type { Context } from '../context.ts';
 
 /** Without posts that are gone, or hidden from the viewer. */

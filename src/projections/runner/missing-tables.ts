@@ -4,21 +4,32 @@ import { migrate } from '../migrate.ts';
 import type { Database } from '../postgres/database.ts';
 import type { Projection } from '../projection.ts';
 import { ensureLive } from './checkpoints.ts';
+import type { KeptTables } from '../migrate.ts';
 
 /** Makes the tables again where somebody has dropped them, or the database came back empty. Returns whether some were missing. */
 export async function makeMissingTables(
   database: Database,
-  { projections, logId, logger }: { readonly projections: readonly Projection[]; readonly logId: LogId; readonly logger: Logger },
+  {
+    projections,
+    keptTables = [],
+    logId,
+    logger,
+  }: {
+    readonly projections: readonly Projection[];
+    readonly keptTables?: readonly KeptTables[];
+    readonly logId: LogId;
+    readonly logger: Logger;
+  },
 ): Promise<boolean> {
   const [found] = await database.query<{ missing: boolean }>({
     name: 'find missing tables',
     text: `select to_regclass('starling.checkpoints') is null
              or exists (select from unnest($1::text[]) as live (name) where to_regnamespace(name) is null) as missing`,
-    values: [projections.map(({ schema }) => schema)],
+    values: [[...projections, ...keptTables].map(({ schema }) => schema)],
   });
   if (!found!.missing) return false;
   logger.warn({}, 'the database has lost its tables: they are made again, and the read models are built from the log');
-  await migrate(database);
+  await migrate(database, keptTables);
   for (const projection of projections) await ensureLive(database, projection, logId);
   return true;
 }

@@ -12,7 +12,7 @@ import { limits } from '../../../src/limits.ts';
 import { silentLogger } from '../../../src/logger.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
-import { networkProjection } from '../../../src/network/tables.ts';
+import { keptTables, networkProjection } from '../../../src/network/tables.ts';
 import { ensureLive } from '../../../src/projections/runner/checkpoints.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
 import { systemRandom } from '../../../src/random.ts';
@@ -32,7 +32,7 @@ beforeAll(async () => (postgres = await startTestPostgres()));
 afterAll(() => postgres?.stop());
 beforeEach(async () => {
   const { database, target } = await postgres.createDatabase({ poolSize: 4 });
-  await migrate(database);
+  await migrate(database, keptTables);
   await ensureLive(database, networkProjection, logId);
   databases = [database, await openDatabase(target, { logger: silentLogger, poolSize: 4 })];
   statements = [];

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { PostId } from '../../../src/network/posts/ids.ts';
+import type { PostId } from '../../../src/network/posts/events.ts';
 import { comparePositions, formatPosition, parsePosition } from '../../../src/events/position.ts';
 import { postEdge } from '../../../src/network/rows.ts';
 import { limits } from '../../../src/limits.ts';

@@ -12,7 +12,7 @@ import type { Origins } from '../../../src/gateway/http/asker.ts';
 import type { Sessions, SignedIn } from '../../../src/gateway/sessions/sessions.ts';
 import { attachWebSocket } from '../../../src/gateway/websocket/websocket.ts';
 import { silentLogger } from '../../../src/logger.ts';
-import type { UserRow } from '../../../src/network/read-model.ts';
+import type { UserRow } from '../../../src/network/rows.ts';
 import { systemRandom } from '../../../src/random.ts';
 import { createWorld, postRow } from '../../unit/live/world.ts';
 import type { World } from '../../unit/live/world.ts';

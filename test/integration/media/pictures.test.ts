@@ -3,7 +3,7 @@ import { connect } from 'node:net';
 import { isBlurhashValid } from 'blurhash';
 import sharp from 'sharp';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { newPostId } from '../../../src/network/posts/ids.ts';
+import { newPostId } from '../../../src/network/posts/events.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { limits } from '../../../src/limits.ts';

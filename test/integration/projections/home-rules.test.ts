@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
 import { systemClock } from '../../../src/clock.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { placeOf } from '../../../src/events/position.ts';
@@ -10,6 +9,7 @@ import { replay } from '../../../src/projections/replay/replay.ts';
 import { users, writeHistory } from './history.ts';
 import { bothProjections, usePostgres } from './setup.ts';
 import { postIdOf } from './writer.ts';
+import { compareWithModel } from '../../support/model/verify-with-model.ts';
 
 const postgres = usePostgres();
 
@@ -54,7 +54,5 @@ it.each([1, 2, 3])('queries, pushes and replays show the same entries, whatever 
   expect(rebuilt.projections.flatMap(({ tables }) => tables.filter(({ equal }) => !equal))).toEqual([]);
 
   // A third account of the same rules, from the log alone.
-  const quiet = { signal: new AbortController().signal, report: () => undefined };
-  const { faults } = await verifySystem({ log: writer.log, database }, { sample: { users, seed: 1 } }, quiet);
-  expect(faults.filter(({ count }) => count > 0)).toEqual([]);
+  expect(await compareWithModel(writer.log, database)).toEqual([]);
 });

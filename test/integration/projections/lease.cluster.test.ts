@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openLmdbLog } from '../../../src/events/lmdb/log.ts';
 import { silentLogger } from '../../../src/logger.ts';
-import { createReadModel } from '../../../src/network/create-read-model.ts';
+import { createReadModel } from '../../../src/network/read-model.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
 import { readProjectionStatuses } from '../../../src/projections/runner/statuses.ts';
 import { systemRandom } from '../../../src/random.ts';

@@ -7,7 +7,7 @@ import { silentLogger } from '../../../src/logger.ts';
 import { createMetrics } from '../../../src/metrics.ts';
 import { claim } from '../../../src/projections/runner/checkpoints.ts';
 import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
-import { createReadModel } from '../../../src/network/create-read-model.ts';
+import { createReadModel } from '../../../src/network/read-model.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { watchDatabase } from '../../../src/projections/runner/database-watch.ts';
 import { makeMissingTables } from '../../../src/projections/runner/missing-tables.ts';

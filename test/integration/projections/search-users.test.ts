@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
-import { createReadModel } from '../../../src/network/create-read-model.ts';
+import { createReadModel } from '../../../src/network/read-model.ts';
 import type { MostFollowed } from '../../../src/network/search/most-followed.ts';
 import { seededRandom } from '../../../src/random.ts';
 import { usePostgres } from './setup.ts';

@@ -6,10 +6,10 @@ import type { Position } from '../../../src/events/position.ts';
 import { silentLogger } from '../../../src/logger.ts';
 import { createMetrics } from '../../../src/metrics.ts';
 import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
-import { createReadModel } from '../../../src/network/create-read-model.ts';
+import { createReadModel } from '../../../src/network/read-model.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
-import { networkProjection } from '../../../src/network/tables.ts';
+import { keptTables, networkProjection } from '../../../src/network/tables.ts';
 import type { Projection } from '../../../src/projections/projection.ts';
 import type { ReadModel } from '../../../src/network/read-model.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
@@ -35,7 +35,7 @@ export function usePostgres({ own = false } = {}) {
   const createDatabaseAt = async () => {
     const created = await postgres.createDatabase();
     cleanUps.push(() => created.database.close());
-    await migrate(created.database);
+    await migrate(created.database, keptTables);
     return created;
   };
   const createDatabase = async () => (await createDatabaseAt()).database;

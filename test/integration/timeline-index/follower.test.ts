@@ -5,7 +5,7 @@ import { comparePositions } from '../../../src/events/position.ts';
 import { silentLogger } from '../../../src/logger.ts';
 import { createMetrics } from '../../../src/metrics.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
-import type { PostRow } from '../../../src/network/read-model.ts';
+import type { PostRow } from '../../../src/network/rows.ts';
 import { lateMs } from '../../../src/network/timelines/pushes/live-feed.ts';
 import { startTimelines } from '../../../src/network/timelines/start.ts';
 import { eventually } from '../../support/wait-for.ts';

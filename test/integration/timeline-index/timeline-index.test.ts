@@ -10,7 +10,9 @@ import type { Connection, CursorKind } from '../../../src/gateway/connections.ts
 import { connectionOf } from '../../../src/gateway/connections.ts';
 import { postEdge } from '../../../src/network/rows.ts';
 import { silentLogger } from '../../../src/logger.ts';
-import type { HandOver, PostRow, ReadModel } from '../../../src/network/read-model.ts';
+import type { HandOver } from '../../../src/network/timelines/hand-over.ts';
+import type { PostRow } from '../../../src/network/rows.ts';
+import type { ReadModel } from '../../../src/network/read-model.ts';
 import type { Page, PageRange } from '../../../src/projections/pages.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
 import { seededRandom } from '../../../src/random.ts';

@@ -1,10 +1,10 @@
 import type { Command } from '../../../src/actors/decider.ts';
 import type { Clock } from '../../../src/clock.ts';
-import { newPostId } from '../../../src/network/posts/ids.ts';
+import { newPostId } from '../../../src/network/posts/events.ts';
 import { newReportId } from '../../../src/network/reports/events.ts';
 import { parseHandle, userIdOf } from '../../../src/events/ids.ts';
 import type { Handle, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/posts/ids.ts';
+import type { PostId } from '../../../src/network/posts/events.ts';
 import type { Random } from '../../../src/random.ts';
 import { fates, neighbourhoods, separations } from './people.ts';
 

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { PostId } from '../../../src/network/posts/ids.ts';
+import type { PostId } from '../../../src/network/posts/events.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { Session } from '../../../src/projections/postgres/database.ts';
 import type { JobContext } from '../../../src/cli/control/server.ts';

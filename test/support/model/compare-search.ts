@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import type { PostId } from '../../../src/network/posts/ids.ts';
+import type { PostId } from '../../../src/network/posts/events.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { authorWord, partsOfName, wordsOfUser } from '../../../src/network/search/tables.ts';
 import { textArray } from '../../../src/projections/postgres/array-literals.ts';

@@ -1,4 +1,4 @@
-import type { PostId } from '../../../src/network/posts/ids.ts';
+import type { PostId } from '../../../src/network/posts/events.ts';
 import type { ReportClosed, ReportId, ReportMade } from '../../../src/network/reports/events.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { Session } from '../../../src/projections/postgres/database.ts';

@@ -14,7 +14,7 @@ import type { EventLog } from '../../../src/events/event-log.ts';
 import type { UserEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import type { CommandId, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/posts/ids.ts';
+import type { PostId } from '../../../src/network/posts/events.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { silentLogger } from '../../../src/logger.ts';
 import { seededRandom } from '../../../src/random.ts';

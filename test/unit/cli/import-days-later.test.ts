@@ -5,7 +5,7 @@ import type { CommandClient, Wanted } from '../../../src/actors/command-client.t
 import { commandMessage } from '../../../src/actors/messages.ts';
 import type { Answer } from '../../../src/actors/messages.ts';
 import { importNetwork } from '../../../src/cli/import/import-network.ts';
-import { newPostId } from '../../../src/network/posts/ids.ts';
+import { newPostId } from '../../../src/network/posts/events.ts';
 import { limits } from '../../../src/limits.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { startNode } from '../actors/actor-node.ts';

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { createAuthors, createCommandIds, createFingerprints, importedPostId } from '../../../src/cli/import/authors.ts';
 import { readLines } from '../../../src/cli/import/text/lines.ts';
 import { parseCommandId } from '../../../src/events/ids.ts';
-import { parsePostId } from '../../../src/network/posts/ids.ts';
+import { parsePostId } from '../../../src/network/posts/events.ts';
 import { limits } from '../../../src/limits.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 

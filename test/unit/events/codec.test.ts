@@ -6,7 +6,7 @@ import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import type { DomainEvent, EventType } from '../../../src/events/event-types.ts';
 import type { CommandId, Handle, RunId, StreamName, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/posts/ids.ts';
+import type { PostId } from '../../../src/network/posts/events.ts';
 import type { ReportId } from '../../../src/network/reports/events.ts';
 import { limits } from '../../../src/limits.ts';
 

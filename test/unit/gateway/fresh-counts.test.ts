@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { PostId } from '../../../src/network/posts/ids.ts';
-import type { PostRow } from '../../../src/network/read-model.ts';
+import type { PostId } from '../../../src/network/posts/events.ts';
+import type { PostRow } from '../../../src/network/rows.ts';
 import type { Entry } from '../../../src/network/timelines/entry.ts';
 import { FreshCounts } from '../../../src/network/timelines/pages.ts';
 

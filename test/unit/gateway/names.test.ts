@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseName } from '../../../src/network/names.ts';
+import { parseName } from '../../../src/network/accounts/names.ts';
 import { checkStorable } from '../../../src/network/payloads.ts';
 
 describe('texts', () => {

@@ -1,6 +1,6 @@
 import type { PostDetails } from '../../../network/posts/events.ts';
 import { isRecord } from '../../../json.ts';
-import { textOfHtml } from '../../../trackers/sources/mastodon.ts';
+import { textOfHtml } from '../../../network/trackers/sources/mastodon.ts';
 import type { JsonRecord } from '../text/records.ts';
 import { whyNoPost } from '../posts-file.ts';
 import { type ArchiveKind, pictureAlone, repost, stringOf, tooLong } from './archived-post.ts';

@@ -1,4 +1,4 @@
-import { textOfHtml } from '../../../trackers/sources/mastodon.ts';
+import { textOfHtml } from '../../../network/trackers/sources/mastodon.ts';
 
 // Twitter gives "&" as "&amp;", also in tables that others have made of its posts. Mastodon gives a post as paragraphs of HTML.
 

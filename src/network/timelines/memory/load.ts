@@ -6,13 +6,14 @@ import type { EntryColumns } from '../../rows.ts';
 import { Entry } from '../entry.ts';
 import { TimelineIndex, entriesPerOwnerMax } from './timeline-index.ts';
 import { findCheckpoint } from '../../../projections/runner/checkpoints.ts';
+import { live } from '../../live-schema.ts';
 
 /** Few enough that requests hardly wait while they are taken in. */
 const rowsPerFetch = 250;
 
 /** Makes an index of the tables. `session`: a transaction that sees one state. */
 export async function loadTimelineIndex(session: Session, log: { id: LogId; namespace: string }, bytesMax: number): Promise<TimelineIndex> {
-  const checkpoint = await findCheckpoint(session, 'network4');
+  const checkpoint = await findCheckpoint(session, live);
   const index = new TimelineIndex(log.namespace, positionOrNull(log.id, checkpoint?.place ?? null), checkpoint?.generation);
   await loadRelations(session, index);
   await loadEntries(session, log.id, index, bytesMax);
@@ -21,13 +22,13 @@ export async function loadTimelineIndex(session: Session, log: { id: LogId; name
 
 async function loadRelations(session: Session, { relations }: TimelineIndex): Promise<void> {
   type Absence = { user_id: UserId; state: 'suspended' | 'leaving' | 'gone' };
-  for await (const rows of batches<Absence>(session, 'select user_id, state from network4.absences'))
+  for await (const rows of batches<Absence>(session, `select user_id, state from ${live}.absences`))
     for (const row of rows) relations.addAbsence(row.user_id, row.state);
-  for await (const rows of batches<{ blocker: UserId; blocked: UserId }>(session, 'select blocker, blocked from network4.blocks'))
+  for await (const rows of batches<{ blocker: UserId; blocked: UserId }>(session, `select blocker, blocked from ${live}.blocks`))
     for (const row of rows) relations.addBlock(row.blocker, row.blocked);
-  for await (const rows of batches<{ muter: UserId; muted: UserId }>(session, 'select muter, muted from network4.mutes'))
+  for await (const rows of batches<{ muter: UserId; muted: UserId }>(session, `select muter, muted from ${live}.mutes`))
     for (const row of rows) relations.addMute(row.muter, row.muted);
-  const follows = `select follower, string_agg(uuid_send(followee), '') as followees from network4.follows group by follower`;
+  const follows = `select follower, string_agg(uuid_send(followee), '') as followees from ${live}.follows group by follower`;
   for await (const rows of batches<{ follower: UserId; followees: Buffer }>(session, follows))
     for (const row of rows) relations.addFollowees(row.follower, row.followees);
 }
@@ -51,18 +52,18 @@ async function loadEntries(session: Session, logId: LogId, index: TimelineIndex,
 }
 
 const newestOfEach = (count: number) => `
-    select entry.reacted_at, ${entryRows.columns} from network4.users owner cross join lateral (
+    select entry.reacted_at, ${entryRows.columns} from ${live}.users owner cross join lateral (
       select * from (
-        (select place, id as post_id, null::uuid as reposted_by, null::bigint as reacted_at from network4.posts
+        (select place, id as post_id, null::uuid as reposted_by, null::bigint as reacted_at from ${live}.posts
           where author_id = owner.id order by place desc limit ${count})
         union all
-        (select place, post_id, user_id, reacted_at from network4.reposts where user_id = owner.id order by place desc limit ${count})
+        (select place, post_id, user_id, reacted_at from ${live}.reposts where user_id = owner.id order by place desc limit ${count})
       ) newest order by place desc limit ${count}
     ) ${entryRows.from} order by owner.id, entry.place`;
 
 const newestPublic = (count: number) => `
     select null::bigint as reacted_at, ${entryRows.columns} from (
-      select place, id as post_id, null::uuid as reposted_by from network4.posts where not unlisted order by place desc limit ${count}
+      select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted order by place desc limit ${count}
     ) ${entryRows.from} order by entry.place`;
 
 async function* batches<Row extends object>(session: Session, query: string): AsyncGenerator<readonly Row[]> {

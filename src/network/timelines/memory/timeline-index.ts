@@ -1,9 +1,9 @@
 import type { DomainEvent } from '../../../events/event-types.ts';
 import type { Position } from '../../../events/position.ts';
-import type { PostId } from '../../posts/ids.ts';
+import type { PostId } from '../../posts/events.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { comparePositions, placeOfEvent } from '../../../events/position.ts';
-import type { PostRow, UserRow } from '../../read-model.ts';
+import type { PostRow, UserRow } from '../../rows.ts';
 import { changesOfProfile } from '../entry.ts';
 import type { Entry } from '../entry.ts';
 import type { MostFollowed } from '../../search/most-followed.ts';

@@ -1,10 +1,11 @@
-import type { PostId } from '../../posts/ids.ts';
+import type { PostId } from '../../posts/events.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { placeOf, positionOf } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { formatCursor } from '../../../gateway/connections.ts';
 import { notificationEdge } from '../../notifications/queries.ts';
-import type { GoneEntry, NotificationRow } from '../../read-model.ts';
+import type { GoneEntry } from '../hand-over.ts';
+import type { NotificationRow } from '../../notifications/queries.ts';
 import { OnceEdge } from '../entry.ts';
 import type { FeedItem, TakenBack } from '../entry.ts';
 

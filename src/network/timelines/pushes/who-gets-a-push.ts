@@ -1,11 +1,10 @@
 import { userIdOf } from '../../../events/ids.ts';
 import type { Handle, UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../posts/ids.ts';
+import type { PostCreated, PostId } from '../../posts/events.ts';
 import { comparePositions } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
-import type { PostCreated } from '../../posts/events.ts';
 import { PushedPost, showsInHome, showsInPublic, showsOnProfile } from '../entry.ts';
 import type { FeedItem, TakenBack, Viewpoint } from '../entry.ts';
 import type { Happened } from '../follower.ts';

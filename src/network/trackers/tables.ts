@@ -1,7 +1,6 @@
-import type { Database } from '../projections/postgres/database.ts';
+import type { KeptTables } from '../../projections/migrate.ts';
 
-// Trackers and what they keep stand beside the sessions, outside of what a replay builds. Their tables are made when they are first needed, and not by a
-// migration: nodes of an older version refuse a database with migrations that they do not know.
+// Trackers and what they keep stand beside the sessions, outside of what a replay builds.
 
 const create = `
 create schema if not exists trackers;
@@ -55,13 +54,4 @@ create index if not exists messages_by_age on trackers.messages (kept_at) where 
 -- Names may be longer than other indexes take.
 create index if not exists messages_by_author on trackers.messages using hash (author_id);`;
 
-/** Any number will do, as long as it stays: two nodes may start at once. */
-const advisoryLock = 7_254_113_009;
-
-/** Makes the tables where they are missing. A new index over many messages takes its time. */
-export async function createTrackerTables(database: Database): Promise<void> {
-  await database.transaction({ unlimited: true }, async (session) => {
-    await session.query({ text: 'select pg_advisory_xact_lock($1)', values: [advisoryLock] });
-    await session.query({ text: create });
-  });
-}
+export const trackerTables: KeptTables = { name: 'trackers', schema: 'trackers', sql: create };

@@ -1,5 +1,5 @@
-import { entitiesOf, parseHashtag } from '../words/entities.ts';
-import { orderedWordsOf } from '../words/search-words.ts';
+import { entitiesOf, parseHashtag } from '../../words/entities.ts';
+import { orderedWordsOf } from '../../words/search-words.ts';
 import type { Message } from './message.ts';
 
 /** Keywords of a tracker, and characters of one. */

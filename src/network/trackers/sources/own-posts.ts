@@ -1,10 +1,10 @@
-import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import { userOfStream } from '../../events/ids.ts';
-import { lastPositionOf, placeOf, positionOf } from '../../events/position.ts';
-import type { Position } from '../../events/position.ts';
+import type { EventLog, RecordedCommit } from '../../../events/event-log.ts';
+import { userOfStream } from '../../../events/ids.ts';
+import { lastPositionOf, placeOf, positionOf } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
 import { BatchBuilder } from '../message.ts';
 import type { Batch, Source } from '../message.ts';
-import { isPublic } from '../../network/posts/events.ts';
+import { isPublic } from '../../posts/events.ts';
 
 /**
  * The public posts of this system, out of its log. The cursor is a place, which a restored log has too. `untilReadable`: waits until the read models have

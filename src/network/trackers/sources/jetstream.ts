@@ -1,5 +1,5 @@
-import type { Clock } from '../../clock.ts';
-import { isRecord, parseRecord } from '../../json.ts';
+import type { Clock } from '../../../clock.ts';
+import { isRecord, parseRecord } from '../../../json.ts';
 import { BatchBuilder } from '../message.ts';
 import type { Source } from '../message.ts';
 import { storableTime } from '../storable.ts';

@@ -1,11 +1,11 @@
-import type { Clock } from '../../clock.ts';
-import type { EventLog } from '../../events/event-log.ts';
-import type { CaughtUp } from '../../projections/runner/caught-up.ts';
+import type { Clock } from '../../../clock.ts';
+import type { EventLog } from '../../../events/event-log.ts';
+import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
 import type { Source, SourceName } from '../message.ts';
 import { jetstream } from './jetstream.ts';
 import { mastodon } from './mastodon.ts';
 import { ndjsonFile } from './ndjson-file.ts';
-import type { OutsideSource } from '../../outside-sources.ts';
+import type { OutsideSource } from '../../../outside-sources.ts';
 import { ownPosts } from './own-posts.ts';
 
 /** A replay or an outage may take longer: then it waits again. */

@@ -1,5 +1,5 @@
-import type { Clock } from '../../clock.ts';
-import { isRecord, parseRecord } from '../../json.ts';
+import type { Clock } from '../../../clock.ts';
+import { isRecord, parseRecord } from '../../../json.ts';
 import { BatchBuilder, StreamRefused } from '../message.ts';
 import type { Message, Source } from '../message.ts';
 import { storableTime } from '../storable.ts';

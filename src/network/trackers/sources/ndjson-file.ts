@@ -1,6 +1,6 @@
 import { open, stat } from 'node:fs/promises';
-import type { Clock } from '../../clock.ts';
-import { parseRecord } from '../../json.ts';
+import type { Clock } from '../../../clock.ts';
+import { parseRecord } from '../../../json.ts';
 import { BatchBuilder } from '../message.ts';
 import type { Batch, Source } from '../message.ts';
 import { storableTime } from '../storable.ts';

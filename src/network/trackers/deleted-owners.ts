@@ -1,5 +1,5 @@
-import type { Database } from '../projections/postgres/database.ts';
-import { live } from '../network/live-schema.ts';
+import type { Database } from '../../projections/postgres/database.ts';
+import { live } from '../live-schema.ts';
 
 /** A tracker may have kept millions of messages: others should not wait for all of them. */
 const messagesPerStep = 10_000;

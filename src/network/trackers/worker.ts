@@ -1,12 +1,10 @@
-import type { Clock } from '../clock.ts';
-import type { Logger } from '../logger.ts';
-import { DatabaseUnavailable } from '../projections/postgres/database.ts';
-import type { Database } from '../projections/postgres/database.ts';
-import { isMissingTable } from '../projections/postgres/failures.ts';
+import type { Clock } from '../../clock.ts';
+import type { Logger } from '../../logger.ts';
+import { DatabaseUnavailable } from '../../projections/postgres/database.ts';
+import type { Database } from '../../projections/postgres/database.ts';
 import { forgetDeletedOwners } from './deleted-owners.ts';
 import { Keeper, leaveSources, takeSources } from './keep.ts';
 import type { Batch, Source, SourceName } from './message.ts';
-import { createTrackerTables } from './tables.ts';
 
 /** How often the worker looks for sources that nobody reads. It also tells the others that it is there. */
 const lookEveryMs = 1_000;
@@ -88,11 +86,8 @@ export function startTrackerWorker(ports: {
       { everyMs: forgetOldEveryMs, at: 0, work: () => forgetOld(database, ports.keepDays) },
       { everyMs: forgetOwnersEveryMs, at: 0, work: () => forgetDeletedOwners(database) },
     ];
-    let made = false;
     while (!stopping.signal.aborted) {
       try {
-        if (!made) await createTrackerTables(database);
-        made = true;
         await look();
         for (const chore of chores) {
           if (clock.monotonicMs() < chore.at) continue;
@@ -100,7 +95,6 @@ export function startTrackerWorker(ports: {
           chore.at = clock.monotonicMs() + chore.everyMs;
         }
       } catch (error) {
-        if (isMissingTable(error)) made = false;
         logger.debug({ error: String(error) }, 'trackers wait for the database');
       }
       await clock.sleep(lookEveryMs, stopping.signal);

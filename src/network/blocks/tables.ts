@@ -19,3 +19,22 @@ export const blocks = table({
     UserUnblocked: ({ blockedId }, { user }) => ({ blocker: user, blocked: blockedId }),
   },
 });
+
+/** Who mutes whom, while it lasts. */
+export const mutes = table({
+  name: 'mutes',
+  columns: {
+    muter: 'uuid not null',
+    muted: 'uuid not null',
+    place: 'bigint not null',
+  },
+  key: ['muter', 'muted'],
+  indexes: { mutes_by_place: '(muter, place)' },
+  addedBy: {
+    UserMuted: ({ mutedId }, { user }) => ({ muter: user, muted: mutedId }),
+  },
+  unless: wasDeleted('new.muted'),
+  removedBy: {
+    UserUnmuted: ({ mutedId }, { user }) => ({ muter: user, muted: mutedId }),
+  },
+});

@@ -1,5 +1,5 @@
-import type { Database, Session } from '../projections/postgres/database.ts';
-import { isAboutData } from '../projections/postgres/failures.ts';
+import type { Database, Session } from '../../projections/postgres/database.ts';
+import { isAboutData } from '../../projections/postgres/failures.ts';
 import { Matcher } from './matcher.ts';
 import type { Batch, SourceName } from './message.ts';
 

@@ -1,4 +1,4 @@
-import type { PostId } from '../network/posts/ids.ts';
+import type { PostId } from '../posts/events.ts';
 import { storableId, storableText } from './storable.ts';
 
 export const sourceTypes = ['STARLING', 'BLUESKY_JETSTREAM', 'MASTODON_STREAMING', 'NDJSON_FILE'] as const;

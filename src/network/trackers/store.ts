@@ -1,10 +1,8 @@
-import type { PostId } from '../network/posts/ids.ts';
-import type { UserId } from '../events/ids.ts';
-import { limits } from '../limits.ts';
-import type { Database, Session, Statement } from '../projections/postgres/database.ts';
-import { whenMade } from '../projections/postgres/made-tables.ts';
+import type { PostId } from '../posts/events.ts';
+import type { UserId } from '../../events/ids.ts';
+import { limits } from '../../limits.ts';
+import type { Database, Session } from '../../projections/postgres/database.ts';
 import type { SourceName, SourceType } from './message.ts';
-import { createTrackerTables } from './tables.ts';
 
 /** A tracker as everybody may see it who owns it. */
 export interface TrackerRow {
@@ -67,12 +65,9 @@ const messageColumns = `number::text, message_id as "messageId", author_id as "a
   ${milliseconds('created_at')} as "createdAt"`;
 
 export function createTrackerStore(database: Database): TrackerStore {
-  const withTables = whenMade(() => createTrackerTables(database));
-  const query = <Row extends object>(statement: Statement) => withTables(() => database.query<Row>(statement));
-  const transaction = <T>(work: (session: Session) => Promise<T>) => withTables(() => database.transaction({}, work));
   const find = async (owner: UserId, id: string) =>
     (
-      await query<TrackerRow>({
+      await database.query<TrackerRow>({
         text: `select ${trackerColumns} from ${trackersWithSource} where owner = $1 and tracker.id = $2`,
         values: [owner, id],
       })
@@ -83,7 +78,7 @@ export function createTrackerStore(database: Database): TrackerStore {
     async launch(owner, { commandId, track, source: { type, name }, now }) {
       const about = [type, name ?? ''];
       const cursor = await now();
-      const launched = await transaction(async (session) => {
+      const launched = await database.transaction({}, async (session) => {
         await session.query({ text: 'insert into trackers.sources (type, name) values ($1, $2) on conflict do nothing', values: about });
         // Whoever reads the source waits for this, and then knows the tracker: so it misses nothing from now on.
         await session.query({
@@ -108,16 +103,19 @@ export function createTrackerStore(database: Database): TrackerStore {
       return launched === undefined ? null : find(owner, launched);
     },
     async stop(owner, id) {
-      await transaction((session) => stopTracker(session, owner, id));
+      await database.transaction({}, (session) => stopTracker(session, owner, id));
       return find(owner, id);
     },
     list: (owner, range) =>
       page<TrackerRow>(range, 'tracker.number', (condition, order) =>
-        query({ text: `select ${trackerColumns} from ${trackersWithSource} where owner = $1 and ${condition} ${order}`, values: [owner] }),
+        database.query({
+          text: `select ${trackerColumns} from ${trackersWithSource} where owner = $1 and ${condition} ${order}`,
+          values: [owner],
+        }),
       ),
     messages: (tracker, range) =>
       page<KeptMessage>(range, 'messages.number', (condition, order) =>
-        query({
+        database.query({
           text: `select ${messageColumns} from trackers.messages where tracker = $1 and ${condition} ${order}`,
           values: [tracker],
         }),
@@ -125,7 +123,7 @@ export function createTrackerStore(database: Database): TrackerStore {
     async message(owner, number) {
       const owned = 'select from trackers.trackers where id = tracker and owner = $1';
       const text = `select ${messageColumns} from trackers.messages where number = $2 and exists (${owned})`;
-      return (await query<KeptMessage>({ text, values: [owner, number] }))[0] ?? null;
+      return (await database.query<KeptMessage>({ text, values: [owner, number] }))[0] ?? null;
     },
   };
 }

@@ -1,5 +1,5 @@
 import { WebSocket } from 'ws';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../../clock.ts';
 import { StreamRefused } from '../message.ts';
 
 /** Frames that wait to be read. Beyond it the socket is paused: then the server keeps what comes, or drops it. */

@@ -1,0 +1,40 @@
+import type { LogId, UserId } from '../../events/ids.ts';
+import type { PostId } from '../posts/events.ts';
+import type { Position } from '../../events/position.ts';
+import { placeText, positionOrNull } from '../../events/position.ts';
+import { plainArray } from '../../projections/postgres/array-literals.ts';
+import type { Session } from '../../projections/postgres/database.ts';
+import { live } from '../live-schema.ts';
+
+/** What a user did with a post. */
+export interface Marks {
+  readonly liked: boolean;
+  readonly reposted: boolean;
+  readonly bookmarked: boolean;
+}
+
+/** For each of the posts, in their order: has the user liked, reposted, bookmarked it? */
+export async function findMarks(session: Session, user: UserId, posts: readonly PostId[]): Promise<Marks[]> {
+  const has = (table: string) => `exists (select from ${live}.${table} where user_id = $1 and post_id = post.id)`;
+  return session.query<Marks>({
+    name: 'marks',
+    text: `
+      select ${has('likes')} as liked, ${has('reposts')} as reposted, ${has('bookmarks')} as bookmarked
+      from unnest($2::uuid[]) with ordinality as post (id, number) order by number`,
+    values: [user, plainArray(posts)],
+  });
+}
+
+/** Whether a repost in force stands at each position, with the position that they were read at. */
+export async function findReposts(session: Session, logId: LogId, reposts: readonly Position[]) {
+  const places = reposts.map(placeText);
+  const [found] = await session.query<{ read_at: string | null; places: string | null }>({
+    name: 'reposts',
+    text: `
+      select (select place from starling.checkpoints where projection = '${live}') as read_at,
+        (select string_agg(place::text, ',') from ${live}.reposts where place = any($1::bigint[])) as places`,
+    values: [plainArray(places)],
+  });
+  const inForce = new Set(found?.places?.split(','));
+  return { position: positionOrNull(logId, found?.read_at ?? null), inForce: places.map((place) => inForce.has(place)) };
+}
