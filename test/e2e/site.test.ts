@@ -208,6 +208,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await finn.getByText('None that you can see here.').waitFor();
 
     await finn.getByRole('link', { name: 'Settings' }).click();
+    await finn.getByText('still have it in their log and backups').waitFor();
     await button('Log out').click();
     await finn.getByRole('button', { name: 'Delete it and log out' }).click();
     await finn.getByRole('link', { name: 'Log in' }).waitFor();
@@ -396,6 +397,9 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await window.getByRole('menuitem', { name: 'Mute @kind' }).click();
     await answers.first().waitFor({ state: 'detached' });
     await window.getByText('@kind is muted, and is not told.').waitFor();
+    await window.getByRole('link', { name: 'Everyone' }).click();
+    await window.getByRole('heading', { name: 'Everyone' }).waitFor();
+    expect(await nearby.filter({ hasText: /@rude|@kind/ }).count()).toBe(0);
 
     // Their own page says so, and still has their posts.
     await window.goto(`${proxy.url}/@kind`);
@@ -468,6 +472,16 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
       );
       expect(violations.map(({ id, nodes }) => `${path} ${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([]);
     }
+  });
+
+  test('a handle that nobody has is no link, and a link ends where its address does', async () => {
+    const { uma } = await registerAll('uma', 'silent');
+    const { url } = await publish(uma, '@nobody_here and @Silent: 「https://example.org/a」を見て Www.example.com');
+    const window = await windows.open();
+    await window.goto(url);
+    const links = () => window.locator('.focal .post-text a').evaluateAll((all) => all.map((link) => link.getAttribute('href')));
+    await expect.poll(links, { timeout: 10_000 }).toEqual(['/sky/@silent', 'https://example.org/a', 'https://www.example.com/']);
+    await window.getByText('@nobody_here').waitFor();
   });
 
   test('in Arabic text, names, hashtags and dates are not torn apart', async () => {

@@ -1,6 +1,7 @@
 import { textParts } from '../../../src/words/text-parts.ts';
 import type { TextPart } from '../../../src/words/text-parts.ts';
 import { to } from '../../base/address.ts';
+import { isNobody } from '../data/mentioned.ts';
 import { shortLink } from './short-link.ts';
 
 /** The text of a user. It stays text: nothing in it becomes markup but links that are made here. */
@@ -27,6 +28,7 @@ function Part({ part }: { readonly part: TextPart }) {
     case 'text':
       return <>{part.text}</>;
     case 'mention':
+      if (isNobody(part.handle)) return <bdi dir="ltr">{part.text}</bdi>;
       return (
         <a href={to(`/@${part.handle}`)} dir="ltr" translate={false}>
           {part.text}
