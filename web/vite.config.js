@@ -30,7 +30,10 @@ export default defineConfig({
   },
   server: {
     port: 5173,
-    proxy: { '/graphql': { target: gateway, ws: true, changeOrigin: true, rewriteWsOrigin: true, configure: asOwnOrigin } },
+    proxy: {
+      '/graphql': { target: gateway, ws: true, changeOrigin: true, rewriteWsOrigin: true, configure: asOwnOrigin },
+      '/media': { target: gateway, changeOrigin: true, configure: asOwnOrigin },
+    },
   },
   plugins: [baseOfDevelopment],
 });

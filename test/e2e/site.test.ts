@@ -1,7 +1,4 @@
-import { readFile } from 'node:fs/promises';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import type * as Axe from 'axe-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { makeFreshData } from '../support/fresh-data.ts';
@@ -11,7 +8,7 @@ import { endOrphans, runStarling, startStarling } from '../support/starling-proc
 import type { StarlingProcess } from '../support/starling-process.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
-import { openWindows } from '../support/windows.ts';
+import { objectionsOfAxe, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser();
@@ -441,7 +438,6 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   });
 
   test('axe finds nothing to object to, by day and by night', async () => {
-    const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
     const { token } = await register(starling.url, 'eve');
     const create = 'mutation ($input: CreatePostInput!) { createPost(input: $input) { post { id url } } }';
     const warned = await gql(starling.url, create, { input: { text: 'Not for all', contentWarning: 'Birds' } }, token);
@@ -463,14 +459,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
       await window.goto(`${proxy.url}${path}`);
       await window.getByRole('main').waitFor();
       await window.waitForLoadState('networkidle');
-      await window.evaluate(axe);
-      const { violations } = await window.evaluate(() =>
-        (globalThis as unknown as { axe: typeof Axe }).axe.run({
-          resultTypes: ['violations'],
-          rules: { 'target-size': { enabled: true } },
-        }),
-      );
-      expect(violations.map(({ id, nodes }) => `${path} ${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([]);
+      expect(await objectionsOfAxe(window)).toEqual([]);
     }
   });
 
@@ -479,8 +468,8 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     const { url } = await publish(uma, '@nobody_here and @Silent: 「https://example.org/a」を見て Www.example.com');
     const window = await windows.open();
     await window.goto(url);
-    const links = () => window.locator('.focal .post-text a').evaluateAll((all) => all.map((link) => link.getAttribute('href')));
-    await expect.poll(links, { timeout: 10_000 }).toEqual(['/sky/@silent', 'https://example.org/a', 'https://www.example.com/']);
+    const links = () => window.locator('.focal .post-text a').evaluateAll((all) => all.map((link) => link.href));
+    await expect.poll(links, { timeout: 10_000 }).toEqual([`${proxy.url}/@silent`, 'https://example.org/a', 'https://www.example.com/']);
     await window.getByText('@nobody_here').waitFor();
   });
 

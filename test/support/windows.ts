@@ -1,3 +1,6 @@
+import { readFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import type { AxeResults } from 'axe-core';
 import { chromium } from 'playwright-core';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import { findBrowser } from './browser.ts';
@@ -43,4 +46,13 @@ export async function openWindows(): Promise<Windows> {
     },
     close: () => browser.close(),
   };
+}
+
+/** What makes the page, as it stands, hard to use for people with disabilities. */
+export async function objectionsOfAxe(window: Window): Promise<string[]> {
+  await window.evaluate(await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'));
+  const { violations } = await window.evaluate<AxeResults>(
+    `axe.run({ resultTypes: ['violations'], rules: { 'target-size': { enabled: true } } })`,
+  );
+  return violations.map(({ id, nodes }) => `${window.url()} ${id}: ${nodes.map(({ html }) => html).join(' ')}`);
 }

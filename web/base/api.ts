@@ -56,6 +56,8 @@ export function apiErrorOf(error?: GraphqlError): ApiError {
   return new ApiError(error?.message ?? 'The server gave no answer.', code, retryAfterMs);
 }
 
+export const unreachable = (): ApiError => new ApiError('Starling cannot be reached at the moment.', 'OFFLINE');
+
 async function send<T>(request: RequestInit): Promise<Answer<T>> {
   try {
     const answer = await fetch(apiUrl, request);
@@ -63,6 +65,6 @@ async function send<T>(request: RequestInit): Promise<Answer<T>> {
   } catch (cause) {
     if (request.signal?.aborted) throw cause;
     // No connection, or the page of a proxy whose gateway is away.
-    throw new ApiError('Starling cannot be reached at the moment.', 'OFFLINE');
+    throw unreachable();
   }
 }

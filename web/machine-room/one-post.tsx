@@ -32,7 +32,9 @@ function Way({ trace }: { readonly trace: Trace }) {
   ] as const;
   return (
     <>
-      <blockquote dir="auto">{trace.post ? trace.post.text : 'It was deleted, or cannot be read now.'}</blockquote>
+      <blockquote dir="auto">
+        {trace.post ? trace.post.text || 'Pictures without a text.' : 'It was deleted, or cannot be read now.'}
+      </blockquote>
       <p class="soft">{trace.post?.author.name}</p>
       <ol class="way">
         {steps.map(([name, ms]) => (

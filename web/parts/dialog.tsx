@@ -18,17 +18,18 @@ export function Dialog({ title, onClose, children }: DialogProps) {
     const opened = dialog.current!;
     opened.showModal();
     // Not the button that closes it.
-    opened.querySelector<HTMLElement>('input:not([readonly]), textarea')?.focus();
+    opened.querySelector<HTMLElement>('input:not([readonly], [hidden]), textarea')?.focus();
     return () => opened.close();
   }, []);
   const latest = useRef(onClose);
   latest.current = onClose;
   useEffect(() => cover(() => latest.current()), []);
-  const onClick = (event: MouseEvent) => {
+  // Not for what comes from inside: a choice of files that is given up says "cancel" too.
+  const onLeave = (event: Event) => {
     if (event.target === dialog.current) onClose();
   };
   return (
-    <dialog class="dialog" ref={dialog} aria-label={title} onCancel={onClose} onMouseDown={onClick}>
+    <dialog class="dialog" ref={dialog} aria-label={title} onCancel={onLeave} onMouseDown={onLeave}>
       <div>
         <header>
           <h2>{title}</h2>

@@ -93,7 +93,7 @@ export function leadsTo(path: string) {
   };
 }
 
-function isForNewTab({ metaKey, ctrlKey, shiftKey }: MouseEvent): boolean {
+export function isForNewTab({ metaKey, ctrlKey, shiftKey }: MouseEvent): boolean {
   return metaKey || ctrlKey || shiftKey;
 }
 

@@ -1,9 +1,9 @@
-import { Avatar } from '../parts/avatar.tsx';
 import { Dialog } from '../parts/dialog.tsx';
 import { Form } from '../parts/form.tsx';
 import { PasswordField } from '../parts/password-field.tsx';
 import { hasWritten, throwAllAway } from './data/outbox.ts';
 import { forgetViewer, formerViewer, logIn } from './data/viewer.ts';
+import { Face } from './pictures/face.tsx';
 import './session-ended.css';
 
 /** Whoever was signed in may be in the middle of something: they come back to the same place, with all that they wrote. */
@@ -22,7 +22,7 @@ export function SessionEnded() {
         <label class="field">
           <span>Handle</span>
           <span class="as-whom">
-            <Avatar handle={former.handle} />
+            <Face handle={former.handle} />
             <input class="input" name="username" autocomplete="username" value={former.handle} readOnly />
           </span>
         </label>

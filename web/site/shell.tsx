@@ -1,11 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import { to } from '../base/address.ts';
-import { Avatar } from '../parts/avatar.tsx';
 import { Icon } from '../parts/icon.tsx';
 import type { IconName } from '../parts/icon.tsx';
 import { Toasts } from '../parts/toast.tsx';
 import { Connection } from './connection.tsx';
 import { unread, viewer } from './data/viewer.ts';
+import { Face } from './pictures/face.tsx';
 import { Nearby } from './lists/nearby.tsx';
 import { ReportDialog } from './post/report.tsx';
 import { write, WritingDialog } from './post/writing.tsx';
@@ -74,7 +74,7 @@ function Rail({ handle }: { readonly handle: string }) {
       <RailLink icon="bookmark" text="Bookmarks" path="/bookmarks" isMinor />
       <RailLink icon="settings" text="Settings" path="/settings" isMinor />
       <a class="rail-link" href={to(`/@${handle}`)} aria-current={place.value.path === `/@${handle}` ? 'page' : undefined}>
-        <Avatar handle={handle} size="s" />
+        <Face handle={handle} size="s" />
         <span>Profile</span>
       </a>
       <button class="rail-write" type="button" onClick={() => write()}>

@@ -9,9 +9,20 @@ export interface PageContent {
   /** The one address of this page. */
   readonly url?: string;
   readonly kind?: 'profile' | 'article';
+  /** For previews. Without one, they show that of the site. */
+  readonly image?: PreviewImage | undefined;
   /** Search engines shall not list it. */
   readonly unlisted?: boolean;
   readonly body: Html;
+}
+
+export interface PreviewImage {
+  readonly url: string;
+  readonly description: string | null;
+  readonly width?: number;
+  readonly height?: number;
+  /** It is what the page is about, and no sign beside its title. */
+  readonly isLarge?: boolean;
 }
 
 /** Makes pages out of the site's own `index.html`, whose scripts take over where there are any. */
@@ -23,26 +34,30 @@ export function createSitePage(index: string): (path: string, content: PageConte
     // Without a base, those in the page as it stands, such as the icon, would move with each place that the scripts go to.
     const base = html`<base href="${'../'.repeat(depth) || './'}" />`.markup;
     const unscripted = html`<noscript><main class="plain">${content.body}</main></noscript>`.markup;
+    const image = content.image ?? { url: `${publicUrl}/preview.png`, description: 'A flock of starlings at dusk' };
     return index
-      .replace(title, () => headOf(content, `${publicUrl}/preview.png`).markup)
+      .replace(title, () => headOf(content, image).markup)
       .replace('<head>', (head) => head + base)
       .replace('<body>', (body) => body + unscripted);
   };
 }
 
-function headOf({ title, description, url, kind, unlisted }: PageContent, image: string): Html {
+function headOf({ title, description, url, kind, unlisted }: PageContent, image: PreviewImage): Html {
   const properties: [string, Content][] = [
     ['og:site_name', 'Starling'],
     ['og:title', title],
     ['og:description', description],
     ['og:url', url],
     ['og:type', kind ?? 'website'],
-    ['og:image', image],
-    ['og:image:alt', 'A flock of starlings at dusk'],
+    ['og:image', image.url],
+    ['og:image:width', image.width],
+    ['og:image:height', image.height],
+    ['og:image:alt', image.description],
   ];
   return html`<title>${title}</title>
     ${description && html`<meta name="description" content="${description}" />`} ${url && html`<link rel="canonical" href="${url}" />`}
     ${unlisted && html`<meta name="robots" content="noindex" />`}
     ${properties.map(([name, value]) => value && html`<meta property="${name}" content="${value}" />`)}
+    <meta name="twitter:card" content="${image.isLarge ? 'summary_large_image' : 'summary'}" />
     <noscript><link rel="stylesheet" href="./plain.css" /></noscript>`;
 }

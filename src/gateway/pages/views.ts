@@ -1,6 +1,6 @@
 import { html } from './html.ts';
 import type { Html } from './html.ts';
-import type { PageContent } from './site-page.ts';
+import type { PageContent, PreviewImage } from './site-page.ts';
 
 // What readers without JavaScript see. The gateway asks the API for it as anybody could who is signed out, so the same rules hold.
 
@@ -10,15 +10,29 @@ export interface View {
   show(data: never): PageContent | null;
 }
 
-interface Author {
+interface Picture {
+  readonly url: string;
+  readonly previewUrl: string;
+  readonly width: number;
+  readonly height: number;
+  readonly description: string | null;
+}
+
+interface Named {
   readonly name: string;
   readonly handle: string;
+}
+
+interface Author extends Named {
+  readonly avatar: Picture | null;
 }
 
 interface Post {
   readonly url: string;
   readonly text: string;
   readonly contentWarning: string | null;
+  readonly sensitive: boolean;
+  readonly media: readonly Picture[];
   readonly createdAt: string;
   readonly visibility: string;
   readonly author: Author;
@@ -26,26 +40,28 @@ interface Post {
 
 interface Profile extends Author {
   readonly bio: string;
+  readonly header: Picture | null;
   readonly url: string;
   readonly postCount: number;
   readonly followerCount: number;
   readonly followingCount: number;
   readonly posts: {
-    readonly edges: readonly { readonly node: Post; readonly repostedBy: Author | null }[];
+    readonly edges: readonly { readonly node: Post; readonly repostedBy: Named | null }[];
     readonly pageInfo: { readonly hasNextPage: boolean; readonly endCursor: string };
   };
 }
 
-const postFields = 'url text contentWarning createdAt visibility author { name handle }';
+const picture = '{ url previewUrl width height description }';
+const postFields = `url text contentWarning sensitive media ${picture} createdAt visibility author { name handle avatar ${picture} }`;
 
 /** `/@HANDLE`, with `?after=CURSOR` for older posts. */
 export const profileView: View = {
   query: `query ($handle: String!, $after: String) { user(handle: $handle) {
-    name handle bio url postCount followerCount followingCount
+    name handle bio url avatar ${picture} header ${picture} postCount followerCount followingCount
     posts(first: 20, after: $after) { edges { node { ${postFields} } repostedBy { name handle } } pageInfo { hasNextPage endCursor } } } }`,
   show({ user }: { readonly user: Profile | null }) {
     if (user === null) return null;
-    const { posts, bio, url } = user;
+    const { posts, bio, url, header } = user;
     const counts = `${user.postCount} posts · ${user.followerCount} followers · ${user.followingCount} following`;
     const { hasNextPage, endCursor } = posts.pageInfo;
     return {
@@ -53,7 +69,9 @@ export const profileView: View = {
       description: shortened(bio) || counts,
       url,
       kind: 'profile',
-      body: html`<h1>${nameOf(user)}</h1>
+      image: portraitOf(user),
+      body: html`${header && image(header, header.url, '')}
+        <h1>${face(user)} ${nameOf(user)}</h1>
         ${bio && html`<p class="text" dir="auto">${bio}</p>`}
         <p>${counts}</p>
         ${posts.edges.map(({ node, repostedBy }) => article(node, repostedBy))}
@@ -67,9 +85,12 @@ export const postView: View = {
   query: `query ($url: String!) { postByUrl(url: $url) { ${postFields} ancestors { ${postFields} } thread { ${postFields} } } }`,
   show({ postByUrl: post }: { readonly postByUrl: (Post & { readonly ancestors: Post[]; readonly thread: Post[] }) | null }) {
     if (post === null) return null;
+    // A preview has no warning to put a picture behind.
+    const shown = post.sensitive || post.contentWarning !== null ? undefined : post.media[0];
     return {
       title: nameOf(post.author),
-      description: shortened(post.contentWarning ?? post.text),
+      description: shortened(post.contentWarning ?? (post.text || shown?.description || countOf(post.media))),
+      image: shown ? { ...shown, isLarge: true } : portraitOf(post.author),
       url: post.url,
       kind: 'article',
       unlisted: post.visibility === 'UNLISTED',
@@ -81,29 +102,44 @@ export const postView: View = {
   },
 };
 
-function article(post: Post, repostedBy: Author | null = null): Html {
-  const { author, contentWarning, createdAt } = post;
-  const text = html`<p class="text" dir="auto">${post.text}</p>`;
+function article(post: Post, repostedBy: Named | null = null): Html {
+  const { author, contentWarning, createdAt, media } = post;
+  const text = post.text && html`<p class="text" dir="auto">${post.text}</p>`;
+  const pictures = media.map((each) => html`<a href="${each.url}">${image(each, each.previewUrl, 'A picture without a description')}</a>`);
+  const warning = contentWarning ?? (post.sensitive && media.length > 0 ? 'Marked as sensitive' : null);
   // The last two parts: addresses in the page are relative.
   const path = post.url.split('/').slice(-2).join('/');
   return html`<article>
     ${repostedBy && html`<p>${nameOf(repostedBy)} reposted</p>`}
     <p>
-      <a href="./@${author.handle}">${nameOf(author)}</a> ·
+      ${face(author)} <a href="./@${author.handle}">${nameOf(author)}</a> ·
       <a href="./${path}"><time datetime="${createdAt}">${timeOf(createdAt)}</time></a>
     </p>
+    ${contentWarning === null && text}
     ${
-      contentWarning === null
-        ? text
+      warning === null
+        ? pictures
         : html`<details>
-            <summary dir="auto">${contentWarning}</summary>
-            ${text}
+            <summary dir="auto">${warning}</summary>
+            ${contentWarning !== null && text} ${pictures}
           </details>`
     }
   </article>`;
 }
 
-const nameOf = ({ name, handle }: Author): string => (name === handle ? `@${handle}` : `${name} (@${handle})`);
+function image({ width, height, description }: Picture, source: string, undescribed: string): Html {
+  return html`<img src="${source}" width="${width}" height="${height}" alt="${description || undescribed}" />`;
+}
+
+const face = ({ avatar }: Author): Html | null =>
+  avatar && html`<img class="face" src="${avatar.previewUrl}" width="32" height="32" alt="" />`;
+
+function portraitOf(author: Author): PreviewImage | undefined {
+  return author.avatar ? { ...author.avatar, description: author.avatar.description || nameOf(author) } : undefined;
+}
+
+const countOf = ({ length }: readonly Picture[]): string => (length === 1 ? 'A picture' : `${length} pictures`);
+const nameOf = ({ name, handle }: Named): string => (name === handle ? `@${handle}` : `${name} (@${handle})`);
 const timeOf = (createdAt: string): string => `${createdAt.slice(0, 16).replace('T', ' ')} UTC`;
 
 const previewMax = 200;

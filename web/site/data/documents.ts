@@ -1,10 +1,11 @@
 // Everything that the site asks of the API. A unit test holds each against the schema.
 
-const person = `fragment Person on User { id handle name viewerFollows viewerBlocks viewerMutes }`;
+export const person = `fragment Person on User { id handle name avatar { previewUrl } viewerFollows viewerBlocks viewerMutes }`;
 
 const post = `fragment Post on Post {
   id url text createdAt contentWarning sensitive language visibility isReply
   replyCount repostCount likeCount viewerLikes viewerReposted viewerBookmarked
+  media { url previewUrl width height animated description focus { x y } blurhash }
   inReplyTo { id url author { handle name } } author { ...Person }
 } ${person}`;
 
@@ -13,7 +14,10 @@ const entries = `fragment Entries on PostConnection { edges { ...Edge } pageInfo
 const people = `fragment People on UserConnection {
   edges { cursor node { ...Person bio followsViewer } } pageInfo { hasNextPage endCursor position }
 } ${person}`;
-const profile = `fragment Profile on User { ...Person bio createdAt postCount followerCount followingCount followsViewer } ${person}`;
+const header = 'header { url description }';
+const profile = `fragment Profile on User {
+  ...Person bio ${header} createdAt postCount followerCount followingCount followsViewer
+} ${person}`;
 
 /** A timeline of the query type. The variables are those that it takes beside its page. */
 const timeline = (field: string, variables = '', inputs = '') =>
@@ -99,7 +103,7 @@ export const mutations = {
   logout: `mutation { result: logout { userErrors { code message } } }`,
   logoutEverywhere: `mutation { result: logoutEverywhere { userErrors { code message } } }`,
   changePassword: mutation('changePassword', 'ChangePasswordInput', ''),
-  updateProfile: mutation('updateProfile', 'UpdateProfileInput', 'user { name bio }'),
+  updateProfile: mutation('updateProfile', 'UpdateProfileInput', `user { name bio avatar { previewUrl } ${header} }`),
   createPost: `${mutation('createPost', 'CreatePostInput', 'post { ...Post }')} ${post}`,
   deletePost: mutation('deletePost', 'DeletePostInput', 'deletedId'),
   like: mutation('like', 'LikeInput', likes),

@@ -28,7 +28,10 @@ async function lookUp(): Promise<void> {
     const names = Object.keys(variables);
     const fields = names.map((name) => `${name}: user(handle: $${name}) { id }`).join(' ');
     try {
-      const found = await ask<Record<string, object | null>>(`query (${names.map((name) => `$${name}: String!`).join(' ')}) { ${fields} }`, variables);
+      const found = await ask<Record<string, object | null>>(
+        `query (${names.map((name) => `$${name}: String!`).join(' ')}) { ${fields} }`,
+        variables,
+      );
       missing.value = new Set([...missing.peek(), ...handles.filter((_, index) => found[`h${index}`] === null)]);
     } catch {
       for (const handle of handles) asked.delete(handle);

@@ -1,13 +1,16 @@
-import { computed, effect, signal } from '@preact/signals';
+import { computed, effect, untracked } from '@preact/signals';
 import { ApiError, token } from '../../base/api.ts';
 import { connection } from '../../base/live.ts';
 import { stored } from '../../base/storage.ts';
 import { say } from '../../parts/toast.tsx';
 import { to } from '../../base/address.ts';
 import { mutations } from './documents.ts';
+import { keepFile } from './files.ts';
 import { newCommandId, send } from './mutate.ts';
 import { keepPost, pathOfPost, takeAnswer } from './posts.ts';
+import { pictureBytesMax, tooLarge } from './send-picture.ts';
 import type { Post } from './types.ts';
+import { keepOnlyUploads, upload, uploadAgain, uploadOf } from './uploads.ts';
 import { viewer } from './viewer.ts';
 
 // What somebody writes is stored with each key: first as a draft, then as a letter in the outbox until the server has it.
@@ -17,6 +20,13 @@ export interface Draft {
   readonly text: string;
   readonly warning: string | null;
   readonly isUnlisted: boolean;
+  readonly pictures?: readonly Attachment[];
+}
+
+export interface Attachment {
+  /** Names its file and its upload. */
+  readonly key: string;
+  readonly description: string;
 }
 
 export interface Letter {
@@ -29,11 +39,13 @@ export interface Letter {
     readonly visibility: Post['visibility'];
     readonly language?: string;
   };
+  readonly pictures?: readonly Attachment[];
   /** Why the server refuses it. Its author decides what becomes of it. */
   readonly refusal?: string;
 }
 
-const emptyDraft: Draft = { text: '', warning: null, isUnlisted: false };
+const emptyDraft: Draft = { text: '', warning: null, isUnlisted: false, pictures: [] };
+const picturesMax = 4;
 const retryMs = 3_000;
 
 const drafts = stored<Readonly<Record<string, Draft>>>('drafts', {});
@@ -50,8 +62,30 @@ export function draftOf(about: string): Draft {
 export function keepDraft(about: string, draft: Partial<Draft>): void {
   const { [keyOf(about)]: before = emptyDraft, ...others } = drafts.peek();
   const next = { ...before, ...draft };
-  const isEmpty = next.text.trim() === '' && !next.warning;
-  drafts.value = isEmpty && draft.text !== undefined ? others : { ...others, [keyOf(about)]: next };
+  drafts.value = isEmpty(next) && draft.text !== undefined ? others : { ...others, [keyOf(about)]: next };
+}
+
+/** Adds pictures to a draft, and begins to send them. Says why if some were left out. */
+export function attach(about: string, files: readonly File[]): string | undefined {
+  const { pictures = [] } = draftOf(about);
+  const fitting = files.filter(({ size }) => size <= pictureBytesMax);
+  const added = fitting.slice(0, picturesMax - pictures.length).map((file) => {
+    const key = newCommandId();
+    keepFile(key, file);
+    void upload(key);
+    return { key, description: '' };
+  });
+  keepDraft(about, { pictures: [...pictures, ...added] });
+  if (added.length < fitting.length) return `A post takes up to ${picturesMax} pictures. The others were left out.`;
+  return fitting.length < files.length ? tooLarge : undefined;
+}
+
+export function isEmpty({ text, warning, pictures = [] }: Draft): boolean {
+  return text.trim() === '' && !warning && pictures.length === 0;
+}
+
+function draftsOf(handle: string): Draft[] {
+  return Object.entries(drafts.value).flatMap(([key, draft]) => (key.startsWith(`${handle} `) ? draft : []));
 }
 
 function keyOf(about: string): string {
@@ -59,15 +93,16 @@ function keyOf(about: string): string {
 }
 
 export function post(about: string, input: Letter['input']): void {
-  letters.value = [...letters.peek(), { commandId: newCommandId(), author: viewer.peek()!.handle, input }];
+  const letter = { commandId: newCommandId(), author: viewer.peek()!.handle, input, pictures: draftOf(about).pictures ?? [] };
+  letters.value = [...letters.peek(), letter];
   throwAway(about);
-  void deliver();
+  void deliverWithPictures(letter);
 }
 
 /** A letter that was refused has a draft of its own to write on: that of another post stays as it is. */
-export function rewrite({ commandId, input }: Letter): void {
+export function rewrite({ commandId, input, pictures = [] }: Letter): void {
   const { text, contentWarning = null, visibility } = input;
-  if (draftOf(commandId).text === '') keepDraft(commandId, { text, warning: contentWarning, isUnlisted: visibility === 'UNLISTED' });
+  if (isEmpty(draftOf(commandId))) keepDraft(commandId, { text, pictures, warning: contentWarning, isUnlisted: visibility === 'UNLISTED' });
 }
 
 /** The draft, and the letter that it came from. */
@@ -82,7 +117,7 @@ function drop(commandId: string): void {
 
 /** Has this person written something here that is not posted? Others may read it in this browser. */
 export function hasWritten(handle: string): boolean {
-  return letters.value.some(({ author }) => author === handle) || Object.keys(drafts.value).some((key) => key.startsWith(`${handle} `));
+  return letters.value.some(({ author }) => author === handle) || !draftsOf(handle).every(isEmpty);
 }
 
 export function throwAllAway(handle: string): void {
@@ -90,17 +125,46 @@ export function throwAllAway(handle: string): void {
   drafts.value = Object.fromEntries(Object.entries(drafts.peek()).filter(([key]) => !key.startsWith(`${handle} `)));
 }
 
-let isDelivering = false;
+/** What `createPost` takes. Undefined as long as the server does not have all of the pictures. */
+export function inputOf({ input, commandId, pictures = [] }: Letter): object | undefined {
+  const media = pictures.flatMap(({ key, description }) => {
+    const sent = uploadOf(key);
+    return sent.state === 'done' ? { id: sent.id, description: description.trim() || undefined } : [];
+  });
+  return media.length < pictures.length ? undefined : { ...input, commandId, ...(media.length > 0 && { media }) };
+}
 
-/** Sends what waits, in order, until all is posted or refused. */
+/** It is not sent, and its author decides what becomes of it. */
+export function holdBack({ commandId }: Letter, refusal: string): void {
+  letters.value = letters.peek().map((other) => (other.commandId === commandId ? { ...other, refusal } : other));
+}
+
+function refuse(letter: Letter, why: string): void {
+  holdBack(letter, why);
+  say('Not posted. What you wrote is kept.', { text: 'Show', href: to('/') });
+}
+
+const unsent = () => outbox.peek().filter(({ refusal }) => refusal === undefined);
+
+async function deliverWithPictures(letter: Letter): Promise<void> {
+  const keys = keysOf(letter);
+  await Promise.all(keys.map(upload));
+  const refused = keys.map(uploadOf).find((sent) => sent.state === 'refused');
+  if (refused) refuse(letter, refused.why);
+  else await deliver();
+}
+
+let isDelivering = false;
+/** Letters whose pictures were sent a second time. */
+const renewed = new Set<string>();
+
+/** Sends what waits, in order, until all is posted or refused. A letter that waits for its pictures holds up no other. */
 async function deliver(): Promise<void> {
   if (isDelivering) return;
   isDelivering = true;
-  for (let letter; (letter = outbox.peek().find(({ refusal }) => refusal === undefined));) {
+  for (let letter; (letter = unsent().find(inputOf));) {
     try {
-      const { post: posted } = await send<{ post: Post | null }>(mutations.createPost, {
-        input: { ...letter.input, commandId: letter.commandId },
-      });
+      const { post: posted } = await send<{ post: Post | null }>(mutations.createPost, { input: inputOf(letter) });
       drop(letter.commandId);
       if (!posted) continue;
       keepPost(posted);
@@ -108,19 +172,33 @@ async function deliver(): Promise<void> {
       say('Posted.', { text: 'View', href: to(pathOfPost(posted)) });
     } catch (error) {
       if (token.peek() === null) break;
-      const { isPassing, message, retryAfterMs = retryMs } = error as ApiError;
+      const { code, isPassing, message, retryAfterMs = retryMs } = error as ApiError;
       if (isPassing) await new Promise((resolve) => setTimeout(resolve, retryAfterMs));
-      else {
-        const { commandId } = letter;
-        letters.value = letters.peek().map((other) => (other.commandId === commandId ? { ...other, refusal: message } : other));
-        say('Not posted. What you wrote is kept.', { text: 'Show', href: to('/') });
-      }
+      else if (code === 'MEDIA_NOT_FOUND' && !renewed.has(letter.commandId)) {
+        // The server keeps an upload for a day, and a draft may be older.
+        renewed.add(letter.commandId);
+        keysOf(letter).forEach(uploadAgain);
+        void deliverWithPictures(letter);
+      } else refuse(letter, message);
     }
   }
   isDelivering = false;
 }
 
+function keysOf({ pictures = [] }: Letter | Draft): string[] {
+  return pictures.map(({ key }) => key);
+}
+
 // After a reload, a log-in, or a break of the connection.
 effect(() => {
-  if (viewer.value && connection.value === 'live') void deliver();
+  const handle = viewer.value?.handle;
+  if (handle === undefined || connection.value !== 'live') return;
+  untracked(() => {
+    for (const letter of unsent()) void deliverWithPictures(letter);
+    for (const key of draftsOf(handle).flatMap(keysOf)) void upload(key);
+  });
 });
+
+// A picture stays in this browser as long as a draft or a letter has it. One text of all keys does not change while somebody types.
+const attached = computed(() => [...Object.values(drafts.value), ...letters.value].flatMap(keysOf).join());
+attached.subscribe(() => keepOnlyUploads((key) => attached.peek().includes(key)));

@@ -14,8 +14,8 @@ const people = new Map<string, Signal<Known | null>>();
 export function keepPerson(person: Known): void {
   const known = personOf(person.handle);
   const before = known.peek();
-  const isNew = Object.entries(person).some(([key, value]) => before?.[key as keyof Known] !== value);
-  if (isNew) known.value = { ...before, ...person };
+  const now = { ...before, ...person };
+  if (JSON.stringify(now) !== JSON.stringify(before)) known.value = now;
 }
 
 /** Null as long as nothing is known. */

@@ -5,6 +5,7 @@ export interface PersonName {
 
 export interface Person extends PersonName {
   readonly id: string;
+  readonly avatar: Pick<Media, 'previewUrl'> | null;
   readonly viewerFollows: boolean;
   readonly viewerBlocks: boolean;
   readonly viewerMutes: boolean;
@@ -12,6 +13,7 @@ export interface Person extends PersonName {
 
 export interface Profile extends Person {
   readonly bio: string;
+  readonly header: Pick<Media, 'url' | 'description'> | null;
   readonly createdAt: string;
   readonly postCount: number;
   readonly followerCount: number;
@@ -29,6 +31,7 @@ export interface Post {
   readonly id: string;
   readonly url: string;
   readonly text: string;
+  readonly media: readonly Media[];
   readonly createdAt: string;
   readonly contentWarning: string | null;
   readonly sensitive: boolean;
@@ -43,6 +46,19 @@ export interface Post {
   readonly viewerBookmarked: boolean;
   readonly inReplyTo: { readonly id: string; readonly url: string; readonly author: PersonName } | null;
   readonly author: Person;
+}
+
+export interface Media {
+  readonly url: string;
+  /** Small, and never animated. */
+  readonly previewUrl: string;
+  readonly width: number;
+  readonly height: number;
+  readonly animated: boolean;
+  readonly description: string | null;
+  /** What stays in view when it is cut: from -1 to 1, to the right and upwards. */
+  readonly focus: { readonly x: number; readonly y: number } | null;
+  readonly blurhash: string;
 }
 
 /** An entry of a timeline, as the API gives it. */

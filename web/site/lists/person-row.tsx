@@ -1,7 +1,7 @@
 import { to } from '../../base/address.ts';
-import { Avatar } from '../../parts/avatar.tsx';
 import { personOf, relate } from '../data/people.ts';
 import { viewer } from '../data/viewer.ts';
+import { Face } from '../pictures/face.tsx';
 import { Excerpt } from '../post/rich-text.tsx';
 import { go } from '../router.ts';
 import './people.css';
@@ -19,7 +19,7 @@ export function PersonRow({ handle, bio = '', relation }: PersonRowProps) {
   return (
     <article class="person">
       <a href={to(`/@${handle}`)}>
-        <Avatar handle={handle} />
+        <Face handle={handle} />
         <span>
           <b translate={false}>
             <bdi>{person.name}</bdi>

@@ -1,11 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { Avatar } from '../../parts/avatar.tsx';
 import { Icon } from '../../parts/icon.tsx';
 import { postOf } from '../data/posts.ts';
 import { readingFrom } from '../data/timeline.ts';
 import type { Timeline } from '../data/timeline.ts';
 import { viewer } from '../data/viewer.ts';
+import { Face } from '../pictures/face.tsx';
 import { PostRow } from '../post/post.tsx';
 import { PagedList } from './paged-list.tsx';
 
@@ -63,7 +63,7 @@ function NewPosts({ timeline }: { readonly timeline: Timeline }) {
           <Icon name="up" />
           <span class="faces">
             {authors.slice(0, 3).map((handle) => (
-              <Avatar key={handle} handle={handle} size="s" />
+              <Face key={handle} handle={handle} size="s" />
             ))}
           </span>
           {waiting.length === 1 ? '1 new post' : `${waiting.length} new posts`}

@@ -1,10 +1,13 @@
 import type { RefObject } from 'preact';
-import { useEffect, useId, useRef } from 'preact/hooks';
-import { Avatar } from '../../parts/avatar.tsx';
+import { useEffect, useId, useRef, useState } from 'preact/hooks';
 import { Icon } from '../../parts/icon.tsx';
-import { draftOf, keepDraft, post } from '../data/outbox.ts';
+import { attach, draftOf, keepDraft, post } from '../data/outbox.ts';
+import type { Attachment } from '../data/outbox.ts';
 import { postOf } from '../data/posts.ts';
 import { viewer } from '../data/viewer.ts';
+import { Attachments, isPostable } from '../pictures/attachments.tsx';
+import { Choose, takePasted, useDrop } from '../pictures/choosing.tsx';
+import { Face } from '../pictures/face.tsx';
 import { languageOf } from './language.ts';
 import './composer.css';
 
@@ -22,12 +25,23 @@ interface ComposerProps {
 
 /** What is typed is kept with each key, and sent until the server has it. */
 export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = false, onPosted }: ComposerProps) {
-  const { text, warning, isUnlisted } = draftOf(about);
+  const { text, warning, isUnlisted, pictures = [] } = draftOf(about);
+  const [leftOut, setLeftOut] = useState<string>();
   const form = useRef<HTMLFormElement>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
   const left = graphemesMax - [...graphemes.segment(text)].length;
-  const canPost = text.trim() !== '' && left >= 0;
+  const canPost = (text.trim() !== '' || pictures.length > 0) && left >= 0 && pictures.every(isPostable);
+  const onFiles = (files: readonly File[]) => {
+    setLeftOut(attach(about, files));
+    if (!form.current!.contains(document.activeElement)) field.current?.focus();
+  };
+  const onPictures = (changed: readonly Attachment[]) => {
+    if (changed.length < pictures.length) field.current?.focus({ preventScroll: true });
+    setLeftOut(undefined);
+    keepDraft(about, { pictures: changed });
+  };
+  const isDropping = useDrop(form, onFiles);
   useGrowth(field, text);
   useEffect(() => {
     if (!isFocused) return;
@@ -38,6 +52,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
   const onSubmit = (event: Event) => {
     event.preventDefault();
     if (!canPost) return;
+    setLeftOut(undefined);
     const language = languageOf(text, navigator.languages);
     post(about, {
       text: text.trim(),
@@ -73,8 +88,16 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
   const answered = inReplyTo === undefined ? null : postOf(inReplyTo).value;
   const label = answered ? `Reply to ${answered.author.name}` : 'What is going on?';
   return (
-    <form class="composer" ref={form} onSubmit={onSubmit} onKeyDown={onKeyDown} onMouseDown={onMouseDown}>
-      <Avatar handle={viewer.value?.handle ?? ''} />
+    <form
+      class="composer"
+      ref={form}
+      onSubmit={onSubmit}
+      onKeyDown={onKeyDown}
+      onMouseDown={onMouseDown}
+      onPaste={(event) => takePasted(event, onFiles)}
+    >
+      {isDropping && <p class="composer-drop">Drop pictures to add them</p>}
+      <Face handle={viewer.value?.handle ?? ''} />
       <div>
         {warning !== null && (
           <input
@@ -97,7 +120,19 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
           value={text}
           onInput={(event) => keepDraft(about, { text: event.currentTarget.value })}
         />
+        <Attachments pictures={pictures} onChange={onPictures} />
+        {leftOut && (
+          <p class="wrong" role="alert">
+            {leftOut}
+          </p>
+        )}
         <footer>
+          <Choose class="round-button" label="Add pictures" from="many" onFiles={onFiles}>
+            <Icon name="picture" />
+          </Choose>
+          <Choose class="round-button composer-camera" label="Take a picture" from="camera" onFiles={onFiles}>
+            <Icon name="camera" />
+          </Choose>
           <Toggle icon="warning" label="Content warning" isOn={warning !== null} onClick={toggleWarning} />
           <Toggle
             icon="quiet"

@@ -1,7 +1,7 @@
 import { to } from '../../base/address.ts';
-import { Avatar } from '../../parts/avatar.tsx';
 import { fullTime } from '../../parts/time.tsx';
 import type { Post } from '../data/types.ts';
+import { Face } from '../pictures/face.tsx';
 import { FollowButton } from '../lists/person-row.tsx';
 import { PostActions } from './post-actions.tsx';
 import { PostText } from './post-text.tsx';
@@ -13,7 +13,7 @@ export function FocalPost({ post, joins }: { readonly post: Post; readonly joins
     <article class={`focal${joins ? ' joins-above' : ''}`} tabIndex={-1} data-post={post.id} aria-label={`Post by ${author.name}`}>
       <header>
         <a href={to(`/@${author.handle}`)}>
-          <Avatar handle={author.handle} />
+          <Face handle={author.handle} />
           <span translate={false}>
             <b>
               <bdi>{author.name}</bdi>
@@ -23,7 +23,7 @@ export function FocalPost({ post, joins }: { readonly post: Post; readonly joins
         </a>
         <FollowButton handle={author.handle} />
       </header>
-      <PostText post={post} />
+      <PostText post={post} isFocal />
       <p class="focal-time">
         <time dateTime={post.createdAt} dir="auto">
           {fullTime(post.createdAt)}

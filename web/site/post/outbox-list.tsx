@@ -1,6 +1,8 @@
-import { Avatar } from '../../parts/avatar.tsx';
-import { draftOf, outbox, throwAway } from '../data/outbox.ts';
+import { draftOf, holdBack, inputOf, isEmpty, outbox, throwAway } from '../data/outbox.ts';
 import type { Letter } from '../data/outbox.ts';
+import { uploadOf } from '../data/uploads.ts';
+import { Thumbnail } from '../pictures/attachments.tsx';
+import { Face } from '../pictures/face.tsx';
 import { writeAgain } from './writing.tsx';
 
 /** What is written and not posted yet. `about`: answers to this post alone. */
@@ -17,15 +19,30 @@ export function Outbox({ about }: { readonly about?: string }) {
 
 function Waiting({ letter }: { readonly letter: Letter }) {
   const { commandId, author, input, refusal } = letter;
+  const draft = draftOf(commandId);
+  const { text, pictures = [] } = isEmpty(draft) ? { ...letter, ...input } : draft;
+  const delay = pictures.map(({ key }) => uploadOf(key)).find((upload) => upload.state === 'waiting');
   return (
     <article class={`post waiting${refusal === undefined ? '' : ' refused'}`}>
-      <Avatar handle={author} />
+      <Face handle={author} />
       <div>
         <p class="post-text" dir="auto">
-          {draftOf(commandId).text || input.text}
+          {text}
         </p>
+        {pictures.length > 0 && (
+          <div class="thumbnails">
+            {pictures.map((picture, index) => (
+              <Thumbnail key={picture.key} picture={picture} number={index + 1} />
+            ))}
+          </div>
+        )}
         <p class="waiting-why" role="status">
-          <span>{refusal ?? 'Sending …'}</span>
+          <span>{refusal ?? (delay ? `${delay.why} Trying again …` : 'Sending …')}</span>
+          {refusal === undefined && !inputOf(letter) && (
+            <button class="button small" type="button" onClick={() => holdBack(letter, 'Not posted.')}>
+              Stop
+            </button>
+          )}
           {refusal !== undefined && (
             <>
               <button class="button small" type="button" onClick={() => writeAgain(letter)}>

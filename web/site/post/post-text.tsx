@@ -1,22 +1,32 @@
 import { useState } from 'preact/hooks';
 import type { Post } from '../data/types.ts';
+import { Gallery } from '../pictures/gallery.tsx';
 import { LongText } from './long-text.tsx';
 
-/** Behind its warning, if it has one. */
-export function PostText({ post }: { readonly post: Post }) {
+/** Text and pictures: behind the warning, if there is one. Of a sensitive post without one, only the pictures are. */
+export function PostText({ post, isFocal = false }: { readonly post: Post; readonly isFocal?: boolean }) {
+  const { text, media, contentWarning, sensitive } = post;
   const [isOpen, setOpen] = useState(false);
-  const isHidden = post.contentWarning !== null && !isOpen;
+  const warning = contentWarning ?? (sensitive && media.length > 0 ? 'Marked as sensitive' : null);
+  const words = text !== '' && <LongText text={text} language={post.language} />;
   return (
     <>
-      {post.contentWarning !== null && (
+      {contentWarning === null && words}
+      {warning !== null && (
         <p class="post-warning">
-          <bdi>{post.contentWarning}</bdi>
+          <bdi>{warning}</bdi>
           <button type="button" class="button small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
             {isOpen ? 'Hide' : 'Show'}
           </button>
         </p>
       )}
-      {!isHidden && <LongText text={post.text} language={post.language} />}
+      {contentWarning !== null && isOpen && words}
+      {media.length > 0 && <Gallery media={media} isHidden={warning !== null && !isOpen} onShow={() => setOpen(true)} isSharp={isFocal} />}
     </>
   );
+}
+
+/** A post in words alone, without what it hides. */
+export function gistOf({ contentWarning, text, media, sensitive }: Post): string {
+  return contentWarning || text || (!sensitive && media[0]?.description) || (media.length === 1 ? 'A picture' : `${media.length} pictures`);
 }

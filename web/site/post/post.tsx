@@ -1,14 +1,14 @@
 import { to } from '../../base/address.ts';
-import { Avatar } from '../../parts/avatar.tsx';
 import { Icon } from '../../parts/icon.tsx';
 import { Time } from '../../parts/time.tsx';
 import { personOf } from '../data/people.ts';
 import { pathOfPost, postOf } from '../data/posts.ts';
 import type { PersonName } from '../data/types.ts';
+import { Face } from '../pictures/face.tsx';
 import { Names } from '../lists/names.tsx';
 import { leadsTo } from '../router.ts';
 import { PostActions } from './post-actions.tsx';
-import { PostText } from './post-text.tsx';
+import { gistOf, PostText } from './post-text.tsx';
 import './post.css';
 
 interface PostRowProps {
@@ -31,13 +31,7 @@ export function PostRow({ id, reposters = [], joins = '', isInThread = false, sh
   if (person?.viewerBlocks || (person?.viewerMutes && !showsMuted)) return null;
   const path = pathOfPost(post);
   return (
-    <article
-      class={`post ${joins}`}
-      tabIndex={-1}
-      data-post={id}
-      aria-label={`${author.name}: ${post.contentWarning ?? post.text}`}
-      {...leadsTo(path)}
-    >
+    <article class={`post ${joins}`} tabIndex={-1} data-post={id} aria-label={`${author.name}: ${gistOf(post)}`} {...leadsTo(path)}>
       {reposters.length > 0 && (
         <p class="post-why">
           <Icon name="repost" />
@@ -47,7 +41,7 @@ export function PostRow({ id, reposters = [], joins = '', isInThread = false, sh
         </p>
       )}
       <a class="post-face" href={to(`/@${author.handle}`)} tabIndex={-1} aria-hidden="true">
-        <Avatar handle={author.handle} />
+        <Face handle={author.handle} />
       </a>
       <div class="post-body">
         <header>

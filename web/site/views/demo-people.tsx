@@ -2,10 +2,12 @@ import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { ask } from '../../base/api.ts';
 import type { ApiError } from '../../base/api.ts';
-import { Avatar } from '../../parts/avatar.tsx';
 import { say } from '../../parts/toast.tsx';
-import type { PersonName } from '../data/types.ts';
+import { person } from '../data/documents.ts';
+import { keepPerson } from '../data/people.ts';
+import type { Person } from '../data/types.ts';
 import { logIn } from '../data/viewer.ts';
+import { Face } from '../pictures/face.tsx';
 import { go } from '../router.ts';
 
 /** Some of those who live in a system that was started with `--demo`, and the password that they all have. */
@@ -13,16 +15,17 @@ const invited = ['ama', 'hiro', 'ines', 'farid', 'wren', 'dmitri'];
 const names = ['Ama Obi', '佐藤 ひろ', 'Inês Duarte', 'فريد', 'Wren Hale', 'Дмитрий Волков'];
 const password = 'murmuration';
 
-const document = `{ ${invited.map((handle) => `${handle}: user(handle: "${handle}") { handle name }`).join(' ')} }`;
-const people = signal<readonly PersonName[] | null>(null);
+const document = `{ ${invited.map((handle) => `${handle}: user(handle: "${handle}") { ...Person }`).join(' ')} } ${person}`;
+const people = signal<readonly Person[] | null>(null);
 
 /** Lends somebody to whoever wants to look around. Only where all of them live, as in a demo. */
 export function DemoPeople() {
   useEffect(() => {
     if (people.peek()) return;
-    void ask<Record<string, PersonName | null>>(document)
+    void ask<Record<string, Person | null>>(document)
       .then((found) => {
         const living = invited.flatMap((handle) => found[handle] ?? []);
+        living.forEach(keepPerson);
         people.value = living.every(({ name }, index) => name === names[index]) && living.length === names.length ? living : [];
       })
       .catch(() => undefined);
@@ -38,7 +41,7 @@ export function DemoPeople() {
       <div>
         {people.value.map(({ handle, name }) => (
           <button key={handle} type="button" onClick={borrow(handle)}>
-            <Avatar handle={handle} />
+            <Face handle={handle} />
             <bdi>{name.split(' ')[0]}</bdi>
           </button>
         ))}

@@ -1,7 +1,6 @@
 import { computed } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
 import { to } from '../../base/address.ts';
-import { Avatar } from '../../parts/avatar.tsx';
 import { Icon } from '../../parts/icon.tsx';
 import { Time } from '../../parts/time.tsx';
 import { foldNotifications } from '../data/fold-notifications.ts';
@@ -10,9 +9,11 @@ import { keep } from '../data/kept.ts';
 import { markRead, notifications, renewNotifications } from '../data/notifications.ts';
 import { isHidden } from '../data/people.ts';
 import { pathOfPost, postOf } from '../data/posts.ts';
+import { Face } from '../pictures/face.tsx';
 import { Head } from '../head.tsx';
 import { Names } from '../lists/names.tsx';
 import { PagedList } from '../lists/paged-list.tsx';
+import { gistOf } from '../post/post-text.tsx';
 import { PostRow } from '../post/post.tsx';
 import { Excerpt } from '../post/rich-text.tsx';
 import { leadsTo, place } from '../router.ts';
@@ -62,7 +63,7 @@ function NewsRow({ news }: { readonly news: News }) {
         <p class="news-faces">
           {actors.slice(0, 8).map(({ handle, name }) => (
             <a key={handle} href={to(`/@${handle}`)} aria-label={name}>
-              <Avatar handle={handle} size="s" />
+              <Face handle={handle} size="s" />
             </a>
           ))}
           <Time at={at} />
@@ -77,7 +78,7 @@ function NewsRow({ news }: { readonly news: News }) {
         </p>
         {post && (
           <p class="news-post">
-            <Excerpt text={post.contentWarning ?? post.text} />
+            <Excerpt text={gistOf(post)} />
           </p>
         )}
       </div>

@@ -1,16 +1,15 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { to } from '../../base/address.ts';
 import { ApiError, ask } from '../../base/api.ts';
-import { Avatar } from '../../parts/avatar.tsx';
 import { Flying } from '../../parts/flying.tsx';
 import { Icon } from '../../parts/icon.tsx';
 import { Menu } from '../../parts/menu.tsx';
-import { plumageOf } from '../../parts/plumage.ts';
 import { queries } from '../data/documents.ts';
 import { keepPerson, personOf } from '../data/people.ts';
 import { timelineOf } from '../data/timeline.ts';
 import type { Profile as ProfileData } from '../data/types.ts';
 import { isViewer, viewer } from '../data/viewer.ts';
+import { Face, Sky } from '../pictures/face.tsx';
 import { Head } from '../head.tsx';
 import { FollowButton, RelationButton } from '../lists/person-row.tsx';
 import { TimelineView } from '../lists/timeline-view.tsx';
@@ -65,12 +64,11 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
   const { handle, name, bio, createdAt, followerCount, followingCount, postCount, followsViewer, viewerMutes } = profile;
   const [isEditing, setEditing] = useState(false);
   const isOwn = isViewer(handle);
-  const { sky, body } = plumageOf(handle);
   return (
     <section class="profile">
-      <div class="profile-sky" style={{ background: `linear-gradient(180deg, ${body}, ${sky})` }} />
+      <Sky handle={handle} header={profile.header} />
       <div class="profile-top">
-        <Avatar handle={handle} size="l" />
+        <Face handle={handle} size="l" />
         {isOwn && (
           <button class="button small" type="button" onClick={() => setEditing(true)}>
             Edit profile

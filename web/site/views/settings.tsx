@@ -5,9 +5,12 @@ import { PasswordField } from '../../parts/password-field.tsx';
 import { say } from '../../parts/toast.tsx';
 import { mutations, queries } from '../data/documents.ts';
 import { mutate } from '../data/mutate.ts';
+import { viewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
+import { Face } from '../pictures/face.tsx';
 import { hasShortcuts, shortcuts } from '../shortcuts.ts';
 import { DeleteAccount } from './delete-account.tsx';
+import { EditProfile } from './edit-profile.tsx';
 import { PeopleList } from './people-of.tsx';
 import { Sessions } from './sessions.tsx';
 import './settings.css';
@@ -23,6 +26,7 @@ export function Settings() {
     <>
       <Head title="Settings" />
       <div class="settings">
+        <OwnProfile />
         <section>
           <h2>Appearance</h2>
           <div class="choice" role="group" aria-label="Appearance">
@@ -67,6 +71,25 @@ export function Settings() {
         <DeleteAccount />
       </div>
     </>
+  );
+}
+
+function OwnProfile() {
+  const [isEditing, setEditing] = useState(false);
+  const profile = viewer.value;
+  if (!profile) return null;
+  return (
+    <section>
+      <h2>Profile</h2>
+      <div class="own-profile">
+        <Face handle={profile.handle} />
+        <p>Avatar, header, name and bio</p>
+        <button class="button" type="button" onClick={() => setEditing(true)}>
+          Edit profile
+        </button>
+      </div>
+      {isEditing && <EditProfile profile={profile} onClose={() => setEditing(false)} />}
+    </section>
   );
 }
 

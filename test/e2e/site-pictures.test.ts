@@ -1,0 +1,318 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Locator } from 'playwright-core';
+import sharp from 'sharp';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { findBrowser } from '../support/browser.ts';
+import { makeFreshData } from '../support/fresh-data.ts';
+import { gql, register } from '../support/graphql-client.ts';
+import { startPathProxy } from '../support/path-proxy.ts';
+import { endOrphans, startStarling } from '../support/starling-process.ts';
+import type { StarlingProcess } from '../support/starling-process.ts';
+import { makeTempDir } from '../support/temp-dir.ts';
+import type { TempDir } from '../support/temp-dir.ts';
+import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import type { Window, Windows } from '../support/windows.ts';
+
+const chromium = await findBrowser();
+const phone = { viewport: { width: 390, height: 800 }, hasTouch: true, isMobile: true };
+const sample = (name: string) => readFile(new URL(`../pictures/${name}`, import.meta.url));
+const soon = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 20_000 });
+const button = (within: Window | Locator, name: string) => within.getByRole('button', { name, exact: true });
+
+describe.skipIf(chromium === undefined)('pictures on the site, below a path of a proxy (skipped without Chromium)', () => {
+  let directory: TempDir;
+  let proxy: Awaited<ReturnType<typeof startPathProxy>>;
+  let starling: StarlingProcess;
+  let windows: Windows;
+  const opened: Window[] = [];
+
+  beforeAll(async () => {
+    directory = await makeTempDir('site-pictures');
+    proxy = await startPathProxy('/sky');
+    const dataDirectory = await makeFreshData(join(directory.path, 'data'));
+    [windows, starling] = await Promise.all([
+      openWindows(),
+      startStarling({ dataDirectory, args: ['--public-url', proxy.url, '--timeline-memory', '0'] }),
+    ]);
+    proxy.forwardTo(starling.url);
+  });
+  afterEach(async () => {
+    const used = opened.splice(0);
+    await Promise.all(used.map((window) => window.context().close()));
+    expect(used.flatMap(({ complaints }) => complaints)).toEqual([]);
+  });
+  afterAll(async () => {
+    await windows?.close();
+    await starling?.stop();
+    await proxy?.close();
+    await endOrphans(directory.path);
+    await directory.remove();
+  });
+
+  async function open(options?: Parameters<Windows['open']>[0]): Promise<Window> {
+    const window = await windows.open(options);
+    opened.push(window);
+    return window;
+  }
+  async function arrive(handle: string, path: string, options?: Parameters<Windows['open']>[0]) {
+    const [{ token }, window] = await Promise.all([register(starling.url, handle), open(options)]);
+    await window.addInitScript(`localStorage['starling:/sky/:token'] ??= '"${token}"'`);
+    await window.goto(proxy.url + path);
+    return Object.assign(window, { token });
+  }
+  /** Gives the address of the post. The pictures stand by their descriptions. */
+  async function publish(token: string, pictures: Record<string, Buffer>, rest: object = {}): Promise<string> {
+    const media = [];
+    for (const [description, bytes] of Object.entries(pictures)) {
+      const body = new FormData();
+      body.append('file', new Blob([new Uint8Array(bytes)]), 'picture');
+      const answer = await fetch(`${starling.url}/media`, { method: 'POST', headers: { authorization: `Bearer ${token}` }, body });
+      media.push({ id: ((await answer.json()) as { id: string }).id, description });
+    }
+    const create = 'mutation ($input: CreatePostInput!) { createPost(input: $input) { post { url } } }';
+    return (await gql(starling.url, create, { input: { text: '', media, ...rest } }, token)).createPost.post.url;
+  }
+
+  test('pictures are chosen, pasted, dropped and taken, described and put in order, and somebody else sees them', async () => {
+    const [ada, bob] = await Promise.all([arrive('ada', '/'), arrive('bob', '/everyone', phone)]);
+    await choose(ada, 'Add pictures', 'orientation-6.jpg', 'photo.heic');
+    await ada.getByText(/as JPEG/).waitFor();
+    expect(await button(ada, 'Post').isDisabled()).toBe(true);
+    await hand(ada.getByLabel('What is going on?'), 'paste', 'transparent.png');
+    await hand(ada.getByRole('heading', { name: 'Home' }), 'drop', 'location.jpg');
+    await choose(ada, 'Add pictures', 'photo.avif');
+    await ada.getByText('A post takes up to 4 pictures.').waitFor();
+    expect(await objectionsOfAxe(ada)).toEqual([]);
+    await button(ada, 'Remove picture 2').click();
+    await ada.getByLabel('Description of picture 1').fill('Upright');
+    await ada.getByLabel('Description of picture 3').fill('x'.repeat(1_502));
+    await ada.getByText('too long by 2').waitFor();
+    await ada.getByLabel('Description of picture 3').fill('Dropped');
+    expect(await ada.getByText('No description').count()).toBe(1);
+    // The focus moves with the picture.
+    await button(ada, 'Move picture 1 down').press('Enter');
+    await ada.keyboard.press('Enter');
+    await button(ada, 'Post').click();
+
+    await bob.getByRole('button', { name: '1 new post' }).click();
+    const pictures = bob.getByRole('feed').getByRole('img');
+    await soon(() => loaded(pictures)).toEqual(['A picture without a description', 'Dropped', 'Upright']);
+    expect(await pictures.last().evaluate((image) => image.naturalHeight > image.naturalWidth)).toBe(true);
+    await soon(() => storedFiles(ada)).toBe(0);
+
+    await bob.getByRole('button', { name: 'Reply' }).click();
+    // Giving up a choice leaves the dialog open.
+    await bob.locator('input[capture]').dispatchEvent('cancel', { bubbles: true });
+    await choose(bob, 'Take a picture', 'display-p3.jpg');
+    await button(bob.getByRole('dialog'), 'Reply').click();
+    await ada.getByRole('link', { name: 'Notifications 1 unread' }).click();
+    await soon(() => loaded(ada.getByRole('article', { name: 'bob: A picture' }).getByRole('img'))).toHaveLength(1);
+  });
+
+  test('what was chosen survives reloads, a lost connection and the end of its upload, and goes with a log-out', async () => {
+    const cleo = await arrive('cleo', '/');
+    const feed = cleo.getByRole('feed');
+    const cut = gate();
+    await cleo.route('**/media', (route) => cut.passed.then(() => route.abort()));
+    await choose(cleo, 'Add pictures', 'location.jpg');
+    await cleo.getByRole('progressbar', { name: 'Sending picture 1' }).waitFor();
+    cut.open();
+    await cleo.getByLabel('Description of picture 1').fill('From a tunnel');
+    await cleo.getByText('cannot be reached').waitFor();
+    await cleo.reload();
+    await soon(() => loaded(cleo.locator('.thumbnail img'))).toHaveLength(1);
+    await button(cleo, 'Post').click();
+    await button(cleo, 'Stop').click();
+    await button(cleo, 'Edit').click();
+    await button(cleo.getByRole('dialog'), 'Post').click();
+    await cleo.reload();
+    await cleo.getByLabel('What is going on?').fill('Text goes on');
+    await button(cleo, 'Post').click();
+    await feed.getByText('Text goes on').waitFor();
+    await cleo.unroute('**/media');
+    await soon(() => loaded(feed.getByRole('img'))).toEqual(['From a tunnel']);
+
+    // As after a day: the server does not know the upload.
+    await cleo.route('**/media', (route) => route.fulfill({ json: { id: '0'.repeat(32) } }), { times: 1 });
+    await choose(cleo, 'Add pictures', 'location.jpg');
+    await cleo.getByLabel('Description of picture 1').fill('From last week');
+    await button(cleo, 'Post').click();
+    await soon(() => loaded(feed.getByRole('img'))).toEqual(['From last week', 'From a tunnel']);
+
+    await hand(cleo.getByLabel('What is going on?'), 'drop', 16 * 1024 * 1024 + 1);
+    await cleo.getByText('up to 16 MiB').waitFor();
+    await choose(cleo, 'Add pictures', 'location.jpg');
+    await soon(() => storedFiles(cleo)).toBe(1);
+    await cleo.getByRole('link', { name: 'Settings' }).click();
+    await button(cleo, 'Log out').click();
+    await button(cleo, 'Delete it and log out').click();
+    await soon(() => storedFiles(cleo)).toBe(0);
+  });
+
+  test('nothing jumps while pictures load, warnings hide them, and they move for those who want it', async () => {
+    const { token } = await register(starling.url, 'dana');
+    const photo = await sample('orientation-6.jpg');
+    await publish(token, { Spider: photo }, { contentWarning: 'Spiders' });
+    await publish(token, { Wound: photo }, { sensitive: true });
+    await publish(token, { a: photo, b: photo, c: photo, d: photo });
+    await publish(token, { Tall: await blank(100, 3_000) });
+    await publish(token, { Moving: await sample('animated.gif') });
+    const window = await open({ viewport: { width: 390, height: 2_400 } });
+    const line = gate();
+    let requests = 0;
+    await window.route('**/media/**', (route) => {
+      requests += 1;
+      return line.passed.then(() => route.continue());
+    });
+    await window.goto(`${proxy.url}/@dana`, { waitUntil: 'commit' });
+    await window.getByText('Spiders').waitFor();
+    const heights = () => window.locator('.gallery').evaluateAll((all) => all.map((each) => each.clientHeight as number));
+    const before = await heights();
+    expect(Math.max(...before)).toBeLessThan(500);
+    line.open();
+    const pictures = window.getByRole('feed').getByRole('img');
+    await soon(() => loaded(pictures)).toEqual(['Moving', 'Tall', 'a', 'b', 'c', 'd']);
+    expect(requests).toBe(6);
+    expect(await objectionsOfAxe(window)).toEqual([]);
+    await button(window, 'Show picture').first().click();
+    await button(window, 'Show').click();
+    await soon(() => loaded(pictures)).toHaveLength(8);
+    expect(await heights()).toEqual(before);
+
+    const frames = async () => (await (await served(await pictures.first().getAttribute('src'))).metadata()).pages ?? 1;
+    expect(await frames()).toBe(1);
+    await button(window, 'Play').click();
+    expect(await frames()).toBe(12);
+  });
+
+  test('in full size there are keys, swipes and zoom, and going back closes it', async () => {
+    const emil = await arrive('emil', '/', phone);
+    const large = await blank(1_200, 900);
+    await emil.getByText('Quiet skies').waitFor();
+    const url = await publish(emil.token, { First: large, Second: large, Third: large });
+    await emil.getByRole('feed').locator('time').click();
+    await emil.locator('.focal').getByRole('link', { name: 'First' }).press('Enter');
+    const full = emil.getByRole('dialog', { name: 'Pictures in full size' });
+    await soon(() => loaded(full.getByRole('img'))).toEqual(['First']);
+    expect(await objectionsOfAxe(emil)).toEqual([]);
+    await emil.keyboard.press('h');
+    await emil.keyboard.press('ArrowRight');
+    await full.getByText('Second').waitFor();
+    const screen = await emil.context().newCDPSession(emil);
+    await screen.send('Input.synthesizeScrollGesture', { x: 350, y: 400, xDistance: -320, gestureSourceType: 'touch' });
+    await full.getByText('Third').waitFor();
+    await emil.keyboard.press('z');
+    await soon(async () => (await full.getByRole('img').boundingBox())!.width).toBeGreaterThan(1_000);
+    await emil.keyboard.press('Escape');
+    await full.waitFor({ state: 'detached' });
+    await emil.keyboard.press('Enter');
+    await full.getByText('Third').waitFor();
+    await emil.goBack();
+    await full.waitFor({ state: 'detached' });
+    await emil.waitForURL(url);
+  });
+
+  test('a face and a header are cut as one chose, stand wherever one is shown, and give way to the bird again', async () => {
+    const [finn, gus] = await Promise.all([arrive('finn', '/settings', phone), arrive('gus', '/notifications')]);
+    await button(finn, 'Edit profile').click();
+    await choose(finn, 'Choose avatar', 'not-a-picture.jpg');
+    await button(finn, 'Save').click();
+    await finn.getByText('The avatar was not taken.').waitFor();
+    await choose(finn, 'Choose avatar', 'location.jpg');
+    await choose(finn, 'Choose header', 'orientation-6.jpg');
+    await finn.getByLabel('Move the header').press('Home');
+    expect(await objectionsOfAxe(finn)).toEqual([]);
+    await button(finn, 'Save').click();
+    await finn.getByRole('dialog').waitFor({ state: 'detached' });
+    await soon(() => loaded(finn.locator('main img.avatar'))).toHaveLength(1);
+
+    await gql(starling.url, 'mutation { follow(input: { handle: "gus" }) { position } }', {}, finn.token);
+    await publish(finn.token, {}, { text: 'Hello @gus' });
+    await soon(() => loaded(gus.locator('main img.avatar'))).toHaveLength(2);
+    await gus.getByRole('link', { name: 'finn followed you' }).click();
+    await soon(() => loaded(gus.locator('.profile img'))).toHaveLength(2);
+    // The sample is red at the top left, and blue below.
+    const header = await served(await gus.locator('.profile-sky img').getAttribute('src'));
+    const [red, , blue] = await header
+      .extract({ left: 5, top: (await header.metadata()).height - 5, width: 1, height: 1 })
+      .raw()
+      .toBuffer();
+    expect(red).toBeGreaterThan(blue!);
+    const { user } = await gql(starling.url, '{ user(handle: "finn") { avatar { url } } }');
+    expect(await (await fetch(gus.url())).text()).toContain(`"og:image" content="${user.avatar.url}"`);
+
+    await button(finn, 'Edit profile').click();
+    await button(finn, 'Remove avatar').click();
+    await button(finn, 'Save').click();
+    await finn.getByRole('dialog').waitFor({ state: 'detached' });
+    await gus.reload();
+    await gus.locator('.profile svg.avatar').waitFor();
+    await soon(() => loaded(gus.locator('.profile img'))).toHaveLength(1);
+  });
+
+  test('previews of links and pages without scripts show pictures, but none that stands behind a warning', async () => {
+    const { token } = await register(starling.url, 'hana');
+    const photo = await sample('orientation-6.jpg');
+    const window = await open({ javaScriptEnabled: false });
+    const told = (property: string) => window.locator(`meta[property="og:${property}"]`).getAttribute('content');
+    const description = '"><b>A harbour';
+    await window.goto(await publish(token, { [description]: photo }));
+    expect(await loaded(window.locator('img:visible'))).toEqual([description]);
+    expect(await (await served(await told('image'))).metadata()).toMatchObject({ width: 480, height: 640 });
+    expect([await told('image:alt'), await told('description')]).toEqual([description, description]);
+    for (const hidden of [{ contentWarning: 'Spiders' }, { sensitive: true }]) {
+      await window.goto(await publish(token, { Tarantula: photo }, hidden));
+      expect(await told('image')).toBe(`${proxy.url}/preview.png`);
+      expect(await told('description')).not.toContain('Tarantula');
+      expect(await window.locator('img').isVisible()).toBe(false);
+    }
+  });
+});
+
+async function choose(window: Window, label: string, ...names: string[]): Promise<void> {
+  const [chooser] = await Promise.all([window.waitForEvent('filechooser'), button(window, label).click()]);
+  // Phones call all of them JPEG.
+  await chooser.setFiles(await Promise.all(names.map(async (name) => ({ name, mimeType: 'image/jpeg', buffer: await sample(name) }))));
+}
+
+/** `what`: the name of a sample, or a number of empty bytes. */
+async function hand(target: Locator, how: 'paste' | 'drop', what: string | number): Promise<void> {
+  const bytes = typeof what === 'number' ? what : [...(await sample(what))];
+  await target.evaluate(
+    (element, given) => {
+      const page = element.ownerDocument.defaultView;
+      const data = new page.DataTransfer();
+      data.items.add(new page.File([new page.Uint8Array(given.bytes)], 'picture'));
+      const Kind = given.how === 'paste' ? page.ClipboardEvent : page.DragEvent;
+      element.dispatchEvent(new Kind(given.how, { clipboardData: data, dataTransfer: data, bubbles: true, cancelable: true }));
+    },
+    { how, bytes },
+  );
+}
+
+/** The descriptions of those that the browser has decoded. */
+function loaded(images: Locator): Promise<string[]> {
+  return images.evaluateAll((all) => all.filter((image) => image.naturalWidth > 0).map((image) => image.alt));
+}
+
+function storedFiles(window: Window): Promise<number> {
+  return window.evaluate(`new Promise((resolve) => {
+    indexedDB.open('starling:/sky/:pictures').onsuccess = ({ target }) => {
+      target.result.transaction('files').objectStore('files').count().onsuccess = ({ target }) => resolve(target.result);
+    };
+  })`);
+}
+
+/** Shut until it is opened. */
+function gate() {
+  let open = () => {};
+  const passed = new Promise<void>((resolve) => (open = resolve));
+  return { open, passed };
+}
+
+const served = async (url: string | null) => sharp(await (await fetch(url!)).arrayBuffer());
+const blank = (width: number, height: number) =>
+  sharp({ create: { width, height, channels: 3, background: 'teal' } })
+    .jpeg()
+    .toBuffer();
