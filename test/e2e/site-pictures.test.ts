@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import sharp from 'sharp';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { makeFreshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
@@ -17,7 +17,6 @@ import type { Window, Windows } from '../support/windows.ts';
 const chromium = await findBrowser();
 const phone = { viewport: { width: 390, height: 800 }, hasTouch: true, isMobile: true };
 const sample = (name: string) => readFile(new URL(`../pictures/${name}`, import.meta.url));
-const soon = <T>(read: () => Promise<T>) => expect.poll(read, { timeout: 20_000 });
 const button = (within: Window | Locator, name: string) => within.getByRole('button', { name, exact: true });
 
 describe.skipIf(chromium === undefined)('pictures on the site, below a path of a proxy (skipped without Chromium)', () => {
@@ -25,7 +24,6 @@ describe.skipIf(chromium === undefined)('pictures on the site, below a path of a
   let proxy: Awaited<ReturnType<typeof startPathProxy>>;
   let starling: StarlingProcess;
   let windows: Windows;
-  const opened: Window[] = [];
 
   beforeAll(async () => {
     directory = await makeTempDir('site-pictures');
@@ -37,11 +35,6 @@ describe.skipIf(chromium === undefined)('pictures on the site, below a path of a
     ]);
     proxy.forwardTo(starling.url);
   });
-  afterEach(async () => {
-    const used = opened.splice(0);
-    await Promise.all(used.map((window) => window.context().close()));
-    expect(used.flatMap(({ complaints }) => complaints)).toEqual([]);
-  });
   afterAll(async () => {
     await windows?.close();
     await starling?.stop();
@@ -52,7 +45,10 @@ describe.skipIf(chromium === undefined)('pictures on the site, below a path of a
 
   async function open(options?: Parameters<Windows['open']>[0]): Promise<Window> {
     const window = await windows.open(options);
-    opened.push(window);
+    onTestFinished(async () => {
+      await window.context().close();
+      expect(window.complaints).toEqual([]);
+    });
     return window;
   }
   async function arrive(handle: string, path: string, options?: Parameters<Windows['open']>[0]) {
@@ -302,6 +298,10 @@ function storedFiles(window: Window): Promise<number> {
       target.result.transaction('files').objectStore('files').count().onsuccess = ({ target }) => resolve(target.result);
     };
   })`);
+}
+
+function soon<T>(read: () => Promise<T>) {
+  return expect.poll(read, { timeout: 20_000 });
 }
 
 /** Shut until it is opened. */

@@ -8,29 +8,12 @@ import { endOrphans, runStarling, startStarling } from '../support/starling-proc
 import type { StarlingProcess } from '../support/starling-process.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
+import { translator } from '../support/translator.ts';
 import { objectionsOfAxe, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser();
 const hostile = `<img src=x onerror="alert('run')"><script>alert('run')</script>`;
-/** Like those of browsers: it puts elements in the place of texts, also of those that come later. */
-const translator = `(() => {
-  const translate = (root) => {
-    const texts = [];
-    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
-    for (let text = walker.currentNode; text; text = walker.nextNode()) if (text instanceof Text) texts.push(text);
-    for (const text of texts.filter((each) => each.data.trim() && !each.parentElement?.closest('font'))) {
-      const font = document.createElement('font');
-      font.append(document.createElement('font'));
-      font.firstChild.textContent = '«' + text.data.trim() + '»';
-      text.replaceWith(font);
-    }
-  };
-  translate(document.getElementById('app'));
-  new MutationObserver((changes) => {
-    for (const node of changes.flatMap(({ addedNodes }) => [...addedNodes])) if (node.isConnected) translate(node);
-  }).observe(document.getElementById('app'), { childList: true, subtree: true });
-})()`;
 
 describe.skipIf(chromium === undefined)('the site, in a browser, below a path of a proxy (skipped without Chromium)', () => {
   let directory: TempDir;
@@ -218,6 +201,22 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await window.route('**/assets/*.js', (route) => route.fulfill({ status: 404 }), { times: 2 });
     await window.goto(`${proxy.url}/login`);
     await window.getByRole('heading', { name: 'Welcome back' }).waitFor();
+  });
+
+  test('a post waits while it reaches a gateway that does not know all fields of the page', async () => {
+    const { token } = await register(starling.url, 'olga');
+    const olga = await windows.open();
+    await signIn(olga, token);
+    await olga.goto(`${proxy.url}/`);
+    let tries = 0;
+    await olga.route('**/graphql', (route) => {
+      const body = route.request().postData()!;
+      const isOlder = body.includes('createPost') && ++tries === 1;
+      return route.continue(isOlder ? { postData: body.replace('blurhash', 'notYetKnown') } : {});
+    });
+    await write(olga, 'Between two versions');
+    await olga.getByRole('feed').getByText('Between two versions').waitFor();
+    expect(tries).toBe(2);
   });
 
   test('no page is white: without scripts that run, and while nobody can say whose session it is', async () => {

@@ -23,7 +23,7 @@ export class ApiError extends Error {
 
   /** The same may work in a moment. A mutation is repeated with the same `commandId`. */
   get isPassing(): boolean {
-    return ['OFFLINE', 'TIMEOUT', 'OVERLOADED', 'NOT_CAUGHT_UP'].includes(this.code);
+    return ['OFFLINE', 'TIMEOUT', 'OVERLOADED', 'NOT_CAUGHT_UP', 'UPGRADING'].includes(this.code);
   }
 }
 
@@ -52,6 +52,9 @@ export async function ask<T>(query: string, variables: object = {}, signal?: Abo
 }
 
 export function apiErrorOf(error?: GraphqlError): ApiError {
+  // While a cluster is upgraded, a gateway may be older than this page.
+  if (error?.message.startsWith('Cannot query field'))
+    return new ApiError('Starling is being updated. Try again in a moment.', 'UPGRADING');
   const { code = 'INTERNAL', retryAfterMs } = error?.extensions ?? {};
   return new ApiError(error?.message ?? 'The server gave no answer.', code, retryAfterMs);
 }
