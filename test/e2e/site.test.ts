@@ -1,7 +1,4 @@
-import { readFile } from 'node:fs/promises';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import type * as Axe from 'axe-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { makeFreshData } from '../support/fresh-data.ts';
@@ -11,29 +8,12 @@ import { endOrphans, runStarling, startStarling } from '../support/starling-proc
 import type { StarlingProcess } from '../support/starling-process.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
-import { openWindows } from '../support/windows.ts';
+import { translator } from '../support/translator.ts';
+import { objectionsOfAxe, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser();
 const hostile = `<img src=x onerror="alert('run')"><script>alert('run')</script>`;
-/** Like those of browsers: it puts elements in the place of texts, also of those that come later. */
-const translator = `(() => {
-  const translate = (root) => {
-    const texts = [];
-    const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
-    for (let text = walker.currentNode; text; text = walker.nextNode()) if (text instanceof Text) texts.push(text);
-    for (const text of texts.filter((each) => each.data.trim() && !each.parentElement?.closest('font'))) {
-      const font = document.createElement('font');
-      font.append(document.createElement('font'));
-      font.firstChild.textContent = '«' + text.data.trim() + '»';
-      text.replaceWith(font);
-    }
-  };
-  translate(document.getElementById('app'));
-  new MutationObserver((changes) => {
-    for (const node of changes.flatMap(({ addedNodes }) => [...addedNodes])) if (node.isConnected) translate(node);
-  }).observe(document.getElementById('app'), { childList: true, subtree: true });
-})()`;
 
 describe.skipIf(chromium === undefined)('the site, in a browser, below a path of a proxy (skipped without Chromium)', () => {
   let directory: TempDir;
@@ -208,6 +188,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await finn.getByText('None that you can see here.').waitFor();
 
     await finn.getByRole('link', { name: 'Settings' }).click();
+    await finn.getByText('still have it in their log and backups').waitFor();
     await button('Log out').click();
     await finn.getByRole('button', { name: 'Delete it and log out' }).click();
     await finn.getByRole('link', { name: 'Log in' }).waitFor();
@@ -220,6 +201,22 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await window.route('**/assets/*.js', (route) => route.fulfill({ status: 404 }), { times: 2 });
     await window.goto(`${proxy.url}/login`);
     await window.getByRole('heading', { name: 'Welcome back' }).waitFor();
+  });
+
+  test('a post waits while it reaches a gateway that does not know all fields of the page', async () => {
+    const { token } = await register(starling.url, 'olga');
+    const olga = await windows.open();
+    await signIn(olga, token);
+    await olga.goto(`${proxy.url}/`);
+    let tries = 0;
+    await olga.route('**/graphql', (route) => {
+      const body = route.request().postData()!;
+      const isOlder = body.includes('createPost') && ++tries === 1;
+      return route.continue(isOlder ? { postData: body.replace('blurhash', 'notYetKnown') } : {});
+    });
+    await write(olga, 'Between two versions');
+    await olga.getByRole('feed').getByText('Between two versions').waitFor();
+    expect(tries).toBe(2);
   });
 
   test('no page is white: without scripts that run, and while nobody can say whose session it is', async () => {
@@ -396,6 +393,9 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await window.getByRole('menuitem', { name: 'Mute @kind' }).click();
     await answers.first().waitFor({ state: 'detached' });
     await window.getByText('@kind is muted, and is not told.').waitFor();
+    await window.getByRole('link', { name: 'Everyone' }).click();
+    await window.getByRole('heading', { name: 'Everyone' }).waitFor();
+    expect(await nearby.filter({ hasText: /@rude|@kind/ }).count()).toBe(0);
 
     // Their own page says so, and still has their posts.
     await window.goto(`${proxy.url}/@kind`);
@@ -437,7 +437,6 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   });
 
   test('axe finds nothing to object to, by day and by night', async () => {
-    const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
     const { token } = await register(starling.url, 'eve');
     const create = 'mutation ($input: CreatePostInput!) { createPost(input: $input) { post { id url } } }';
     const warned = await gql(starling.url, create, { input: { text: 'Not for all', contentWarning: 'Birds' } }, token);
@@ -459,15 +458,18 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
       await window.goto(`${proxy.url}${path}`);
       await window.getByRole('main').waitFor();
       await window.waitForLoadState('networkidle');
-      await window.evaluate(axe);
-      const { violations } = await window.evaluate(() =>
-        (globalThis as unknown as { axe: typeof Axe }).axe.run({
-          resultTypes: ['violations'],
-          rules: { 'target-size': { enabled: true } },
-        }),
-      );
-      expect(violations.map(({ id, nodes }) => `${path} ${id}: ${nodes.map(({ html }) => html).join(' ')}`)).toEqual([]);
+      expect(await objectionsOfAxe(window)).toEqual([]);
     }
+  });
+
+  test('a handle that nobody has is no link, and a link ends where its address does', async () => {
+    const { uma } = await registerAll('uma', 'silent');
+    const { url } = await publish(uma, '@nobody_here and @Silent: 「https://example.org/a」を見て Www.example.com');
+    const window = await windows.open();
+    await window.goto(url);
+    const links = () => window.locator('.focal .post-text a').evaluateAll((all) => all.map((link) => link.href));
+    await expect.poll(links, { timeout: 10_000 }).toEqual([`${proxy.url}/@silent`, 'https://example.org/a', 'https://www.example.com/']);
+    await window.getByText('@nobody_here').waitFor();
   });
 
   test('in Arabic text, names, hashtags and dates are not torn apart', async () => {

@@ -117,7 +117,7 @@ export const accounts = {
         const id = input[face];
         if (id === undefined) continue;
         changed[face] = id === null ? null : await claimPicture(context, face, { id });
-        if (changed[face] === undefined) return refused('MEDIA_NOT_FOUND', 'input', face);
+        if (changed[face] === undefined) return refused('media-not-found', 'input', face);
       }
       const texts = { ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) };
       const command = facesOf(changed)

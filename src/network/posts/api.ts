@@ -72,7 +72,7 @@ export const posts = {
       if (input.media?.length) {
         const media = await claimForPost(context, input.media);
         if (!media.every((picture) => picture !== undefined))
-          return refused('MEDIA_NOT_FOUND', 'input', 'media', String(media.indexOf(undefined)));
+          return refused('media-not-found', 'input', 'media', String(media.indexOf(undefined)));
         details = { ...details, media };
       }
       const postId = newPostId(context.services.clock, context.services.random);

@@ -239,7 +239,7 @@ describe('posts and profiles', () => {
   test('a post takes up to four different pictures of its author', async () => {
     const [{ id }, foreign] = [await ada.upload(), await (await system.person('bob')).upload()];
     for (const wrong of [foreign.id, '0'.repeat(32), '\0'])
-      expect((await ada.post([{ id }, { id: wrong }])).userErrors).toEqual([{ code: 'MEDIA_NOT_FOUND', field: ['input', 'media', '1'] }]);
+      expect((await ada.post([{ id }, { id: wrong }])).userErrors).toEqual([{ code: 'media-not-found', field: ['input', 'media', '1'] }]);
     await expect(ada.post([{ id }, { id }])).rejects.toThrow('once');
     await expect(ada.post([1, 2, 3, 4, 5].map((each) => ({ id: each })))).rejects.toThrow('at most 4');
     expect((await ada.post([])).userErrors).toMatchObject([{ code: 'post-empty' }]);
