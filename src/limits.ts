@@ -7,6 +7,8 @@ export const limits = {
   postGraphemesMax: 500,
   /** Bytes of a post as UTF-8: 500 graphemes of many combining marks must not become a megabyte. */
   postBytesMax: 8 * 1024,
+  /** Posts that a user may pin. */
+  pinsMax: 5,
   /** Graphemes of a display name. */
   nameGraphemesMax: 50,
   /** Bytes of a display name as UTF-8: 50 graphemes of many combining marks must not become a page. */

@@ -17,6 +17,7 @@ import { trackers } from './trackers/api.ts';
 import { users } from './accounts/users-api.ts';
 import { readSchemaText } from './schema.ts';
 import { media } from './media/api.ts';
+import { pins } from './pins/api.ts';
 
 /** One file for each concern, with all its queries, mutations, subscriptions and fields of types. A new concern is a file and a line here. */
 const resolvers: readonly Resolvers[] = [
@@ -28,6 +29,7 @@ const resolvers: readonly Resolvers[] = [
   media,
   node,
   notifications,
+  pins,
   posts,
   reactions,
   reports,

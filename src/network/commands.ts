@@ -7,9 +7,10 @@ import { reports } from './reports/commands.ts';
 import type { ActorState } from '../actors/decider.ts';
 import { deciderOf } from '../actors/decider.ts';
 import type { PostId } from './posts/events.ts';
+import { pins } from './pins/commands.ts';
 
 /** What users can do. Snapshots keep sets in this order, so a new concern goes to the end. */
-const concerns = [account, follows, posts, blocks, reactions, reports] as const;
+const concerns = [account, follows, posts, blocks, reactions, reports, pins] as const;
 type Concern = (typeof concerns)[number];
 
 /** What a user's decisions depend on, and nothing else: no name, no text, no password hash. */

@@ -6,10 +6,11 @@ import { reactionEvents } from './reactions/events.ts';
 import { reportEvents } from './reports/events.ts';
 import { machineEvents } from '../events/event-types.ts';
 import type { EventOf, EventTypes } from '../events/event-types.ts';
+import { pinEvents } from './pins/events.ts';
 
 // WHAT HAPPENED: every event that a log can hold. A new event is one entry in `events.ts` of its subject.
 
-const userEvents = { ...accountEvents, ...followEvents, ...blockEvents, ...postEvents, ...reactionEvents, ...reportEvents };
+const userEvents = { ...accountEvents, ...followEvents, ...blockEvents, ...postEvents, ...reactionEvents, ...reportEvents, ...pinEvents };
 
 export const eventTypes: EventTypes = { ...userEvents, ...machineEvents };
 

@@ -19,6 +19,8 @@ const rejectionMessages = {
   'not-the-author': 'Only its author can delete a post.',
   'post-empty': 'A post needs some text.',
   'post-too-long': `A post has at most ${limits.postGraphemesMax} characters, and ${limits.postBytesMax} bytes.`,
+  'cannot-pin-others': 'Only its author can pin a post.',
+  'too-many-pins': `At most ${limits.pinsMax} posts can be pinned: unpin another one first.`,
   'command-id-reused': 'This command id was used for something else.',
 } satisfies Record<Rejection, string>;
 

@@ -18,6 +18,7 @@ import { statisticsProjection } from '../projections/statistics/projection.ts';
 import { readMarksTable } from './notifications/read-marks.ts';
 import { trackerTables } from './trackers/tables.ts';
 import { uploadsTable } from './media/uploads.ts';
+import { pins } from './pins/table.ts';
 
 const tables = [
   users,
@@ -33,6 +34,7 @@ const tables = [
   likes,
   reposts,
   bookmarks,
+  pins,
   notifications,
   reports,
   entries,

@@ -86,6 +86,14 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["BookmarkRemoved",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
     recordedOf({ type: 'BookmarkRemoved', postId }),
   ],
+  PostPinned: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PostPinned",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
+    recordedOf({ type: 'PostPinned', postId }),
+  ],
+  PostUnpinned: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PostUnpinned",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
+    recordedOf({ type: 'PostUnpinned', postId }),
+  ],
   ReportMade: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ReportMade",1,"019a8c5e-2222-7222-8222-222222222222","9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21",null,"spam"]]]`,
     recordedOf({ type: 'ReportMade', reportId, userId: otherId, reason: 'spam' }),
@@ -310,6 +318,8 @@ describe('the codec', () => {
       RepostUndone: [],
       PostBookmarked: [],
       BookmarkRemoved: [],
+      PostPinned: [],
+      PostUnpinned: [],
       CommandNoted: [],
       RunStarted: [],
       RunEnded: [],
