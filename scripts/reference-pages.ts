@@ -39,7 +39,7 @@ async function commandsPage(): Promise<string> {
 }
 
 /** Their notes are to be read before one runs them, since they are about data. Those of others stand in `--help` alone. */
-const withNotes = ['import', 'replay', 'backup', 'restore', 'log', 'verify', 'user delete', 'post delete', 'registration'];
+const withNotes = ['import', 'replay', 'restore', 'log', 'verify'];
 
 function commandSection({ name, summary, positionals = [], options = {}, notes = [] }: CommandSpec): string[] {
   const words = positionals.map((each) => (each.optional ? `[${each.name}]` : each.name));
@@ -81,37 +81,72 @@ function settingsPage(): string {
   );
 }
 
-/** A comment goes for all the entries up to the next one. */
+/** Limits that nobody meets from outside, or that another page tells. */
+const inner = new Set<string>([
+  'eventsPerCommitMax',
+  'commitBytesMax',
+  'appendsWaitingMax',
+  'jetStreamHeaderBytes',
+  'rememberedCommandsMin',
+  'rememberedCommandsMax',
+  'commandsPerNodeMax',
+  'activeActorsMax',
+  'commandsTogetherMax',
+  'databaseConnections',
+  'databaseConnectionsMin',
+  'introspectionComplexity',
+  'queryComparisonMax',
+  'passwordHashesConcurrent',
+  'passwordHashesWaitingMax',
+  'messagePartsMax',
+  'importInFlightDefault',
+  'importInFlightMax',
+  'verifyUsersDefault',
+  'verifyEntriesPerUserMax',
+  'sweepDoubtfulMax',
+  'memberSilentMs',
+  'membersMax',
+] satisfies (keyof typeof limits)[]);
+
+function withUnit(name: keyof typeof limits): string {
+  const value = limits[name];
+  const times = { d: 86_400_000, min: 60_000, s: 1_000, ms: 1 };
+  const units = name.includes('Ms') ? times : name.includes('Bytes') ? { MiB: 1024 ** 2, KiB: 1024 } : {};
+  const [unit, size] = Object.entries<number>(units).find(([, each]) => value % each === 0) ?? ['', 1];
+  return `${(value / size).toLocaleString('en')} ${unit}`.trim();
+}
+
+/** A comment goes for all the entries up to the next one. Its reason, behind a colon or in a second sentence, is left out. */
 function limitsPage(): string {
   const parts: string[] = [];
   let rows: string[][] = [];
-  let comment = '';
+  let [title, comment] = ['', ''];
   const source = readFileSync(join(root, 'src/limits.ts'), 'utf8').replaceAll(/\/\*\*[^/]*\*\//g, (text) =>
     text.replaceAll(/\s*\n\s*(?:\*(?!\/))?\s*/g, ' '),
   );
   const endTable = () => {
-    if (rows.length > 0) parts.push(table(['what', 'limit'], rows));
+    if (rows.length > 0) parts.push(title, rows.map(([what, limit]) => `- ${escaped(what!)}: **${limit}**`).join('\n'));
     rows = [];
   };
   for (const line of source.split('\n')) {
     const heading = /^ {2}\/\/ -+ (.+)$/.exec(line)?.[1];
     if (heading !== undefined) {
       endTable();
-      parts.push(`## ${heading[0]!.toUpperCase()}${heading.slice(1)}`);
+      title = `## ${heading[0]!.toUpperCase()}${heading.slice(1)}`;
     }
-    comment = /^ {2}\/\*\* (.+) \*\/$/.exec(line)?.[1] ?? comment;
+    comment = /^ {2}\/\*\* (.+) \*\/$/.exec(line)?.[1]?.split(/: |\. |\.$/)[0] ?? comment;
     const name = /^ {2}(\w+):/.exec(line)?.[1];
-    if (name === undefined) continue;
-    const value = limits[name as keyof typeof limits].toLocaleString('en');
+    if (name === undefined || inner.has(name)) continue;
+    const value = withUnit(name as keyof typeof limits);
     const before = rows.at(-1);
     // What is said of several limits at once stands once.
-    if (before?.[0] === comment) rows[rows.length - 1] = [comment, `${before[1]} · ${value}`];
+    if (before?.[0] === comment) rows[rows.length - 1] = [comment, `${before[1]}; ${value}`];
     else rows.push([comment, value]);
   }
   endTable();
   return page(
     '# Limits',
-    'What is refused, and from where on? Times are in milliseconds. These are no settings: they stand in [`src/limits.ts`](../src/limits.ts).',
+    'What is refused, and from where on? These are no settings. [`src/limits.ts`](../src/limits.ts) has their reasons, and those inside the machine.',
     ...parts,
   );
 }

@@ -19,7 +19,7 @@ export const limits = {
   /** Graphemes of the reason of a report, and its bytes as UTF-8: as for a post. */
   reportReasonGraphemesMax: 500,
   reportReasonBytesMax: 8 * 1024,
-  /** Characters of a password: the least that argon2id can make safe, the most that one hash should have to read. */
+  /** Characters of a password, from and to: the least that argon2id can make safe, the most that one hash should have to read. */
   passwordLengthMin: 8,
   passwordLengthMax: 256,
   /** Characters of a search: a sentence fits, and each of its words is looked up. */
@@ -148,7 +148,7 @@ export const limits = {
   /** Passwords hashed at the same time by one gateway (each takes 19 MiB and a core), and how many may wait for that. */
   passwordHashesConcurrent: 2,
   passwordHashesWaitingMax: 128,
-  /** Failed log-ins within the window: of one address at one handle; of all addresses at one handle, so that it takes many to lock somebody out; of one address. */
+  /** A window of time, and failed log-ins in it from one address at one handle, at one handle, and from one address: it takes many to lock somebody out. */
   logInWindowMs: 15 * 60_000,
   logInAttemptsPerHandleMax: 10,
   logInAttemptsPerHandleAnywhereMax: 100,
@@ -161,7 +161,7 @@ export const limits = {
   resumeEntriesMax: 1_000,
   /** Bytes that may wait for one WebSocket before its client is too slow. */
   subscriberBufferBytesMax: 1024 * 1024,
-  /** Entries that may wait for one subscriber before its client is too slow: while it does not read, and while we read the fields that it asks for. */
+  /** Entries that may wait for a subscriber that does not read, and for one whose fields are being read: beyond them it is too slow. */
   subscriberBufferEntriesMax: 1_000,
   subscriberExecutionsWaitingMax: 10_000,
   /** Window of the live throughput. */

@@ -39,7 +39,7 @@ export interface Wanted {
 
 // A command is tried until there is an answer that holds, or its time is over. Every try has the same command id, which makes it harmless.
 //
-// No node begins a try whose time is over (`deadline.ts`). So after the time of a lost try has passed, it can no longer be carried out.
+// No node begins a try whose time is over (`messages.ts`). So after the time of a lost try has passed, it can no longer be carried out.
 
 /** One try of a command: beyond it another node may have taken over. */
 export const commandTryTimeoutMs = 5_000;

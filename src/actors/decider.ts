@@ -90,7 +90,7 @@ export type Decision<No extends string> =
 export interface CommandEntry<Wish extends { readonly type: string }, State, No extends string> {
   readonly type: Wish['type'];
   /**
-   * The first format of messages (`wire-format.ts`) whose readers know the command. A new command takes the newest released format plus one:
+   * The first format of messages (`messages.ts`) whose readers know the command. A new command takes the newest released format plus one:
    * it is refused as `upgrade-in-progress` until every node reads that, while all others go on.
    */
   readonly format: number;

@@ -16,7 +16,7 @@ const errors = {
   CURSOR_INVALID: { status: 400, message: 'This cursor is not one of this connection.' },
   CURSOR_TOO_OLD: {
     status: 400,
-    message: `More than ${limits.resumeEntriesMax} entries came after it. Query the timeline again and resume from there.`,
+    message: `More than ${limits.resumeEntriesMax} entries came after it. Query the list again and resume from there.`,
   },
   CONSUMER_TOO_SLOW: {
     status: 400,

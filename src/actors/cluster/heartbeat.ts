@@ -3,7 +3,7 @@ import { isRecord } from '../../json.ts';
 import type { Message } from '../../transport/transport.ts';
 import type { Deadline } from '../messages.ts';
 
-/** What a node can read: the generations of events (`events/types/definition.ts`) and of messages (`wire-format.ts`). */
+/** What a node can read: the generations of events (`events/event-types.ts`) and of messages (`messages.ts`). */
 export interface Generations {
   readonly events: number;
   readonly messages: number;

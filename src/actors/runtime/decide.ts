@@ -78,7 +78,7 @@ async function readAnswer(
 
 // Commands that wait for one actor can share an append when they are about different things and have different ids: none of them changes what is
 // decided on another. Decided again, alone, on that state, here or on another node, each comes to the same. So everything that holds for a command
-// that is appended alone holds for each of them (see `deadline.ts`).
+// that is appended alone holds for each of them (see `messages.ts`).
 
 /** What the commands of a batch come to, all decided on one state. */
 export interface DecidedBatch {

@@ -17,7 +17,7 @@ import { LogCorrupt, LogUnavailable, headAfter } from '../event-log.ts';
 
 /** A commit that has its number, ready to be written. */
 export interface EncodedCommit extends SizedCommit {
-  /** As `format.ts` describes it. */
+  /** As `encodeStored` makes it. */
   readonly encoded: Buffer;
   /** Where its stream ends after it. */
   readonly head: StreamHead;
@@ -182,8 +182,8 @@ function bytesOf(group: readonly EncodedCommit[], slice: HeadSlice | undefined):
 // How the embedded log stands on disk: three tables of LMDB. Numbers are big-endian, so that they sort; they have 6 bytes unless it says otherwise.
 //   commits:  number of the commit → CRC-32 (4) of the number and all that follows; predecessor or 0; version of the first event; the JSON of the codec
 //   heads:    name of the stream → number of its last commit; version of its last event; index of that event in the commit (2)
-//   about:    'log' → JSON of `log-about.ts`; 'index' → JSON: how far `heads` goes (see stream-heads.ts); 'indexed' → the same for versions before
-//             (see index-reach.ts)
+//   about:    'log' → JSON of `log-about.ts`; 'index' → JSON: how far `heads` goes (see stored-log.ts); 'indexed' → the same for versions before
+//             (see `IndexReach`)
 
 const numberBytes = 6;
 const checksumBytes = 4;
