@@ -33,7 +33,7 @@ const search = (rows: string): string => `
     select * from (${rows}) found where not ${isHidden('$2::uuid', 'found.user_id')} order by ${best} limit ${bestMax}
   ) rows on true order by ${best}`;
 
-const amongAll = search(`${fitting('${live}.user_words')}
+const amongAll = search(`${fitting(`${live}.user_words`)}
   order by ${best} limit ${bestMax} + (select count(*) from hidden) + (select count(*) from ${live}.absences where state = 'suspended')`);
 
 /** Among all who can come before somebody with `$5` followers, `$4` being those with more. */
