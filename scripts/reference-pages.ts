@@ -111,8 +111,8 @@ const inner = new Set<string>([
 function withUnit(name: keyof typeof limits): string {
   const value = limits[name];
   const times = { d: 86_400_000, min: 60_000, s: 1_000, ms: 1 };
-  const units = name.includes('Ms') ? times : name.includes('Bytes') ? { MiB: 1024 ** 2, KiB: 1024 } : {};
-  const [unit, size] = Object.entries<number>(units).find(([, each]) => value % each === 0) ?? ['', 1];
+  const units: Record<string, number> = name.includes('Ms') ? times : name.includes('Bytes') ? { MiB: 1024 ** 2, KiB: 1024 } : {};
+  const [unit, size] = Object.entries(units).find(([, each]) => value % each === 0) ?? ['', 1];
   return `${(value / size).toLocaleString('en')} ${unit}`.trim();
 }
 

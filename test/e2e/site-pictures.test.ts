@@ -4,7 +4,7 @@ import type { Locator } from 'playwright-core';
 import sharp from 'sharp';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
+import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { endOrphans, startStarling } from '../support/starling-process.ts';
@@ -28,11 +28,8 @@ describe.skipIf(chromium === undefined)('pictures on the site, below a path of a
   beforeAll(async () => {
     directory = await makeTempDir('site-pictures');
     proxy = await startPathProxy('/sky');
-    const dataDirectory = await makeFreshData(join(directory.path, 'data'));
-    [windows, starling] = await Promise.all([
-      openWindows(),
-      startStarling({ dataDirectory, args: ['--public-url', proxy.url, '--timeline-memory', '0'] }),
-    ]);
+    const dataDirectory = await makeLivedInData(join(directory.path, 'data'));
+    [windows, starling] = await Promise.all([openWindows(), startStarling({ dataDirectory, args: ['--public-url', proxy.url] })]);
     proxy.forwardTo(starling.url);
   });
   afterAll(async () => {
@@ -71,79 +68,79 @@ describe.skipIf(chromium === undefined)('pictures on the site, below a path of a
   }
 
   test('pictures are chosen, pasted, dropped and taken, described and put in order, and somebody else sees them', async () => {
-    const [ada, bob] = await Promise.all([arrive('ada', '/'), arrive('bob', '/everyone', phone)]);
-    await choose(ada, 'Add pictures', 'orientation-6.jpg', 'photo.heic');
-    await ada.getByText(/as JPEG/).waitFor();
-    expect(await button(ada, 'Post').isDisabled()).toBe(true);
-    await hand(ada.getByLabel('What is going on?'), 'paste', 'transparent.png');
-    await hand(ada.getByRole('heading', { name: 'Home' }), 'drop', 'location.jpg');
-    await choose(ada, 'Add pictures', 'photo.avif');
-    await ada.getByText('A post takes up to 4 pictures.').waitFor();
-    expect(await objectionsOfAxe(ada)).toEqual([]);
-    await button(ada, 'Remove picture 2').click();
-    await ada.getByLabel('Description of picture 1').fill('Upright');
-    await ada.getByLabel('Description of picture 3').fill('x'.repeat(1_502));
-    await ada.getByText('too long by 2').waitFor();
-    await ada.getByLabel('Description of picture 3').fill('Dropped');
-    expect(await ada.getByText('No description').count()).toBe(1);
+    const [alma, bob] = await Promise.all([arrive('alma', '/'), arrive('bob', '/everyone', phone)]);
+    await choose(alma, 'Add pictures', 'orientation-6.jpg', 'photo.heic');
+    await alma.getByText(/as JPEG/).waitFor();
+    expect(await button(alma, 'Post').isDisabled()).toBe(true);
+    await hand(alma.getByLabel('What is going on?'), 'paste', 'transparent.png');
+    await hand(alma.getByRole('heading', { name: 'Home' }), 'drop', 'location.jpg');
+    await choose(alma, 'Add pictures', 'photo.avif');
+    await alma.getByText('A post takes up to 4 pictures.').waitFor();
+    expect(await objectionsOfAxe(alma)).toEqual([]);
+    await button(alma, 'Remove picture 2').click();
+    await alma.getByLabel('Description of picture 1').fill('Upright');
+    await alma.getByLabel('Description of picture 3').fill('x'.repeat(1_502));
+    await alma.getByText('too long by 2').waitFor();
+    await alma.getByLabel('Description of picture 3').fill('Dropped');
+    expect(await alma.getByText('No description').count()).toBe(1);
     // The focus moves with the picture.
-    await button(ada, 'Move picture 1 down').press('Enter');
-    await ada.keyboard.press('Enter');
-    await button(ada, 'Post').click();
+    await button(alma, 'Move picture 1 down').press('Enter');
+    await alma.keyboard.press('Enter');
+    await button(alma, 'Post').click();
 
     await bob.getByRole('button', { name: '1 new post' }).click();
     const pictures = bob.getByRole('feed').getByRole('img');
     await soon(() => loaded(pictures)).toEqual(['A picture without a description', 'Dropped', 'Upright']);
     expect(await pictures.last().evaluate((image) => image.naturalHeight > image.naturalWidth)).toBe(true);
-    await soon(() => storedFiles(ada)).toBe(0);
+    await soon(() => storedFiles(alma)).toBe(0);
 
     await bob.getByRole('button', { name: 'Reply' }).click();
     // Giving up a choice leaves the dialog open.
     await bob.locator('input[capture]').dispatchEvent('cancel', { bubbles: true });
     await choose(bob, 'Take a picture', 'display-p3.jpg');
     await button(bob.getByRole('dialog'), 'Reply').click();
-    await ada.getByRole('link', { name: 'Notifications 1 unread' }).click();
-    await soon(() => loaded(ada.getByRole('article', { name: 'bob: A picture' }).getByRole('img'))).toHaveLength(1);
+    await alma.getByRole('link', { name: 'Notifications 1 unread' }).click();
+    await soon(() => loaded(alma.getByRole('article', { name: 'bob: A picture' }).getByRole('img'))).toHaveLength(1);
   });
 
   test('what was chosen survives reloads, a lost connection and the end of its upload, and goes with a log-out', async () => {
-    const cleo = await arrive('cleo', '/');
-    const feed = cleo.getByRole('feed');
+    const cora = await arrive('cora', '/');
+    const feed = cora.getByRole('feed');
     const cut = gate();
-    await cleo.route('**/media', (route) => cut.passed.then(() => route.abort()));
-    await choose(cleo, 'Add pictures', 'location.jpg');
-    await cleo.getByRole('progressbar', { name: 'Sending picture 1' }).waitFor();
+    await cora.route('**/media', (route) => cut.passed.then(() => route.abort()));
+    await choose(cora, 'Add pictures', 'location.jpg');
+    await cora.getByRole('progressbar', { name: 'Sending picture 1' }).waitFor();
     cut.open();
-    await cleo.getByLabel('Description of picture 1').fill('From a tunnel');
-    await cleo.getByText('cannot be reached').waitFor();
-    await cleo.reload();
-    await soon(() => loaded(cleo.locator('.thumbnail img'))).toHaveLength(1);
-    await button(cleo, 'Post').click();
-    await button(cleo, 'Stop').click();
-    await button(cleo, 'Edit').click();
-    await button(cleo.getByRole('dialog'), 'Post').click();
-    await cleo.reload();
-    await cleo.getByLabel('What is going on?').fill('Text goes on');
-    await button(cleo, 'Post').click();
+    await cora.getByLabel('Description of picture 1').fill('From a tunnel');
+    await cora.getByText('cannot be reached').waitFor();
+    await cora.reload();
+    await soon(() => loaded(cora.locator('.thumbnail img'))).toHaveLength(1);
+    await button(cora, 'Post').click();
+    await button(cora, 'Stop').click();
+    await button(cora, 'Edit').click();
+    await button(cora.getByRole('dialog'), 'Post').click();
+    await cora.reload();
+    await cora.getByLabel('What is going on?').fill('Text goes on');
+    await button(cora, 'Post').click();
     await feed.getByText('Text goes on').waitFor();
-    await cleo.unroute('**/media');
+    await cora.unroute('**/media');
     await soon(() => loaded(feed.getByRole('img'))).toEqual(['From a tunnel']);
 
     // As after a day: the server does not know the upload.
-    await cleo.route('**/media', (route) => route.fulfill({ json: { id: '0'.repeat(32) } }), { times: 1 });
-    await choose(cleo, 'Add pictures', 'location.jpg');
-    await cleo.getByLabel('Description of picture 1').fill('From last week');
-    await button(cleo, 'Post').click();
+    await cora.route('**/media', (route) => route.fulfill({ json: { id: '0'.repeat(32) } }), { times: 1 });
+    await choose(cora, 'Add pictures', 'location.jpg');
+    await cora.getByLabel('Description of picture 1').fill('From last week');
+    await button(cora, 'Post').click();
     await soon(() => loaded(feed.getByRole('img'))).toEqual(['From last week', 'From a tunnel']);
 
-    await hand(cleo.getByLabel('What is going on?'), 'drop', 16 * 1024 * 1024 + 1);
-    await cleo.getByText('up to 16 MiB').waitFor();
-    await choose(cleo, 'Add pictures', 'location.jpg');
-    await soon(() => storedFiles(cleo)).toBe(1);
-    await cleo.getByRole('link', { name: 'Settings' }).click();
-    await button(cleo, 'Log out').click();
-    await button(cleo, 'Delete it and log out').click();
-    await soon(() => storedFiles(cleo)).toBe(0);
+    await hand(cora.getByLabel('What is going on?'), 'drop', 16 * 1024 * 1024 + 1);
+    await cora.getByText('up to 16 MiB').waitFor();
+    await choose(cora, 'Add pictures', 'location.jpg');
+    await soon(() => storedFiles(cora)).toBe(1);
+    await cora.getByRole('link', { name: 'Settings' }).click();
+    await button(cora, 'Log out').click();
+    await button(cora, 'Delete it and log out').click();
+    await soon(() => storedFiles(cora)).toBe(0);
   });
 
   test('nothing jumps while pictures load, warnings hide them, and they move for those who want it', async () => {
@@ -210,23 +207,23 @@ describe.skipIf(chromium === undefined)('pictures on the site, below a path of a
   });
 
   test('a face and a header are cut as one chose, stand wherever one is shown, and give way to the bird again', async () => {
-    const [finn, gus] = await Promise.all([arrive('finn', '/settings', phone), arrive('gus', '/notifications')]);
-    await button(finn, 'Edit profile').click();
-    await choose(finn, 'Choose avatar', 'not-a-picture.jpg');
-    await button(finn, 'Save').click();
-    await finn.getByText('The avatar was not taken.').waitFor();
-    await choose(finn, 'Choose avatar', 'location.jpg');
-    await choose(finn, 'Choose header', 'orientation-6.jpg');
-    await finn.getByLabel('Move the header').press('Home');
-    expect(await objectionsOfAxe(finn)).toEqual([]);
-    await button(finn, 'Save').click();
-    await finn.getByRole('dialog').waitFor({ state: 'detached' });
-    await soon(() => loaded(finn.locator('main img.avatar'))).toHaveLength(1);
+    const [fritz, gus] = await Promise.all([arrive('fritz', '/settings', phone), arrive('gus', '/notifications')]);
+    await button(fritz, 'Edit profile').click();
+    await choose(fritz, 'Choose avatar', 'not-a-picture.jpg');
+    await button(fritz, 'Save').click();
+    await fritz.getByText('The avatar was not taken.').waitFor();
+    await choose(fritz, 'Choose avatar', 'location.jpg');
+    await choose(fritz, 'Choose header', 'orientation-6.jpg');
+    await fritz.getByLabel('Move the header').press('Home');
+    expect(await objectionsOfAxe(fritz)).toEqual([]);
+    await button(fritz, 'Save').click();
+    await fritz.getByRole('dialog').waitFor({ state: 'detached' });
+    await soon(() => loaded(fritz.locator('main img.avatar'))).toHaveLength(1);
 
-    await gql(starling.url, 'mutation { follow(input: { handle: "gus" }) { position } }', {}, finn.token);
-    await publish(finn.token, {}, { text: 'Hello @gus' });
+    await gql(starling.url, 'mutation { follow(input: { handle: "gus" }) { position } }', {}, fritz.token);
+    await publish(fritz.token, {}, { text: 'Hello @gus' });
     await soon(() => loaded(gus.locator('main img.avatar'))).toHaveLength(2);
-    await gus.getByRole('link', { name: 'finn followed you' }).click();
+    await gus.getByRole('link', { name: 'fritz followed you' }).click();
     await soon(() => loaded(gus.locator('.profile img'))).toHaveLength(2);
     // The sample is red at the top left, and blue below.
     const header = await served(await gus.locator('.profile-sky img').getAttribute('src'));
@@ -235,20 +232,20 @@ describe.skipIf(chromium === undefined)('pictures on the site, below a path of a
       .raw()
       .toBuffer();
     expect(red).toBeGreaterThan(blue!);
-    const { user } = await gql(starling.url, '{ user(handle: "finn") { avatar { url } } }');
+    const { user } = await gql(starling.url, '{ user(handle: "fritz") { avatar { url } } }');
     expect(await (await fetch(gus.url())).text()).toContain(`"og:image" content="${user.avatar.url}"`);
 
-    await button(finn, 'Edit profile').click();
-    await button(finn, 'Remove avatar').click();
-    await button(finn, 'Save').click();
-    await finn.getByRole('dialog').waitFor({ state: 'detached' });
+    await button(fritz, 'Edit profile').click();
+    await button(fritz, 'Remove avatar').click();
+    await button(fritz, 'Save').click();
+    await fritz.getByRole('dialog').waitFor({ state: 'detached' });
     await gus.reload();
     await gus.locator('.profile svg.avatar').waitFor();
     await soon(() => loaded(gus.locator('.profile img'))).toHaveLength(1);
   });
 
   test('previews of links and pages without scripts show pictures, but none that stands behind a warning', async () => {
-    const { token } = await register(starling.url, 'hana');
+    const { token } = await register(starling.url, 'otis');
     const photo = await sample('orientation-6.jpg');
     const window = await open({ javaScriptEnabled: false });
     const told = (property: string) => window.locator(`meta[property="og:${property}"]`).getAttribute('content');

@@ -1,7 +1,6 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
@@ -11,6 +10,7 @@ import type { TempDir } from '../support/temp-dir.ts';
 import { translator } from '../support/translator.ts';
 import { objectionsOfAxe, openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
+import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
 
 const chromium = await findBrowser();
 const hostile = `<img src=x onerror="alert('run')"><script>alert('run')</script>`;
@@ -29,7 +29,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   beforeAll(async () => {
     directory = await makeTempDir('site');
     proxy = await startPathProxy('/sky');
-    await makeFreshData(join(directory.path, 'data'));
+    await makeLivedInData(join(directory.path, 'data'));
     [windows] = await Promise.all([openWindows(), start()]);
   });
   afterAll(async () => {
@@ -69,131 +69,151 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await window.getByRole('button', { name: 'Post', exact: true }).click();
   }
 
-  test('two people talk, whatever they write, and while the gateway is killed', async () => {
-    const [ada, bob] = await Promise.all([signUp('ada', `Ada ${hostile}`.slice(0, 50)), signUp('bob', 'Bob')]);
+  test('a post is pinned to the profile, where others see it first, and unpinned', async () => {
+    const { pia } = await registerAll('pia');
+    for (const text of ['Who I am', 'What I had for lunch']) await publish(pia, text);
+    const [own, other] = await Promise.all([windows.open(), windows.open({ viewport: { width: 390, height: 800 } })]);
+    const choose = async (name: string) => {
+      await own.getByRole('article').filter({ hasText: 'Who I am' }).first().getByRole('button', { name: 'More' }).click();
+      await own.getByText(name, { exact: true }).click();
+    };
+    await signIn(own, pia);
+    await own.goto(`${proxy.url}/@pia`);
+    await choose('Pin to profile');
+    await own.getByText('Pinned', { exact: true }).waitFor();
+    await other.goto(`${proxy.url}/@pia`);
+    expect(await other.getByRole('article').first().textContent()).toMatch(/^Pinned.*Who I am/);
+    await choose('Unpin');
+    await own.getByText('Pinned', { exact: true }).waitFor({ state: 'detached' });
+    expect([...own.complaints, ...other.complaints]).toEqual([]);
+    await Promise.all([own, other].map((window) => window.context().close()));
+  });
 
-    await bob.goto(`${proxy.url}/@ada`);
-    await bob.getByRole('main').getByRole('button', { name: 'Follow Ada' }).click();
-    await bob.getByRole('main').getByRole('button', { name: 'Following Ada' }).waitFor();
+  test('two people talk, whatever they write, and while the gateway is killed', async () => {
+    const [alma, bob] = await Promise.all([signUp('alma', `Alma ${hostile}`.slice(0, 50)), signUp('bob', 'Bob')]);
+
+    await bob.goto(`${proxy.url}/@alma`);
+    await bob.getByRole('main').getByRole('button', { name: 'Follow Alma' }).click();
+    await bob.getByRole('main').getByRole('button', { name: 'Following Alma' }).waitFor();
     await bob.getByRole('link', { name: 'Home', exact: true }).click();
     await bob.getByText('That is all.').or(bob.getByText('Quiet skies')).waitFor();
 
-    await write(ada, hostile);
-    await ada.getByRole('feed').getByText(hostile).waitFor();
+    await write(alma, hostile);
+    await alma.getByRole('feed').getByText(hostile).waitFor();
     await bob.getByRole('button', { name: '1 new post' }).click();
     const post = bob.getByRole('article').filter({ hasText: hostile });
     await post.getByRole('button', { name: 'Like' }).click();
     await post.getByRole('button', { name: 'Reply' }).click();
-    await ada.getByRole('article').filter({ hasText: hostile }).locator('time').click();
-    await ada.getByRole('heading', { name: 'Thread' }).waitFor();
+    await alma.getByRole('article').filter({ hasText: hostile }).locator('time').click();
+    await alma.getByRole('heading', { name: 'Thread' }).waitFor();
     await bob.getByRole('dialog').getByRole('textbox', { name: 'Reply to' }).fill('Nice try!');
     await bob.getByRole('dialog').getByRole('button', { name: 'Reply', exact: true }).click();
-    await ada.getByText('Nice try!').waitFor();
-    await ada.getByRole('link', { name: 'Notifications 3 unread' }).waitFor();
-    expect(ada.url()).toMatch(/\/sky\/@ada\/\d{18}$/);
+    await alma.getByText('Nice try!').waitFor();
+    await alma.getByRole('link', { name: 'Notifications 3 unread' }).waitFor();
+    expect(alma.url()).toMatch(/\/sky\/@alma\/\d{18}$/);
 
     await starling.kill();
-    await ada.getByRole('link', { name: 'Home', exact: true }).click();
-    await write(ada, 'It is dark.');
-    await ada.getByText('Sending …').waitFor();
+    await alma.getByRole('link', { name: 'Home', exact: true }).click();
+    await write(alma, 'It is dark.');
+    await alma.getByText('Sending …').waitFor();
     await endOrphans(directory.path);
     await start();
     await bob.getByRole('button', { name: /1 new post/ }).click();
     await bob.getByRole('feed').getByText('It is dark.').waitFor();
-    await ada.reload();
-    await ada.getByRole('feed').getByText('It is dark.').waitFor();
-    expect(await ada.getByText('It is dark.').count()).toBe(1);
+    await alma.reload();
+    await alma.getByRole('feed').getByText('It is dark.').waitFor();
+    expect(await alma.getByText('It is dark.').count()).toBe(1);
 
-    for (const window of [ada, bob]) {
+    for (const window of [alma, bob]) {
       expect(window.complaints).toEqual([]);
       expect([...window.origins]).toEqual([new URL(proxy.url).origin]);
     }
   });
 
   test('one logs in where one was, and again when the session ends while one writes, with the same text', async () => {
-    const { token } = await register(starling.url, 'cleo');
-    const cleo = await windows.open();
-    await cleo.goto(`${proxy.url}/everyone`);
+    const { token } = await register(starling.url, 'cora');
+    const cora = await windows.open();
+    await cora.goto(`${proxy.url}/everyone`);
     await tell('registration', 'close');
-    await cleo.getByRole('link', { name: 'Join', exact: true }).click();
-    await cleo.getByText('New accounts cannot be opened at the moment.').waitFor();
+    await cora.getByRole('link', { name: 'Join', exact: true }).click();
+    await cora.getByText('New accounts cannot be opened at the moment.').waitFor();
     await tell('registration', 'open');
-    await cleo.getByRole('main').getByRole('link', { name: 'Log in' }).click();
-    await cleo.keyboard.type('@Cleo ');
-    await cleo.keyboard.press('Tab');
-    await cleo.keyboard.type('correct horse battery');
-    await cleo.getByRole('button', { name: 'Show password' }).click();
-    expect(await cleo.getByLabel('Password', { exact: true }).getAttribute('type')).toBe('text');
-    await cleo.getByLabel('Password', { exact: true }).press('Enter');
-    await cleo.getByRole('button', { name: 'Write' }).click();
-    await cleo.keyboard.type('A long thought');
+    await cora.getByRole('main').getByRole('link', { name: 'Log in' }).click();
+    await cora.keyboard.type('@Cora ');
+    await cora.keyboard.press('Tab');
+    await cora.keyboard.type('correct horse battery');
+    await cora.getByRole('button', { name: 'Show password' }).click();
+    expect(await cora.getByLabel('Password', { exact: true }).getAttribute('type')).toBe('text');
+    await cora.getByLabel('Password', { exact: true }).press('Enter');
+    await cora.getByRole('button', { name: 'Write' }).click();
+    await cora.keyboard.type('A long thought');
     await gql(starling.url, 'mutation { logoutEverywhere { userErrors { code } } }', {}, token);
-    await cleo.getByRole('dialog', { name: 'Your session has ended' }).waitFor();
-    await cleo.keyboard.type('correct horse battery');
-    await cleo.keyboard.press('Enter');
-    await cleo.getByRole('dialog', { name: 'Write a post' }).waitFor();
-    await cleo.keyboard.type(', and its end');
-    await cleo.getByRole('dialog').getByRole('button', { name: 'Post', exact: true }).click();
-    await cleo.getByRole('article').filter({ hasText: 'A long thought, and its end' }).waitFor();
-    expect(cleo.url()).toBe(`${proxy.url}/everyone`);
+    await cora.getByRole('dialog', { name: 'Your session has ended' }).waitFor();
+    await cora.keyboard.type('correct horse battery');
+    await cora.keyboard.press('Enter');
+    await cora.getByRole('dialog', { name: 'Write a post' }).waitFor();
+    await cora.keyboard.type(', and its end');
+    await cora.getByRole('dialog').getByRole('button', { name: 'Post', exact: true }).click();
+    await cora.getByRole('article').filter({ hasText: 'A long thought, and its end' }).waitFor();
+    expect(cora.url()).toBe(`${proxy.url}/everyone`);
   });
 
   test('what one types becomes text, and what is refused or left is neither lost nor read by others', async () => {
-    const [{ token }, { token: author }] = await Promise.all([register(starling.url, 'finn'), register(starling.url, 'dana')]);
+    const [{ token }, { token: author }] = await Promise.all([register(starling.url, 'fritz'), register(starling.url, 'dana')]);
     const create = 'mutation { createPost(input: { text: "Soon gone" }) { post { id } position } }';
     const { post } = (await gql(starling.url, create, {}, author)).createPost;
-    const finn = await windows.open();
-    await signIn(finn, token);
-    await finn.goto(`${proxy.url}/`);
-    const text = finn.getByLabel('What is going on?');
-    const button = (name: string) => finn.getByRole('main').getByRole('button', { name, exact: true });
+    const fritz = await windows.open();
+    await signIn(fritz, token);
+    await fritz.goto(`${proxy.url}/`);
+    const text = fritz.getByLabel('What is going on?');
+    const button = (name: string) => fritz.getByRole('main').getByRole('button', { name, exact: true });
 
     // Letters are shortcuts for those alone who do not write.
     await button('Content warning').click();
-    await finn.keyboard.type('health');
-    await finn.keyboard.press('Enter');
-    await finn.keyboard.type('No');
+    await fritz.keyboard.type('health');
+    await fritz.keyboard.press('Enter');
+    await fritz.keyboard.type('No');
     await button('Unlisted: not in public lists').click();
-    await finn.keyboard.type(' joke');
-    expect(await finn.getByRole('textbox', { name: 'Content warning' }).inputValue()).toBe('health');
+    await fritz.keyboard.type(' joke');
+    expect(await fritz.getByRole('textbox', { name: 'Content warning' }).inputValue()).toBe('health');
     expect(await text.inputValue()).toBe('No joke');
 
     // What was answered is gone: both answers are kept, beside the draft.
-    await finn.getByRole('link', { name: 'Everyone' }).click();
-    await finn.getByText('Soon gone').waitFor();
+    await fritz.getByRole('link', { name: 'Everyone' }).click();
+    await fritz.getByText('Soon gone').waitFor();
     await gql(starling.url, 'mutation ($id: ID!) { deletePost(input: { id: $id }) { position } }', { id: post.id }, author);
     for (const answer of ['To nobody', 'To no one']) {
-      await finn.getByRole('article').filter({ hasText: 'Soon gone' }).getByRole('button', { name: 'Reply' }).click();
-      await finn.getByRole('dialog').getByRole('textbox').fill(answer);
-      await finn.keyboard.press('Control+Enter');
-      await finn.getByRole('link', { name: 'Show' }).click();
-      await finn.getByRole('article').filter({ hasText: answer }).getByText('There is no such post.').waitFor();
-      await finn.goBack();
+      await fritz.getByRole('article').filter({ hasText: 'Soon gone' }).getByRole('button', { name: 'Reply' }).click();
+      await fritz.getByRole('dialog').getByRole('textbox').fill(answer);
+      await fritz.keyboard.press('Control+Enter');
+      await fritz.getByRole('link', { name: 'Show' }).click();
+      await fritz.getByRole('article').filter({ hasText: answer }).getByText('There is no such post.').waitFor();
+      await fritz.goBack();
     }
-    await finn.reload();
-    await finn.getByRole('link', { name: 'Home', exact: true }).click();
-    await finn.getByRole('article').filter({ hasText: 'To no one' }).getByRole('button', { name: 'Delete' }).click();
-    await finn.getByRole('article').filter({ hasText: 'To nobody' }).getByRole('button', { name: 'Edit' }).click();
-    await finn.getByRole('dialog').getByText('This becomes a post of its own.').waitFor();
-    await finn.keyboard.type(' at all');
-    await finn.getByRole('dialog').getByRole('button', { name: 'Post', exact: true }).click();
-    await finn.getByRole('feed').getByText('To nobody at all').waitFor();
-    expect(await finn.getByText('There is no such post.').count()).toBe(0);
+    await fritz.reload();
+    await fritz.getByRole('link', { name: 'Home', exact: true }).click();
+    await fritz.getByRole('article').filter({ hasText: 'To no one' }).getByRole('button', { name: 'Delete' }).click();
+    await fritz.getByRole('article').filter({ hasText: 'To nobody' }).getByRole('button', { name: 'Edit' }).click();
+    await fritz.getByRole('dialog').getByText('This becomes a post of its own.').waitFor();
+    await fritz.keyboard.type(' at all');
+    await fritz.getByRole('dialog').getByRole('button', { name: 'Post', exact: true }).click();
+    await fritz.getByRole('feed').getByText('To nobody at all').waitFor();
+    expect(await fritz.getByText('There is no such post.').count()).toBe(0);
     expect(await text.inputValue()).toBe('No joke');
 
     // One who blocks has not fallen silent.
     await gql(starling.url, create, {}, author);
-    await gql(starling.url, 'mutation { block(input: { handle: "finn" }) { position } }', {}, author);
-    await finn.goto(`${proxy.url}/@dana`);
-    await finn.getByText('None that you can see here.').waitFor();
+    await gql(starling.url, 'mutation { block(input: { handle: "fritz" }) { position } }', {}, author);
+    await fritz.goto(`${proxy.url}/@dana`);
+    await fritz.getByText('None that you can see here.').waitFor();
 
-    await finn.getByRole('link', { name: 'Settings' }).click();
-    await finn.getByText('still have it in their log and backups').waitFor();
+    await fritz.getByRole('link', { name: 'Settings' }).click();
+    await fritz.getByText('still have it in their log and backups').waitFor();
     await button('Log out').click();
-    await finn.getByRole('button', { name: 'Delete it and log out' }).click();
-    await finn.getByRole('link', { name: 'Log in' }).waitFor();
-    expect(JSON.stringify(await finn.context().storageState())).not.toContain('joke');
-    expect(finn.complaints).toEqual([]);
+    await fritz.getByRole('button', { name: 'Delete it and log out' }).click();
+    await fritz.getByRole('link', { name: 'Log in' }).waitFor();
+    expect(JSON.stringify(await fritz.context().storageState())).not.toContain('joke');
+    expect(fritz.complaints).toEqual([]);
   });
 
   test('a page whose scripts are those of another version loads itself again', async () => {
@@ -220,18 +240,18 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   });
 
   test('no page is white: without scripts that run, and while nobody can say whose session it is', async () => {
-    const { token } = await register(starling.url, 'noor');
-    const noor = await windows.open();
-    await noor.route('**/assets/*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'too new for this browser' }));
-    await noor.goto(`${proxy.url}/@noor`);
-    await noor.getByText('0 posts · 0 followers · 0 following').waitFor();
-    await noor.unroute('**/assets/*.js');
-    await signIn(noor, token);
-    await noor.route('**/graphql', (route) => route.abort());
-    await noor.goto(`${proxy.url}/`);
-    await noor.getByText('Starling cannot be reached at the moment.').waitFor();
-    await noor.unroute('**/graphql');
-    await noor.getByRole('heading', { name: 'Home' }).waitFor();
+    const { token } = await register(starling.url, 'joris');
+    const joris = await windows.open();
+    await joris.route('**/assets/*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'too new for this browser' }));
+    await joris.goto(`${proxy.url}/@joris`);
+    await joris.getByText('0 posts · 0 followers · 0 following').waitFor();
+    await joris.unroute('**/assets/*.js');
+    await signIn(joris, token);
+    await joris.route('**/graphql', (route) => route.abort());
+    await joris.goto(`${proxy.url}/`);
+    await joris.getByText('Starling cannot be reached at the moment.').waitFor();
+    await joris.unroute('**/graphql');
+    await joris.getByRole('heading', { name: 'Home' }).waitFor();
   });
 
   test('hundreds of line breaks are folded, and piles of accents do not cover what others wrote', async () => {
@@ -322,34 +342,34 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   });
 
   test('one reads and acts on a page that a translator has changed', async () => {
-    const { token } = await register(starling.url, 'yuki');
-    const yuki = await windows.open();
-    await signIn(yuki, token);
-    await yuki.goto(`${proxy.url}/@zoe`);
-    await yuki.getByRole('feed').waitFor();
-    await yuki.evaluate(translator);
-    const follow = yuki.locator('main .follow');
-    const counts = yuki.locator('.profile-counts');
+    const { token } = await register(starling.url, 'nele');
+    const nele = await windows.open();
+    await signIn(nele, token);
+    await nele.goto(`${proxy.url}/@zoe`);
+    await nele.getByRole('feed').waitFor();
+    await nele.evaluate(translator);
+    const follow = nele.locator('main .follow');
+    const counts = nele.locator('.profile-counts');
     expect([await follow.innerText(), await counts.innerText()]).toEqual(['«Follow»', expect.stringContaining('«0» «Followers»')]);
     await follow.click();
     await expect.poll(() => follow.innerText()).toBe('«Following»');
     await expect.poll(() => counts.innerText()).toContain('«1» «Follower»');
 
-    const post = yuki.getByRole('article').first();
+    const post = nele.getByRole('article').first();
     const like = post.locator('.heart');
     await like.click();
     await expect.poll(() => like.innerText()).toBe('«1»');
     // The number goes while it is pressed, and that is no click on the post.
     await like.getByText('1').click();
     await expect.poll(() => like.innerText()).toBe('');
-    await yuki.getByText('«Posts and replies»').click();
-    await yuki.getByRole('feed').waitFor();
+    await nele.getByText('«Posts and replies»').click();
+    await nele.getByRole('feed').waitFor();
     expect(await counts.innerText()).toContain('«1» «Follower»');
-    expect(yuki.complaints).toEqual([]);
+    expect(nele.complaints).toEqual([]);
   });
 
   test('an insult recommends nobody, mutes and blocks hold at once, and answers stand as after a reload', async () => {
-    const { ines, rude, kind, lars } = await registerAll('ines', 'rude', 'kind', 'lars');
+    const { ilse, rude, kind, lars } = await registerAll('ilse', 'rude', 'kind', 'lars');
     await publish(rude, 'A plain word');
     await publish(kind, 'Bread is ready');
     const { id, url } = await publish(lars, 'My first drawing');
@@ -357,7 +377,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     const answer = await publish(kind, 'I like it', id);
     await publish(lars, 'Thank you', answer.id);
     const window = await windows.open({ viewport: { width: 1280, height: 800 } });
-    await signIn(window, ines);
+    await signIn(window, ilse);
     await window.goto(`${proxy.url}/`);
 
     // Where the button to follow the next one was, there is no post now.
@@ -414,11 +434,11 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   });
 
   test('what was taken back leaves the badge and the list, and the birds come to rest', async () => {
-    const { vera, karl, otto } = await registerAll('vera', 'karl', 'otto');
-    const { id } = await publish(vera, 'A song');
+    const { levi, karl, otto } = await registerAll('levi', 'karl', 'otto');
+    const { id } = await publish(levi, 'A song');
     const window = await windows.open({ viewport: { width: 1280, height: 800 }, reducedMotion: 'no-preference' });
     await window.clock.install();
-    await signIn(window, vera);
+    await signIn(window, levi);
     await window.goto(`${proxy.url}/`);
     await window.getByRole('feed').getByText('A song').waitFor();
     await gql(starling.url, 'mutation ($id: ID!) { like(input: { id: $id }) { position } }', { id }, karl);
@@ -437,11 +457,11 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   });
 
   test('axe finds nothing to object to, by day and by night', async () => {
-    const { token } = await register(starling.url, 'eve');
+    const { token } = await register(starling.url, 'edda');
     const create = 'mutation ($input: CreatePostInput!) { createPost(input: $input) { post { id url } } }';
     const warned = await gql(starling.url, create, { input: { text: 'Not for all', contentWarning: 'Birds' } }, token);
     const { post } = warned.createPost;
-    const answer = { text: 'An answer with a #tag, @eve and https://example.org', inReplyTo: post.id };
+    const answer = { text: 'An answer with a #tag, @edda and https://example.org', inReplyTo: post.id };
     await gql(starling.url, create, { input: answer }, token);
     const thread = new URL(post.url).pathname.replace('/sky', '');
     // One window for all: a new one has to load and compile everything again.
@@ -449,7 +469,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     for (const path of ['/', '/join']) await look(path);
     await window.setViewportSize({ width: 390, height: 800 });
     await signIn(window, token);
-    for (const path of ['/', '/@eve', '/notifications', '/search?q=eve', '/settings', thread]) await look(path);
+    for (const path of ['/', '/@edda', '/notifications', '/search?q=edda', '/settings', thread]) await look(path);
     // By night the same pages have other colours, and that is all.
     await window.emulateMedia({ colorScheme: 'dark' });
     await look(thread);
@@ -473,8 +493,8 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   });
 
   test('in Arabic text, names, hashtags and dates are not torn apart', async () => {
-    const { omar } = await registerAll('omar', 'hiro');
-    const { url } = await publish(omar, 'مرحبا @hiro كيف حالك #birds');
+    const { kaya } = await registerAll('kaya', 'hedy');
+    const { url } = await publish(kaya, 'مرحبا @hedy كيف حالك #birds');
     const window = await windows.open({ locale: 'ar' });
     await window.goto(url);
     /** The characters of an element, from left to right. */
@@ -489,7 +509,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
         };
         return [...node.textContent!].map((letter, index) => ({ letter, left: left(index) })).toSorted((a, b) => a.left - b.left);
       });
-    for (const text of ['@hiro', '#birds']) expect((await seen(text)).map(({ letter }) => letter).join('')).toBe(text);
+    for (const text of ['@hedy', '#birds']) expect((await seen(text)).map(({ letter }) => letter).join('')).toBe(text);
     expect(await window.locator('.focal-time time').evaluate((time) => time.matches(':dir(rtl)'))).toBe(true);
   });
 });

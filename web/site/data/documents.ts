@@ -16,8 +16,8 @@ const people = `fragment People on UserConnection {
 } ${person}`;
 const header = 'header { url description }';
 const profile = `fragment Profile on User {
-  ...Person bio ${header} createdAt postCount followerCount followingCount followsViewer
-} ${person}`;
+  ...Person bio ${header} createdAt postCount followerCount followingCount followsViewer pinnedPosts { id }
+}`;
 
 /** A timeline of the query type. The variables are those that it takes beside its page. */
 const timeline = (field: string, variables = '', inputs = '') =>
@@ -38,7 +38,7 @@ const search = (type: string, node: string, fragments = '') =>
 const notification = `fragment News on Notification { id kind createdAt actor { ...Person } post { ...Post } } ${post}`;
 
 export const queries = {
-  viewer: `{ viewer { ...Profile } unreadNotifications } ${profile}`,
+  viewer: `{ viewer { ...Profile } unreadNotifications } ${profile} ${person}`,
   unread: `{ unreadNotifications }`,
   registrationOpen: `{ registrationOpen }`,
   mayWatch: `{ machineRoom { __typename } }`,
@@ -50,7 +50,7 @@ export const queries = {
   postsOf: `query ($handle: String!, $replies: Boolean!, $first: Int, $after: String) {
     user(handle: $handle) { page: posts(replies: $replies, first: $first, after: $after) { ...Entries } }
   } ${entries}`,
-  profile: `query ($handle: String!) { user(handle: $handle) { ...Profile } } ${profile}`,
+  profile: `query ($handle: String!) { user(handle: $handle) { ...Profile pins: pinnedPosts { ...Post } } } ${profile} ${post}`,
   followers: peopleOf('followers'),
   following: peopleOf('following'),
   blocked: myPeople('blockedUsers'),
@@ -95,6 +95,7 @@ const mutation = (field: string, input: string, answer: string) =>
 const likes = 'post { id likeCount viewerLikes }';
 const reposts = 'post { id repostCount viewerReposted }';
 const bookmarks = 'post { id viewerBookmarked }';
+const pins = 'post { author { pinnedPosts { id } } }';
 const relation = 'user { handle viewerFollows viewerBlocks viewerMutes followerCount }';
 
 export const mutations = {
@@ -112,6 +113,8 @@ export const mutations = {
   undoRepost: mutation('undoRepost', 'RepostInput', reposts),
   bookmark: mutation('bookmark', 'BookmarkInput', bookmarks),
   removeBookmark: mutation('removeBookmark', 'BookmarkInput', bookmarks),
+  pin: mutation('pin', 'PinInput', pins),
+  unpin: mutation('unpin', 'PinInput', pins),
   follow: mutation('follow', 'FollowInput', relation),
   unfollow: mutation('unfollow', 'FollowInput', relation),
   block: mutation('block', 'BlockInput', relation),

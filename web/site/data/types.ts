@@ -12,6 +12,8 @@ export interface Person extends PersonName {
 }
 
 export interface Profile extends Person {
+  /** Absent in what an older page has kept. */
+  readonly pinnedPosts?: readonly { readonly id: string }[];
   readonly bio: string;
   readonly header: Pick<Media, 'url' | 'description'> | null;
   readonly createdAt: string;

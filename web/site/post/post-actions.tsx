@@ -5,6 +5,7 @@ import { Menu } from '../../parts/menu.tsx';
 import type { MenuItem } from '../../parts/menu.tsx';
 import { say } from '../../parts/toast.tsx';
 import { personOf, relate } from '../data/people.ts';
+import { isPinned, setPinned } from '../data/pins.ts';
 import { deletePost, pathOfPost, react } from '../data/posts.ts';
 import type { Reaction } from '../data/posts.ts';
 import type { Post } from '../data/types.ts';
@@ -61,7 +62,12 @@ function menuOf(post: Post): readonly MenuItem[] {
   };
   if (!viewer.peek()) return [link];
   if (viewer.peek()!.handle === handle) {
-    return [link, { icon: 'trash', text: 'Delete', isDanger: true, run: () => void (confirm('Delete this post?') && deletePost(post.id)) }];
+    const isOn = isPinned(post);
+    return [
+      link,
+      { icon: 'pin', text: isOn ? 'Unpin' : 'Pin to profile', run: () => void setPinned(post.id, !isOn) },
+      { icon: 'trash', text: 'Delete', isDanger: true, run: () => void (confirm('Delete this post?') && deletePost(post.id)) },
+    ];
   }
   return [link, ...relationsTo(handle), { icon: 'flag', text: 'Report', run: () => report({ postId: post.id }, `the post of @${handle}`) }];
 }

@@ -20,10 +20,11 @@ interface PostRowProps {
   readonly isInThread?: boolean;
   /** Stands where a mute hides nothing. */
   readonly showsMuted?: boolean;
+  readonly isPinned?: boolean;
 }
 
 /** A post in a list. A click on its empty parts opens it. */
-export function PostRow({ id, reposters = [], joins = '', isInThread = false, showsMuted = false }: PostRowProps) {
+export function PostRow({ id, reposters = [], joins = '', isInThread = false, showsMuted = false, isPinned = false }: PostRowProps) {
   const post = postOf(id).value;
   if (!post) return null;
   const { author, inReplyTo } = post;
@@ -32,6 +33,12 @@ export function PostRow({ id, reposters = [], joins = '', isInThread = false, sh
   const path = pathOfPost(post);
   return (
     <article class={`post ${joins}`} tabIndex={-1} data-post={id} aria-label={`${author.name}: ${gistOf(post)}`} {...leadsTo(path)}>
+      {isPinned && (
+        <p class="post-why">
+          <Icon name="pin" />
+          <span>Pinned</span>
+        </p>
+      )}
       {reposters.length > 0 && (
         <p class="post-why">
           <Icon name="repost" />

@@ -6,14 +6,16 @@ import { Icon } from '../../parts/icon.tsx';
 import { Menu } from '../../parts/menu.tsx';
 import { queries } from '../data/documents.ts';
 import { keepPerson, personOf } from '../data/people.ts';
+import { keepPost } from '../data/posts.ts';
 import { timelineOf } from '../data/timeline.ts';
-import type { Profile as ProfileData } from '../data/types.ts';
+import type { Post, Profile as ProfileData } from '../data/types.ts';
 import { isViewer, viewer } from '../data/viewer.ts';
 import { Face, Sky } from '../pictures/face.tsx';
 import { Head } from '../head.tsx';
 import { FollowButton, RelationButton } from '../lists/person-row.tsx';
 import { TimelineView } from '../lists/timeline-view.tsx';
 import { relationsTo } from '../post/post-actions.tsx';
+import { PostRow } from '../post/post.tsx';
 import { report } from '../post/report.tsx';
 import { LongText } from '../post/long-text.tsx';
 import { place } from '../router.ts';
@@ -46,8 +48,9 @@ function useProfile(handle: string): ApiError | null {
   const { key } = place.value;
   useEffect(() => {
     const stop = new AbortController();
-    void ask<{ user: ProfileData | null }>(queries.profile, { handle }, stop.signal)
+    void ask<{ user: (ProfileData & { pins: readonly Post[] }) | null }>(queries.profile, { handle }, stop.signal)
       .then(({ user }) => {
+        for (const post of user?.pins ?? []) keepPost(post);
         if (user) keepPerson(user);
         else setError(new ApiError(`Nobody is called @${handle}`, 'NOT_FOUND'));
       })
@@ -153,6 +156,7 @@ function PostsOf({ handle }: { readonly handle: string }) {
           Posts and replies
         </button>
       </div>
+      {!hasReplies && person?.pinnedPosts?.map(({ id }) => <PostRow key={id} id={id} isPinned showsMuted />)}
       <TimelineView key={String(hasReplies)} label={`Posts of ${handle}`} timeline={timeline} empty={empty} showsMuted />
     </>
   );
