@@ -3,9 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Clock } from '../clock.ts';
 import { freeBytes } from '../disk/disk-space.ts';
+import { exists } from '../disk/exists.ts';
 import { limits } from '../limits.ts';
 import type { StoreAddress } from './store/address.ts';
-import { diskFailure, openFileStore } from './store/in-files.ts';
+import { diskFailure, fileStoreAt, openFileStore } from './store/in-files.ts';
 import { openS3Store } from './store/in-s3.ts';
 import { MediaStoreUnavailable } from './store/media-store.ts';
 import type { MediaStore } from './store/media-store.ts';
@@ -16,6 +17,7 @@ const prefix = 'starling-upload-';
 
 /** A store, and room for files on their way into it. */
 export interface Storage {
+  readonly address: StoreAddress;
   readonly store: MediaStore;
   /** Lends an empty folder. @throws {MediaStoreUnavailable} */
   withFolder<T>(work: (folder: string) => Promise<T>): Promise<T>;
@@ -29,7 +31,7 @@ export async function openStorage(address: StoreAddress, clock: Clock): Promise<
   await mkdir(incoming, { recursive: true, mode: 0o700 }).catch((cause: Error) => {
     throw new MediaStoreUnavailable(`pictures cannot be kept (${cause.message}): name a folder that can be written with STARLING_MEDIA`);
   });
-  const store = inFiles ? await openFileStore(join(address.folder, 'files')) : openS3Store(address, clock);
+  const store = inFiles ? await openFileStore(filesOf(address)) : openS3Store(address, clock);
 
   async function makeFolder(): Promise<string> {
     if (inFiles && (await freeBytes(incoming)) < limits.mediaFreeBytesMin)
@@ -38,6 +40,7 @@ export async function openStorage(address: StoreAddress, clock: Clock): Promise<
   }
 
   return {
+    address,
     store,
     async withFolder(work) {
       const folder = await makeFolder().catch((cause: unknown) => Promise.reject(diskFailure(cause)));
@@ -51,6 +54,24 @@ export async function openStorage(address: StoreAddress, clock: Clock): Promise<
     },
   };
 }
+
+/** For those who only look: it makes no folder, which would hide that a disk is not mounted. */
+export function storeAt(address: StoreAddress, clock: Clock): MediaStore {
+  return 'folder' in address ? fileStoreAt(filesOf(address)) : openS3Store(address, clock);
+}
+
+/** The pictures that have a file there. None in a folder that no gateway has made yet. @throws {MediaStoreUnavailable} */
+export async function listPictures(address: StoreAddress, clock: Clock, signal: AbortSignal): Promise<Set<string>> {
+  const ids = new Set<string>();
+  if ('folder' in address && !(await exists(filesOf(address)))) return ids;
+  for await (const { key } of storeAt(address, clock).list()) {
+    signal.throwIfAborted();
+    ids.add(key.slice(0, key.indexOf('.')));
+  }
+  return ids;
+}
+
+const filesOf = ({ folder }: { readonly folder: string }) => join(folder, 'files');
 
 /** What stays is tried again as abandoned. */
 const remove = (folder: string) => rm(folder, { recursive: true, force: true }).catch(() => undefined);

@@ -64,6 +64,8 @@ export interface Node {
   readonly ready: () => Promise<Readiness>;
   /** Address of the gateway, if there is one. */
   readonly url: string | undefined;
+  /** Where pictures are kept. */
+  readonly media: Config['media'];
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -136,7 +138,7 @@ export async function startNode(application: Application, config: Config, option
   await showMetrics(config, { ...ports, roles, ready, logDirectory: embeddedLog && directory.inside(logFolder) }, stack);
   const gateway = loadingGateway && readSide && (await (await loadingGateway)(gatewayPorts(readSide), config, stack));
   logger.info({ node: id, roles, elapsedMs: clock.now() - startedAt }, 'node started');
-  return { ...node, url: gateway?.url };
+  return { ...node, url: gateway?.url, media: config.media };
 
   function readSidePorts() {
     const onApplied = meters.count.bind(meters, 'eventsProjected');

@@ -14,6 +14,8 @@ export interface LoadPlan {
   readonly tokens: readonly string[];
   /** JSON of GraphQL requests. */
   readonly bodies: readonly string[];
+  /** Asks for this file instead, with GET. */
+  readonly path?: string;
   /** Must stand in every answer, or it counts as a failure. */
   readonly expect: string;
   /** An answer without what is expected is no failure: the same is asked again at once. Closed loop alone. */
@@ -86,9 +88,11 @@ class LoadRun {
 
   constructor(plan: LoadPlan) {
     this.#plan = plan;
-    const start = 'POST /graphql HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n';
+    const start = plan.path
+      ? `GET ${plan.path} HTTP/1.1\r\nHost: localhost\r\n`
+      : 'POST /graphql HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\n';
     this.#heads = plan.tokens.length === 0 ? [start] : plan.tokens.map((token) => `${start}Authorization: Bearer ${token}\r\n`);
-    this.#tails = plan.bodies.map((body) => `Content-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`);
+    this.#tails = plan.path ? ['\r\n'] : plan.bodies.map((body) => `Content-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`);
     this.#expect = Buffer.from(plan.expect);
     this.#next = plan.from ?? 0;
   }

@@ -6,6 +6,7 @@ import { measureImport } from './scenarios/import.ts';
 import { measureLatency } from './scenarios/latency.ts';
 import { measureMemory } from './scenarios/memory.ts';
 import { measurePeers } from './scenarios/peers.ts';
+import { measurePictures } from './scenarios/pictures.ts';
 import { measurePosts } from './scenarios/posts.ts';
 import { measureReplay } from './scenarios/replay.ts';
 import { measureScaling } from './scenarios/scaling.ts';
@@ -20,6 +21,7 @@ const scenarios = {
   home: measureHome,
   search: measureSearch,
   peers: measurePeers,
+  pictures: measurePictures,
   posts: measurePosts,
   latency: measureLatency,
   'fan-out': measureFanOut,

@@ -25,6 +25,7 @@ export interface Sizes {
   readonly generatedUsers: number;
   readonly subscribers: number;
   readonly peers: PeerSizes;
+  readonly photo: { readonly width: number; readonly height: number };
   readonly social: SocialSizes;
   /** Of the generated network whose home timelines are kept in memory. */
   readonly index: FollowsSize;
@@ -61,6 +62,7 @@ export const fullSizes: Sizes = {
   generatedUsers: 13_688,
   subscribers: 3_469,
   peers: { few: 50, many: 5_000, readers: 5, cpuMs: 1_000 },
+  photo: { width: 4_000, height: 3_000 },
   social: { likes: 50_000, reposts: 10_000, replies: 5_000 },
   index: { users: 1_000_000, followsPerUser: 50 },
   memory: { posts: 10_000, passivated: 100_000 },
@@ -80,6 +82,7 @@ export const quickSizes: Sizes = {
   generatedUsers: 300,
   subscribers: 100,
   peers: { few: 5, many: 200, readers: 2, cpuMs: 400 },
+  photo: { width: 800, height: 600 },
   social: { likes: 500, reposts: 100, replies: 50 },
   index: { users: 10_000, followsPerUser: 50 },
   memory: { posts: 1_000, passivated: 1_000 },

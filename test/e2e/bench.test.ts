@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { bench, expectFigures } from '../support/bench-process.ts';
 
 test('every scenario of one machine runs, small, and gives a figure beside its target', { timeout: 240_000 }, () =>
-  expectFigures('import', 'replay', 'home', 'search', 'posts', 'latency', 'fan-out', 'social', 'memory', 'scaling'),
+  expectFigures('import', 'replay', 'home', 'search', 'pictures', 'posts', 'latency', 'fan-out', 'social', 'memory', 'scaling'),
 );
 
 const hasRedis = spawnSync('redis-server', ['--version']).status === 0;

@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises';
+import { readFile, rename } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -12,6 +12,7 @@ import type { StarlingProcess } from '../support/starling-process.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
+import { upload } from '../support/pictures.ts';
 
 const chromium = await findBrowser();
 
@@ -57,6 +58,14 @@ test('below a path of a proxy, an operator sees nodes by name, shards in their c
 
   await gql(starling.url, 'mutation { createPost(input: { text: "<b>Watch</b> me" }) { position } }', {}, token);
   await eventually(async () => /<b>Watch<\/b> me[\s\S]+in the log[\s\S]+pushed/.test(await shown()), 'the post is shown', 20_000);
+  await upload(starling.url, token);
+  expect(await shown()).not.toContain('is away');
+  await rename(join(data, 'media'), join(data, 'unmounted'));
+  await eventually(
+    async () => /Pictures\s+1 stored[\s\S]+The store is away/.test(await shown()),
+    'pictures and their store are shown',
+    20_000,
+  );
   await page.evaluate(await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'));
   expect(await page.evaluate('axe.run().then(({ violations }) => violations.map(({ id }) => id))')).toEqual([]);
 

@@ -122,3 +122,35 @@ describe('a copy that forgets', () => {
     expect(await forgetful.database.query(kept)).toEqual(await original.database.query(kept));
   });
 });
+
+test('a copy has all pictures; one that forgets has those that are shown or reported', async () => {
+  const writer = createWriter();
+  const picture = (n: number) => ({
+    id: String(n).repeat(32),
+    width: 4,
+    height: 3,
+    animated: false,
+    blurhash: 'L0',
+    description: `scene ${n}`,
+  });
+  const post = (n: number) => ({ type: 'PostCreated', postId: postIdOf(n), text: '', details: { media: [picture(n)] } }) as const;
+  const by = (user: number, ...events: Parameters<typeof writer.append>[1]) => writer.append(userStreamOf(writer.userId(user)), events);
+  for (const user of [1, 2]) await writer.register(user);
+  await by(1, post(1), post(2), post(3), { type: 'ProfileChanged', avatar: picture(4), header: picture(5) });
+  await by(1, { type: 'ProfileChanged', avatar: picture(6) }, { type: 'ProfileChanged', avatar: null });
+  await by(2, { type: 'ReportMade', reportId: reportIdOf(1), userId: writer.userId(1), postId: postIdOf(3), reason: 'look' });
+  await by(2, post(7), { type: 'ProfileChanged', avatar: picture(8), header: picture(9) }, { type: 'AccountDeleted' });
+  for (const n of [2, 3]) await writer.remove(1, n);
+
+  const all = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+  async function expectInCopy(source: EventLog, kept: readonly number[]): Promise<void> {
+    const directory = await tempDir('to');
+    const target = await openLmdbImport({ eventTypes, directory, source, ...ports });
+    await copyLog(source, target, quiet).finally(() => target.close());
+    const copied = await openLmdbLog({ eventTypes, directory, ...ports });
+    const text = JSON.stringify(await allOf(copied).finally(() => copied.close()));
+    for (const field of ['id', 'description'] as const) expect(all.filter((n) => text.includes(picture(n)[field]))).toEqual(kept);
+  }
+  await expectInCopy(writer.log, all);
+  await expectInCopy(await forgetDeleted(writer.log, quiet), [1, 3, 5]);
+});

@@ -614,6 +614,25 @@ describe('what subscribers got', () => {
     expect(await faults(0)).toEqual({ pushesLost: 1 });
   });
 
+  test.each(['home', 'notifications'])('of %s: a post that is not open is for nobody', async (timeline) => {
+    const writer = createWriter();
+    for (const user of [1, 2]) await writer.register(user);
+    const since = await writer.follow(1, 2);
+    const post = { type: 'PostCreated', postId: postIdOf(20), text: `@${handleOf(1)}`, details: { visibility: 'followers' } } as const;
+    const until = await writer.append(userStreamOf(writer.userId(2)), [post]);
+    const faults = async (...pushed: object[]) => {
+      const records = [
+        { kind: 'subscribed', handle: handleOf(1), timeline, since: formatPosition(since) },
+        ...pushed,
+        { kind: 'until', position: formatPosition(until) },
+      ];
+      return faultsOf(await verify(writer.log, undefined, { subscribers: await recorded(writer.log, records) }));
+    };
+    const what = timeline === 'home' ? { postId: post.postId } : { cursor: formatCursor('notifications', until, writer.userId(2)) };
+    expect(await faults()).toEqual({});
+    expect(await faults({ kind: 'pushed', ...what })).toEqual({ pushesForeign: 1 });
+  });
+
   test('of notifications: each once, in order, and none lost that held the whole time', async () => {
     const writer = createWriter();
     for (const user of [1, 2, 3]) await writer.register(user);

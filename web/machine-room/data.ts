@@ -46,6 +46,12 @@ export interface State {
   readonly posts: readonly Trace[];
 }
 
+export interface PictureStatus {
+  readonly stored: { readonly count: number; readonly bytes: number } | null;
+  readonly store: string | null;
+  readonly away: string | null;
+}
+
 export interface Run {
   readonly id: string;
   readonly label: string | null;
@@ -62,6 +68,7 @@ export const secondsShown = 60;
 export const samples = signal<{ readonly number: number; readonly latest: readonly Sample[] }>({ number: 0, latest: [] });
 export const state = signal<State | null>(null);
 export const runs = signal<readonly Run[]>([]);
+export const pictures = signal<PictureStatus | null>(null);
 export const refusal = signal<string | null>(null);
 /** Nobody answers just now. */
 export const isLost = signal(false);
@@ -72,6 +79,7 @@ const stateQuery = `{ machineRoom {
   projections { name lagEvents rebuilding stoppedBy } replay { done total }
   happenings { at text } posts { createdAt committedAt projectedAt pushedAt post { id text author { name } } }
 } }`;
+const picturesQuery = '{ machineRoom { pictures { stored { count bytes } store away } } }';
 const runsQuery = '{ statistics { runs(first: 6) { edges { node { id label startedAt endedAt amount speed } } } } }';
 const throughput = `subscription { throughput(everyMs: 1000) {
   commandsPerSecond eventsPerSecond projectedPerSecond pushedPerSecond byType { type perSecond }
@@ -87,6 +95,10 @@ export function start(): void {
   });
   void repeat(1_000, async () => {
     state.value = (await ask<{ machineRoom: State }>(stateQuery)).machineRoom;
+  });
+  // Apart from the state, which must not wait for a store that is silent.
+  void repeat(3_000, async () => {
+    pictures.value = (await ask<{ machineRoom: { pictures: PictureStatus } }>(picturesQuery)).machineRoom.pictures;
   });
   void repeat(5_000, async () => {
     const { statistics } = await ask<{ statistics: { runs: { edges: { node: Run }[] } } }>(runsQuery);

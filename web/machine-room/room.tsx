@@ -1,10 +1,11 @@
 import { useEffect } from 'preact/hooks';
 import { Chart } from './chart.tsx';
-import { isLost, refusal, runs, samples, start, state } from './data.ts';
+import { isLost, pictures, refusal, runs, samples, start, state } from './data.ts';
 import type { Rate } from './data.ts';
 import { Happenings, Headline, Runs } from './history.tsx';
 import { Nodes } from './nodes.tsx';
 import { OnePost } from './one-post.tsx';
+import { Pictures } from './pictures.tsx';
 import { ReadModels } from './read-models.tsx';
 import { Stages } from './stages.tsx';
 
@@ -17,6 +18,7 @@ export function Room() {
   if (seen === null) return <main class="refused">{isLost.value ? <p role="status">{lost}</p> : <p>Looking …</p>}</main>;
   const ofKind = (kind: string): readonly Rate[] => seen.rates.filter((rate) => rate.kind === kind);
   const events = (samples.value.latest.at(-1)?.byType ?? []).toSorted((a, b) => b.perSecond - a.perSecond);
+  const alarm = isLost.value ? lost : pictures.value?.away && 'The store of pictures is away. Text goes on.';
   return (
     <main class="room">
       <header class="top">
@@ -24,7 +26,7 @@ export function Room() {
           <img src="./icon.svg" alt="" width="40" height="40" />
           <h1>Machine room</h1>
         </a>
-        {isLost.value ? <p role="status">{lost}</p> : <Headline happenings={seen.happenings} />}
+        {alarm ? <p role="status">{alarm}</p> : <Headline happenings={seen.happenings} />}
       </header>
       <Chart title="Commands" says="answered a second" read={(each) => each.commandsPerSecond} types={ofKind('commands')} />
       <Chart title="Events" says="in the log a second" read={(each) => each.eventsPerSecond} types={events} />
@@ -36,6 +38,7 @@ export function Room() {
       <Happenings happenings={seen.happenings} />
       <ReadModels projections={seen.projections} replay={seen.replay} />
       <Runs runs={runs.value} />
+      {pictures.value && <Pictures {...pictures.value} />}
     </main>
   );
 }

@@ -1,31 +1,42 @@
-import { createWriteStream } from 'node:fs';
+import { createReadStream, createWriteStream } from 'node:fs';
 import { link, open, rename, rm, stat } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { constants, createGzip, gunzipSync } from 'node:zlib';
-import { create, extract } from 'tar';
+import { extract, Header } from 'tar';
 import { JobFailed } from '../control/protocol.ts';
 import { damaged, manifestName } from './manifest.ts';
 import { syncPath } from '../../disk/sync-path.ts';
 
 /** Bytes of one read. */
 const maxReadSize = 1024 * 1024;
+const blockBytes = 512;
+
+/** A file of an archive. */
+export interface Entry {
+  readonly name: string;
+  readonly bytes: number;
+  readonly content: Iterable<Buffer> | AsyncIterable<Buffer>;
+}
 
 /**
- * Packs the files into a `.tar.gz` that only its owner can read. It appears complete and synced, or not at all.
+ * Packs the files, and then `more`, into a `.tar.gz` that only its owner can read. It appears complete and synced, or not at all.
  * @throws {JobFailed} when `target` exists and may not be replaced.
  */
 export async function pack(
   folder: string,
   names: readonly string[],
   target: string,
-  options: { replace: boolean; signal: AbortSignal },
+  options: { replace: boolean; signal: AbortSignal; more?: AsyncIterable<Entry> | undefined },
 ): Promise<void> {
   const draft = `${folder}.tar.gz`;
   try {
-    // The stream of this library behaves like one of Node, but has another type. It would compress on the thread that serves everybody.
-    const packed = create({ cwd: folder, portable: true, strict: true, maxReadSize }, [...names]) as unknown as NodeJS.ReadableStream;
-    await pipeline(packed, createGzip(), createWriteStream(draft, { mode: 0o600, flags: 'wx' }), { signal: options.signal });
+    await pipeline(
+      tarOf(folder, names, options.more),
+      createGzip({ chunkSize: maxReadSize }),
+      createWriteStream(draft, { mode: 0o600, flags: 'wx' }),
+      { signal: options.signal },
+    );
     await syncPath(draft);
     if (options.replace) await rename(draft, target);
     else await link(draft, target).catch(refuseToReplace(target));
@@ -35,8 +46,29 @@ export async function pack(
   }
 }
 
-/** Unpacks into an empty folder. The archive must have only plain files with these names. @throws {JobFailed} */
-export async function unpack(file: string, folder: string, names: readonly string[]): Promise<void> {
+export async function entryOf(folder: string, name: string): Promise<Entry> {
+  const path = join(folder, name);
+  const read = () => createReadStream(path, { highWaterMark: maxReadSize })[Symbol.asyncIterator]();
+  return { name, bytes: (await stat(path)).size, content: { [Symbol.asyncIterator]: read } };
+}
+
+/** The library packs what is on a disk, and pictures may be in S3. */
+async function* tarOf(folder: string, names: readonly string[], more?: AsyncIterable<Entry>): AsyncIterable<Buffer> {
+  const { mtime } = await stat(folder);
+  async function* blocksOf({ name, bytes, content }: Entry) {
+    const header = Buffer.alloc(blockBytes);
+    new Header({ path: name, type: 'File', size: bytes, mode: 0o600, mtime }).encode(header);
+    yield header;
+    yield* content;
+    if (bytes % blockBytes > 0) yield Buffer.alloc(blockBytes - (bytes % blockBytes));
+  }
+  for (const name of names) yield* blocksOf(await entryOf(folder, name));
+  for await (const entry of more ?? []) yield* blocksOf(entry);
+  yield Buffer.alloc(2 * blockBytes);
+}
+
+/** Unpacks into an empty folder. The archive must have only plain files with known names. @throws {JobFailed} */
+export async function unpack(file: string, folder: string, isKnown: (name: string) => boolean): Promise<void> {
   let unknown: string | undefined;
   try {
     await extract({
@@ -44,8 +76,9 @@ export async function unpack(file: string, folder: string, names: readonly strin
       cwd: folder,
       strict: true,
       noChmod: true,
+      maxReadSize,
       filter: (path, entry) => {
-        const known = names.includes(path) && 'type' in entry && entry.type === 'File';
+        const known = isKnown(path) && 'type' in entry && entry.type === 'File';
         if (!known) unknown ??= path;
         return known;
       },

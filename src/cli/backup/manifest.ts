@@ -6,12 +6,13 @@ import { JobFailed } from '../control/protocol.ts';
 
 export const manifestName = 'manifest.json';
 
-/** 2: the file of the sessions has rows of other tables too. */
-const backupFormat = 2;
+/** 2: the file of the sessions has rows of other tables too. 3: pictures. */
+const backupFormat = 3;
 
-/** Backups without such rows can be restored by older versions. */
-export function formatFor(rowsOfOtherTables: number): number {
-  return rowsOfOtherTables > 0 ? backupFormat : 1;
+/** Backups without these can be restored by older versions. */
+export function formatFor(rowsOfOtherTables: number, pictures: number): number {
+  if (pictures > 0) return backupFormat;
+  return rowsOfOtherTables > 0 ? 2 : 1;
 }
 
 /** What a backup has, with digests that show damage. */
@@ -24,6 +25,8 @@ export interface Manifest {
   /** Of the last event, in the form that clients see. Null in an empty log. */
   readonly position: string | null;
   readonly sessions: number;
+  /** Absent where it has none. Their digests come last, in a file of their own. */
+  readonly pictures?: number;
   readonly files: readonly { readonly name: string; readonly bytes: number; readonly sha256: string }[];
 }
 
@@ -66,7 +69,7 @@ export function damaged(what: string, cause?: unknown): JobFailed {
   return new JobFailed('BACKUP_DAMAGED', `the backup is damaged or no backup of Starling: ${what}`, { cause });
 }
 
-async function digest(file: string): Promise<{ bytes: number; sha256: string }> {
+export async function digest(file: string): Promise<{ bytes: number; sha256: string }> {
   const sum = createHash('sha256');
   let bytes = 0;
   for await (const chunk of createReadStream(file)) {

@@ -5,6 +5,7 @@ import type { DataDirectory } from '../../disk/data-directory.ts';
 import type { Logger } from '../../logger.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { isOfTable, loadTables, finishTables, saveTables } from './saved-tables.ts';
+import { restSweeper } from '../../network/media/uploads.ts';
 
 // Users would miss their sessions, and these are not in the log. So a backup has them in a file, with a JSON object on each line.
 // A restore leaves that file in the data directory, and the next start puts the sessions into the database.
@@ -58,10 +59,9 @@ export async function loadSavedSessions(directory: DataDirectory, database: Data
     throw cause;
   }
   if (batch.length > 0) await flush();
-  if (others.length > 0) {
-    await loadTables(database, others);
-    await finishTables(database);
-  }
+  await loadTables(database, others);
+  await finishTables(database);
+  await restSweeper(database);
   await rm(path);
   logger.info({}, 'sessions of the backup are back');
 }

@@ -14,6 +14,9 @@ const tables = [
   { name: 'trackers.messages', by: 'number' },
 ] satisfies readonly { name: string; by: string; where?: string }[];
 
+/** Its rows are saved after the log, by `saved-pictures.ts`. */
+export const savedUploads = { name: 'starling.uploads' };
+
 const rowsPerStatement = 2_000;
 const beginning = '{"table": ';
 
@@ -27,12 +30,17 @@ export async function saveTables(session: Session, file: FileHandle): Promise<nu
       const rows = await session.query<{ row: string }>({
         text: `select to_jsonb(t)::text as row from ${name} t where ${where} order by ${by} limit ${rowsPerStatement} offset ${offset}`,
       });
-      if (rows.length > 0) await file.appendFile(rows.map(({ row }) => `${beginning}"${name}", "row": ${row}}\n`).join(''));
+      if (rows.length > 0) await file.appendFile(rows.map(({ row }) => lineOf(name, row)).join(''));
       count += rows.length;
       if (rows.length < rowsPerStatement) break;
     }
   }
   return count;
+}
+
+/** `row`: as JSON. */
+export function lineOf(table: string, row: string): string {
+  return `${beginning}"${table}", "row": ${row}}\n`;
 }
 
 export function isOfTable(line: string): boolean {
@@ -41,7 +49,7 @@ export function isOfTable(line: string): boolean {
 
 /** Puts rows back, given in the order in which they were saved. */
 export async function loadTables(database: Database, lines: readonly string[]): Promise<void> {
-  for (const { name } of tables) {
+  for (const { name } of [...tables, savedUploads]) {
     const rows = lines
       .filter((line) => line.startsWith(`${beginning}"${name}"`))
       .map((line) => line.slice(`${beginning}"${name}", "row": `.length, -1));

@@ -9,11 +9,12 @@ import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import { connectNats } from '../../transport/nats-transport.ts';
 import { configuredLog, openLogToRead } from '../copy/log-address.ts';
 import { network } from '../../node/network.ts';
-import { logStatusOf, nodeStatusOf, problemsOf, projectionStatusOf, warningsOf } from '../control/status-report.ts';
+import { logStatusOf, nodeStatusOf, problemsOf, problemsOfPictures, projectionStatusOf, warningsOf } from '../control/status-report.ts';
 import type { NodeStatus, ReadModelStatus, StatusReport } from '../control/status-report.ts';
+import { readPictureStatus } from '../../network/machine-room/picture-status.ts';
 
 /** A cluster, seen from outside. */
-export interface ClusterReport {
+export interface ClusterReport extends Pick<StatusReport, 'pictures'> {
   /** There is no problem. */
   readonly healthy: boolean;
   /** What is wrong, in sentences. */
@@ -44,15 +45,16 @@ export async function readClusterStatus(
         ? undefined
         : await openDatabase({ url: databaseUrl }, { ...ports, applicationName: 'starling status', readOnly: true });
     if (database) stack.push('database', () => database.close());
-    const [members, logStatus, statuses] = await Promise.all([
+    const [members, logStatus, statuses, pictures] = await Promise.all([
       watchMembers({ ...ports, transport, space }, signal),
       logStatusOf(log),
       database ? readProjectionStatuses(database, log, network.projections) : null,
+      database ? readPictureStatus(database, config.media, ports.clock) : null,
     ]);
     signal.throwIfAborted();
     const nodes = members.map(nodeStatusOf);
     const projections = statuses?.map(projectionStatusOf) ?? null;
-    const problems = problemsOf(nodes, projections ?? []);
+    const problems = [...problemsOf(nodes, projections ?? []), ...problemsOfPictures(pictures)];
     return {
       healthy: problems.length === 0,
       problems,
@@ -60,6 +62,7 @@ export async function readClusterStatus(
       log: logStatus,
       nodes,
       projections,
+      pictures,
     };
   } finally {
     await stack.stop();

@@ -20,15 +20,23 @@ import { JobFailed } from '../control/protocol.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { counted } from '../terminal/counted.ts';
 import { eventTypes } from '../../network/events.ts';
+import { listPictures, storeAt } from '../../media/storage.ts';
+import { nameOfStore } from '../../media/store/address.ts';
+import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
+import { pictureEntries, saveUploads } from '../backup/saved-pictures.ts';
+import type { JobContext } from '../control/server.ts';
 
 export const spec: CommandSpec = {
   name: 'backup',
-  summary: 'Write a consistent copy of the event log and the sessions into one file, while Starling runs or not.',
+  summary: 'Write a consistent copy of the event log, the sessions and the pictures into one file, while Starling runs or not.',
   positionals: [{ name: 'FILE', says: 'where to; a .tar.gz that only its owner can read' }],
-  options: { force: { says: 'replace FILE when it exists' } },
+  options: { force: { says: 'replace FILE when it exists' }, 'without-media': { says: 'leave out the files of pictures' } },
   settings: ['data', 'logLevel'],
-  environment: ['database'],
-  meanings: { database: 'the PostgreSQL that has the sessions, where it is not the embedded one; needed while nothing runs' },
+  environment: ['database', 'media'],
+  meanings: {
+    database: 'the PostgreSQL that has the sessions, where it is not the embedded one; needed while nothing runs',
+    media: 'where the pictures are, if not in the data directory; needed while nothing runs',
+  },
   notes: [
     'Everything else is built again from the log by the first start after a restore.',
     'A log on servers is backed up with the tools of its servers: docs/operating.md shows how.',
@@ -38,13 +46,24 @@ export const spec: CommandSpec = {
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
   const file = resolve(given.positionals[0]!);
   const system = { ...(await existingSystem(given)), beforeOwnNode: requireSessions };
-  const manifest = await context.doJob(backupJob, { file, force: given.switches.has('force') }, system);
-  context.terminal.print(`Saved ${counted(manifest.commits, 'commit')} and ${counted(manifest.sessions, 'session')} to ${file}.`);
+  // A running Starling of an older version would refuse the argument.
+  const withoutMedia = given.switches.has('without-media') && { withoutMedia: true };
+  const { commits, sessions, pictures, lacking } = await context.doJob(
+    backupJob,
+    { file, force: given.switches.has('force'), ...withoutMedia },
+    system,
+  );
+  context.terminal.print(
+    `Saved ${counted(commits, 'commit')}${pictures ? `, ${counted(pictures, 'picture')}` : ''} and ${counted(sessions, 'session')} to ${file}.`,
+  );
+  if (lacking) context.terminal.print(`The store lacks ${counted(lacking, 'picture')}: see "starling verify --media".`);
   return 0;
 }
 
-/** Copies the sessions and the log into one file while the node works. Sessions first, so that the log has the users of all of them. */
-export const backupJob = job('backup', { file: aPath, force: aSwitch }, async (node, { file, force: replace }, context) => {
+const takes = { file: aPath, force: aSwitch, withoutMedia: aSwitch };
+
+/** Copies sessions, log and pictures into one file while the node works. Sessions first, so that the log has the users of all of them. */
+export const backupJob = job('backup', takes, async (node, { file, force: replace, withoutMedia }, context) => {
   const log = embeddedLogOf(node);
   if (replace) await assertReplaceable(file);
   else if (await exists(file)) refuseToReplace(file)({ code: 'EEXIST' });
@@ -61,18 +80,47 @@ export const backupJob = job('backup', { file: aPath, force: aSwitch }, async (n
     const { sessions, others } = await saveSessions(database, sessionsFile).finally(() => sessionsFile.close());
     step('copying the log');
     await log.backup(join(folder, logFileName));
+    step('listing pictures');
+    const { rows, pictures, lacking, more } = await gatherPictures(node, withoutMedia ? undefined : node.media, folder, context);
     step('checking the copy');
     const about = await describeCopy(folder, node);
     const manifest = await createManifest(
-      { format: formatFor(others), createdAt: new Date(node.clock.now()).toISOString(), ...about, sessions },
+      {
+        format: formatFor(others, rows + pictures),
+        createdAt: new Date(node.clock.now()).toISOString(),
+        ...about,
+        sessions,
+        ...(pictures > 0 && { pictures }),
+      },
       [join(folder, logFileName), join(folder, savedSessionsName)],
     );
     await writeFile(join(folder, manifestName), `${JSON.stringify(manifest, null, 2)}\n`);
     step('packing');
-    await pack(folder, [manifestName, logFileName, savedSessionsName], file, { replace, signal: context.signal });
-    return manifest;
+    await pack(folder, [manifestName, logFileName, savedSessionsName], file, { replace, signal: context.signal, more });
+    return { ...manifest, lacking };
+  }).catch((cause: unknown) => {
+    if (!(cause instanceof MediaStoreUnavailable)) throw cause;
+    const cure = 'bring their store back, name it with STARLING_MEDIA, or leave them out with --without-media';
+    throw new JobFailed(cause.code, `the pictures cannot be saved (${cause.message}): ${cure}`, { cause });
   });
 });
+
+/** Saves the rows of uploads. The files are read later, while they are packed. @throws {MediaStoreUnavailable} */
+async function gatherPictures(node: Node, media: Node['media'], folder: string, context: JobContext) {
+  const listed = media && (await listPictures(media, node.clock, context.signal));
+  const { rows, unlisted } = await saveUploads(readSideOf(node).database, join(folder, savedSessionsName), listed);
+  if (!media || !listed) return { rows, pictures: 0, lacking: 0, more: undefined };
+  const store = storeAt(media, node.clock);
+  let lacking = 0;
+  // Those that are there now were posted after the log was copied.
+  for (const id of unlisted) {
+    context.signal.throwIfAborted();
+    if ((await store.get(`${id}.original`)) === undefined) lacking += 1;
+  }
+  // A backup of the wrong place would look like a good one.
+  if (lacking > 0 && listed.size === 0) throw new MediaStoreUnavailable(`${nameOfStore(media)} has none of them`);
+  return { rows, pictures: listed.size, lacking, more: listed.size > 0 ? pictureEntries(store, listed, folder, context) : undefined };
+}
 
 /** Opens the copy as a log, to make sure that it can be restored. */
 async function describeCopy(folder: string, node: Node): Promise<Pick<Manifest, 'logId' | 'commits' | 'position'>> {

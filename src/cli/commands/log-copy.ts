@@ -31,7 +31,7 @@ export const spec: CommandSpec = {
   options: {
     verify: { says: 'compare the two event by event afterwards' },
     forget: {
-      says: 'leave out what was written in deleted posts and by deleted accounts, unless an open report names it; TO must be empty',
+      says: 'leave out what was written in deleted posts and by deleted accounts, and former avatars and headers, unless an open report names it; TO must be empty',
     },
     'verify-only': { says: 'compare, and copy nothing; also where Starling runs on TO' },
   },
@@ -43,6 +43,7 @@ export const spec: CommandSpec = {
   },
   notes: [
     'What users delete stays in the log, and in every backup of it. To be rid of it: stop Starling, copy the log with --forget into an empty place, start on the copy, and remove the old log with its backups. Places, ids, handles and times stay, and what an open report names: close it first.',
+    'The files of pictures are not copied: give TO the same STARLING_MEDIA, or the folder media.',
     'Interrupted and run again, it goes on. Run again later, it adds what FROM has got since. Until it is complete, nothing starts on TO.',
     'Let only one of the two go on afterwards: where positions are kept, the same position would else name two events.',
     'Positions are kept between data directories and JetStream, so that cursors and read models stay valid. EventStoreDB gives positions of its own.',

@@ -13,19 +13,26 @@ import { type Manifest, damaged, manifestName, verifyManifest } from '../backup/
 import { savedSessionsName } from '../backup/saved-sessions.ts';
 import type { CommandContext } from '../command.ts';
 import { eventTypes } from '../../network/events.ts';
+import { openStorage } from '../../media/storage.ts';
+import { nameOfStore } from '../../media/store/address.ts';
+import { isOfPictures, restorePictures, verifyPictures } from '../backup/saved-pictures.ts';
+import { JobFailed } from '../control/protocol.ts';
+import { counted } from '../terminal/counted.ts';
 
 export const spec: CommandSpec = {
   name: 'restore',
   summary: 'Make a data directory of a backup. The directory must be empty or not exist; it is never overwritten.',
   positionals: [{ name: 'FILE', says: 'written by starling backup' }],
   settings: ['data', 'logLevel'],
+  environment: ['media'],
+  meanings: { media: 'where the pictures go, if not into the data directory' },
   notes: [
     'An interrupted restore is run again. The next start builds the read models from the log: until all is there, /readyz answers 503.',
     'The restored log is another log: positions and cursors from before are refused, since they might name what was lost. So is a DATABASE_URL with the read models of the former log: take another database, or drop the schemas that the refusal names.',
   ],
 };
 
-export async function run(given: Arguments, { terminal }: CommandContext): Promise<number> {
+export async function run(given: Arguments, { terminal, clock }: CommandContext): Promise<number> {
   const config = readConfig(given.flags);
   const directory = await openDataDirectory(config.dataDirectory, { forRestore: true });
   let isUnpacked = false;
@@ -33,12 +40,21 @@ export async function run(given: Arguments, { terminal }: CommandContext): Promi
     // While this folder exists, the restore is not finished and no node starts on the directory.
     const folder = directory.inside(unfinishedRestore);
     const log = directory.inside(logFolder);
-    await Promise.all([folder, log, directory.inside(savedSessionsName)].map((path) => rm(path, { recursive: true, force: true })));
+    const ownMedia = directory.inside('media');
+    const media = config.media ?? { folder: ownMedia };
+    await Promise.all(
+      [folder, log, ownMedia, directory.inside(savedSessionsName)].map((path) => rm(path, { recursive: true, force: true })),
+    );
     await mkdir(folder, { mode: 0o700 });
     let manifest: Manifest;
     try {
-      await unpack(resolve(given.positionals[0]!), folder, [manifestName, logFileName, savedSessionsName]);
+      await unpack(
+        resolve(given.positionals[0]!),
+        folder,
+        (name) => [manifestName, logFileName, savedSessionsName].includes(name) || isOfPictures(name),
+      );
       manifest = await verifyManifest(folder, [logFileName, savedSessionsName]);
+      if (manifest.pictures) await verifyPictures(folder);
       const logger = createLogger(config.logLevel);
       await verifyLog(folder, manifest, logger);
       await renewLogId({ eventTypes, directory: folder, random: systemRandom, logger });
@@ -49,6 +65,15 @@ export async function run(given: Arguments, { terminal }: CommandContext): Promi
     }
     await Promise.all([logFileName, savedSessionsName].map((name) => syncPath(join(folder, name))));
     isUnpacked = true;
+    try {
+      if (manifest.pictures) await restorePictures(folder, await openStorage(media, clock));
+    } catch (cause) {
+      throw new JobFailed(
+        'MEDIA_STORE_UNAVAILABLE',
+        `${nameOfStore(media)} does not take the pictures (${(cause as Error).message}): mend that, and restore again`,
+        { cause },
+      );
+    }
     await mkdir(log, { mode: 0o700 });
     await rename(join(folder, savedSessionsName), directory.inside(savedSessionsName));
     await rename(join(folder, logFileName), join(log, logFileName));
@@ -58,6 +83,7 @@ export async function run(given: Arguments, { terminal }: CommandContext): Promi
     terminal.print(
       `Restored ${manifest.commits.toLocaleString('en-US')} commits and ${manifest.sessions.toLocaleString('en-US')} sessions of ${manifest.createdAt} to ${directory.path}.`,
     );
+    if (manifest.pictures) terminal.print(`Restored ${counted(manifest.pictures, 'picture')} to ${nameOfStore(media)}.`);
     return 0;
   } finally {
     await (isUnpacked ? directory.release() : directory.discard());

@@ -11,6 +11,7 @@ import type { CommandContext } from '../command.ts';
 import { NotRunning, requestJob } from '../control/client.ts';
 import { duration } from '../terminal/progress.ts';
 import type { LogStatus, NodeStatus, StatusReport } from '../control/status-report.ts';
+import type { PictureStatus } from '../../network/machine-room/picture-status.ts';
 
 /** How long `status` waits for the node: longer than the node needs to notice that its log or database is away. */
 const statusSilentMs = 30_000;
@@ -23,7 +24,7 @@ export const spec: CommandSpec = {
     watch: { says: 'again and again, with what happens to nodes, until Ctrl-C' },
   },
   settings: ['data', 'log', 'space'],
-  environment: serverSettings,
+  environment: [...serverSettings, 'media'],
   notes: [
     'Where nothing runs on ./data, NATS_URL says which cluster to look at, and DATABASE_URL where its read models are. Its event log is jetstream unless --log or STARLING_LOG says otherwise. With --data or STARLING_DATA, only what runs there is shown.',
     'Exit code: 0 all is well, 1 nothing runs, or there is a problem, which it names. A copy of the event log that does not answer is a warning.',
@@ -115,6 +116,12 @@ function describeLog({ commits, position, copies }: LogStatus): string {
   return `${count(commits)} commits, at ${position ?? 'its start'}${answering}`;
 }
 
+function describePictures({ stored, store, away }: PictureStatus): string {
+  const amount = stored ? `${count(stored.count)} with ${count(Math.ceil(stored.bytes / 1e6))} MB` : 'not counted';
+  if (store === null) return `${amount}; no store is named here (STARLING_MEDIA)`;
+  return `${amount}, in ${store}${away === null ? '' : ', which is AWAY'}`;
+}
+
 function nameOfHolder(nodes: readonly NodeStatus[], id: string): string {
   return nodes.find((node) => node.id === id)?.name ?? id;
 }
@@ -145,7 +152,7 @@ function table(rows: readonly (readonly [string, string])[], report: Omit<Cluste
     ] as const;
   });
   return [
-    ...section('System', rows),
+    ...section('System', report.pictures ? [...rows, ['pictures', describePictures(report.pictures)]] : rows),
     ...(nodes.length > 0
       ? section('Nodes', nodes)
       : ['', 'no node is heard: does one run, and is the space (--space, STARLING_SPACE) the same?']),

@@ -6,7 +6,7 @@ import { createLogger } from '../../logger.ts';
 import { systemRandom } from '../../random.ts';
 import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import { serverSettings } from '../../settings.ts';
-import { section } from '../terminal/arguments.ts';
+import { section, UsageError } from '../terminal/arguments.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import type { CommandContext } from '../command.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
@@ -17,6 +17,8 @@ import { readCommandRecords, readPushRecords } from '../verify/records.ts';
 import { verifySystem } from '../verify/verify-system.ts';
 import type { VerifyOptions } from '../verify/verify-system.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
+import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
+import { JobFailed } from '../control/protocol.ts';
 
 export const spec: CommandSpec = {
   name: 'verify',
@@ -29,10 +31,11 @@ export const spec: CommandSpec = {
     seed: { placeholder: 'NUMBER', says: 'of that chance (default 1)' },
     acknowledged: { placeholder: 'FILE', says: 'answers that clients got, to be held against the log; NDJSON' },
     pushes: { placeholder: 'FILE', says: 'what subscribers got, to be held against the log; NDJSON' },
+    media: { says: 'read all pictures too, and name the files that are missing, damaged or known to nobody' },
     json: { says: 'as JSON, for programs' },
   },
   settings: ['data', 'log', 'space', 'logLevel'],
-  environment: serverSettings,
+  environment: [...serverSettings, 'media'],
   notes: [
     'It changes nothing, and Starling may run meanwhile. Run it after a crash, a restore, a move or an upgrade. Exit code: 0 sound, 1 something was found.',
     'It rebuilds the read models in temporary tables, which need as much room. With a read-only replica, or a role without the right TEMPORARY, it starts a PostgreSQL for them below TMPDIR.',
@@ -48,17 +51,24 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     users: wholeNumber(given, 'users', limits.verifyUsersDefault, 0, 9_999_999_999),
     seed: wholeNumber(given, 'seed', 1, 0, 2 ** 32 - 1),
   };
+  const media = given.switches.has('media') ? config.media : undefined;
+  if (given.switches.has('media') && !media) throw new UsageError('--media needs STARLING_MEDIA, as the gateways have it');
   const logger = createLogger(config.logLevel);
   const display = createProgressDisplay(terminal, clock);
   const stack = createShutdownStack(logger);
   try {
     const system = await openSystem(config, { clock, random: systemRandom, logger }, stack);
-    const options = { sample, ...(await readRecords(given, system.log)) };
+    const options = { sample, media, ...(await readRecords(given, system.log)) };
     const report = await verifySystem(system, options, { signal: interrupts.signal, report: display.show });
     display.finish();
     if (given.switches.has('json')) terminal.print(JSON.stringify(report, null, 2));
     else for (const line of table(report, terminal)) terminal.print(line);
     return report.sound ? 0 : 1;
+  } catch (cause) {
+    if (!(cause instanceof MediaStoreUnavailable)) throw cause;
+    throw new JobFailed(cause.code, `the pictures cannot be read (${cause.message}): bring their store back, or correct STARLING_MEDIA`, {
+      cause,
+    });
   } finally {
     display.finish();
     await stack.stop();

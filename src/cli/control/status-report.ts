@@ -8,6 +8,8 @@ import type { ProjectionStatus } from '../../projections/runner/statuses.ts';
 import { shardCount } from '../../transport/transport.ts';
 import type { Job } from './job.ts';
 import type { JobContext } from './server.ts';
+import { readPictureStatus } from '../../network/machine-room/picture-status.ts';
+import type { PictureStatus } from '../../network/machine-room/picture-status.ts';
 
 /** Time in which `status` counts commands, to show a rate. */
 const statusSampleMs = 250;
@@ -33,6 +35,8 @@ export interface StatusReport {
   /** All nodes that respond, this one first. */
   readonly nodes: readonly NodeStatus[];
   readonly projections: readonly ReadModelStatus[];
+  /** Null without a database; nodes of older versions say nothing. */
+  readonly pictures?: PictureStatus | null;
 }
 
 export interface LogStatus {
@@ -80,6 +84,9 @@ async function statusOf(node: Node, context: JobContext): Promise<StatusReport> 
   const log = await logStatusOf(node.log);
   const projections = node.readSide ? (await readStatuses(node.readSide, node.log)).map(projectionStatusOf) : [];
   const nodes = node.membership.members().map(nodeStatusOf);
+  // Only gateways use the store.
+  const media = node.roles.includes('gateway') ? node.media : undefined;
+  const pictures = node.readSide ? await readPictureStatus(node.readSide.database, media, clock) : null;
   const { problems: known = [] } = (await node.ready()).details;
   const problems = [
     ...known,
@@ -87,6 +94,7 @@ async function statusOf(node: Node, context: JobContext): Promise<StatusReport> 
       nodes,
       projections.filter(({ name }) => !known.some((problem) => problem.includes(`"${name}"`))),
     ),
+    ...problemsOfPictures(pictures),
   ];
   return {
     healthy: problems.length === 0,
@@ -105,6 +113,7 @@ async function statusOf(node: Node, context: JobContext): Promise<StatusReport> 
     actors: { active: node.actors?.activeActors ?? 0, waiting: await sum(metrics.mailboxDepth), commandsPerSecond },
     nodes,
     projections,
+    pictures,
   };
 }
 
@@ -127,6 +136,10 @@ export function problemsOf(nodes: readonly NodeStatus[], projections: readonly R
   const unserved = shardCount - nodes.reduce((total, { shards }) => total + shards, 0);
   const ofShards = `${unserved} of ${shardCount} shards have no owner, and their users can change nothing: start a node with the role actors`;
   return [...(unserved > 0 ? [ofShards] : []), ...projections.flatMap((projection) => problemOf(projection) ?? [])];
+}
+
+export function problemsOfPictures(pictures: PictureStatus | null): string[] {
+  return pictures?.away ? [`the store of pictures is away (${pictures.away}): text goes on, pictures answer 503 until it is back`] : [];
 }
 
 function problemOf({ name, stoppedBy, waitsFor, heldBy, lagEvents }: ReadModelStatus): string | undefined {

@@ -7,6 +7,7 @@ import type { PostId } from '../../network/posts/events.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { JobContext } from '../control/server.ts';
 import { readCommits } from './read-commits.ts';
+import { faces } from '../../network/accounts/events.ts';
 
 // What users have deleted stays in the log, since events are never changed. A copy can leave out what they wrote: each event keeps its place, its
 // type and its ids, and the fields that say something about a person are empty. What an open report names is spared until somebody closes the report.
@@ -16,6 +17,8 @@ interface Deleted {
   readonly posts: ReadonlySet<PostId>;
   /** Streams of accounts that were deleted. */
   readonly accounts: ReadonlySet<StreamName>;
+  /** Avatars and headers that were replaced or taken away, as `COMMIT INDEX FACE`. */
+  readonly formerFaces: ReadonlySet<string>;
   readonly openReports: ReadonlyMap<ReportId, ReportMade>;
 }
 
@@ -25,17 +28,25 @@ export async function forgetDeleted(log: EventLog, { signal, report }: JobContex
   const posts = new Set<PostId>();
   const accounts = new Set<StreamName>();
   const openReports = new Map<ReportId, ReportMade>();
+  const formerFaces = new Set<string>();
+  const currentFaces = new Map<string, string>();
   for await (const batch of readCommits(log, 'start', last, signal)) {
-    for (const { stream, events } of batch)
-      for (const event of events) {
+    for (const { stream, commit, events } of batch)
+      for (const [index, event] of events.entries()) {
         if (event.type === 'PostDeleted') posts.add(event.postId);
         if (event.type === 'AccountDeleted') accounts.add(stream);
         if (event.type === 'ReportMade') openReports.set(event.reportId, event);
         if (event.type === 'ReportClosed') openReports.delete(event.reportId);
+        if (event.type !== 'ProfileChanged') continue;
+        for (const face of faces.filter((each) => event[each] !== undefined)) {
+          const former = currentFaces.get(`${stream} ${face}`);
+          if (former) formerFaces.add(former);
+          if (event[face]) currentFaces.set(`${stream} ${face}`, `${commit} ${index} ${face}`);
+        }
       }
     report({ phase: 'what is deleted', done: batch.at(-1)!.commit, total: last, unit: 'commits' });
   }
-  const toForget = personalFieldsOf({ posts, accounts, openReports });
+  const toForget = personalFieldsOf({ posts, accounts, formerFaces, openReports });
   const forget = (commit: RecordedCommit) => withoutDeleted(commit, toForget);
   return {
     ...log,
@@ -50,18 +61,22 @@ export async function forgetDeleted(log: EventLog, { signal, report }: JobContex
 }
 
 /** Names the fields of an event that are to be forgotten; undefined for one that stays whole. */
-type FieldsToForget = (stream: StreamName, event: DomainEvent) => readonly string[] | undefined;
+type FieldsToForget = (commit: RecordedCommit, event: DomainEvent, index: number) => readonly string[] | undefined;
 
-function personalFieldsOf({ posts, accounts, openReports }: Deleted): FieldsToForget {
+function personalFieldsOf({ posts, accounts, formerFaces, openReports }: Deleted): FieldsToForget {
   const reports = [...openReports.values()];
   const reportedPosts = new Set(reports.map(({ postId }) => postId));
   const reportedAccounts = new Set(reports.filter(({ postId }) => postId === undefined).map(({ userId }) => userStreamOf(userId)));
   // Reports themselves stay: operators keep what they were told, also by somebody who has left.
   const isKept = (stream: StreamName, event: DomainEvent) =>
     event.type === 'ReportMade' || reportedAccounts.has(stream) || (event.type === 'PostCreated' && reportedPosts.has(event.postId));
-  return (stream, event) => {
+  return ({ stream, commit }, event, index) => {
     const isDeleted = accounts.has(stream) || (event.type === 'PostCreated' && posts.has(event.postId));
-    if (!isDeleted) return undefined;
+    if (!isDeleted) {
+      if (event.type !== 'ProfileChanged' || isKept(stream, event)) return undefined;
+      const former = faces.filter((face) => formerFaces.has(`${commit} ${index} ${face}`));
+      return former.length > 0 ? former : undefined;
+    }
     const personal: readonly string[] = eventTypes[event.type].personal;
     if (!isKept(stream, event)) return personal;
     return personal.includes('passwordHash') ? ['passwordHash'] : undefined;
@@ -69,7 +84,7 @@ function personalFieldsOf({ posts, accounts, openReports }: Deleted): FieldsToFo
 }
 
 function withoutDeleted(commit: RecordedCommit, toForget: FieldsToForget): RecordedCommit {
-  const fields = commit.events.map((event) => toForget(commit.stream, event));
+  const fields = commit.events.map((event, index) => toForget(commit, event, index));
   if (fields.every((names) => names === undefined)) return commit;
   const events = commit.events.map((event, index) => without(event, fields[index] ?? [])) as unknown as NonEmpty<DomainEvent>;
   // The fingerprint of a command is a hash of what it said: a short text could be guessed from it.

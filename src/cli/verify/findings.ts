@@ -24,6 +24,9 @@ export const faultKinds = {
   entriesUnordered: ['home timelines', 'entries out of order'],
   entriesInMemory: ['home timelines', 'first pages that gateways would give otherwise from memory'],
   notifications: ['notifications', 'notifications missing, wrong or too many'],
+  mediaMissing: ['pictures', 'files missing'],
+  mediaDamaged: ['pictures', 'files damaged'],
+  mediaUnknown: ['pictures', 'files known to nobody'],
   acknowledgedMissing: ['acknowledged commands', 'missing'],
   acknowledgedTwice: ['acknowledged commands', 'with two effects'],
   acknowledgedElsewhere: ['acknowledged commands', 'acknowledged at another position'],
@@ -41,7 +44,7 @@ export interface Fault {
   readonly section: Section;
   readonly says: string;
   readonly count: number;
-  /** The first few, each with its position. */
+  /** The first few, each with its position. Files of pictures are all named: somebody has to bring back or delete each. */
   readonly examples: readonly string[];
 }
 
@@ -80,7 +83,7 @@ export function createFindings(examplesMax: number): Findings {
       const fault = found.get(kind) ?? { count: 0, examples: [] };
       found.set(kind, fault);
       fault.count += 1;
-      if (fault.examples.length < examplesMax) fault.examples.push(example);
+      if (fault.examples.length < examplesMax || faultKinds[kind][0] === 'pictures') fault.examples.push(example);
     },
     report() {
       const all = Object.entries(faultKinds) as [FaultKind, (typeof faultKinds)[FaultKind]][];

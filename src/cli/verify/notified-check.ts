@@ -1,6 +1,7 @@
 import type { EventLog } from '../../events/event-log.ts';
 import { userIdOf, userOfStream } from '../../events/ids.ts';
 import type { Handle, UserId } from '../../events/ids.ts';
+import { isOpen } from '../../network/posts/events.ts';
 import type { PostId } from '../../network/posts/events.ts';
 import { comparePositions, placeOf, placeOfEvent, positionOf } from '../../events/position.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
@@ -41,7 +42,7 @@ export function createNotifiedCheck(
     if (event.type === 'UserRegistered' && subscribed.has(actor)) toldTo.set(actor, new Map());
     if (event.type === 'UserFollowed') tell(event.followeeId, null);
     if (event.type === 'PostLiked' || event.type === 'PostReposted') tell(event.authorId, event.postId);
-    if (event.type === 'PostCreated') {
+    if (event.type === 'PostCreated' && isOpen(event.details)) {
       if (event.inReplyTo) tell(event.inReplyTo.authorId, event.postId);
       for (const handle of entitiesOf(event.text).handles) tell(userIdOf(handle as Handle, namespace), event.postId);
     }

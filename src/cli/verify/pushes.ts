@@ -1,6 +1,7 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import { userOfStream } from '../../events/ids.ts';
 import type { LogId, UserId } from '../../events/ids.ts';
+import { isOpen } from '../../network/posts/events.ts';
 import type { PostId } from '../../network/posts/events.ts';
 import { comparePositions } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
@@ -50,6 +51,7 @@ export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber
   const relations = createRelations(all);
   const pushed = new Set(all.flatMap(({ pushes }) => pushes));
   const unjudged = new Set<PostId>();
+  const closed = new Set<PostId>();
 
   function create(id: PostId, author: UserId, position: Position): void {
     const audience = relations.audienceOf(author);
@@ -71,6 +73,7 @@ export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber
           relations.end(user, event.blockedId, position);
           relations.end(event.blockedId, user, position);
         } else if (event.type === 'UserMuted') relations.mute(user, event.mutedId);
+        else if (event.type === 'PostCreated' && !isOpen(event.details)) closed.add(event.postId);
         // Whether an answer or a repost shows depends on more than the follow: they are not judged.
         else if (event.type === 'PostReposted') unjudged.add(event.postId);
         else if (event.type === 'PostCreated' && event.inReplyTo) unjudged.add(event.postId);
@@ -83,7 +86,9 @@ export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber
     },
     finish() {
       for (const subscriber of all) {
-        const got = new Set(subscriber.pushes.filter((id) => unjudged.has(id)));
+        for (const id of subscriber.pushes)
+          if (closed.has(id)) findings.found('pushesForeign', `${subscriber.name}: post ${id}, which is shown to nobody`);
+        const got = new Set(subscriber.pushes.filter((id) => unjudged.has(id) || closed.has(id)));
         const judged = {
           ...subscriber,
           pushes: subscriber.pushes.filter((id) => !got.has(id)),

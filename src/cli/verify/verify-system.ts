@@ -13,6 +13,8 @@ import { createNotifiedCheck } from './notified-check.ts';
 import { createPushesCheck } from './pushes.ts';
 import type { CommandAnswer, Subscriber } from './records.ts';
 import type { Sample } from './sample.ts';
+import { createMediaCheck } from './media-check.ts';
+import type { StoreAddress } from '../../media/store/address.ts';
 
 /** Examples of each fault in the report. With more of them, the first ones would scroll away. */
 const verifyExamplesMax = 5;
@@ -22,6 +24,8 @@ export interface VerifyOptions {
   /** What clients wrote down about their answers and pushes. */
   readonly answers?: readonly CommandAnswer[];
   readonly subscribers?: readonly Subscriber[];
+  /** Where the pictures are, if they are to be read too. */
+  readonly media?: StoreAddress | undefined;
 }
 
 export interface System {
@@ -40,8 +44,9 @@ export async function verifySystem({ log, database, scratch }: System, options: 
   const acknowledged = options.answers && createAcknowledgedCheck(options.answers, findings);
   const pushes = options.subscribers && createPushesCheck(log.id, options.subscribers, findings);
   const notified = options.subscribers && createNotifiedCheck(log, options.subscribers, findings);
+  const media = options.media && createMediaCheck(options.media, findings);
   const visit = (commit: RecordedCommit) => {
-    for (const check of [logCheck, events, acknowledged, pushes, notified]) check?.visit(commit);
+    for (const check of [logCheck, events, acknowledged, pushes, notified, media]) check?.visit(commit);
   };
   const walk = createLogWalk(log, { visit, undecodable: logCheck.undecodable }, context);
 
@@ -52,6 +57,7 @@ export async function verifySystem({ log, database, scratch }: System, options: 
   acknowledged?.finish();
   pushes?.finish();
   notified?.finish();
+  await media?.finish(database, context);
   findings.looked('log', logCheck.seen);
   return findings.report();
 }

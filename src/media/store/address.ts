@@ -26,3 +26,6 @@ export function parseStoreAddress(text: string): StoreAddress {
     region: url.searchParams.get('region') ?? undefined,
   };
 }
+
+/** For people to read: without the keys. */
+export const nameOfStore = (address: StoreAddress): string => ('folder' in address ? address.folder : address.url);

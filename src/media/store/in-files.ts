@@ -11,6 +11,11 @@ import type { MediaKey, MediaStore, StoredFile } from './media-store.ts';
  */
 export async function openFileStore(folder: string): Promise<MediaStore> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
+  return fileStoreAt(folder);
+}
+
+/** Does not make the folder. */
+export function fileStoreAt(folder: string): MediaStore {
   const pathOf = (key: MediaKey): string => join(folder, key.slice(0, 2), checkKey(key));
 
   /** A folder that has gone, as with a disk that is not mounted, says nothing about its files. */

@@ -4,6 +4,7 @@ import type { Resolvers } from '../../gateway/graphql/schema.ts';
 import { nameOf } from './happenings.ts';
 import type { PostTrace } from './post-traces.ts';
 import { shardCount } from '../../transport/transport.ts';
+import { readPictureStatus } from './picture-status.ts';
 
 /** The system at work, for operators. They look most when something is away, so that hides nothing else. */
 export const machineRoom: Resolvers = {
@@ -25,6 +26,8 @@ export const machineRoom: Resolvers = {
   },
 
   MachineRoom: {
+    pictures: (_: unknown, __: unknown, { services }: Context) =>
+      readPictureStatus(services.database, services.pictures.storage?.address, services.clock),
     projections: (_: unknown, __: unknown, { services }: Context) => services.cluster.projections().catch(() => null),
   },
 

@@ -69,6 +69,7 @@ export async function sweep(
   const { pictures, database, log, caughtUp, logger, metrics } = ports;
   if (pictures.storage === undefined) return;
   await pictures.storage.removeAbandoned();
+  if ((await database.query({ text: 'select from starling.sweeper_rests where until > now()' })).length > 0) return;
   const [noted] = await database.query<{ now: string }>({ text: 'select now()::text' });
   const end = (await log.tail())?.position;
   if (end === undefined || !(await caughtUp.waitFor(['network'], end, limits.caughtUpTimeoutMs, true))) return;
@@ -87,7 +88,9 @@ export async function sweep(
   await deleteMarked(ports, pictures.storage.store, signal);
 }
 
-const isInUse = `exists (select from ${live}.picture_uses where picture_uses.id = uploads.id and ended is null)`;
+/** SQL over a row of `picture_uses`. Who deletes a reported post does not destroy the evidence. */
+const holds = `(ended is null or shown_by in (select post_id from ${live}.reports where closed_at is null))`;
+const isInUse = `exists (select from ${live}.picture_uses where picture_uses.id = uploads.id and ${holds})`;
 
 /** What falls out of use gets one more lease, for who deletes a post to write it again. None of this shortens a picture's life. */
 async function followUses(session: Session): Promise<void> {
@@ -95,7 +98,7 @@ async function followUses(session: Session): Promise<void> {
     // After PostgreSQL was lost, the log still knows these.
     `insert into starling.uploads (id, owner, purpose, state)
       select id, owner, purpose, 'claimed' from ${live}.picture_uses
-      where ended is null and not exists (select from starling.uploads where uploads.id = picture_uses.id) on conflict do nothing`,
+      where ${holds} and not exists (select from starling.uploads where uploads.id = picture_uses.id) on conflict do nothing`,
     `update starling.uploads set lease_ends = null, state = 'claimed' where lease_ends is not null and state <> 'going' and ${isInUse}`,
     `update starling.uploads set lease_ends = ${newLease} where lease_ends is null and not ${isInUse}`,
   ];

@@ -2,7 +2,7 @@ import type { UserId } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
 import type { Encoded } from '../../media/picture.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
-import type { Database } from '../../projections/postgres/database.ts';
+import type { Database, Session } from '../../projections/postgres/database.ts';
 import { isAway } from '../blocks/hidden.ts';
 import type { Picture, Purpose } from './picture.ts';
 import { live } from '../live-schema.ts';
@@ -26,9 +26,13 @@ export const uploadsTable: KeptTables = {
     lease_ends timestamptz,
     -- As JSON; null in rows that were made again after the table was lost.
     picture text,
-    files text
+    files text,
+    -- Of both files.
+    bytes integer
   );
-  create index if not exists uploads_leased on starling.uploads (owner) where lease_ends is not null`,
+  create index if not exists uploads_leased on starling.uploads (owner) where lease_ends is not null;
+  -- A row for each restore. Nothing is swept for a week: time to find out that it was the wrong backup.
+  create table if not exists starling.sweeper_rests (until timestamptz not null default now() + interval '7 days')`,
 };
 
 /** SQL of the end of a lease that begins now. */
@@ -46,8 +50,9 @@ export function createUploads(database: Database) {
 
   return {
     async add(owner: UserId, purpose: Purpose, picture: Picture, files: Encoded['files']): Promise<void> {
-      const insert = `insert into starling.uploads values ($1, $2, $3, 'new', ${newLease}, $4, $5)`;
-      await query('add-upload', insert, picture.id, owner, purpose, JSON.stringify(picture), JSON.stringify(files));
+      const insert = `insert into starling.uploads values ($1, $2, $3, 'new', ${newLease}, $4, $5, $6)`;
+      const bytes = files.original.bytes + files.small.bytes;
+      await query('add-upload', insert, picture.id, owner, purpose, JSON.stringify(picture), JSON.stringify(files), bytes);
     },
 
     /** Leaves it to the sweeper. */
@@ -80,4 +85,27 @@ export function createUploads(database: Database) {
       return (await query<{ access: Access }>('picture-access', select, plainArray(ids))).map(({ access }) => access);
     },
   };
+}
+
+export async function restSweeper(session: Session): Promise<void> {
+  await session.query({ text: 'insert into starling.sweeper_rests default values' });
+}
+
+interface UploadRow {
+  readonly id: string;
+  readonly state: 'new' | 'claimed' | 'going';
+  readonly files: Encoded['files'] | null;
+  /** The whole row. */
+  readonly json: string;
+}
+
+/** All rows, page by page. */
+export async function* readUploads(session: Session): AsyncIterable<readonly UploadRow[]> {
+  const text = 'select id, state, files::json, to_jsonb(uploads)::text as json from starling.uploads where id > $1 order by id limit 500';
+  for (let after = ''; ;) {
+    const rows = await session.query<UploadRow>({ text, values: [after] });
+    if (rows.length === 0) return;
+    yield rows;
+    after = rows.at(-1)!.id;
+  }
 }

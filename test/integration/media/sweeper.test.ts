@@ -1,4 +1,4 @@
-import { mkdir, utimes } from 'node:fs/promises';
+import { mkdir, utimes, writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
 import { startSweeper, sweep } from '../../../src/network/media/sweeper.ts';
@@ -6,6 +6,10 @@ import { download, formOf, sample } from '../../support/pictures.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startPictureSystem } from './system.ts';
 import type { Person, PictureSystem } from './system.ts';
+import { loadSavedSessions } from '../../../src/cli/backup/saved-sessions.ts';
+import { openDataDirectory } from '../../../src/disk/data-directory.ts';
+import { live } from '../../../src/network/live-schema.ts';
+import { tempDir } from '../../support/temp-dir.ts';
 
 let system: PictureSystem;
 let ada: Person;
@@ -62,6 +66,35 @@ test('faces and pictures go with their account', async () => {
   expect(await files()).toBe(4);
   await eve.mutate('deleteAccount(input: { password: "correct horse" }) { position }');
   await eventually(async () => (await files()) === 0, 'they go');
+});
+
+test('the pictures of a deleted post stay while a report of it is open, and are not served', async () => {
+  const [{ id }, bob] = [await ada.upload(), await system.person('bob')];
+  const { post } = await ada.post([{ id }]);
+  await bob.mutate(`report(input: { postId: "${post.id}", reason: "look" }) { commandId }`);
+  await ada.mutate(`deletePost(input: { id: "${post.id}" }) { position }`);
+  await sweepAfter(25, 25);
+  expect([await filesOf(id), (await download(post.media[0].url)).status]).toEqual([2, 404]);
+  await sql(`update ${live}.reports set closed_at = 1`);
+  await sweepAfter(0, 25);
+  expect(await filesOf(id)).toBe(0);
+});
+
+test('nothing goes for a week after a restore', async () => {
+  const { id } = await ada.upload();
+  const directory = await openDataDirectory(await tempDir('restored'));
+  await writeFile(directory.inside('sessions.ndjson'), '');
+  for (const [hours, files] of [
+    [167, 2],
+    [1, 0],
+  ]) {
+    // As each start does; only the first finds the file.
+    await loadSavedSessions(directory, system.database, system.services.logger);
+    await sql(`update starling.sweeper_rests set until = until - interval '${hours} hours'`);
+    await sweepAfter(25);
+    expect(await filesOf(id)).toBe(files);
+  }
+  await directory.release();
 });
 
 test('a claim renews the lease, but not of what is marked', async () => {

@@ -1,5 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { mkdir, open, readFile, symlink, writeFile } from 'node:fs/promises';
+import { rmSync } from 'node:fs';
+import { mkdir, open, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
@@ -9,6 +10,8 @@ import { saveSessions } from '../../../src/cli/backup/saved-sessions.ts';
 import { isSameLog } from '../../../src/cli/copy/log-address.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { tempDir } from '../../support/temp-dir.ts';
+import { pictureEntries } from '../../../src/cli/backup/saved-pictures.ts';
+import { openFileStore } from '../../../src/media/store/in-files.ts';
 
 const about = { format: 1, createdAt: '2026-01-01T00:00:00.000Z', logId: 'id', commits: 3, position: null, sessions: 1 };
 
@@ -42,6 +45,28 @@ it('a backup is compressed beside the work of the node', async () => {
   expect(performance.eventLoopUtilization(before).utilization).toBeLessThan(0.5);
 });
 
+it('pictures are read as they are packed: one that is swept meanwhile is left out, and a store that goes ends the backup', async () => {
+  const folder = await tempDir('backup-files');
+  const store = await openFileStore(join(folder, 'files'));
+  const ids = new Set(Array.from({ length: 20 }, (_, number) => `id${number}`));
+  await mkdir(join(folder, 'files', 'id'));
+  for (const id of ids) await writeFile(join(folder, 'files', 'id', `${id}.small`), id);
+  const { signal } = new AbortController();
+  const names: string[] = [];
+  for await (const { name } of pictureEntries(store, ids, folder, { signal, report: () => undefined }))
+    if (names.push(name) === 1) await store.delete('id19.small');
+  expect(names.slice(18)).toEqual(['media/id/id18.small', 'media.sha256']);
+
+  const more = pictureEntries(store, ids, folder, {
+    signal,
+    report: () => rmSync(join(folder, 'files'), { recursive: true, force: true }),
+  });
+  await expect(pack(folder, [], join(folder, 'one.tar.gz'), { replace: false, signal, more })).rejects.toMatchObject({
+    code: 'MEDIA_STORE_UNAVAILABLE',
+  });
+  expect(await readdir(folder)).toEqual(['media.sha256']);
+});
+
 it('a manifest that lacks something is told before anything is restored', async () => {
   const folder = await tempDir('backup-files');
   for (const missing of ['createdAt', 'logId', 'commits', 'sessions', 'files']) {
@@ -67,8 +92,8 @@ it('a backup is restored when every file is what was saved, and not where one is
   await expect(verified()).rejects.toMatchObject({ code: 'BACKUP_DAMAGED', message: expect.stringContaining('log.mdb is missing') });
   await write('{');
   await expect(verified()).rejects.toMatchObject({ code: 'BACKUP_DAMAGED' });
-  await write(JSON.stringify({ format: 3, otherwise: true }));
-  await expect(verified()).rejects.toMatchObject({ code: 'BACKUP_NEWER', message: expect.stringContaining('reads up to 2') });
+  await write(JSON.stringify({ format: 4, otherwise: true }));
+  await expect(verified()).rejects.toMatchObject({ code: 'BACKUP_NEWER', message: expect.stringContaining('reads up to 3') });
 });
 
 it('sessions are saved whole where the disk takes a part of what is written', async () => {
