@@ -76,7 +76,11 @@ describe('a sound system', () => {
     const { writer, last } = await smallNetwork();
     const projected = await postgres.project(writer.log);
     await projected.reach(last);
-    const report = await verify(writer.log, projected.database, { answers: [], subscribers: [] });
+    const report = await verify(writer.log, projected.database, {
+      answers: [],
+      subscribers: [],
+      media: { folder: await tempDir('media') },
+    });
     expect(faultsOf(report)).toEqual({});
     expect(report.sound).toBe(true);
     expect(report.faults.map(({ kind }) => kind)).toEqual(Object.keys(faultKinds));
