@@ -96,6 +96,8 @@ export class TimelineIndex {
 
 /** What an entry takes besides its text, with its place in all lists, as measured with 200,000. */
 const bytesPerEntry = 900;
+/** The same of a picture, besides its description. */
+const bytesPerPicture = 320;
 
 /** Entries that are kept of each user, while there is room. It gets less when there is not: then the older ones of those who write most go first. */
 export const entriesPerOwnerMax = 1_000;
@@ -220,7 +222,8 @@ class Places {
 }
 
 function bytesOf({ row }: Entry): number {
-  return bytesPerEntry + 2 * row.text.length;
+  const pictures = row.media?.reduce((sum, { description = '' }) => sum + bytesPerPicture + 2 * description.length, 0) ?? 0;
+  return bytesPerEntry + 2 * (row.text.length + (row.contentWarning?.length ?? 0)) + pictures;
 }
 
 const noNumbers = new Int32Array();
