@@ -1,4 +1,5 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
+import { isOpen } from '../posts/events.ts';
 import type { PostId } from '../posts/events.ts';
 
 /** What became of one post, in milliseconds since the epoch. */
@@ -23,7 +24,7 @@ export class PostTraces {
   add(commits: readonly RecordedCommit[], times: Omit<PostTrace, 'postId' | 'createdAt'>): void {
     for (const { events, time } of commits.slice(-keptMax)) {
       for (const event of events)
-        if (event.type === 'PostCreated') this.latest.unshift({ postId: event.postId, createdAt: time, ...times });
+        if (event.type === 'PostCreated' && isOpen(event.details)) this.latest.unshift({ postId: event.postId, createdAt: time, ...times });
     }
     this.latest.splice(keptMax);
   }

@@ -1,5 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
 import { table } from '../../projections/tables/table.ts';
+import { isOpen } from '../posts/events.ts';
 import { wasDeleted } from '../accounts/absences.ts';
 
 const notified = (recipient: UserId, kind: string, actor: UserId, about: string) => ({ recipient, kind, actor, about });
@@ -30,8 +31,8 @@ export const notifications = table({
       authorId === user ? [] : { ...notified(authorId, 'LIKE', user, postId), notified_at: time, undone: false },
     PostReposted: ({ postId, authorId }, { user, time }) =>
       authorId === user ? [] : { ...notified(authorId, 'REPOST', user, postId), notified_at: time, undone: false },
-    PostCreated: ({ postId, inReplyTo }, { user, time }) =>
-      inReplyTo === undefined || inReplyTo.authorId === user
+    PostCreated: ({ postId, inReplyTo, details }, { user, time }) =>
+      inReplyTo === undefined || inReplyTo.authorId === user || !isOpen(details)
         ? []
         : { ...notified(inReplyTo.authorId, 'REPLY', user, postId), notified_at: time, undone: false },
   },

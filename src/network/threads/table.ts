@@ -1,4 +1,5 @@
 import { table } from '../../projections/tables/table.ts';
+import { isOpen } from '../posts/events.ts';
 
 /** Which post answers which; the parent may be gone. */
 export const replies = table({
@@ -11,7 +12,8 @@ export const replies = table({
   key: ['post_id'],
   indexes: { replies_by_parent: '(parent_id, place)' },
   addedBy: {
-    PostCreated: ({ postId, inReplyTo }) => (inReplyTo === undefined ? [] : { post_id: postId, parent_id: inReplyTo.postId }),
+    PostCreated: ({ postId, inReplyTo, details }) =>
+      inReplyTo === undefined || !isOpen(details) ? [] : { post_id: postId, parent_id: inReplyTo.postId },
   },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,

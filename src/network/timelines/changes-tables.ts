@@ -1,4 +1,5 @@
 import { table } from '../../projections/tables/table.ts';
+import { isOpen } from '../posts/events.ts';
 
 // What clients that resume have missed besides new entries. The other tables forget what has ended.
 
@@ -17,7 +18,8 @@ export const entries = table({
   key: ['post_id', 'place'],
   indexes: { entries_ended: '(owner_id, ended) where ended is not null' },
   addedBy: {
-    PostCreated: ({ postId }, { user }) => ({ post_id: postId, owner_id: user, reposted: false, ended: null }),
+    PostCreated: ({ postId, details }, { user }) =>
+      !isOpen(details) ? [] : { post_id: postId, owner_id: user, reposted: false, ended: null },
     PostReposted: ({ postId }, { user }) => ({ post_id: postId, owner_id: user, reposted: true, ended: null }),
   },
   removedBy: {

@@ -320,7 +320,7 @@ export class FollowedIndex {
     const events = all.filter(({ event, position }) => changesTimelines.has(event.type) && !index.hasReached(position));
     const made = events.map(({ event, user, position, time }) => {
       const author = index.author(user);
-      return author && event.type === 'PostCreated' && isOpen(event.details) ? rowOfNewPost(event, author, position, time) : undefined;
+      return author && event.type === 'PostCreated' ? rowOfNewPost(event, author, position, time) : undefined;
     });
     // Reposts, and posts of new authors. Also of those who are away: they may come back.
     const unknown = events.flatMap(({ posted }, at) => (posted && !made[at] ? posted : []));
@@ -358,6 +358,8 @@ function eventsOf(logId: LogId, commits: readonly RecordedCommit[]): Happened[] 
     if (user === undefined) continue;
     for (const [index, event] of events.entries()) {
       if (!matters.has(event.type)) continue;
+      // Neither the index nor the live feed hears of a closed post.
+      if (event.type === 'PostCreated' && !isOpen(event.details)) continue;
       const position = { logId, commit, index };
       const repost = event.type === 'PostReposted' ? { by: user, at: time } : null;
       const isEntry = event.type === 'PostCreated' || event.type === 'PostReposted';
