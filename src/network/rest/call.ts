@@ -15,6 +15,7 @@ const statuses: Readonly<Record<string, number>> = {
   blocked: 403,
   'command-id-reused': 409,
   'handle-taken': 409,
+  'media-not-found': 404,
   'not-the-author': 403,
   'post-not-found': 404,
   'registration-closed': 403,
@@ -56,11 +57,11 @@ export function callOf(
 function readInput(endpoint: Endpoint, body: Readonly<Record<string, unknown>>, query: Readonly<Record<string, unknown>>) {
   const input: Record<string, string> = {};
   const lists: Record<string, readonly string[]> = {};
-  for (const [name, { required, secret, isList, says }] of Object.entries(endpoint.input ?? {})) {
+  for (const [name, { required, unless, secret, isList, says }] of Object.entries(endpoint.input ?? {})) {
     const value = Object.hasOwn(body, name) ? body[name] : secret ? undefined : query[name];
     const all = Array.isArray(value) ? value : [value];
     if (value === undefined || value === null) {
-      if (required) throw malformed(`"${name}" is missing. ${says}`);
+      if (required && !(unless && body[unless])) throw malformed(`"${name}" is missing. ${says}`);
     } else if (isList) {
       if (!all.every((each) => typeof each === 'string')) throw malformed(`"${name}" has to be a list of texts.`);
       lists[name] = all;

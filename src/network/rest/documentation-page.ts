@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Endpoint } from './endpoint.ts';
 import { endpoints } from './endpoints.ts';
+import { mediaExample, upload } from './pictures.ts';
 
 const style = `
 :root { color-scheme: light dark; font: 16px/1.5 system-ui, sans-serif }
@@ -21,6 +22,7 @@ export function createDocumentationPage(site: string): { readonly html: string; 
 <p>Bodies are JSON or forms, answers are JSON. Sign in, then send the token along. An <code>Idempotency-Key</code> makes a request safe to repeat.
 Errors have a <code>status</code>, a stable <code>code</code> and a <code>message</code>. Programs read <a href="openapi.json">the OpenAPI document</a>.</p>
 ${endpoints.map((endpoint) => sectionOf(endpoint, site)).join('\n')}
+${uploadSection(site)}
 </html>`,
     policy: `default-src 'none'; style-src 'sha256-${createHash('sha256').update(style).digest('base64')}'; base-uri 'none'; frame-ancestors 'none'`,
   };
@@ -34,9 +36,18 @@ function sectionOf(endpoint: Endpoint, site: string): string {
 <pre>${escaped(`${curlOf(endpoint, site)}\n\n${shown}`)}</pre>`;
 }
 
+function uploadSection(site: string): string {
+  const curl = `curl ${site}/media -H "Authorization: Bearer $TOKEN" -F file=@dusk.jpg -F 'description=${mediaExample.description}'`;
+  return `<h2><span>POST</span> <code>/media</code></h2>
+<p>${escaped(`${upload.says} ${upload.fields.file.description}`)}</p>
+<pre>${escaped(`${curl}\n\n${JSON.stringify(mediaExample, undefined, 2)}`)}</pre>`;
+}
+
 /** A command to try it with. */
 function curlOf({ method, path, signedIn, input = {} }: Endpoint, site: string): string {
-  const given = Object.entries(input).map(([name, { example }]) => `${name}=${example}`);
+  const given = Object.entries(input)
+    .filter(([, { required }]) => required)
+    .map(([name, { example }]) => `${name}=${example}`);
   const data = given.map((each) => ` --data-urlencode '${each}'`).join('');
   const way = method === 'GET' ? (data === '' ? '' : ' -G') : ` -X ${method}`;
   const token = signedIn ? ' -H "Authorization: Bearer $TOKEN"' : '';

@@ -4,6 +4,8 @@
 export interface Input {
   readonly says: string;
   readonly required?: true;
+  /** With this other input it is not required. */
+  readonly unless?: string;
   /** It stands in the body alone: addresses are written to logs. */
   readonly secret?: true;
   /** Several values: an array in JSON, the field again and again in a form. */
@@ -12,7 +14,9 @@ export interface Input {
 }
 
 /** Fields of a JSON object, by name: an example of each, whose type is that of the field. */
-export type Example = Readonly<Record<string, string | number | boolean>>;
+export interface Example {
+  readonly [name: string]: string | number | boolean | Example | readonly [Example];
+}
 
 export interface Endpoint {
   readonly method: 'GET' | 'POST' | 'DELETE';

@@ -1,6 +1,8 @@
+import { limits } from '../../limits.ts';
 import { RestPage } from './endpoint.ts';
 import type { Call, Endpoint, GraphqlData, Input } from './endpoint.ts';
 import { findUser, ownHandle } from './people.ts';
+import { mediaExample, mediaFields } from './pictures.ts';
 import { trackerEndpoints } from './tracker-endpoints.ts';
 
 // THE REST FACE. Every endpoint asks the same questions as a GraphQL client, so both have the same rules, errors and limits.
@@ -9,15 +11,16 @@ const user: Input = { says: 'The id or the handle of a user.', required: true, e
 const name: Input = { says: 'The handle: 1 to 30 of a-z, 0-9 and _.', required: true, example: 'ada' };
 const password: Input = { says: 'At least 8 characters.', required: true, secret: true, example: 'correct horse' };
 
-const userExample = { user_id: '5f0c2d4e-…', name: 'ada' };
+const userExample = { user_id: '5f0c2d4e-…', name: 'ada', avatar_url: 'https://example.org/media/47c0…/original' };
 const tweetExample = {
   tweet_id: '0196a2…',
-  user_id: '5f0c2d4e-…',
-  name: 'ada',
+  ...userExample,
   tweet: 'Hello, sky',
   created_at: '2026-12-18T17:05:00.000Z',
+  media: [mediaExample] as const,
 };
-const tweetFields = 'id text createdAt author { id handle }';
+const userFields = 'id handle avatar { url }';
+const tweetFields = `id text createdAt author { ${userFields} } media { ${mediaFields} }`;
 const pageFields = 'pageInfo { hasNextPage endCursor }';
 
 export const endpoints: readonly Endpoint[] = [
@@ -31,7 +34,7 @@ export const endpoints: readonly Endpoint[] = [
     answers: { token: 'st_…', expires_at: '2027-01-17T17:05:00.000Z', ...userExample },
     async run({ graphql, input }) {
       const { login } = await graphql(
-        'mutation ($input: LoginInput!) { login(input: $input) { token expiresAt user { id handle } userErrors { code message } } }',
+        `mutation ($input: LoginInput!) { login(input: $input) { token expiresAt user { ${userFields} } userErrors { code message } } }`,
         { input: { handle: input['name'], password: input['password'] } },
       );
       return { token: login.token, expires_at: login.expiresAt, ...userOf(login.user) };
@@ -52,13 +55,13 @@ export const endpoints: readonly Endpoint[] = [
   {
     method: 'GET',
     path: '/user',
-    says: 'Finds a user.',
+    says: 'Finds a user. Here and elsewhere, "avatar_url" and "header_url" are absent without such a picture.',
     signedIn: false,
     input: { user_id: user },
-    answers: { ...userExample, display_name: 'Ada Lovelace', bio: '' },
+    answers: { ...userExample, display_name: 'Ada Lovelace', bio: '', header_url: 'https://example.org/media/e82a…/original' },
     async run(call) {
-      const found = await findUser(call, call.input['user_id']!, 'id handle name bio');
-      return { ...userOf(found), display_name: found['name'], bio: found['bio'] };
+      const found = await findUser(call, call.input['user_id']!, `${userFields} name bio header { url }`);
+      return { ...userOf(found), display_name: found['name'], bio: found['bio'], header_url: found['header']?.url };
     },
   },
   {
@@ -70,7 +73,7 @@ export const endpoints: readonly Endpoint[] = [
     answers: userExample,
     async run({ graphql, input, commandId }) {
       const { register } = await graphql(
-        'mutation ($input: RegisterInput!) { register(input: $input) { user { id handle } userErrors { code message } } }',
+        `mutation ($input: RegisterInput!) { register(input: $input) { user { ${userFields} } userErrors { code message } } }`,
         { input: { handle: input['name'], password: input['password'], commandId } },
       );
       return userOf(register.user);
@@ -99,7 +102,7 @@ export const endpoints: readonly Endpoint[] = [
     isList: true,
     answers: userExample,
     async run(call) {
-      const fields = `following(first: $first, after: $after) { edges { node { id handle } } ${pageFields} }`;
+      const fields = `following(first: $first, after: $after) { edges { node { ${userFields} } } ${pageFields} }`;
       const { following } = await findUser(call, call.path['follower_id']!, fields, pageVariables(call));
       return pageOf(following, userOf);
     },
@@ -122,15 +125,18 @@ export const endpoints: readonly Endpoint[] = [
   {
     method: 'POST',
     path: '/tweet/:user_id',
-    says: 'Writes something.',
+    says: 'Writes something. With pictures in "media_ids" it needs no text.',
     signedIn: true,
-    input: { tweet: { says: '1 to 500 characters.', required: true, example: 'Hello, sky' } },
+    input: {
+      tweet: { says: '1 to 500 characters, unless there are "media_ids".', required: true, unless: 'media_ids', example: 'Hello, sky' },
+      media_ids: { says: `Up to ${limits.mediaPerPostMax} ids that POST /media gave.`, isList: true, example: mediaExample.id },
+    },
     answers: tweetExample,
     async run(call) {
       await ownHandle(call, call.path['user_id']!);
       const { createPost } = await call.graphql(
         `mutation ($input: CreatePostInput!) { createPost(input: $input) { post { ${tweetFields} } userErrors { code message } } }`,
-        { input: { text: call.input['tweet'], commandId: call.commandId } },
+        { input: { text: call.input['tweet'] ?? '', media: call.lists['media_ids']?.map((id) => ({ id })), commandId: call.commandId } },
       );
       return tweetOf(createPost.post);
     },
@@ -185,7 +191,7 @@ function follow(method: 'POST' | 'DELETE', mutation: 'follow' | 'unfollow', says
       const { handle } = await findUser(call, call.input['followee_id']!, 'handle');
       // The answer comes once lists and feeds have it.
       const data = await call.graphql(
-        `mutation ($input: FollowInput!) { ${mutation}(input: $input) { user { id handle } userErrors { code message } } }`,
+        `mutation ($input: FollowInput!) { ${mutation}(input: $input) { user { ${userFields} } userErrors { code message } } }`,
         { input: { handle, commandId: call.commandId } },
       );
       return userOf(data[mutation].user);
@@ -207,10 +213,10 @@ function pageOf({ edges, pageInfo }: GraphqlData, shape: (node: GraphqlData) => 
   return new RestPage(entries, pageInfo.hasNextPage ? pageInfo.endCursor : undefined);
 }
 
-function userOf({ id, handle }: GraphqlData) {
-  return { user_id: id as string, name: handle as string };
+function userOf({ id, handle, avatar }: GraphqlData) {
+  return { user_id: id as string, name: handle as string, avatar_url: avatar?.url as string | undefined };
 }
 
-function tweetOf({ id, text, createdAt, author }: GraphqlData) {
-  return { tweet_id: id as string, ...userOf(author), tweet: text as string, created_at: createdAt as string };
+function tweetOf({ id, text, createdAt, author, media }: GraphqlData) {
+  return { tweet_id: id as string, ...userOf(author), tweet: text as string, created_at: createdAt as string, media: media as object[] };
 }

@@ -1,6 +1,7 @@
 import { readVersion } from '../../version.ts';
 import type { Endpoint, Example, Input } from './endpoint.ts';
 import { endpoints } from './endpoints.ts';
+import { mediaExample, upload } from './pictures.ts';
 
 /** A name in the path, as `findUser` reads it. */
 const inPath: Input = { says: 'The id or the handle of a user.', required: true, example: 'ada' };
@@ -17,8 +18,8 @@ const errorSchema = {
   },
 };
 
-/** The OpenAPI document. It is made of the endpoints, so it is never out of date. */
-export function describeEndpoints(): object {
+/** The OpenAPI document. It is made of the endpoints, so it is never out of date. `site`: where people reach this gateway. */
+export function describeEndpoints(site: string): object {
   return {
     openapi: '3.1.1',
     info: {
@@ -29,7 +30,7 @@ export function describeEndpoints(): object {
     },
     // Not `.`: some clients would ask for `/rest//user`.
     servers: [{ url: '../rest', description: 'Where this document is.' }],
-    paths: pathsOf(endpoints),
+    paths: { ...pathsOf(endpoints), '/media': uploadPath(site) },
     components: {
       securitySchemes: { token: { type: 'http', scheme: 'bearer', description: 'The token of POST /session.' } },
       schemas: { Error: errorSchema },
@@ -44,6 +45,21 @@ function pathsOf(all: readonly Endpoint[]): Readonly<Record<string, object>> {
     (paths[path] ??= {})[endpoint.method.toLowerCase()] = operationOf(endpoint);
   }
   return { ...paths, '/status': { get: statusOperation } };
+}
+
+function uploadPath(site: string): object {
+  const schema = { type: 'object', required: ['file'], properties: upload.fields };
+  return {
+    // Not `..`: some clients would ask for `//media`.
+    servers: [{ url: site, description: 'Beside /rest.' }],
+    post: {
+      operationId: 'postMedia',
+      summary: upload.says,
+      security: [{ token: [] }],
+      requestBody: { required: true, content: { 'multipart/form-data': { schema } } },
+      responses: { 200: answer('Done.', schemaOf(mediaExample)), default: answer('What went wrong.', schemaOf(upload.refusal)) },
+    },
+  };
 }
 
 const statusOperation = {
@@ -101,7 +117,7 @@ function parameter(name: string, { says, required, example }: Input, place: 'pat
 }
 
 function bodyOf(inputs: readonly (readonly [string, Input])[]): object {
-  const required = inputs.filter(([, input]) => input.required).map(([name]) => name);
+  const required = inputs.filter(([, input]) => input.required && !input.unless).map(([name]) => name);
   const properties = Object.fromEntries(
     inputs.map(([name, { says, example, isList }]) => [
       name,
@@ -112,11 +128,16 @@ function bodyOf(inputs: readonly (readonly [string, Input])[]): object {
   return { required: true, content: { 'application/json': { schema }, 'application/x-www-form-urlencoded': { schema } } };
 }
 
-function schemaOf(example: Example): object {
-  const properties = Object.fromEntries(
-    Object.entries(example).map(([name, value]) => [name, { type: typeof value === 'number' ? 'number' : typeof value, example: value }]),
-  );
-  return { type: 'object', required: Object.keys(example), properties };
+/** Fields of answers, wherever they stand. */
+const mayBeAbsent = new Set(['avatar_url', 'header_url']);
+const mayBeNull = new Set(['description', 'focus']);
+
+function schemaOf(example: Example[string], name = ''): object {
+  if (Array.isArray(example)) return { type: 'array', items: schemaOf(example[0] as Example) };
+  const type = mayBeNull.has(name) ? [typeof example, 'null'] : typeof example;
+  if (typeof example !== 'object') return { type, example };
+  const properties = Object.fromEntries(Object.entries(example).map(([field, value]) => [field, schemaOf(value, field)]));
+  return { type, required: Object.keys(example).filter((field) => !mayBeAbsent.has(field)), properties };
 }
 
 function answer(description: string, schema: object): object {

@@ -47,7 +47,7 @@ export async function addRestRoutes(app: FastifyInstance, { services, answerOper
         const { ready: isReady, details } = await ready();
         return reply.code(isReady ? 200 : 503).send({ status: isReady ? 'ready' : 'not ready', ...details });
       });
-      rest.get('/openapi.json', describeEndpoints);
+      rest.get('/openapi.json', (request) => describeEndpoints(publicUrlOf(request.raw, services.publicUrl)));
       rest.get('/docs', (request, reply) => {
         const { html, policy } = createDocumentationPage(publicUrlOf(request.raw, services.publicUrl));
         return reply.header('content-security-policy', policy).type('text/html; charset=utf-8').send(html);
