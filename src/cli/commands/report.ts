@@ -8,6 +8,7 @@ import type { CommandGroup, CommandModule } from '../command.ts';
 import { sendAsOperator, waitUntilReadable } from '../control/as-operator.ts';
 import { aNumber, aSwitch, aText, job, optional, readSideOf } from '../control/job.ts';
 import { JobFailed } from '../control/protocol.ts';
+import { counted } from '../terminal/counted.ts';
 import { jsonDocument, minuteOf, onOneLine } from '../terminal/users-text.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 
@@ -113,13 +114,22 @@ function describe(report: ListedReport): string[] {
   const { id, reportedAt, closedAt, reporter, user, userDeleted, postId, postText, deletedText } = report;
   const who = `${user ?? 'a user who is gone'}${userDeleted ? ', who has left' : ''}`;
   const what = postId === null ? who : `a post of ${who}`;
-  const text = postText === null ? `(deleted) ${onOneLine(deletedText ?? '')}`.trim() : onOneLine(postText);
+  const text = postText === null ? `(deleted) ${onOneLine(deletedText ?? '')}`.trim() : onOneLine(postText).trim() || '(none)';
   const post = postId === null ? [] : [`  post     ${postId}`, `  text     ${text}`];
   return [
     `${id}  ${closedAt === null ? 'open' : `closed ${minuteOf(closedAt)} UTC`}`,
     `  ${minuteOf(reportedAt)} UTC: ${reporter ?? 'a user who is gone'} reports ${what}`,
     `  reason   ${onOneLine(report.reason)}`,
     ...post,
+    ...describePictures(report),
     '',
   ];
+}
+
+/** A node of an earlier version tells of none. */
+function describePictures({ postText, postPictures = [] }: Partial<ListedReport>): string[] {
+  if (postPictures.length === 0) return [];
+  const count = counted(postPictures.length, 'picture');
+  if (postText === null) return [`  had      ${count}`];
+  return [`  has      ${count}`, ...postPictures.map((id) => `           /media/${id}/original`)];
 }

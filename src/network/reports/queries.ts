@@ -20,6 +20,8 @@ export interface ReportRow {
   readonly postId: PostId | null;
   /** Null also when the post is gone. */
   readonly postText: string | null;
+  /** The ids of its pictures, also of a post that is gone. */
+  readonly postPictures: readonly string[];
   /** The place of the event that has the text, also of a post that is gone. */
   readonly postPlace: string | null;
 }
@@ -29,7 +31,8 @@ const isDeleted = (user: string) => `exists (select from ${live}.absences where 
 /** A float8 arrives as a number, a bigint as text. */
 const reportColumns = `reports.id, reported_at::float8 as "reportedAt", closed_at::float8 as "closedAt", reason,
   reporter_id as "reporterId", reporter.handle as reporter, reported.handle as "user", ${isDeleted('reported.id')} as "userDeleted",
-  reports.post_id as "postId", posts.text as "postText", created.place as "postPlace"
+  reports.post_id as "postId", posts.text as "postText", created.place as "postPlace",
+  array(select uses.id from ${live}.picture_uses uses where shown_by = reports.post_id order by uses.id) as "postPictures"
   from ${live}.reports
     left join ${live}.users reporter on reporter.id = reporter_id and not ${isDeleted('reporter.id')}
     left join ${live}.users reported on reported.id = reports.user_id
