@@ -6,11 +6,13 @@ import type { Node } from '../../node/node.ts';
 import { serverSettings } from '../../settings.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { UsageError } from '../terminal/arguments.ts';
+import { waitUntilReadable } from '../control/as-operator.ts';
 import { aHandle, aNumber, aPath, aText, job, oneOf, optional, wrong } from '../control/job.ts';
 import { JobFailed } from '../control/protocol.ts';
 import type { JobContext } from '../control/server.ts';
 import type { CommandContext } from '../command.ts';
 import { type ImportSummary, importNetwork } from '../import/import-network.ts';
+import { type Intake, openIntake } from '../import/pictures/intake.ts';
 import { postsFormats } from '../import/posts-format.ts';
 import { counted } from '../terminal/counted.ts';
 import { duration } from '../terminal/progress.ts';
@@ -23,7 +25,7 @@ export const spec: CommandSpec = {
     follows: { placeholder: 'FILE', says: 'who follows whom: a table of follower and followee, as handles or numbers' },
     posts: {
       placeholder: 'FILE',
-      says: 'posts: one a line, a table with a column "text" and, if you like, "author", or tweets.js or outbox.json of an archive',
+      says: 'posts: one a line, a table with a column "text" and, if you like, "author" and "pictures", or tweets.js or outbox.json of an archive',
     },
     author: { placeholder: 'HANDLE', says: 'who wrote the posts, where the file does not say it or has another name' },
     'posts-format': { placeholder: 'FORMAT', says: 'lines or table, for a file that could be either: import asks for it then' },
@@ -42,10 +44,11 @@ export const spec: CommandSpec = {
     },
   },
   settings: ['data', 'log', 'space', 'logLevel', 'label'],
-  environment: serverSettings,
+  environment: [...serverSettings, 'media'],
   notes: [
     'Files come as spreadsheets, editors and programs save them (CSV, tabs, JSON, UTF-8 or UTF-16), plain or gzip. docs/import.md shows the forms.',
     'Number 1117 becomes the user u1117. Posts without an author get one at random, more often someone with many followers.',
+    'Pictures go where the running Starling keeps them. If none runs, set STARLING_MEDIA as for its start.',
     'All files are checked to the end first: a wrong line is named, and nothing is imported. An import that was interrupted goes on where it was when it is run again with the same files and seed, and nothing is doubled. Other follows, or another seed, draw other authors: posts of an earlier import come once more, from them.',
   ],
 };
@@ -71,6 +74,7 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const { users, knownUsers, absent, leftOut } = summary;
   const came = `${counted(users, 'user')}, ${counted(summary.follows, 'follow')} and ${counted(summary.posts, 'post')}`;
   terminal.print(`Imported ${came} in ${duration(summary.elapsedMs / 1000)}.`);
+  if (summary.pictures) terminal.print(`Stored ${counted(summary.pictures, 'picture')}.`);
   if (reactions !== undefined) terminal.print(`They like and repost ${counted(summary.reactions, 'time')}.`);
   if (absent.length > 0) terminal.print(`Left out, with all that concerns them: ${listed(absent)}.`);
   for (const { what, count } of leftOut) terminal.print(`Left out: ${what} (${count.toLocaleString('en-US')}).`);
@@ -102,15 +106,23 @@ export const importJob = job('import', takes, async (node, { password, ...wish }
   if (wish.follows === undefined && wish.posts === undefined) throw wrong('follows', 'is needed, or "posts"');
   if (importing.has(node)) throw new JobFailed('BUSY', 'another import is running: wait for its end');
   importing.add(node);
+  let intake: Intake | undefined;
+  async function open() {
+    intake = await openIntake(node);
+    // The read model says which posts an earlier import has written.
+    if (intake) await waitUntilReadable(node, context);
+    return intake;
+  }
   try {
     const summary = await importNetwork(
       { ...wish, passwordHash: password === undefined ? noPassword : await hashPassword(password) },
-      { commands: node.commands, namespace: node.log.namespace, clock: node.clock, ...context },
+      { commands: node.commands, namespace: node.log.namespace, clock: node.clock, openIntake: open, ...context },
     );
     await waitUntilProjected(node, context);
     return summary;
   } finally {
     importing.delete(node);
+    await intake?.close();
   }
 });
 

@@ -26,6 +26,7 @@ export interface CheckedFiles {
   readonly population: Population;
   readonly posts: PostsFile | undefined;
   readonly postCount: number;
+  readonly hasPictures: boolean;
   readonly reactions: ReactionsFile | undefined;
   /** To posts that the file has. */
   readonly reactionCount: number;
@@ -45,7 +46,8 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     throw new ImportFileError(files.reactions, undefined, 'names posts by their ids: a posts file with a column "id" is needed beside it');
   const naming = follows?.naming ?? (posts?.format === 'table' ? posts.naming : 'handles');
   const reactions = files.reactions === undefined ? undefined : await openReactions(files.reactions, naming);
-  const checking: Checking = { ...context, population, newcomers: new Set(), ids: new Set() };
+  const media = { pictures: 0, others: 0 };
+  const checking: Checking = { ...context, population, newcomers: new Set(), ids: new Set(), media };
   const postCount = posts === undefined ? 0 : await checkPosts(posts, checking);
   if (postCount > 0 && !hasAuthors(posts!) && population.users.length === 0)
     throw follows === undefined
@@ -58,9 +60,22 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
   const { count: reactionCount, unknown } = reactions === undefined ? { count: 0, unknown: 0 } : await checkReactions(reactions, checking);
   const leftOut = [
     ...(posts?.format === 'archive' ? posts.leftOut : []),
+    ...(media.others > 0
+      ? [{ what: 'films, web addresses and other media that cannot be taken from beside the file', count: media.others }]
+      : []),
     ...(unknown > 0 ? [{ what: 'likes and reposts of posts that the posts file does not have', count: unknown }] : []),
   ];
-  return { follows, population, posts, postCount, reactions, reactionCount, newcomers: [...checking.newcomers], leftOut };
+  return {
+    follows,
+    population,
+    posts,
+    postCount,
+    hasPictures: media.pictures > 0,
+    reactions,
+    reactionCount,
+    newcomers: [...checking.newcomers],
+    leftOut,
+  };
 }
 
 interface Checking extends CheckContext {
@@ -68,9 +83,10 @@ interface Checking extends CheckContext {
   readonly newcomers: Set<FileUser>;
   /** Of posts. */
   readonly ids: Set<string>;
+  readonly media: { pictures: number; others: number };
 }
 
-async function checkPosts(posts: PostsFile, { population, newcomers, ids, signal, count: tell }: Checking): Promise<number> {
+async function checkPosts(posts: PostsFile, { population, newcomers, ids, media, signal, count: tell }: Checking): Promise<number> {
   const areAuthored = hasAuthors(posts);
   const checkOrder = posts.format === 'archive' ? () => undefined : createOrderCheck(posts.path);
   let count = 0;
@@ -84,6 +100,8 @@ async function checkPosts(posts: PostsFile, { population, newcomers, ids, signal
     for (const post of batch) {
       if (post.id !== undefined) ids.add(post.id);
       checkOrder(post);
+      media.pictures += post.pictures?.length ?? 0;
+      media.others += post.otherMedia ?? 0;
       if (!areAuthored) continue;
       if (population.has(post.author!)) isSomeoneKnown = true;
       else newcomers.add(post.author!);

@@ -8,7 +8,9 @@ import { createCommandIds, withAuthors } from './authors.ts';
 import { checkFiles, type ImportFiles } from './check-files.ts';
 import { readFollows } from './follows-file.ts';
 import { type ImportedPosts, type LinkedPost, withLinks } from './linked-posts.ts';
-import { hasAuthors, hasIds, type LeftOut, readPosts } from './posts-file.ts';
+import { PictureImport } from './pictures/import-pictures.ts';
+import type { Intake } from './pictures/intake.ts';
+import { hasAuthors, hasIds, type LeftOut, type PostsFile, readPosts } from './posts-file.ts';
 import { type Reaction, readReactions } from './reactions-file.ts';
 import { type Phase, type PhaseResult, runPhase } from './sending/run-phase.ts';
 import type { Sender } from './sending/send-commands.ts';
@@ -25,6 +27,8 @@ export interface ImportSummary {
   readonly users: number;
   readonly follows: number;
   readonly posts: number;
+  /** That were stored this time; absent where the posts name none. */
+  readonly pictures?: number;
   /** Likes and reposts of a file of their own. */
   readonly reactions: number;
   /** Of all those commands, how many had been carried out before. */
@@ -39,12 +43,14 @@ export interface ImportSummary {
 
 export interface ImportContext extends Sender {
   readonly namespace: string;
+  /** Called once, if posts name pictures. */
+  readonly openIntake?: () => Promise<Intake | undefined>;
   report(progress: Progress): void;
 }
 
 /**
  * Registers everybody in the files, lets them follow, then post, then like and repost, through the same commands as everybody.
- * Both files are checked to the end before the first command is sent. @throws {ImportFileError} @throws {JobFailed}
+ * All files are checked to the end before the first command is sent. @throws {ImportFileError} @throws {JobFailed}
  */
 export async function importNetwork(request: ImportRequest, context: ImportContext): Promise<ImportSummary> {
   const { clock, signal, namespace } = context;
@@ -59,7 +65,10 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
       tellChecked();
     },
   });
-  const { follows, population, posts, postCount, reactions, reactionCount, newcomers, leftOut } = files;
+  const { follows, population, postCount, reactions, reactionCount, newcomers, leftOut } = files;
+  const readLinked = (file: PostsFile, ids: ImportedPosts) => withLinks(withAuthors(readPosts(file), population, request.seed), ids);
+  const pictures = files.hasPictures ? new PictureImport(files.posts!, { ...context, intake: await context.openIntake?.() }) : undefined;
+  const posts = pictures ? await pictures.check(readLinked(files.posts!, new Map())) : files.posts;
   const users = newcomers.length === 0 ? population.users : [...population.users, ...newcomers];
 
   const idOf = createUserIds(namespace);
@@ -95,11 +104,12 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
   const imported: ImportedPosts = new Map();
   let posted = nothing;
   if (posts !== undefined) {
-    const linked = withLinks(withAuthors(readPosts(posts), population, request.seed), imported);
+    const read = readLinked(posts, imported);
+    const linked = pictures?.store(read, (author) => (absent.has(author) ? undefined : idOf(author))) ?? read;
     const isOrdered = hasAuthors(posts) || hasIds(posts);
-    posted = await send({
+    posted = await send<LinkedPost>({
       name: 'posts',
-      total: postCount,
+      total: posts.format === 'archive' ? posts.posts.length : postCount,
       // Posts of known authors answer each other: they are begun in the order of the file.
       ...(isOrdered ? { items: oneByOne(linked), aheadMax: 1 } : { items: linked }),
       userOf: ({ author }) => author,
@@ -110,6 +120,7 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
         return postCommand({ ...post, answered }, commandIdOf, idOf);
       },
       ...(hasIds(posts) && { inTurn: createTurns() }),
+      ...(pictures && { isDone: ({ postId }) => pictures.written.has(postId), isSlow: ({ details }) => details?.media !== undefined }),
     });
   }
   let reacted = nothing;
@@ -129,13 +140,20 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
     users: users.length - away,
     follows: followed.done,
     posts: posted.done,
+    ...(pictures && { pictures: pictures.stored }),
     reactions: reacted.done,
     knownUsers: registered.known - away,
     repeated: followed.known + posted.known + reacted.known,
     absent: absent.list(),
-    leftOut,
+    leftOut: summed([...leftOut, ...(pictures?.leftOut ?? [])]),
     elapsedMs: clock.monotonicMs() - begun,
   };
+}
+
+function summed(leftOut: readonly LeftOut[]): LeftOut[] {
+  const counts = new Map<string, number>();
+  for (const { what, count } of leftOut) if (count > 0) counts.set(what, (counts.get(what) ?? 0) + count);
+  return [...counts].map(([what, count]) => ({ what, count }));
 }
 
 /** Users that are read ahead at once: millions would hold up everybody. */

@@ -1,5 +1,6 @@
 import type { PostDetails, PostId } from '../../network/posts/events.ts';
 import { type AuthoredPost, importedPostId } from './authors.ts';
+import type { NamedPicture } from './pictures/files.ts';
 import { type FileUser, handleOf } from './users.ts';
 
 export interface ImportedPost {
@@ -13,6 +14,8 @@ export type ImportedPosts = Map<string, ImportedPost>;
 export interface LinkedPost extends ImportedPost {
   readonly text: string;
   readonly details: PostDetails | undefined;
+  readonly pictures: readonly NamedPicture[] | undefined;
+  readonly line: number | undefined;
   /** Undefined where the file does not have that post. */
   readonly answered: ImportedPost | undefined;
   readonly reposted: ImportedPost | undefined;
@@ -25,12 +28,12 @@ export async function* withLinks(
 ): AsyncGenerator<readonly LinkedPost[]> {
   for await (const batch of batches) {
     yield batch.map((post) => {
-      const { id, answers, reposts, author, fingerprint, text, time, details } = post;
+      const { id, answers, reposts, author, fingerprint, text, time, details, pictures, line } = post;
       const postId = importedPostId(handleOf(author), fingerprint, time);
       const [answered, reposted] = [answers, reposts].map((other) => (other === undefined ? undefined : imported.get(other)));
       // Who likes a repost likes the post.
       if (id !== undefined) imported.set(id, reposted ?? { postId, author });
-      return { author, text, details, postId, answered, reposted };
+      return { author, text, details, pictures: reposted ? undefined : pictures, line, postId, answered, reposted };
     });
   }
 }

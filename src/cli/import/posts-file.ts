@@ -3,15 +3,16 @@ import { rejectionOfPostText } from '../../network/posts/commands.ts';
 import type { PostDetails } from '../../network/posts/events.ts';
 import { limits } from '../../limits.ts';
 import { type LinkColumns, type Links, parseLinks } from './links.ts';
+import { parsePictures, type PictureColumns, type PicturesOfPost } from './pictures/columns.ts';
 import { ImportFileError } from './text/import-file-error.ts';
 import { readLines } from './text/lines.ts';
 import { unescaped, withoutParagraphs } from './text/markup.ts';
 import { isMissingText } from './text/missing.ts';
-import { isBlank, type Row } from './text/rows.ts';
+import { isBlank, oneColumn, type Row } from './text/rows.ts';
 import { type FileUser, type Naming, parseUser, whyNoUser } from './users.ts';
 import { isHeaderAgain, type Layout, readRows, whyOtherHeader } from './text/layout.ts';
 
-export interface Post extends Links {
+export interface Post extends Links, PicturesOfPost {
   readonly text: string;
   /** Undefined where the file does not say who wrote it. */
   readonly author: FileUser | undefined;
@@ -20,6 +21,8 @@ export interface Post extends Links {
   /** When it was written, in milliseconds since the epoch. */
   readonly time?: number;
   readonly details?: PostDetails;
+  /** Of a row with pictures. */
+  readonly line?: number;
 }
 
 /** Posts, one a line as it stands there, the cells of a table, or what an archive has of one person. */
@@ -45,6 +48,7 @@ export interface PostsTable extends Texts {
   readonly author: number | undefined;
   readonly naming: Naming;
   readonly links?: LinkColumns | undefined;
+  readonly pictures?: PictureColumns | undefined;
   /** Does the file have "&amp;" for "&"? */
   readonly areEscaped: boolean;
   /** As networks give them out. They are read from the end. */
@@ -120,12 +124,12 @@ async function* readPostLines({ path, writer }: PostLines): AsyncGenerator<reado
 
 async function* readPostRows(file: PostsTable): AsyncGenerator<readonly Post[]> {
   let above = file.layout.rowsAbove;
-  for await (const { rows, lineOf } of readRows(file.path, file.layout)) {
+  for await (const { rows, lineOf } of readRows(file.path, (file.pictures ?? file).layout)) {
     const posts: Post[] = [];
     for (let at = above; at < rows.length; at++) {
       const found = parseRow(rows[at]!, file);
       if (typeof found === 'string') throw new ImportFileError(file.path, lineOf(at), found);
-      if (found !== undefined) posts.push(found);
+      if (found !== undefined) posts.push(found.pictures ? { ...found, line: lineOf(at) } : found);
     }
     above = Math.max(0, above - rows.length);
     yield posts;
@@ -140,19 +144,27 @@ function parseRow(row: Row, file: PostsTable): Post | string | undefined {
   const { layout, naming, writer } = file;
   if (isBlank(row)) return undefined;
   if (isHeaderAgain(row, layout.header)) return whyOtherHeader(row, layout.header!);
+  // One word may well be a post, so it has to be spelled just as the header is.
+  if (layout.separator === oneColumn && row[0]!.trim() === layout.header?.[0]!.trim()) return undefined;
   const visibility = row[file.visibility]?.trim() ?? '';
   if (notForEverybody.test(visibility)) return `this post is "${visibility}", and everybody would see it here: remove such posts`;
-  const width = layout.header?.length ?? 1;
+  const width = (file.pictures ?? file).layout.header?.length ?? 1;
   if (!isBlank(row.slice(width)))
     return `the row has ${row.length} cells instead of ${width}: a text with a separator in it needs quotation marks around it`;
   const cell = row[file.text]?.trim() ?? '';
-  if (isMissingText(cell)) return `"${cell}" stands for a missing text: remove the rows without one`;
-  const text = withoutParagraphs(file.areEscaped ? unescaped(cell) : cell);
-  const wrong = whyNoPost(text);
+  const media = file.pictures && parsePictures(row, file.pictures);
+  if (typeof media === 'string') return media;
+  const alone = cell === '' || isMissingText(cell) ? media?.pictures : undefined;
+  if (!alone && cell === '' && media?.otherMedia) return 'the post has no text, and names no picture whose file is beside the table';
+  if (!alone && isMissingText(cell)) return `"${cell}" stands for a missing text: remove the rows without one`;
+  const text = alone ? '' : withoutParagraphs(file.areEscaped ? unescaped(cell) : cell);
+  const wrong = alone ? undefined : whyNoPost(text);
   if (wrong !== undefined) return wrong;
   const links = file.links === undefined ? {} : parseLinks(row, file.links);
   if (typeof links === 'string') return links;
-  const post = { text, ...(text !== cell && { key: cell }), ...links };
+  // A text is the same post with pictures and without. No text holds a NUL.
+  const key = alone?.map(({ name }) => `\0${name}`).join('') ?? cell;
+  const post = { text, ...(text !== key && { key }), ...links, ...media };
   if (file.author === undefined) return { ...post, author: writer };
   const author = parseUser(row[file.author], naming);
   return author === undefined ? whyNoUser(row[file.author], naming) : { ...post, author };

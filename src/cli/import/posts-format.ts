@@ -1,5 +1,6 @@
 import { openArchive } from './archive/archive.ts';
 import { linkColumns, parseFileId } from './links.ts';
+import { findPictureColumns } from './pictures/columns.ts';
 import type { PostLines, PostsFile, PostsTable } from './posts-file.ts';
 import { ImportFileError } from './text/import-file-error.ts';
 import { columnName, findHeader, findRecords, isNote, type Layout, readRows, separators, wholeName, withSpaces } from './text/layout.ts';
@@ -40,7 +41,8 @@ export async function openPosts(path: string, { format, writer }: PostsOptions, 
   if (writer !== undefined && file.format === 'table' && file.author !== undefined)
     throw new ImportFileError(path, undefined, 'says itself who wrote the posts: leave out --author, or that column');
   if (file.format === 'lines') return file;
-  return { ...file, areEscaped: await areEscaped(textsOf(file)), areNewestFirst: await areNewestFirst(file) };
+  const pictures = await findPictureColumns(path, file.layout);
+  return { ...file, pictures, areEscaped: await areEscaped(textsOf(file)), areNewestFirst: await areNewestFirst(file) };
 }
 
 /** Later posts have greater ids, as numbers. So each is smaller than the one above it. */

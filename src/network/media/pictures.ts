@@ -94,6 +94,17 @@ export async function startPictures({ log, database, clock, random, metrics }: P
       }
     },
 
+    /** As `take`, without the limits on how many somebody sends. */
+    takeFromOperator: (owner: UserId, sender: Sender) => requireStorage().withFolder((folder) => takeIn(folder, owner, sender)),
+
+    /** Refuses the files that `take` would, and keeps nothing. */
+    check: (sender: Sender): Promise<void> =>
+      requireStorage().withFolder(async (folder) => {
+        const path = join(folder, 'sent');
+        const { purpose } = await sender.send(path);
+        await decoder.encode({ path, folder, crop: crops[purpose] });
+      }),
+
     async close(): Promise<void> {
       stopMeasuring();
       await decoder.close();

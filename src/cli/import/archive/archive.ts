@@ -17,14 +17,15 @@ export async function openArchive(path: string, beginning: string, writer: FileU
   const found: ArchivedPost[] = [];
   const leftOut = new Map<string, number>();
   let name: string | undefined;
+  const beside = await readdir(dirname(path)).catch(() => []);
   for (const file of await partsOf(path)) {
     for await (const { records } of readRecords(file, kind.path)) {
       for (const record of records) {
-        const read = kind.read(record);
+        const read = kind.read(record, beside);
         if (read === undefined) continue;
         name ??= kind.nameOf(record);
         // Nobody can mend what another network has taken.
-        const what = typeof read === 'string' || whyNoPost(read.text) === undefined ? read : tooLong;
+        const what = typeof read === 'string' || read.text === '' || whyNoPost(read.text) === undefined ? read : tooLong;
         if (typeof what === 'string') leftOut.set(what, (leftOut.get(what) ?? 0) + 1);
         else found.push(what);
       }

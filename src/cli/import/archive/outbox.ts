@@ -3,7 +3,7 @@ import { isRecord } from '../../../json.ts';
 import { textOfHtml } from '../../../network/trackers/sources/mastodon.ts';
 import type { JsonRecord } from '../text/records.ts';
 import { whyNoPost } from '../posts-file.ts';
-import { type ArchiveKind, pictureAlone, repost, stringOf, tooLong } from './archived-post.ts';
+import { type ArchiveKind, pictureAlone, picturesOf, repost, stringOf, tooLong } from './archived-post.ts';
 
 // `outbox.json` of Mastodon and others: an OrderedCollection of ActivityPub, with a `Create` for each post and an `Announce` for each repost.
 
@@ -16,7 +16,7 @@ export const outbox: ArchiveKind = {
   about: 'actor.json',
   nameIn: ({ preferredUsername }) => stringOf(preferredUsername),
   nameOf: ({ actor }) => /\/(?:users\/|@)(\w+)$/.exec(String(actor))?.[1],
-  read({ type, object, published }) {
+  read({ type, object, published }, beside) {
     if (type === 'Announce') return repost;
     if (type !== 'Create' || !isRecord(object)) return undefined;
     const { id, content, inReplyTo: answers } = object;
@@ -24,12 +24,38 @@ export const outbox: ArchiveKind = {
     if (typeof id !== 'string' || typeof content !== 'string' || Number.isNaN(time)) return undefined;
     if (!isFor(object['to']) && !isFor(object['cc'])) return 'posts that were not for everybody';
     const text = textOfHtml(withAddresses(content));
-    if (text === '') return pictureAlone;
+    const media = mediaOf(object, beside);
+    if (text === '' && !media.pictures) return pictureAlone;
     const details = detailsOf(object);
     if (details.contentWarning !== undefined && whyNoPost(details.contentWarning) !== undefined) return tooLong;
-    return { id, text, time, ...(Object.keys(details).length > 0 && { details }), ...(typeof answers === 'string' && { answers }) };
+    return {
+      id,
+      text,
+      time,
+      ...media,
+      ...(Object.keys(details).length > 0 && { details }),
+      ...(typeof answers === 'string' && { answers }),
+    };
   },
 };
+
+function mediaOf({ attachment }: JsonRecord, beside: readonly string[]) {
+  // Some servers write their bucket or their own folders before the path that the file has in the archive.
+  const prefix = beside.includes('media_attachments') ? /^.*\/(?=media_attachments\/)|^\// : /^\//;
+  return picturesOf(
+    [attachment]
+      .flat()
+      .filter(isRecord)
+      .map(({ mediaType, url, name: description, focalPoint }) => {
+        const [x, y] = [focalPoint].flat();
+        return {
+          name: String(mediaType).startsWith('image/') ? stringOf(url)?.replace(prefix, '') : undefined,
+          description,
+          focus: { x, y },
+        };
+      }),
+  );
+}
 
 function isFor(addressees: unknown): boolean {
   return [addressees].flat().some((each) => everybody.includes(String(each)));

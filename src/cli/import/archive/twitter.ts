@@ -2,7 +2,7 @@ import { isRecord } from '../../../json.ts';
 import { unescaped } from '../text/markup.ts';
 import type { JsonRecord } from '../text/records.ts';
 import { whyNoPost } from '../posts-file.ts';
-import { type ArchiveKind, pictureAlone, repost, stringOf } from './archived-post.ts';
+import { type ArchiveKind, pictureAlone, picturesOf, repost, stringOf } from './archived-post.ts';
 
 // `data/tweets.js`, in older archives `tweet.js`: `window.YTD.tweets.part0 = [ { "tweet": { "full_text": … } }, … ]`.
 
@@ -12,7 +12,7 @@ export const twitter: ArchiveKind = {
   about: 'account.js',
   nameIn: ({ account }) => (isRecord(account) ? stringOf(account['username']) : undefined),
   nameOf: () => undefined,
-  read({ tweet }) {
+  read({ tweet }, beside) {
     if (!isRecord(tweet)) return undefined;
     const {
       id_str: id,
@@ -27,12 +27,34 @@ export const twitter: ArchiveKind = {
     // They are cut after 140 characters.
     if (/^RT @\w+:/.test(raw)) return repost;
     const short = withoutPictures(unescaped(raw), [entities, more]).trim();
-    if (short === '') return pictureAlone;
+    const media = mediaOf(id, more ?? entities, beside);
+    const isSensitive = media.pictures !== undefined && tweet['possibly_sensitive'] === true;
+    if (short === '' && !media.pictures) return pictureAlone;
     const whole = withAddresses(short, entities);
     const text = whyNoPost(whole) === undefined ? whole : short;
-    return { id, text, time, ...(typeof answers === 'string' && { answers }) };
+    return {
+      id,
+      text,
+      time,
+      ...media,
+      ...(isSensitive && { details: { sensitive: true } }),
+      ...(typeof answers === 'string' && { answers }),
+    };
   },
 };
+
+/** A file is named after its tweet and the end of its address. Of films, that address is a still. */
+function mediaOf(id: string, entities: unknown, beside: readonly string[]) {
+  const folder = beside.includes('tweet_media') ? 'tweet_media' : 'tweets_media';
+  return picturesOf(
+    listIn(entities, 'media').flatMap(({ type, media_url_https: secure, media_url: plain, ext_alt_text: description }) => {
+      const file = stringOf(secure ?? plain)
+        ?.split('/')
+        .at(-1);
+      return file === undefined ? [] : { name: type === 'photo' ? `${folder}/${id}-${file}` : undefined, description };
+    }),
+  );
+}
 
 /** With the links that were shortened, and with names that nobody here has: `@ada` may be somebody else. */
 function withAddresses(text: string, entities: unknown): string {

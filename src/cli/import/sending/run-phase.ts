@@ -22,6 +22,10 @@ export interface Phase<T> {
   /** Whom else it concerns. */
   readonly otherOf?: (item: T) => FileUser | undefined;
   readonly wantedOf: (item: T) => Wanted;
+  /** Known to be carried out: it is only counted. */
+  readonly isDone?: (item: T) => boolean;
+  /** Worth a report of its own. */
+  readonly isSlow?: (item: T) => boolean;
   readonly aheadMax?: number;
   /** Holds a command back until those that it builds on are in the log. */
   readonly inTurn?: (items: NonEmpty<T>, send: () => Promise<void>) => Promise<void>;
@@ -45,7 +49,7 @@ export interface PhaseResult {
 
 export async function runPhase<T>(phase: Phase<T>, context: PhaseContext): Promise<PhaseResult> {
   const { name, total, userOf, otherOf = () => undefined, wantedOf, aheadMax = importAheadMax, thenAsk } = phase;
-  const { inTurn = (_, work) => work() } = phase;
+  const { inTurn = (_, work) => work(), isDone, isSlow } = phase;
   const { idOf, absent, inFlightMax, signal } = context;
   let seen = 0;
   let told = 0;
@@ -57,8 +61,10 @@ export async function runPhase<T>(phase: Phase<T>, context: PhaseContext): Promi
     for await (const batch of phase.items) {
       const kept = batch.filter((item) => !absent.has(userOf(item)) && !absent.has(otherOf(item)));
       leftOut += batch.length - kept.length;
-      seen += batch.length - kept.length;
-      yield kept;
+      const open = isDone ? kept.filter((item) => !isDone(item)) : kept;
+      known += kept.length - open.length;
+      seen += batch.length - open.length;
+      yield open;
     }
   }
 
@@ -70,7 +76,7 @@ export async function runPhase<T>(phase: Phase<T>, context: PhaseContext): Promi
     known += sent.known;
     leftOut += sent.refused;
     seen += 1 + others.length;
-    if (seen - told >= commandsPerReport) tell();
+    if (seen - told >= commandsPerReport || (isSlow && [first, ...others].some(isSlow))) tell();
   };
 
   tell();

@@ -7,6 +7,9 @@ import type { Row, RowBatch } from './rows.ts';
 /** Records whose fields are looked at for the header. */
 const previewMax = 20;
 
+/** Lists that are one cell in a table. */
+const listNames = /^(?:pictures|media|images|photos|descriptions|alt)$/;
+
 export async function readRecordHeader(file: string, path: RecordPath): Promise<{ header: Row; rows: readonly Row[] }> {
   for await (const { records } of readRecords(file, path)) {
     const cells = records.slice(0, previewMax).map(cellsOf);
@@ -33,6 +36,7 @@ function cellsOf(record: JsonRecord): Map<string, string> {
   const add = (name: string, value: unknown, depth: number): void => {
     if (typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean') cells.set(name, String(value));
     else if (isRecord(value) && depth < 2) for (const [key, inner] of Object.entries(value)) add(`${name}.${key}`, inner, depth + 1);
+    else if (Array.isArray(value) && listNames.test(name) && !value.some(isRecord)) cells.set(name, value.join('|'));
     else if (Array.isArray(value)) for (const { type, id } of value.filter(isRecord)) addReference(type, id);
   };
   // Twitter's `referenced_tweets`: `[{ "type": "replied_to", "id": "17" }]`.

@@ -52,10 +52,10 @@ function parseBatch(file: string, separator: string, firstLine: number, block: s
   // Without quotation marks there is nothing to parse. A list of follows is read in half the time so.
   if (!text.includes('"')) return { rows: text.split('\n').map((line) => line.split(separator)), lineOf: (row) => firstLine + row };
   const { data: rows, errors } = Papa.parse<string[]>(text, { delimiter: separator, newline: '\n' });
+  const lines = [firstLine];
   const lineOf = (row: number): number => {
-    let line = firstLine + row;
-    for (const cells of rows.slice(0, row)) for (const cell of cells) line += lineEnds(cell);
-    return line;
+    for (const cells of rows.slice(lines.length - 1, row)) lines.push(lines.at(-1)! + 1 + lineEnds(cells.join('')));
+    return lines[row] ?? lines.at(-1)!;
   };
   const [error] = errors;
   if (error === undefined) return { rows, lineOf };

@@ -1,0 +1,49 @@
+import { copyFile } from 'node:fs/promises';
+import type { UserId } from '../../../events/ids.ts';
+import type { StoreAddress } from '../../../media/store/address.ts';
+import { createMetrics } from '../../../metrics.ts';
+import { live } from '../../../network/live-schema.ts';
+import type { Caption, Picture } from '../../../network/media/picture.ts';
+import { type Sender, startPictures } from '../../../network/media/pictures.ts';
+import type { PostId } from '../../../network/posts/events.ts';
+import type { Node } from '../../../node/node.ts';
+import { plainArray } from '../../../projections/postgres/array-literals.ts';
+
+/** What an import needs of a node for pictures. */
+export interface Intake {
+  /** Those of these posts that were ever written, and whether with pictures. */
+  findWritten(ids: readonly PostId[]): Promise<readonly { readonly id: PostId; readonly hasPictures: boolean }[]>;
+  /** Keeps nothing. @throws {MediaRefused} */
+  check(path: string): Promise<void>;
+  /** Ready for a command. @throws {MediaRefused} @throws {MediaStoreUnavailable} */
+  take(owner: UserId, path: string, caption: Caption): Promise<Picture>;
+  close(): Promise<void>;
+}
+
+/** Undefined where the node has no place for pictures. It has a decoder process of its own, so that uploads do not wait for it. */
+export async function openIntake(node: Node & { readonly media?: StoreAddress | undefined }): Promise<Intake | undefined> {
+  const { media } = node;
+  if (media === undefined || node.readSide === undefined) return undefined;
+  const { database } = node.readSide;
+  // The node's metrics tell of its gateway's decoder.
+  const pictures = await startPictures({ ...node, database, metrics: createMetrics() }, { media });
+  return {
+    findWritten: (ids) =>
+      database.query({
+        text: `select post_id as id, exists (select from ${live}.picture_uses where shown_by = post_id) as "hasPictures"
+          from ${live}.entries where post_id = any($1::uuid[]) and not reposted`,
+        values: [plainArray(ids)],
+      }),
+    check: (path) => pictures.check(senderOf(path, {})),
+    async take(owner, path, caption) {
+      const picture = await pictures.takeFromOperator(owner, senderOf(path, caption));
+      await pictures.uploads.claim(owner, picture.id);
+      return picture;
+    },
+    close: () => pictures.close(),
+  };
+}
+
+function senderOf(path: string, caption: Caption): Sender {
+  return { send: (to) => copyFile(path, to).then(() => ({ purpose: 'post', ...caption })) };
+}
