@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { importJob } from '../../../src/cli/commands/import.ts';
 import type { Progress } from '../../../src/cli/control/protocol.ts';
+import type { JobContext } from '../../../src/cli/control/server.ts';
 import { createFingerprints, importedPostId } from '../../../src/cli/import/authors.ts';
 import { limits } from '../../../src/limits.ts';
 import { gql } from '../../support/graphql-client.ts';
@@ -18,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => system?.stop());
 
 const photo = sample('location.jpg');
-const quiet = { signal: new AbortController().signal, report: (_: Progress): unknown => undefined };
+const quiet: JobContext = { signal: new AbortController().signal, report: () => undefined };
 const run = (posts: string, author: string, context = quiet) => system.runJob({ job: 'import', arguments: { posts, author } }, context);
 const storedFiles = async () => (await readdir(system.node.directory.inside('media'), { recursive: true })).toSorted();
 const leftOut = (what: string, count: number) => ({ what: expect.stringContaining(what), count });
