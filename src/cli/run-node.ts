@@ -24,7 +24,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
     beforeServing: (...opened) => loadSavedSessions(...opened, logger),
   });
   try {
-    const runJob = createJobs(Object.assign(node, { media: config.media }));
+    const runJob = createJobs(node);
     const control = await serveControl(directory.controlSocket, runJob, { logger });
     stack.push('control socket', () => control.close());
     return { node, runJob, stop: () => stack.stop() };

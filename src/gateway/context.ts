@@ -46,7 +46,7 @@ export interface GatewayServices {
   /** One for the whole gateway, so that an outage is logged once. */
   readonly maskError: ErrorMask;
   /** Makes `loaders` of an operation: what the application reads for one viewer, and remembers until the answer. */
-  createLoaders?(viewerId: UserId | null): unknown;
+  readonly Loaders?: new (services: never, viewerId: UserId | null) => unknown;
 }
 
 /** The system as this gateway sees it. */
@@ -78,7 +78,7 @@ export interface Asker {
 
 export function createContext(services: GatewayServices, session: SignedIn | null, asker: Asker): GatewayContext {
   const viewerId = session?.userId ?? null;
-  return { services, session, viewerId, asker, loaders: services.createLoaders?.(viewerId) };
+  return { services, session, viewerId, asker, loaders: services.Loaders && new services.Loaders(services as never, viewerId) };
 }
 
 /** What became of a command. Every other end is thrown. */

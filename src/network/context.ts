@@ -17,12 +17,12 @@ import type { Connection } from '../gateway/connections.ts';
 import { limits } from '../limits.ts';
 import type { ProjectionName } from '../projections/projection.ts';
 import { apiError } from '../gateway/errors.ts';
-import { LiveFeed } from './timelines/pushes/live-feed.ts';
+import type { LiveFeed } from './timelines/pushes/live-feed.ts';
 import type { TrackerStore } from './trackers/store.ts';
 import type { GatewayContext, GatewayServices } from '../gateway/context.ts';
 import type { Source, SourceName } from './trackers/message.ts';
 import type { ReadMarks } from './notifications/read-marks.ts';
-import { MachineRoom } from './machine-room/machine-room.ts';
+import type { MachineRoom } from './machine-room/machine-room.ts';
 import type { Pictures } from './media/pictures.ts';
 
 /** What the resolvers of the network use, as long as the gateway lives. */
@@ -36,18 +36,13 @@ export interface NetworkServices extends GatewayServices {
   /** Undefined for a source that the operator has not allowed. */
   readonly trackerSources: (name: SourceName) => Source | undefined;
   readonly machineRoom: MachineRoom;
-  createLoaders(viewerId: UserId | null): Loaders;
+  readonly Loaders: typeof Loaders;
 }
 
 /** What they are handed for one operation. */
 export interface Context extends GatewayContext {
   readonly services: NetworkServices;
   readonly loaders: Loaders;
-}
-
-/** For `NetworkServices`. */
-export function createLoaders(this: Reads, viewerId: UserId | null): Loaders {
-  return new Loaders(this, viewerId);
 }
 
 interface Reads {
@@ -145,14 +140,14 @@ export function shareReads(readModel: ReadModel): ReadModel {
 }
 
 /** Pages of a list that each user, or each post, has. The same range of many lists is read in one statement. */
-export interface PageLoader<Owner, Page> {
-  load(owner: Owner, range: PageRange): Promise<Page>;
+export interface PageLoader<Owner, Found> {
+  load(owner: Owner, range: PageRange): Promise<Found>;
 }
 
-export function createPageLoader<Owner extends string, Page>(
-  read: (owners: readonly Owner[], range: PageRange) => Promise<readonly Page[]>,
-): PageLoader<Owner, Page> {
-  const byRange = new Map<string, DataLoader<Owner, Page>>();
+export function createPageLoader<Owner extends string, Found>(
+  read: (owners: readonly Owner[], range: PageRange) => Promise<readonly Found[]>,
+): PageLoader<Owner, Found> {
+  const byRange = new Map<string, DataLoader<Owner, Found>>();
   return {
     load(owner, range) {
       const key = keyOf(range);

@@ -3,7 +3,7 @@ import type { Config } from '../config.ts';
 import type { GatewayServices } from '../gateway/context.ts';
 import { MachineRoom } from '../network/machine-room/machine-room.ts';
 import { createReadMarks } from '../network/notifications/read-marks.ts';
-import { createLoaders, shareReads } from '../network/context.ts';
+import { Loaders, shareReads } from '../network/context.ts';
 import { subscribeActivity } from '../meters/activity-reports.ts';
 import { createSources } from '../network/trackers/sources/sources.ts';
 import { createTrackerStore } from '../network/trackers/store.ts';
@@ -43,7 +43,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   stack.push('sweeper of pictures', () => sweeper.stop());
   const services: NetworkServices = {
     ...machine,
-    createLoaders,
+    Loaders,
     readModel: shareReads(readModel),
     liveFeed,
     pictures,

@@ -29,7 +29,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
   const { createPostgresSessions } = await built('gateway/sessions/sessions-postgres.js');
   const { createPostgresAttemptLimits } = await built('gateway/attempts/attempt-limits-postgres.js');
   const { createReadMarks } = await built('network/notifications/read-marks.js');
-  const { createLoaders } = await built('network/context.js');
+  const { Loaders } = await built('network/context.js');
   const { networkApi } = await built('network/api.js');
   const { Operators } = await built('gateway/operators.js');
   const { createPasswords } = await built('gateway/sessions/passwords.js');
@@ -44,7 +44,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     ...node,
     ...readSide,
     readModel: {} as ReadModel,
-    createLoaders,
+    Loaders,
     logId: log.id,
     namespace: log.namespace,
     logTail: async () => (await log.tail())?.position,

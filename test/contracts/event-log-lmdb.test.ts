@@ -315,6 +315,7 @@ describe('trouble of the LMDB log', () => {
     // Root may write everywhere, so it asks as somebody else.
     const source = `
       import { openLmdbLog } from './src/events/lmdb/log.ts';
+      import { eventTypes } from './src/network/events.ts';
       import { silentLogger } from './src/logger.ts';
       import { systemRandom } from './src/random.ts';
       if (process.getuid() === 0) process.setuid(65534);

@@ -94,7 +94,7 @@ describe.skipIf(chromium === undefined)('pictures on the site, below a path of a
     expect(await pictures.last().evaluate((image) => image.naturalHeight > image.naturalWidth)).toBe(true);
     await soon(() => storedFiles(alma)).toBe(0);
 
-    await bob.getByRole('button', { name: 'Reply' }).click();
+    await bob.getByRole('button', { name: 'Reply' }).first().click();
     // Giving up a choice leaves the dialog open.
     await bob.locator('input[capture]').dispatchEvent('cancel', { bubbles: true });
     await choose(bob, 'Take a picture', 'display-p3.jpg');

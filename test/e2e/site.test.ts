@@ -312,7 +312,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     // A name is found among posts too.
     await mia.goto(`${proxy.url}/search`);
     await mia.getByLabel('Search').fill('zoe');
-    await mia.getByRole('region', { name: 'People and hashtags' }).getByRole('link', { name: 'zoe' }).click();
+    await mia.getByRole('region', { name: 'People and hashtags' }).getByRole('link', { name: 'zoe @zoe' }).click();
     await mia.getByRole('link', { name: 'Everyone' }).click();
     const post = mia.getByRole('article').first();
     await post.getByRole('button', { name: 'Reply' }).click();

@@ -178,7 +178,7 @@ describe('read models', () => {
     ['update network4.users set created_at = created_at + 1 where handle = $9', { users: 1 }],
     ['update network4.users set post_count = 5, follower_count = 5 where handle = $9', { counts: 2 }],
     [
-      `insert into network4.users select '00000000-0000-4000-8000-000000000001', 7, created_at, 0, 0, 0, 'nobody', 'Nobody', '', '', 0, null from network4.users where handle = $9`,
+      `insert into network4.users select '00000000-0000-4000-8000-000000000001', 7, created_at, 0, 0, 0, 'nobody', 'Nobody', '', null, null, '', 0, null from network4.users where handle = $9`,
       { users: 1 },
     ],
     [
@@ -195,7 +195,7 @@ describe('read models', () => {
     [`update network4.posts set text = text || '!' where author_id = (select id from network4.users where handle = $9)`, { posts: 2 }],
     ['update network4.posts set created_at = 7 where author_id = (select id from network4.users where handle = $9)', { posts: 2 }],
     [
-      `insert into network4.posts select gen_random_uuid(), id, 7, 7, null, null, '', null, false, null, false, 0, 0, 0 from network4.users where handle = $9`,
+      `insert into network4.posts select gen_random_uuid(), id, 7, 7, null, null, '', null, false, null, false, null, 0, 0, 0 from network4.users where handle = $9`,
       { posts: 1, entriesForeign: 1 },
     ],
     [
@@ -222,7 +222,7 @@ describe('read models', () => {
     ['delete from network4.post_words where post_id in (select post_id from network4.post_words limit 1)', { rows: 1, search: 3 }],
     [`update network4.user_words set name_words = '{other}'`, { rows: 10, search: 2 }],
     [
-      `insert into network4.posts select '00000000-0000-0000-0000-000000000000', id, 7, 7, null, null, '', null, false, null, false, 0, 0, 0 from network4.users where handle = $9`,
+      `insert into network4.posts select '00000000-0000-0000-0000-000000000000', id, 7, 7, null, null, '', null, false, null, false, null, 0, 0, 0 from network4.users where handle = $9`,
       { posts: 1, entriesForeign: 1 },
     ],
     [`update starling.checkpoints set place = place + 1024 where projection = 'network4'`, { beyondLog: 1 }],

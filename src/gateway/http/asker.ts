@@ -63,7 +63,12 @@ export function parseTrustedProxies(list: readonly string[]): TrustedProxies {
  */
 export function clientAddress(request: Pick<IncomingMessage, 'headers' | 'socket'>, proxies: TrustedProxies | undefined): string {
   const heard = proxyAddr.all(request as IncomingMessage, (address = '') => proxies?.includes(withoutPort(address)) ?? false);
-  return heard.map((address = '') => plainAddress(withoutPort(address))).findLast((address) => isIP(address) !== 0) ?? '';
+  return (
+    heard
+      .filter(Boolean)
+      .map((address) => plainAddress(withoutPort(address)))
+      .findLast((address) => isIP(address) !== 0) ?? ''
+  );
 }
 
 /** Some proxies add the port, and write IPv6 in brackets: `192.0.2.7:4711`, `[2001:db8::7]:4711`. */

@@ -7,7 +7,7 @@ import { TimeSlice } from '../live/live-stream.ts';
 import { hasCode } from '../errors.ts';
 import type { ErrorMask } from '../error-mask.ts';
 import type { Pushed, Sink } from '../live/live-stream.ts';
-import { PendingOperation } from './pending-operation.ts';
+import type { PendingOperation } from './pending-operation.ts';
 
 /** What is used of a WebSocket. */
 export interface Socket {

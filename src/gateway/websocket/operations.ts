@@ -127,7 +127,7 @@ export class Operations {
       source,
       viewerId: session?.userId ?? null,
       publicUrl: asker.publicUrl,
-      createContext: () => createContext(this.#services, session, asker),
+      newContext: () => createContext(this.#services, session, asker),
     });
     const field = rootFieldOf(args);
     const onPushed = () => this.#services.pushCounts.add(field);
@@ -199,7 +199,7 @@ export interface Subscriber {
   /** Of this site, as the subscriber knows it. */
   readonly publicUrl: string;
   /** For each execution, so that no row stays in memory. */
-  readonly createContext: () => GatewayContext;
+  readonly newContext: () => GatewayContext;
 }
 
 export class Executions {
@@ -217,13 +217,13 @@ export class Executions {
     return this.#groups.size;
   }
 
-  join({ args, source, viewerId, publicUrl, createContext }: Subscriber): ExecutionGroup {
+  join({ args, source, viewerId, publicUrl, newContext }: Subscriber): ExecutionGroup {
     const traits = traitsOf(args.schema, args.document);
     const variables = traits.variables.map((name) => args.variableValues?.[name] ?? null);
     const key = JSON.stringify([traits.viewerDependent && viewerId, publicUrl, args.operationName ?? null, variables, source]);
     let group = this.#groups.get(key);
     if (group === undefined) {
-      const contextOf = traits.viewerDependent ? createContext : () => this.#createAnonymousContext(publicUrl);
+      const contextOf = traits.viewerDependent ? newContext : () => this.#createAnonymousContext(publicUrl);
       group = new Group((item) => this.#execute({ ...args, rootValue: item, contextValue: contextOf() }));
       this.#groups.set(key, group);
     }

@@ -13,6 +13,7 @@ import { startSystem } from './system.ts';
 import type { System } from './system.ts';
 import { compiledAfter } from '../../../src/gateway/graphql/compiled-operations.ts';
 import { networkApi } from '../../../src/network/api.ts';
+import { networkRoutes } from '../../../src/network/routes.ts';
 
 let system: System;
 beforeAll(async () => (system = await startSystem()));
@@ -431,6 +432,7 @@ test('who sends a request slowly, or does not read its answer, is not waited for
 test('an answer that nobody reads is given up', async () => {
   let given: Server | undefined;
   const gateway = await createGateway(system.services, {
+    routes: networkRoutes(system.services),
     schema: createSchema(networkApi),
     ready: async () => ({ ready: true, details: {} }),
     attach(server) {

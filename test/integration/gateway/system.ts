@@ -15,7 +15,7 @@ import { createGateway } from '../../../src/gateway/http/server.ts';
 import { MachineRoom } from '../../../src/network/machine-room/machine-room.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
 import { createReadMarks } from '../../../src/network/notifications/read-marks.ts';
-import { createLoaders, shareReads } from '../../../src/network/context.ts';
+import { Loaders, shareReads } from '../../../src/network/context.ts';
 import { createPasswords, hashPassword } from '../../../src/gateway/sessions/passwords.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import type { Sessions } from '../../../src/gateway/sessions/sessions.ts';
@@ -101,7 +101,7 @@ export async function startSystem(
   const services: NetworkServices = {
     ...ports,
     database: counted,
-    createLoaders,
+    Loaders,
     logId: log.id,
     namespace: log.namespace,
     logTail: options.logTail?.(logTail) ?? logTail,

@@ -17,7 +17,7 @@ import { systemRandom } from '../../../src/random.ts';
 import { createWorld, postRow } from '../../unit/live/world.ts';
 import type { World } from '../../unit/live/world.ts';
 import { networkApi } from '../../../src/network/api.ts';
-import { createLoaders } from '../../../src/network/context.ts';
+import { Loaders } from '../../../src/network/context.ts';
 import { PushCounts } from '../../../src/gateway/live/throughput.ts';
 
 /** Sessions in memory: the token of user N is `token-<id>`. */
@@ -78,7 +78,7 @@ export async function startLiveGateway(
     return postRow('' as never, id, { logId: world.log.id, commit: 1, index: 0 }).author;
   };
   const services = {
-    createLoaders,
+    Loaders,
     logId: world.log.id,
     namespace: world.log.namespace,
     logTail: world.tail,

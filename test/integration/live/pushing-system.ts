@@ -34,7 +34,7 @@ import type { TestPostgres } from '../../support/postgres.ts';
 import { createFakeSessions } from './live-gateway.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import { networkApi } from '../../../src/network/api.ts';
-import { createLoaders } from '../../../src/network/context.ts';
+import { Loaders } from '../../../src/network/context.ts';
 import { PushCounts, Throughput } from '../../../src/gateway/live/throughput.ts';
 import { Follower } from '../../../src/network/timelines/follower.ts';
 
@@ -108,7 +108,7 @@ export async function startPushingSystem(postgres: TestPostgres) {
     // Entries come from the index. Hand-overs go to PostgreSQL, where tests count them.
     const liveFeed = new LiveFeed(feedPorts, new Follower({ ...feedPorts, database, throughput, bytesMax: 2 ** 26 }));
     const services = {
-      createLoaders,
+      Loaders,
       ...ports,
       metrics,
       logId: log.id,

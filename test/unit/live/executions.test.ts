@@ -36,7 +36,7 @@ function counting() {
       source,
       viewerId,
       publicUrl: 'https://example.org',
-      createContext: () => {
+      newContext: () => {
         made.own += 1;
         return contextOf(viewerId);
       },

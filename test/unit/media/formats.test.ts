@@ -12,7 +12,7 @@ const postId = '01890a5d-ac96-774b-bcce-b302099a8057' as PostId;
 const picture = { id: 'ab'.repeat(16), width: 4, height: 3, animated: false, blurhash: '00TSUA' };
 const post = (details: object) => ({ type: 'PostCreated', postId, text: '', details }) as const;
 const command = (details: object) => ({ ...post(details), type: 'CreatePost' }) as const;
-const parse = (details: object) => entryOf(command(details), decider)!.parse(command(details));
+const parse = (details: object) => entryOf(command(details), decider).parse(command(details));
 const readBack = (event: DomainEvent) =>
   decodeEnvelope([1, 'user', 0, null, 0, null, [encodeEvent(event, eventTypes)]], 1, eventTypes).events[0];
 const unbuilt = [

@@ -1,6 +1,5 @@
 import { copyFile } from 'node:fs/promises';
 import type { UserId } from '../../../events/ids.ts';
-import type { StoreAddress } from '../../../media/store/address.ts';
 import { createMetrics } from '../../../metrics.ts';
 import { live } from '../../../network/live-schema.ts';
 import type { Caption, Picture } from '../../../network/media/picture.ts';
@@ -21,7 +20,7 @@ export interface Intake {
 }
 
 /** Undefined where the node has no place for pictures. It has a decoder process of its own, so that uploads do not wait for it. */
-export async function openIntake(node: Node & { readonly media?: StoreAddress | undefined }): Promise<Intake | undefined> {
+export async function openIntake(node: Node): Promise<Intake | undefined> {
   const { media } = node;
   if (media === undefined || node.readSide === undefined) return undefined;
   const { database } = node.readSide;
