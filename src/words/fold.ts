@@ -34,6 +34,9 @@ const leftOut = new RegExp(
   'gv',
 );
 
+/** Japanese keyboards give hiragana first. Unicode has both in the same order. */
+const katakana = /[\u30a1-\u30f6\u30fd]/gu;
+
 const plainAscii = /^[\0-\x7f]*$/;
 
 /** Without case, accents and other differences that people do not type. */
@@ -47,6 +50,7 @@ export function fold(text: string): string {
       .toUpperCase()
       .toLowerCase()
       .replace(plainLetter, (letter) => plainLetters.get(letter)!)
+      .replace(katakana, (letter) => String.fromCharCode(letter.charCodeAt(0) - 0x60))
       .replace(/[^\P{Nd}0-9]/gu, digitOf)
       .normalize('NFC')
   );

@@ -33,8 +33,8 @@ function signNotBehind(before: string, sign: string): string {
 const at = String.raw`[@\uff20]`;
 const hash = String.raw`[#\uff03]`;
 const patterns = [
-  // Addresses of e-mail, and names on other servers.
-  String.raw`${at}(?<=[\p{L}\p{M}\p{N}]${at})${domain}`,
+  // Addresses of e-mail, also "a+@b.org", and names on other servers.
+  String.raw`${at}(?<=[\p{L}\p{M}\p{N}_][$%&*+=^~-]{0,8}${at})${domain}`,
   String.raw`${signNotBehind(`[${nameLetter}/@\uff20]`, at)}(?<handle>${handleLetter}{1,30})(?!${unseen}?[${nameLetter}]|${at}|(?:\.[\w-]+){2})`,
   // "&#39;" is a character of HTML, not a tag.
   String.raw`${signNotBehind(String.raw`(?![${unspaced}])[\p{L}\p{M}\p{N}_/&#\uff03]`, hash)}(?!\p{M})(?<tag>${tag}{0,${hashtagLengthMax - 1}})(?!${tagPoint}?${tagLetter})`,

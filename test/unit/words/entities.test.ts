@@ -46,7 +46,7 @@ describe('one hashtag, however it is written:', () => {
     '#שָׁלוֹם #שלום',
     '#माँ #मां',
     '#سال۱۴۰۵ #سال1405',
-    '#ｺｰﾋｰ #コーヒー',
+    '#ｺｰﾋｰ #コーヒー #こーひー',
     `#한국 #${'한국'.normalize('NFD')}`,
   ])('%s', (text) => {
     expect(entitiesOf(text).hashtags).toHaveLength(1);
@@ -68,6 +68,8 @@ describe('mentions of a text', () => {
     // Names on other servers, and addresses.
     ['ada@example.org, @ada@example.org, @ada@例え.jp, @ada.bsky.social, example.org/@ada', []],
     ['josé@example.org, иван@example.org, 山田@example.jp', []],
+    ['a+@b.org, a-@b.org, c++@b.org, a_=@b.org', []],
+    ['@ada+@bob, thanks-@eve.', ['ada', 'bob', 'eve']],
     ['https://example.org/@ada', []],
     [`@${'a'.repeat(31)}`, []],
     // A face.

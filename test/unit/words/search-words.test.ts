@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { searchWordsOf, wordsOf } from '../../../src/words/search-words.ts';
 
 it.for([
-  ["Zoë's Café, CAFÉ at https://example.org/cafe", ['zoe', 's', 'cafe', 'at']],
+  ["Zoë's Café, CAFÉ at https://example.org/cafe", ['zoe', 'zoes', 's', 'cafe', 'at']],
   ['#Fun with_friends 2026', ['fun', 'with_friends', '2026']],
   ['東京都', ['東', '京', '都', '東京', '京都']],
   ['https://example.com/見る', ['見', 'る', '見る']],
@@ -36,10 +36,37 @@ it.for([
   ['eve', 'Eʋe'],
   ['word', 'wo\u2060rd'],
   ['ภาษาไทย', 'ภาษา\u200bไทย'],
+  ['こーひー', 'コーヒー'],
+  ['がっこう', 'ｶﾞｯｺｳ'],
   ['hawaii', 'Hawaiʻi'],
   ['collaboracio', 'col·laboració'],
 ])('"%s" finds %s', ([typed, text]) => {
   expect(searchWordsOf(typed!)).toEqual(searchWordsOf(text!));
+});
+
+const finds = (typed: string, text: string) => searchWordsOf(typed).every((word) => wordsOf(text).includes(word));
+
+it.for(["dont don't don’t don´t", "ozbek o'zbek oʻzbek o‘zbek o’zbek o`zbek", "togri to'g'ri toʻgʻri", "ג'ירפה ג׳ירפה"])(
+  'each finds the others: %s',
+  (spellings) => {
+    const all = spellings.split(' ');
+    for (const typed of all)
+      expect(
+        all.filter((text) => finds(typed, text)),
+        typed,
+      ).toEqual(all);
+  },
+);
+
+it.for([
+  ['homme', 'l’homme', true],
+  ["aujourd'hui", 'd’aujourd’hui', true],
+  ['ohara', 'O’Hara’s', true],
+  ['moth', '‘moth’', true],
+  ['dogsbowl', 'the dogs’ bowl', false],
+  ['don’t', 'Don has a T-shirt', false],
+] as const)('beside an apostrophe, "%s" finds %s: %s', ([typed, text, isFound]) => {
+  expect(finds(typed, text)).toBe(isFound);
 });
 
 it('no letter is another word in capitals, or taken apart', () => {
