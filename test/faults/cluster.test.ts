@@ -16,7 +16,7 @@ import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
 // A whole cluster of real processes, clients that write down every answer and every push, and one fault after the other. What the clients saw is compared with the
-// log and the read models at the end. STARLING_SEED=n repeats the random parts; STARLING_SOAK_MINUTES makes the random sequence longer.
+// log and the read models at the end. STARLING_SEED=n repeats the random parts; STARLING_SOAK_MINUTES makes the random sequence longer, and adds the storms.
 const seed = Number(process.env['STARLING_SEED'] ?? Math.trunc(performance.timeOrigin % 1_000_000));
 const soakMinutes = Number(process.env['STARLING_SOAK_MINUTES'] ?? 0);
 // A server that is too old for replicas has the log alone: so its oldest version can be tried, too.
@@ -73,10 +73,7 @@ async function survive(name: string, harm: () => Promise<unknown>, forMs = 6_000
       throw cause;
     },
   );
-  const waitedMs = load.longestWaitMs();
-  const bareMs = bare.longestWaitMs();
-  away.push(`  ${name}: ${Math.round(waitedMs)} ms (a bare client of NATS: ${Math.round(bareMs)} ms)`);
-  return { waitedMs, bareMs };
+  return noteWaits(name);
 }
 
 /** Everything that was killed runs again, has what it missed, and answers within the usual time: three servers survive the death of one, not of two at a time. */
@@ -88,7 +85,7 @@ async function settle(): Promise<void> {
       load.longestWaitMs();
       const before = load.answered();
       await eventually(() => load.answered() > before + 40, 'answers', 30_000);
-      return load.longestWaitMs() < 1_000;
+      return load.longestWaitMs() < atEaseMsMax;
     },
     'the cluster is at ease',
     60_000,
@@ -100,6 +97,27 @@ async function settle(): Promise<void> {
 // here is the machine, which runs all of the cluster and the load on few cores.
 const nodeAwayMsMax = 6_000;
 const leaderAwayMsMax = 4_000;
+const atEaseMsMax = 1_000;
+
+/** Lets the load run for so long. */
+async function goOn(forMs: number): Promise<void> {
+  const until = performance.now() + forMs;
+  await eventually(() => performance.now() > until, `${forMs} ms have passed`, 2 * forMs);
+}
+
+/** The process answers nothing and closes nothing for so long. */
+async function silence(name: string, forMs: number): Promise<void> {
+  running.cluster.signal(name, 'SIGSTOP');
+  await goOn(forMs).finally(() => running.cluster.signal(name, 'SIGCONT'));
+}
+
+/** Notes the longest waits since they were last asked for. Those who still wait count too. */
+function noteWaits(name: string): { waitedMs: number; bareMs: number } {
+  const waitedMs = running.load.longestWaitMs();
+  const bareMs = running.bare.longestWaitMs();
+  away.push(`  ${name}: ${Math.round(waitedMs)} ms (a bare client of NATS: ${Math.round(bareMs)} ms)`);
+  return { waitedMs, bareMs };
+}
 
 /** Starts a node whose way to NATS leads through a proxy, and cuts it there for a while, under load; `prepare` comes before the cut. */
 async function surviveCut(
@@ -359,6 +377,32 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
       }
     });
     expect(waitedMs).toBeLessThan(nodeAwayMsMax);
+  });
+
+  describe.runIf(soakMinutes > 0)('storms', { timeout: 300_000 }, () => {
+    test.runIf(natsServers > 1)('two leaders of the log fall silent in a row: all authors post again within 10 s', async () => {
+      const { bare } = running;
+      const harm = async () => {
+        const first = await bare.leader();
+        await silence(first, 5_000);
+        await goOn(20_000);
+        expect.soft(noteWaits(`${first}, the leader, silent for 5 s`).waitedMs).toBeLessThan(10_000);
+        const next = await bare.leader();
+        await silence(next, 30_000);
+        expect.soft(noteWaits(`20 s later ${next}, the leader, silent for 30 s`).waitedMs).toBeLessThan(10_000);
+      };
+      const { waitedMs } = await survive('after the return of that server', harm, 15_000);
+      expect(waitedMs).toBeLessThan(10_000);
+    });
+
+    test('an actor node is silent for 30 s: it is replaced within 3 s, and nobody waits after its return', async () => {
+      const harm = async () => {
+        await silence('actors-2', 30_000);
+        expect.soft(noteWaits('actors-2 silent for 30 s').waitedMs).toBeLessThan(3_000);
+      };
+      const { waitedMs } = await survive('after the return of actors-2', harm, 15_000);
+      expect(waitedMs).toBeLessThan(atEaseMsMax);
+    });
   });
 
   test('a random sequence of kills', { timeout: 240_000 + soakMinutes * 120_000 }, async () => {
