@@ -15,31 +15,54 @@ beforeAll(async () => {
 });
 afterAll(() => comparison?.stop());
 
-async function compare(operations: readonly Operation[]): Promise<void> {
+/** False where the gateway refuses one as too complex: GraphQL itself has no limits, so there is nothing to compare. */
+async function compare(operations: readonly Operation[]): Promise<boolean> {
+  let isCompared = true;
+  // Only the gateway can answer differently the next time.
+  const expected = new Map<string, object>();
   const unheard = await unheardFailures(async () => {
     for (const operation of operations) {
       const answer = await comparison.answered(operation);
-      if (answer.errors?.[0]?.extensions?.['code'] === 'QUERY_TOO_COMPLEX') return;
-      expect(comparable(answer), JSON.stringify(operation)).toEqual(comparable(await comparison.expected(operation)));
+      if (answer.errors?.[0]?.extensions?.['code'] === 'QUERY_TOO_COMPLEX') {
+        isCompared = false;
+        continue;
+      }
+      const text = JSON.stringify(operation);
+      if (!expected.has(text)) expected.set(text, comparable(await comparison.expected(operation)));
+      expect(comparable(answer), text).toEqual(expected.get(text));
     }
   });
   expect(unheard, JSON.stringify(operations)).toEqual([]);
+  return isCompared;
 }
 
 test(`${written.length} operations are answered as by GraphQL itself`, async () => {
+  const tooComplex: string[] = [];
   for (const [query, variables = [{}], operationName] of written) {
     const [first] = variables;
     const all = [first!, first!, ...variables, ...variables, first!];
-    await compare(all.map((each) => ({ query, variables: each, ...(operationName !== undefined && { operationName }) })));
+    const operations = all.map((each) => ({ query, variables: each, ...(operationName !== undefined && { operationName }) }));
+    if (!(await compare(operations))) tooComplex.push(query);
   }
+  expect(tooComplex).toEqual([]);
 });
 
 const seeds = newSeeds(200);
-test(`random operations are answered as by GraphQL itself: seeds from ${seeds[0]}`, { timeout: 120_000 + 1_000 * seeds.length }, () =>
-  allPass('test/simulation/graphql.test.ts', seeds, async (seed) => {
-    comparison.world.seed = seed;
-    const { query, variables } = randomOperation(comparison.world.schema, seededRandom(seed));
-    const first = variables();
-    await compare([first, first, first, variables(), variables(), first].map((each) => ({ query, variables: each })));
-  }),
+test(
+  `random operations are answered as by GraphQL itself: seeds from ${seeds[0]}`,
+  { timeout: 120_000 + 1_000 * seeds.length },
+  async () => {
+    let tried = 0;
+    const tooComplex: number[] = [];
+    await allPass('test/simulation/graphql.test.ts', seeds, async (seed) => {
+      comparison.world.seed = seed;
+      const { query, variables } = randomOperation(comparison.world.schema, seededRandom(seed));
+      const first = variables();
+      const operations = [first, first, first, variables(), variables(), first].map((each) => ({ query, variables: each }));
+      tried += 1;
+      if (!(await compare(operations))) tooComplex.push(seed);
+    });
+    // Some 2 in 100 are. The rest is room for chance.
+    expect(tooComplex.length, `too complex: seeds ${tooComplex.join(', ')}`).toBeLessThanOrEqual(5 + tried / 20);
+  },
 );
