@@ -1,13 +1,13 @@
 import { onTestFinished, test, expect } from 'vitest';
 import { startEsdbDouble } from '../support/esdb-protocol-double/server.ts';
+import { freshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
-import { tempDir } from '../support/temp-dir.ts';
 
 test('a whole system keeps its log in EventStoreDB (a double of its protocol), and finds everything there when it starts again', async () => {
   const double = await startEsdbDouble();
   onTestFinished(() => double.close());
-  const data = await tempDir('esdb');
+  const data = await freshData('esdb');
   onTestFinished(() => endOrphans(data));
   const env = { STARLING_LOG: 'eventstoredb', EVENTSTOREDB_URL: double.url };
   const start = async () => {

@@ -21,7 +21,8 @@ test('packed and installed elsewhere, it starts, takes a post, and runs inside a
   const [archive] = (await readdir(folder)).filter((name) => name.endsWith('.tgz'));
   await writeFile(join(folder, 'package.json'), '{ "private": true, "type": "module" }');
   // Without install scripts, as many do. What npm has fetched for the checkout is in its cache.
-  const { stderr } = await run('npm', ['install', '--prefer-offline', '--ignore-scripts', join(folder, archive!)], { cwd: folder });
+  const flags = ['--prefer-offline', '--ignore-scripts', '--no-audit', '--no-fund'];
+  const { stderr } = await run('npm', ['install', ...flags, join(folder, archive!)], { cwd: folder });
   // No package wants another Node than Starling does.
   expect(stderr).not.toContain('EBADENGINE');
 
@@ -29,6 +30,13 @@ test('packed and installed elsewhere, it starts, takes a post, and runs inside a
   const named = (await readFile(join(installed, 'README.md'), 'utf8')).match(/examples\/\S+/g) ?? [];
   expect(named).toContain('examples/follows.csv');
   for (const file of named) await access(join(installed, file));
+  const licenses = (await readFile(join(installed, 'dist', 'licenses.md'), 'utf8')).split('\n## ');
+  for (const bundled of ['fastify', 'graphiql', 'react'])
+    expect(
+      licenses.find((section) => section.startsWith(`${bundled} `)),
+      bundled,
+    ).toContain('Permission is hereby granted');
+  expect(await readFile(join(installed, 'dist', 'web', 'licenses.md'), 'utf8')).toContain('## preact ');
 
   const node = await startStarling({ dataDirectory: join(folder, 'data'), program: join(installed, 'bin', 'starling.js') });
   const { token } = await register(node.url, 'ada');

@@ -2,6 +2,7 @@ import { cp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { connect } from 'nats';
 import { expect, onTestFinished, test } from 'vitest';
+import { freshData } from '../support/fresh-data.ts';
 import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import type { NatsServer } from '../support/nats-server.ts';
@@ -23,7 +24,7 @@ async function endOf({ url }: NatsServer): Promise<number> {
 test('while a log lacks its end, commands are refused and the gateway is not ready', { timeout: 120_000 }, async () => {
   const nats = await startNatsServer({ jetStream: true });
   onTestFinished(() => nats.remove());
-  const dataDirectory = await tempDir('end');
+  const dataDirectory = await freshData('end');
   const node = await startStarling({ dataDirectory, env: { NATS_URL: nats.url, STARLING_LOG: 'jetstream' } });
   onTestFinished(async () => {
     await node.stop();
@@ -38,8 +39,11 @@ test('while a log lacks its end, commands are refused and the gateway is not rea
     await cp(join(disks, name), nats.store, { recursive: true });
     await nats.restart();
   };
+  const copies = async () => (await (await fetch(`${node.url}/metrics`)).text()).match(/^starling_log_copies.*/gm);
 
+  expect(await copies()).toEqual(['starling_log_copies 1', 'starling_log_copies_answering 1']);
   await nats.stop();
+  expect(await copies()).toEqual(['starling_log_copies 1', 'starling_log_copies_answering 0']);
   await save('older');
   await nats.restart();
   await eventually(async () => (await write()) === undefined, 'posts are taken', 30_000);

@@ -1,10 +1,10 @@
 import { crc32 } from 'node:zlib';
 import { connect } from 'nats';
 import { expect, onTestFinished, test } from 'vitest';
+import { freshData } from '../support/fresh-data.ts';
 import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
-import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
 /** A commit as a later version might write it, behind everybody's back. */
@@ -26,7 +26,7 @@ test(
     const nats = await startNatsServer({ jetStream: true });
     onTestFinished(() => nats.remove());
     const env = { NATS_URL: nats.url, STARLING_LOG: 'jetstream', STARLING_SPACE: 'starling' };
-    const data = await tempDir('unknown');
+    const data = await freshData('unknown');
     onTestFinished(() => endOrphans(data));
     const start = async () => {
       const node = await startStarling({ dataDirectory: data, env });

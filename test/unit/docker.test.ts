@@ -238,3 +238,8 @@ it('has a balancer that finds all gateways and waits at least as long as they wo
   expect(seconds('http-keep-alive') * 1_000).toBeLessThan(limits.keepAliveTimeoutMs);
   expect(balancer).toMatch(/server-template gateway- 16 gateway:8080 check /);
 });
+
+it('lets Caddy close an idle connection before Starling does', () => {
+  const seconds = Number(/^\s*keepalive (\d+)s$/m.exec(text('../deploy/Caddyfile'))?.[1]);
+  expect(seconds * 1_000).toBeLessThan(limits.keepAliveTimeoutMs);
+});
