@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { parsePosition } from '../../src/events/position.ts';
-import { freshData } from '../support/fresh-data.ts';
-import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
+import { livedInData } from '../support/lived-in/lived-in-data.ts';
+import { tokenOf } from '../support/lived-in/log-in.ts';
 import { subscribeLive } from '../support/live-entries.ts';
 import { isRunning, postgresPidOf } from '../support/postgres-of.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
@@ -113,17 +113,17 @@ test(
   'PostgreSQL killed while nothing else happens: what it had not written is projected again, before anybody is told that it is there',
   { timeout: 60_000 },
   async () => {
-    const data = await freshData('crash');
+    const data = await livedInData('crash');
     const node = await startNode(data);
-    const ada = createStubbornClient({ handle: 'ada', url: () => node.url });
-    await ada.command('register', { handle: 'ada', password: 'correct horse battery' });
+    const alma = createStubbornClient({ handle: 'alma', url: () => node.url });
+    await alma.command('register', { handle: 'alma', password: 'correct horse battery' });
     for (let death = 1; death <= 2; death += 1) {
-      const done = await ada.command('createPost', { text: `post ${death}` });
+      const done = await alma.command('createPost', { text: `post ${death}` });
       if (typeof done === 'string') throw new Error(done);
       const pid = (await postgresPidOf(data))!;
       process.kill(pid, 'SIGKILL');
       await eventually(async () => (await postgresPidOf(data)) !== pid, 'it is started again', 30_000);
-      const query = 'query ($atLeast: Position) { user(handle: "ada", atLeast: $atLeast) { postCount } }';
+      const query = 'query ($atLeast: Position) { user(handle: "alma", atLeast: $atLeast) { postCount } }';
       const answer = await eventually(
         async () => {
           const { data: shown, errors } = await gqlAnswer(node.url, query, { atLeast: done.position });
@@ -139,10 +139,10 @@ test(
 );
 
 test('SIGTERM under load: what was acknowledged is in the log, and PostgreSQL stops with it', { timeout: 60_000 }, async () => {
-  const data = await freshData('term');
+  const data = await livedInData('term');
   const node = await startNode(data);
   const postgres = (await postgresPidOf(data))!;
-  const { token } = await register(node.url, 'ada');
+  const token = await tokenOf(node.url, 'ada');
   const acknowledged: string[] = [];
   const refusals = new Set<string>();
   const query = 'mutation ($text: String!) { createPost(input: { text: $text }) { post { id } position userErrors { code } } }';
@@ -173,9 +173,9 @@ test(
   'a thousand subscribers that come back after a restart are pushed what they missed, and the log is not read for them',
   { timeout: 120_000 },
   async () => {
-    const data = await freshData('back');
+    const data = await livedInData('back');
     const first = await startNode(data);
-    const { token } = await register(first.url, 'ada');
+    const token = await tokenOf(first.url, 'ada');
     const post = async (url: string, text: string) =>
       (await gql(url, 'mutation ($text: String!) { createPost(input: { text: $text }) { post { id } position } }', { text }, token))
         .createPost;
@@ -218,7 +218,7 @@ test.skipIf(!canMount())(
     const disk = await mountDisk('size=160m');
     const data = join(disk, 'data');
     const node = await startNode(data);
-    const { token } = await register(node.url, 'ada');
+    const { token } = await register(node.url, 'alma');
     const acknowledged: string[] = [];
     // As many bytes as a post may have: each letter carries marks.
     const heavy = (number: number) => `${number} ${'e\u0301\u0302\u0303\u0304\u0306'.repeat(480)}`;
@@ -296,8 +296,8 @@ test.skipIf(!canMount())(
     const disk = await mountDisk('size=200m');
     const resize = (size: string) => execFileSync('mount', ['-o', `remount,size=${size}`, disk]);
     const incoming = () => readdir(join(disk, 'incoming'));
-    const node = await startNode(await freshData('full'), { STARLING_MEDIA: disk });
-    const { token } = await register(node.url, 'ada');
+    const node = await startNode(await livedInData('full'), { STARLING_MEDIA: disk });
+    const token = await tokenOf(node.url, 'ada');
     expect((await upload(node.url, token)).status).toBe(503);
     await eventually(() => node.output().includes('the disk of the pictures is nearly full'), 'the log says why');
 

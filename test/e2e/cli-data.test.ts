@@ -5,10 +5,9 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { silentLogger } from '../../src/logger.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { seededRandom } from '../../src/random.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
-import { livedInData, makeLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { password } from '../support/lived-in/people.ts';
 import { gql, gqlAnswer } from '../support/graphql-client.ts';
+import { livedInData, makeLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { endOrphans, launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
@@ -46,7 +45,7 @@ async function makeSources(users: number, posts: number): Promise<Sources> {
   await writeFile(follows, gzipSync(`follower\tfollowee\n${[...pairs].join('\n')}\n`));
   const path = join(folder, 'posts.txt');
   await writeFile(path, Array.from({ length: posts }, (_, index) => `post ${index % (posts - 10)} 🐦\n`).join(''));
-  return { folder, dataDirectory: await makeFreshData(join(folder, 'data')), follows, posts: path };
+  return { folder, dataDirectory: await makeLivedInData(join(folder, 'data')), follows, posts: path };
 }
 
 const importArguments = ({ dataDirectory, follows, posts }: Sources) => [

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { freshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
+import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import type { StarlingOptions, StarlingProcess } from '../support/starling-process.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import { makeTempDir, tempDir } from '../support/temp-dir.ts';
@@ -137,8 +138,9 @@ describe('a running Starling', () => {
   });
 
   test('starts at once after kill -9, with the lock, the socket and the PostgreSQL that were left behind', async () => {
-    const dataDirectory = await freshData('cli');
-    const node = await start({ dataDirectory, args: ['--demo'] });
+    const dataDirectory = await livedInData('cli');
+    const node = await start({ dataDirectory });
+    await register(node.url, 'alma');
     const before = await gql(node.url, count);
     await node.kill();
     const left = (await readdir(dataDirectory)).filter((name) => name.startsWith('lock.') || name === 'control.sock');

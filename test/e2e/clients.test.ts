@@ -4,8 +4,8 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { readSchemaText } from '../../src/network/schema.ts';
 import { endWithRunner } from '../support/end-with-runner.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
 import { gql } from '../support/graphql-client.ts';
+import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { readPage } from '../support/page-links.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
@@ -19,7 +19,7 @@ let directory: TempDir;
 let starling: StarlingProcess;
 beforeAll(async () => {
   directory = await makeTempDir('clients');
-  starling = await startStarling({ dataDirectory: await makeFreshData(join(directory.path, 'data')) });
+  starling = await startStarling({ dataDirectory: await makeLivedInData(join(directory.path, 'data')) });
 });
 afterAll(async () => {
   await starling?.stop();

@@ -2,8 +2,9 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { findBrowser, startBrowser } from '../support/browser.ts';
 import type { Browser, BrowserPage } from '../support/browser.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
-import { gql, register } from '../support/graphql-client.ts';
+import { gql } from '../support/graphql-client.ts';
+import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { tokenOf } from '../support/lived-in/log-in.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { endOrphans, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
@@ -23,9 +24,9 @@ beforeAll(async () => {
   if (chromium === undefined) return;
   directory = await makeTempDir('graphiql');
   proxy = await startPathProxy('/starling');
-  starling = await startStarling({ dataDirectory: await makeFreshData(join(directory.path, 'data')), args: ['--public-url', proxy.url] });
+  starling = await startStarling({ dataDirectory: await makeLivedInData(join(directory.path, 'data')), args: ['--public-url', proxy.url] });
   proxy.forwardTo(starling.url);
-  ({ token } = await register(starling.url, 'ada'));
+  token = await tokenOf(starling.url, 'ada');
 });
 afterEach(() => browser?.close());
 afterAll(async () => {
@@ -83,9 +84,11 @@ test('the page in a browser loads from the gateway alone, queries, and is pushed
   const user = userOf(page);
   await user.open(`${starling.url}/graphiql`);
   await user.write('{ publicTimeline(first: 1) { edges { node { text author { handle } } } } }');
+  // Each press empties the pane, so the look comes first.
   const isAnswered = async () => {
-    await user.press();
-    return (await user.shown()).includes('Hello from before');
+    const isShown = (await user.shown()).includes('Hello from before');
+    if (!isShown) await user.press();
+    return isShown;
   };
   await eventually(isAnswered, 'the answer is shown', 30_000, 200);
 

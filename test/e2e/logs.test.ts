@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { silentLogger } from '../../src/logger.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
-import { freshData } from '../support/fresh-data.ts';
 import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
+import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import { subscribeLive } from '../support/live-entries.ts';
 import { postgresPidOf } from '../support/postgres-of.ts';
 import { endOrphans, startStarling } from '../support/starling-process.ts';
@@ -14,7 +14,7 @@ const mark = 'zq7zq';
 const password = `${mark} password`;
 
 test('logs hold nothing personal: no handle, name, text, password, token, command id or address, whatever goes wrong', async () => {
-  const data = await freshData('logs');
+  const data = await livedInData('logs');
   const node = await startStarling({ dataDirectory: data, args: ['--log-level', 'debug'] });
   onTestFinished(async () => {
     await node.stop();

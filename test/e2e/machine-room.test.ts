@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findBrowser, startBrowser } from '../support/browser.ts';
 import type { Browser } from '../support/browser.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
 import { gql } from '../support/graphql-client.ts';
+import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { endOrphans, runScripted, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
@@ -22,9 +22,9 @@ let browser: Browser;
 beforeAll(async () => {
   if (chromium === undefined) return;
   directory = await makeTempDir('machine-room');
-  const dataDirectory = await makeFreshData(join(directory.path, 'data'));
+  const dataDirectory = await makeLivedInData(join(directory.path, 'data'));
   proxy = await startPathProxy('/sky');
-  starling = await startStarling({ dataDirectory, args: ['--operators', 'ada', '--name', 'actors-7', '--public-url', proxy.url] });
+  starling = await startStarling({ dataDirectory, args: ['--operators', 'chief', '--name', 'actors-7', '--public-url', proxy.url] });
   proxy.forwardTo(starling.url);
   browser = await startBrowser(chromium);
 });
@@ -44,10 +44,10 @@ test('below a path of a proxy, an operator sees nodes by name, shards in their c
   await page.open(`${proxy.url}/machine-room`);
   await eventually(async () => (await shown()).includes('Only operators see this'), 'strangers are told who may see it', 20_000);
 
-  expect(starling.output()).toContain('nobody has that handle: npx starling user create ada');
+  expect(starling.output()).toContain('nobody has that handle: npx starling user create chief');
   const data = join(directory.path, 'data');
-  expect(await runScripted(['user', 'create', 'ada', '--data', data], 'correct horse\n')).toMatchObject({ exitCode: 0 });
-  const login = 'mutation { login(input: { handle: "ada", password: "correct horse" }) { token } }';
+  expect(await runScripted(['user', 'create', 'chief', '--data', data], 'correct horse\n')).toMatchObject({ exitCode: 0 });
+  const login = 'mutation { login(input: { handle: "chief", password: "correct horse" }) { token } }';
   const { token } = (await gql(starling.url, login)).login;
   await page.evaluate(`localStorage.setItem('starling:/sky/:token', ${JSON.stringify(JSON.stringify(token))}); location.reload()`);
   await eventually(async () => /actors-7\s+pid \d+/.test(await shown()), 'the node has its name', 20_000);

@@ -1,10 +1,9 @@
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { freePorts } from '../../src/cli/cluster/free-ports.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
-import { gql, register } from '../support/graphql-client.ts';
+import { gql } from '../support/graphql-client.ts';
+import { livedInData } from '../support/lived-in/lived-in-data.ts';
+import { tokenOf } from '../support/lived-in/log-in.ts';
 import { startStarling } from '../support/starling-process.ts';
-import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
 /** One for each stage of the way from a client to its followers. */
@@ -12,7 +11,7 @@ const stages = ['http_request', 'transport_request', 'actor_request', 'append', 
 
 test('metrics have a port of their own, all series from the start, and the time that each stage takes', async ({ onTestFinished }) => {
   const [port] = await freePorts(1);
-  const dataDirectory = await makeFreshData(join(await tempDir('metrics'), 'data'));
+  const dataDirectory = await livedInData('metrics');
   const node = await startStarling({ dataDirectory, args: ['--metrics-port', String(port)] });
   onTestFinished(async () => void (await node.stop()));
   const page = async (path: string) => (await fetch(`http://127.0.0.1:${port}${path}`)).text();
@@ -30,7 +29,7 @@ test('metrics have a port of their own, all series from the start, and the time 
   expect(JSON.parse(await page('/readyz'))).toMatchObject({ status: 'ready' });
   expect((await fetch(`http://127.0.0.1:${port}/graphql`)).status).toBe(404);
 
-  const { token } = await register(node.url, 'ada');
+  const token = await tokenOf(node.url, 'ada');
   await gql(node.url, 'mutation { createPost(input: { text: "measured" }) { post { id } } }', {}, token);
   expect(await valueOf('starling_commands_total{command="CreatePost",outcome="accepted"}')).toBe(1);
   for (const stage of stages) {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { limits } from '../../src/limits.ts';
-import { freshData } from '../support/fresh-data.ts';
 import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
+import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 
 test('an operator closes and opens registration, and lifts the locks on log-ins', async ({ onTestFinished }) => {
-  const data = await freshData('locks');
+  const data = await livedInData('locks');
   const { url, stop } = await startStarling({ dataDirectory: data });
   onTestFinished(async () => {
     await stop();
@@ -13,25 +13,25 @@ test('an operator closes and opens registration, and lifts the locks on log-ins'
   });
   const told = async (...command: string[]) => runStarling([...command, '--data', data]);
   const registering = 'mutation ($input: RegisterInput!) { register(input: $input) { token userErrors { code field } } }';
-  const ada = { handle: 'ada', password: 'correct horse', commandId: 'once' };
+  const alma = { handle: 'alma', password: 'correct horse', commandId: 'once' };
   const openAccount = async (input: object) => (await gql(url, registering, { input })).register;
 
-  expect((await openAccount(ada)).token).toMatch(/^st_/);
+  expect((await openAccount(alma)).token).toMatch(/^st_/);
   expect(await told('registration', 'close')).toEqual({ exitCode: 0, output: 'Registration is closed.\n' });
-  expect(await openAccount({ ...ada, handle: 'ben', commandId: 'other' })).toEqual({
+  expect(await openAccount({ ...alma, handle: 'bert', commandId: 'other' })).toEqual({
     token: null,
     userErrors: [{ code: 'registration-closed', field: null }],
   });
   expect(await gql(url, '{ registrationOpen }')).toEqual({ registrationOpen: false });
   // Its answer may have been lost.
-  expect((await openAccount(ada)).token).toMatch(/^st_/);
+  expect((await openAccount(alma)).token).toMatch(/^st_/);
   expect(await told('registration', 'open')).toEqual({ exitCode: 0, output: 'Registration is open.\n' });
   expect(await gql(url, '{ registrationOpen }')).toEqual({ registrationOpen: true });
-  await register(url, 'ben');
+  await register(url, 'bert');
   expect(await told('registration', 'maybe')).toMatchObject({ exitCode: 2 });
 
   const logIn = (password: string) =>
-    gqlAnswer(url, 'mutation ($input: LoginInput!) { login(input: $input) { token } }', { input: { handle: 'ada', password } });
+    gqlAnswer(url, 'mutation ($input: LoginInput!) { login(input: $input) { token } }', { input: { handle: 'alma', password } });
   for (let time = 0; time < limits.logInAttemptsPerHandleMax; time++) await logIn('wrong horse');
   expect((await logIn('correct horse')).errors).toMatchObject([{ extensions: { code: 'RATE_LIMITED' } }]);
   expect(await told('unlock')).toEqual({ exitCode: 0, output: 'Whoever was locked out can log in again.\n' });

@@ -2,8 +2,9 @@ import { readdir, readFile } from 'node:fs/promises';
 import { getPriority } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { freshData } from '../support/fresh-data.ts';
-import { gql, register } from '../support/graphql-client.ts';
+import { gql } from '../support/graphql-client.ts';
+import { livedInData } from '../support/lived-in/lived-in-data.ts';
+import { tokenOf } from '../support/lived-in/log-in.ts';
 import { download, formOf, postPictures, sample, upload } from '../support/pictures.ts';
 import { isRunning } from '../support/postgres-of.ts';
 import { s3Missing, startS3Server } from '../support/s3-server.ts';
@@ -40,20 +41,21 @@ async function postUntil(kill: () => Promise<void>, url: string, token: string):
 async function expectWhole(posts: readonly string[], url: string, token: string): Promise<void> {
   const fresh = await upload(url, token);
   await postPictures(url, token, [{ id: fresh.id }]);
+  const expected = { url: await download(fresh.url), previewUrl: await download(fresh.previewUrl) };
   for (const id of posts) {
     const { post } = await gql(url, `{ post(id: "${id}") { media { url previewUrl } } }`);
     for (const file of ['url', 'previewUrl'] as const) {
       const { status, bytes } = await download(post.media[0][file]);
-      expect([status, bytes.equals((await download(fresh[file])).bytes)]).toEqual([200, true]);
+      expect([status, bytes.equals(expected[file].bytes)]).toEqual([200, true]);
     }
   }
 }
 
 test('kill -9 of the decoder costs one upload, and of the node no picture of a post; a replay gives the same rows', async ({ skip }) => {
   skip(process.platform !== 'linux', 'it finds the decoder in /proc');
-  const data = await freshData('pictures');
+  const data = await livedInData('pictures');
   const node = await start(data);
-  const { token } = await register(node.url, 'ada');
+  const token = await tokenOf(node.url, 'ada');
   const face = await upload(node.url, token, formOf(sample('photo.avif'), { purpose: 'avatar' }));
   for (const avatar of [face.id, null, face.id, face.id])
     await gql(node.url, 'mutation ($avatar: ID) { updateProfile(input: { avatar: $avatar }) { user { id } } }', { avatar }, token);
@@ -84,9 +86,9 @@ test('kill -9 of the S3 server loses no picture of a post, and text goes on mean
   skip(s3Missing !== undefined, s3Missing);
   const server = await startS3Server();
   onTestFinished(() => server.remove());
-  const node = await start(await freshData('s3'), { STARLING_MEDIA: await server.createBucket() });
+  const node = await start(await livedInData('s3'), { STARLING_MEDIA: await server.createBucket() });
   const { url } = node;
-  const { token } = await register(url, 'ada');
+  const token = await tokenOf(url, 'ada');
   const early = await upload(url, token);
   const posts = await postUntil(server.kill, url, token);
 
@@ -102,7 +104,7 @@ test('kill -9 of the S3 server loses no picture of a post, and text goes on mean
 });
 
 test('links name the address for pictures, and the pages may load from there', async () => {
-  const { url } = await start(await freshData('links'), { STARLING_MEDIA_URL: 'https://pictures.example' });
-  expect((await upload(url, (await register(url, 'ada')).token)).url).toMatch(/^https:\/\/pictures\.example\/media\//);
+  const { url } = await start(await livedInData('links'), { STARLING_MEDIA_URL: 'https://pictures.example' });
+  expect((await upload(url, await tokenOf(url, 'ada'))).url).toMatch(/^https:\/\/pictures\.example\/media\//);
   expect((await download(url)).headers['content-security-policy']).toContain("img-src 'self' blob: data: https://pictures.example;");
 });

@@ -2,8 +2,9 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { buildClientSchema, buildSchema, findBreakingChanges, getIntrospectionQuery } from 'graphql';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { makeFreshData } from '../support/fresh-data.ts';
-import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
+import { gql, gqlAnswer } from '../support/graphql-client.ts';
+import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { tokenOf } from '../support/lived-in/log-in.ts';
 import { runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
@@ -32,8 +33,8 @@ let node: StarlingProcess;
 let token: string;
 beforeAll(async () => {
   folder = await makeTempDir('contract');
-  node = await startStarling({ dataDirectory: await makeFreshData(join(folder.path, 'data')) });
-  ({ token } = await register(node.url, 'ada'));
+  node = await startStarling({ dataDirectory: await makeLivedInData(join(folder.path, 'data')) });
+  token = await tokenOf(node.url, 'ada');
 });
 afterAll(async () => {
   await node?.stop();

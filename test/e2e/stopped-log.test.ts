@@ -1,20 +1,19 @@
 import { execFileSync, spawn } from 'node:child_process';
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { endWithRunner } from '../support/end-with-runner.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
-import { gqlAnswer, register } from '../support/graphql-client.ts';
+import { gqlAnswer } from '../support/graphql-client.ts';
+import { livedInData } from '../support/lived-in/lived-in-data.ts';
+import { tokenOf } from '../support/lived-in/log-in.ts';
 import { startStarling } from '../support/starling-process.ts';
-import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 
 test.skipIf(!canTrace())(
   'a node whose disk fails during a sync ends with an error, and the next start goes on (needs strace that may attach)',
   async ({ onTestFinished }) => {
-    const dataDirectory = await makeFreshData(join(await tempDir('stopped'), 'data'));
+    const dataDirectory = await livedInData('stopped');
     const node = await startStarling({ dataDirectory });
     onTestFinished(() => node.kill());
-    const { token } = await register(node.url, 'ada');
+    const token = await tokenOf(node.url, 'ada');
 
     const strace = spawn('strace', ['-f', '-e', 'trace=fdatasync', '-e', 'inject=fdatasync:error=EIO', '-p', String(node.pid)], {
       stdio: ['ignore', 'ignore', 'pipe'],

@@ -2,9 +2,10 @@ import { execFileSync, spawn } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { makeFreshData } from '../support/fresh-data.ts';
 import { endWithRunner } from '../support/end-with-runner.ts';
-import { gql, register } from '../support/graphql-client.ts';
+import { gql } from '../support/graphql-client.ts';
+import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { tokenOf } from '../support/lived-in/log-in.ts';
 import { startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
@@ -18,9 +19,9 @@ test.skipIf(!canTrace())(
   'the sync of a post returns before its reply is written (needs strace that may attach)',
   async ({ onTestFinished }) => {
     const folder = await tempDir('sync');
-    const node = await startStarling({ dataDirectory: await makeFreshData(join(folder, 'data')) });
+    const node = await startStarling({ dataDirectory: await makeLivedInData(join(folder, 'data')) });
     onTestFinished(async () => void (await node.stop()));
-    const { token } = await register(node.url, 'ada');
+    const token = await tokenOf(node.url, 'ada');
 
     const trace = join(folder, 'trace.txt');
     const calls = 'write,writev,sendto,sendmsg,pwrite64,pwritev,fsync,fdatasync';

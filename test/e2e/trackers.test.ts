@@ -5,8 +5,9 @@ import { createClient } from 'graphql-ws';
 import { WebSocket } from 'ws';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { publicPosts } from '../../src/cli/track/public-posts.ts';
-import { makeFreshData } from '../support/fresh-data.ts';
 import { gql } from '../support/graphql-client.ts';
+import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { tokenOf } from '../support/lived-in/log-in.ts';
 import { endOrphans, launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
@@ -19,7 +20,7 @@ let env: Record<string, string>;
 let dataDirectory: string;
 beforeAll(async () => {
   directory = await makeTempDir('trackers');
-  dataDirectory = await makeFreshData(join(directory.path, 'data'));
+  dataDirectory = await makeLivedInData(join(directory.path, 'data'));
   await writeFile(join(directory.path, 'outside.ndjson'), '');
   env = { STARLING_SOURCES: `log=${join(directory.path, 'outside.ndjson')}` };
   starling = await startStarling({ dataDirectory, env });
@@ -34,13 +35,8 @@ const launch = 'mutation ($input: LaunchTrackerInput!) { launchTracker(input: $i
 const post = (token: string, text: string) =>
   gql(starling.url, 'mutation ($text: String!) { createPost(input: { text: $text }) { position } }', { text }, token);
 
-async function signUp(handle: string): Promise<string> {
-  const input = { handle, password: 'correct horse' };
-  return (await gql(starling.url, 'mutation ($input: RegisterInput!) { register(input: $input) { token } }', { input })).register.token;
-}
-
 test('a tracker misses and doubles nothing when the system dies, and pushes what it keeps', async () => {
-  const token = await signUp('ada');
+  const token = await tokenOf(starling.url, 'ada');
   const { launchTracker } = await gql(starling.url, launch, { input: { track: ['moth'] } }, token);
   const { id } = launchTracker.tracker;
   const own = await gql(starling.url, launch, { input: { track: ['moth'], source: 'NDJSON_FILE', endpoint: 'log' } }, token);
@@ -78,7 +74,7 @@ test('a tracker misses and doubles nothing when the system dies, and pushes what
   const summary = await fetch(`${starling.url}/rest/statistics`, { headers: { authorization: `Bearer ${token}` } });
   expect(await summary.json()).toMatchObject({ amount: 31, elapsed_time: expect.any(Number) });
 
-  const goes = await signUp('goes');
+  const goes = await tokenOf(starling.url, 'jack');
   await gql(starling.url, launch, { input: { track: ['sesame'] } }, goes);
   const { deleteAccount } = await gql(
     starling.url,
@@ -86,7 +82,7 @@ test('a tracker misses and doubles nothing when the system dies, and pushes what
     {},
     goes,
   );
-  await gql(starling.url, 'query ($p: Position) { user(handle: "goes", atLeast: $p) { id } }', { p: deleteAccount.position });
+  await gql(starling.url, 'query ($p: Position) { user(handle: "jack", atLeast: $p) { id } }', { p: deleteAccount.position });
 
   const backup = join(directory.path, 'backup.tar.gz');
   await runStarling(['registration', 'close', '--data', dataDirectory]);
@@ -96,6 +92,7 @@ test('a tracker misses and doubles nothing when the system dies, and pushes what
   const restored = join(directory.path, 'restored');
   expect(await runStarling(['restore', backup, '--data', restored])).toMatchObject({ exitCode: 0 });
   const other = await startStarling({ dataDirectory: restored, env });
+  await eventually(async () => (await fetch(`${other.url}/readyz`)).ok, 'the read models are rebuilt', 30_000);
   const later = () => gql(other.url, read, { id }, token);
   await gql(other.url, 'mutation { createPost(input: { text: "moth 30" }) { position } }', {}, token);
   await eventually(async () => (await later()).tracker.amount === 31, 'the tracker goes on after a restore');
@@ -106,17 +103,17 @@ test('a tracker misses and doubles nothing when the system dies, and pushes what
 });
 
 test('the terminal shows what comes, and writes it as a table that calculates nothing', async () => {
-  const token = await signUp('eve');
+  const token = await tokenOf(starling.url, 'iris');
   const out = join(directory.path, 'kept.csv');
   const { child, output, ended } = launchStarling(['track', 'sum, moth', '--url', starling.url, '--out', out]);
   // It follows from now on: what it shows first tells that it listens.
-  await eventually(async () => (await post(token, 'is a moth there?'), output().includes('eve: is a moth there?')), 'it listens', 30_000);
+  await eventually(async () => (await post(token, 'is a moth there?'), output().includes('iris: is a moth there?')), 'it listens', 30_000);
   await post(token, '=SUM(A1) \u202e"quoted"');
   await eventually(() => output().includes('=SUM(A1)'), 'it shows the formula');
   expect(output()).not.toContain('\u202e');
   child.kill('SIGINT');
   expect(await ended).toBe(0);
-  expect(await readFile(out, 'utf8')).toMatch(/^\uFEFF"time","author","text","id"\r\n[\s\S]*,"eve","'=SUM\(A1\) \u202e""quoted""",/);
+  expect(await readFile(out, 'utf8')).toMatch(/^\uFEFF"time","author","text","id"\r\n[\s\S]*,"iris","'=SUM\(A1\) \u202e""quoted""",/);
 
   // What an error quotes may come from others too.
   const { output: refusal, exitCode } = await runStarling(['track', 'moth', '--url', starling.url, '--out', '/nowhere/\u202e.csv']);
