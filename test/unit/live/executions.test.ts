@@ -152,6 +152,7 @@ test('every field that depends on the viewer says so, in its name or by a direct
     'User.followers',
     'User.following',
     'User.followsViewer',
+    'User.pinnedPosts',
     'User.posts',
     'User.viewerBlocks',
     'User.viewerFollows',
