@@ -55,13 +55,19 @@ function startLoad(schema: SchemaName, tables: readonly Table[], leaveOut: reado
 
 function createFold(tables: readonly Table[]) {
   const folds = tables.map((table) => ({ table, rows: createRowFold(table) }));
+  // Most tables hear of few events: so another table costs the others nothing.
+  const hearing = new Map<string, RowFold[]>();
+  for (const { table, rows } of folds) {
+    for (const type of Object.keys({ ...table.addedBy, ...table.removedBy, ...table.changedBy }))
+      hearing.set(type, [...(hearing.get(type) ?? []), rows]);
+  }
   return {
     add({ commit, stream, time, events }: RecordedCommit): void {
       const user = userOfStream(stream);
       if (user === undefined) return;
       for (const [index, event] of events.entries()) {
         const about = { user, time, place: placeOfEvent(commit, index) };
-        for (const { rows } of folds) rows.add(event, about);
+        for (const rows of hearing.get(event.type) ?? []) rows.add(event, about);
       }
     },
     take: (statementsOf: (table: Table, changes: RowChanges) => Statement[]): Statement[] =>
