@@ -9,8 +9,17 @@ import { deciderOf } from '../actors/decider.ts';
 import type { PostId } from './posts/events.ts';
 import { pins } from './pins/commands.ts';
 
-/** What users can do. Snapshots keep sets in this order, so a new concern goes to the end. */
-const concerns = [account, follows, posts, blocks, reactions, reports, pins] as const;
+/** What users can do. */
+const concerns = [
+  // Snapshots keep sets in this order, so a new concern goes to the end.
+  account,
+  follows,
+  posts,
+  blocks,
+  reactions,
+  reports,
+  pins,
+] as const;
 type Concern = (typeof concerns)[number];
 
 /** What a user's decisions depend on, and nothing else: no name, no text, no password hash. */

@@ -10,7 +10,15 @@ import { pinEvents } from './pins/events.ts';
 
 // WHAT HAPPENED: every event that a log can hold. A new event is one entry in `events.ts` of its subject.
 
-const userEvents = { ...accountEvents, ...followEvents, ...blockEvents, ...postEvents, ...reactionEvents, ...reportEvents, ...pinEvents };
+const userEvents = {
+  ...accountEvents,
+  ...followEvents,
+  ...blockEvents,
+  ...postEvents,
+  ...reactionEvents,
+  ...reportEvents,
+  ...pinEvents,
+};
 
 export const eventTypes: EventTypes = { ...userEvents, ...machineEvents };
 

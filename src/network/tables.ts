@@ -60,4 +60,9 @@ export const projections: NonEmpty<Projection> = [networkProjection, statisticsP
 export const projectionNames = projections.map(({ name }) => name);
 
 /** What is kept beside the sessions, and not built from the log. */
-export const keptTables = [readMarksTable, trackerTables, uploadsTable];
+export const keptTables = [
+  // A backup has those that `saved-tables.ts` names.
+  readMarksTable,
+  trackerTables,
+  uploadsTable,
+];

@@ -45,6 +45,7 @@ export const leaves = [
   'rarely',
   'registered',
   'semaphore',
+  'texts',
   'under-way',
   'version',
   'visible-text',
@@ -84,14 +85,14 @@ const layering: Rule = {
 };
 
 const sharedWithPages: Rule = {
-  name: 'pages load words alone of the server',
+  name: 'pages load words and texts alone of the server',
   cure: 'keep src/words free of imports, and hand the pages anything else through the API',
   bad: { path: 'src/words/x.ts', text: "import { limits } from '../limits.ts';" },
   find: (file) =>
     imports(file)
       .filter(({ specifier }) =>
         file.path.startsWith('web/')
-          ? /\/src\/(?!words\/)/.test(specifier)
+          ? /\/src\/(?!words\/|texts\/)/.test(specifier)
           : file.path.startsWith('src/words/') && !specifier.startsWith('./'),
       )
       .map(({ specifier, line }) => ({ line, what: `imports ${specifier}` })),
@@ -115,7 +116,7 @@ const homes: Readonly<Record<string, RegExp>> = {
   'graphql-jit': /^src\/gateway\/graphql\/compiled-operations\.ts$/,
   'graphql-ws': /^src\/(?:gateway\/websocket\/protocol|cli\/load\/subscription|cli\/track\/public-posts)\.ts$/,
   ws: /^src\/(?:gateway\/websocket\/websocket|cli\/load\/subscription|cli\/track\/public-posts|network\/trackers\/sources\/web-socket)\.ts$/,
-  fastify: /^src\/(?:gateway\/http|network\/(?:media|site|rest))\/[\w-]+\.ts$/,
+  fastify: /^src\/(?:gateway\/http|network\/(?:media|site|rest))\/[\w-]+\.ts$|^src\/network\/[\w-]+\/routes\.ts$/,
   '@fastify/proxy-addr': /^src\/gateway\/http\/asker\.ts$/,
   '@fastify/static': /^src\/network\/site\/routes\.ts$/,
   '@fastify/busboy': /^src\/media\/receive\.ts$/,
@@ -129,6 +130,11 @@ const homes: Readonly<Record<string, RegExp>> = {
   esbuild: /^src\/cli\/load\/load-scenario\.ts$/,
   '@streamparser/json': /^src\/cli\/import\/text\/records\.ts$/,
   papaparse: /^src\/cli\/import\/text\/rows\.ts$/,
+  nodemailer: /^src\/network\/mail\/smtp\.ts$/,
+  '@simplewebauthn/server': /^src\/network\/passkeys\/webauthn\.ts$/,
+  'openid-client': /^src\/network\/identities\/provider\.ts$/,
+  'web-push': /^src\/network\/web-push\/send\.ts$/,
+  yazl: /^src\/network\/export\/zip\.ts$/,
   tar: /^src\/cli\/backup\/archive\.ts$/,
   pino: /^src\/logger\.ts$/,
   'prom-client': /^src\/metrics\.ts$/,

@@ -1,0 +1,36 @@
+import { aboutTexts } from './catalogue/about.ts';
+import { commonTexts } from './catalogue/common.ts';
+import { exportTexts } from './catalogue/export.ts';
+import { joiningTexts } from './catalogue/joining.ts';
+import { keysTexts } from './catalogue/keys.ts';
+import { mailTexts } from './catalogue/mail.ts';
+import { moderationTexts } from './catalogue/moderation.ts';
+import { peaceTexts } from './catalogue/peace.ts';
+import { phoneTexts } from './catalogue/phone.ts';
+import { threadsTexts } from './catalogue/threads.ts';
+import { writingTexts } from './catalogue/writing.ts';
+import { fill } from './text.ts';
+import type { Language, Texts, ValuesOf } from './text.ts';
+
+/** All that pages, mails and pushes say, by subject. The translations were made by a model. */
+export const catalogue = {
+  ...aboutTexts,
+  ...commonTexts,
+  ...exportTexts,
+  ...joiningTexts,
+  ...keysTexts,
+  ...mailTexts,
+  ...moderationTexts,
+  ...peaceTexts,
+  ...phoneTexts,
+  ...threadsTexts,
+  ...writingTexts,
+};
+
+export type Text = keyof typeof catalogue;
+
+/** `t` for what the server writes. Pages load one language alone. */
+export function translatorOf(language: Language) {
+  return <Key extends Text>(text: Key, ...[values]: ValuesOf<Key>): string =>
+    fill<string>(language, text, language === 'en' ? undefined : (catalogue as Texts)[text]![language], values).join('');
+}

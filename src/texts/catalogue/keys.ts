@@ -1,0 +1,3 @@
+import type { Texts } from '../text.ts';
+
+export const keysTexts = {} satisfies Texts;

@@ -1,0 +1,32 @@
+/** Each as its speakers call it. */
+export const languageNames = { en: 'English', de: 'Deutsch', es: 'Español', fr: 'Français', ja: '日本語', ar: 'العربية' } as const;
+export type Language = keyof typeof languageNames;
+
+/** A sentence, or its forms by `{count}`. */
+export type Translation = string | ({ readonly other: string } & Readonly<Partial<Record<Intl.LDMLPluralRule, string>>>);
+
+/** By the English text, which stays in the code. `{name}` is a hole, and `|` parts the singular from the plural. */
+export type Texts = Readonly<Record<string, Readonly<Record<Exclude<Language, 'en'>, Translation>>>>;
+
+type Holes<Text> = Text extends `${string}{${infer Name}}${infer Rest}` ? Name | Holes<Rest> : never;
+
+/** The further arguments that a text needs: none, or a value for each hole. */
+export type ValuesOf<Text, Value = string | number> = [Holes<Text>] extends [never]
+  ? []
+  : [values: { readonly [Name in Holes<Text>]: Name extends 'count' ? number : Value }];
+
+/** The pieces of a text, with values in its holes. What a value says is never taken for a hole. */
+export function fill<Value>(
+  language: Language,
+  english: string,
+  translation: Translation | undefined,
+  values: Readonly<Record<string, Value | number>> = {},
+): (string | Value)[] {
+  const [one = '', other] = english.split('|');
+  const forms: Translation = translation ?? (other === undefined ? one : { one, other });
+  const form = typeof forms === 'string' ? forms : (forms[new Intl.PluralRules(language).select(Number(values['count']))] ?? forms.other);
+  return form.split(/\{(\w+)\}/).map((piece, index) => {
+    const value = index % 2 === 0 ? piece : (values[piece] ?? '');
+    return typeof value === 'number' ? value.toLocaleString(language) : value;
+  });
+}
