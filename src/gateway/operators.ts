@@ -10,6 +10,11 @@ export class Operators {
     this.#named = handles === 'everybody' ? handles : new Set(handles.map((handle) => userIdOf(handle, namespace)));
   }
 
+  /** Only these have power over others: `*` opens nothing but the view of the system. */
+  get named(): readonly UserId[] {
+    return this.#named === 'everybody' ? [] : [...this.#named];
+  }
+
   has(viewerId: UserId | null): boolean {
     return this.#named === 'everybody' || (viewerId !== null && this.#named.has(viewerId));
   }

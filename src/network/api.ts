@@ -6,6 +6,7 @@ import { node, typeOfNode } from './node-api.ts';
 import { posts } from './posts/api.ts';
 import { notifications } from './notifications/api.ts';
 import { reactions } from './reactions/api.ts';
+import { moderation } from './moderation/api.ts';
 import { reports } from './reports/api.ts';
 import { search, typeOfFound } from './search/api.ts';
 import { sessions } from './accounts/sessions-api.ts';
@@ -27,6 +28,7 @@ const resolvers: readonly Resolvers[] = [
   follows,
   machineRoom,
   media,
+  moderation,
   node,
   notifications,
   pins,

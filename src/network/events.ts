@@ -3,6 +3,7 @@ import { blockEvents } from './blocks/events.ts';
 import { followEvents } from './follows/events.ts';
 import { postEvents } from './posts/events.ts';
 import { reactionEvents } from './reactions/events.ts';
+import { moderationEvents } from './moderation/events.ts';
 import { reportEvents } from './reports/events.ts';
 import { machineEvents } from '../events/event-types.ts';
 import type { EventOf, EventTypes } from '../events/event-types.ts';
@@ -17,6 +18,7 @@ const userEvents = {
   ...postEvents,
   ...reactionEvents,
   ...reportEvents,
+  ...moderationEvents,
   ...pinEvents,
 };
 

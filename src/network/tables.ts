@@ -8,6 +8,7 @@ import { follows } from './follows/table.ts';
 import { notifications } from './notifications/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
 import { replies } from './threads/table.ts';
+import { moderationTables } from './moderation/tables.ts';
 import { reports } from './reports/table.ts';
 import { postWords, userWords } from './search/tables.ts';
 import { users } from './accounts/table.ts';
@@ -37,6 +38,7 @@ const tables = [
   pins,
   notifications,
   reports,
+  ...moderationTables,
   entries,
   endedRelations,
   accountChanges,

@@ -7,6 +7,7 @@ import { eventTypes } from '../../../src/network/events.ts';
 import type { DomainEvent, EventType } from '../../../src/events/event-types.ts';
 import type { CommandId, Handle, RunId, StreamName, UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/posts/events.ts';
+import type { DecisionId } from '../../../src/network/moderation/events.ts';
 import type { ReportId } from '../../../src/network/reports/events.ts';
 import { limits } from '../../../src/limits.ts';
 
@@ -16,6 +17,7 @@ const postId = '019a8c5e-7b1a-7c3d-8e4f-0123456789ab' as PostId;
 const parentId = '019a8c5e-0000-7000-8000-00000000abcd' as PostId;
 const runId = '019a8c5e-1111-7111-8111-111111111111' as RunId;
 const reportId = '019a8c5e-2222-7222-8222-222222222222' as ReportId;
+const decisionId = '019a8c5e-3333-7333-8333-333333333333' as DecisionId;
 const stream = `user-${userId}` as StreamName;
 const time = 1_763_700_000_123;
 
@@ -28,6 +30,8 @@ const recordedOf = (event: DomainEvent, rest: Partial<RecordedCommit> = {}): Rec
   events: [event],
   ...rest,
 });
+
+const written = (json: string, event: DomainEvent) => [`[1,"${stream}",3,8,${time},null,[${json}]]`, recordedOf(event)] as const;
 
 // What version 1 wrote, byte for byte. These lines are never changed: logs that hold such bytes are out there. A new schema version adds its own.
 const version1: Record<
@@ -102,6 +106,32 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ReportMade",1,"019a8c5e-2222-7222-8222-222222222222","9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21","019a8c5e-7b1a-7c3d-8e4f-0123456789ab","spam"]]]`,
     recordedOf({ type: 'ReportMade', reportId, userId: otherId, postId, reason: 'spam' }),
   ],
+  ModerationDecided: written(`["ModerationDecided",1,"${decisionId}","${otherId}",null,["LIMIT"],"Be kind","No",5,["${reportId}"]]`, {
+    type: 'ModerationDecided',
+    decisionId,
+    by: otherId,
+    postId: null,
+    measures: ['LIMIT'],
+    rule: 'Be kind',
+    words: 'No',
+    until: 5,
+    reportIds: [reportId],
+  }),
+  MeasuresEnded: written(`["MeasuresEnded",1,"${decisionId}"]`, { type: 'MeasuresEnded', decisionId }),
+  AccountLimited: written('["AccountLimited",1]', { type: 'AccountLimited' }),
+  AccountUnlimited: written('["AccountUnlimited",1]', { type: 'AccountUnlimited' }),
+  NoteMade: written(`["NoteMade",1,"${otherId}","Hm"]`, { type: 'NoteMade', by: otherId, words: 'Hm' }),
+  AppealMade: written(`["AppealMade",1,"${decisionId}","Why"]`, { type: 'AppealMade', decisionId, words: 'Why' }),
+  AppealAnswered: written(`["AppealAnswered",1,"${decisionId}","${otherId}",true,"Yes"]`, {
+    type: 'AppealAnswered',
+    decisionId,
+    by: otherId,
+    granted: true,
+    words: 'Yes',
+  }),
+  RoleGiven: written(`["RoleGiven",1,"${otherId}"]`, { type: 'RoleGiven', by: otherId }),
+  RoleTaken: written(`["RoleTaken",1,"${otherId}"]`, { type: 'RoleTaken', by: otherId }),
+  ResetLinkGiven: written(`["ResetLinkGiven",1,"${otherId}"]`, { type: 'ResetLinkGiven', by: otherId }),
   ReportClosed: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ReportClosed",1,"019a8c5e-2222-7222-8222-222222222222"]]]`,
     recordedOf({ type: 'ReportClosed', reportId }),
@@ -297,6 +327,16 @@ describe('the codec', () => {
     expect(personal).toEqual({
       ProfileChanged: ['name', 'bio', 'avatar', 'header'],
       ReportMade: ['reason'],
+      ModerationDecided: ['words'],
+      MeasuresEnded: [],
+      AccountLimited: [],
+      AccountUnlimited: [],
+      NoteMade: ['words'],
+      AppealMade: ['words'],
+      AppealAnswered: ['words'],
+      RoleGiven: [],
+      RoleTaken: [],
+      ResetLinkGiven: [],
       ReportClosed: [],
       PasswordChanged: ['passwordHash'],
       SessionsEnded: [],
