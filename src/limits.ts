@@ -148,6 +148,16 @@ export const limits = {
   /** Passwords hashed at the same time by one gateway (each takes 19 MiB and a core), and how many may wait for that. */
   passwordHashesConcurrent: 2,
   passwordHashesWaitingMax: 128,
+  /** How long after a log-in or another proof a session may change the ways in, or delete the account. */
+  proofMs: 10 * 60_000,
+  /** Passkeys of one account. */
+  passkeysMax: 20,
+  /** How long a link that logs another device in is good. */
+  logInLinkMs: 5 * 60_000,
+  /** How long a log-in by passkey or provider may take. */
+  challengeMs: 15 * 60_000,
+  /** Such log-ins that one address has begun and not finished. Each view of the log-in page is one. */
+  challengesPerAddressMax: 2_000,
   /** A window of time, and failed log-ins in it from one address at one handle, at one handle, and from one address: it takes many to lock somebody out. */
   logInWindowMs: 15 * 60_000,
   logInAttemptsPerHandleMax: 10,

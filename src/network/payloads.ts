@@ -31,6 +31,7 @@ const userErrorMessages = {
   'handle-invalid': `A handle has 1 to ${limits.handleLengthMax} of the letters a to z, digits and underscores.`,
   'registration-closed': 'New accounts cannot be opened at the moment.',
   'password-too-short': `A password has at least ${limits.passwordLengthMin} characters.`,
+  'proof-needed': 'Confirm that it is you first, or log in again.',
   'wrong-credentials': 'Handle or password are wrong.',
   'media-not-found': 'You have no such picture, or it was not used for a day. Upload it again.',
   'track-invalid': `A tracker has 1 to ${keywordsMax} keywords, each with a letter or digit and at most ${keywordLengthMax} characters.`,

@@ -11,6 +11,7 @@ import { replies } from './threads/table.ts';
 import { moderationTables } from './moderation/tables.ts';
 import { reports } from './reports/table.ts';
 import { postWords, userWords } from './search/tables.ts';
+import { proofsOfSessions } from './accounts/proof.ts';
 import { users } from './accounts/table.ts';
 import type { Projection } from '../projections/projection.ts';
 import { live, tablesVersion } from './live-schema.ts';
@@ -64,6 +65,7 @@ export const projectionNames = projections.map(({ name }) => name);
 /** What is kept beside the sessions, and not built from the log. */
 export const keptTables = [
   // A backup has those that `saved-tables.ts` names.
+  proofsOfSessions,
   readMarksTable,
   trackerTables,
   uploadsTable,
