@@ -1,0 +1,68 @@
+import type { Command } from '../../actors/decider.ts';
+import type { Clock } from '../../clock.ts';
+import type { UserId } from '../../events/ids.ts';
+import type { GatewayServices } from '../../gateway/context.ts';
+import { badUserInput } from '../../gateway/errors.ts';
+import { isAway } from '../blocks/hidden.ts';
+import { live } from '../live-schema.ts';
+import type { Timed } from './term.ts';
+
+// A mute for a time ends by an event, as if its owner had ended it. So no list and no push looks at a clock, and a replay gives the same rows.
+// Every gateway sees to that. The owner's actor records the first who comes, and nothing for a mute that was renewed meanwhile.
+
+const secondsMin = 60;
+const secondsMax = 366 * 86_400;
+const firstLookMs = 5_000;
+const pauseMs = 1_000;
+
+/** What a command says of the `seconds` of an input. @throws BAD_USER_INPUT */
+export function termOf(seconds: number | null | undefined, clock: Clock): Timed {
+  if (seconds === null || seconds === undefined) return {};
+  if (seconds < secondsMin || seconds > secondsMax)
+    throw badUserInput(`"seconds" is ${secondsMin} to ${secondsMax}, a year. Leave it out to mute for good.`);
+  return { term: { seconds, until: Math.round(clock.now()) + seconds * 1_000 } };
+}
+
+type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'>;
+
+/** Returns what stops it. */
+export function startEndingMutes(ports: Ports): () => Promise<void> {
+  const { clock, logger } = ports;
+  const stopping = new AbortController();
+  const { signal } = stopping;
+
+  async function run(): Promise<void> {
+    await clock.sleep(firstLookMs, signal);
+    while (!signal.aborted) {
+      const nextMs = await endDue(ports, signal).catch((cause: unknown) => {
+        logger.warn({ error: String(cause) }, 'mutes whose time is up could not be ended: the next try is in a minute');
+        return Infinity;
+      });
+      // No mute that begins meanwhile ends sooner.
+      await clock.sleep(Math.min(nextMs, secondsMin * 1_000), signal);
+    }
+  }
+
+  const running = run();
+  return () => (stopping.abort(), running);
+}
+
+/** Actors of suspended accounts decide nothing: their mutes end when they are back. */
+const nextEnds = `
+  (select muter as owner, muted, null as word, until from ${live}.mute_ends where not ${isAway('mute_ends.muter')} order by until limit 100)
+  union all
+  (select user_id, null, word, until from ${live}.muted_words
+    where until is not null and not ${isAway('muted_words.user_id')} order by until limit 100)
+  order by until limit 100`;
+
+/** Returns in how many milliseconds there is more to do. */
+async function endDue({ database, commands, clock }: Ports, signal: AbortSignal): Promise<number> {
+  const ends = await database.query<{ owner: UserId; muted: UserId | null; word: string; until: string }>({ text: nextEnds });
+  for (const { owner, muted, word, until } of ends) {
+    const due = Number(until);
+    if (due > clock.now() || signal.aborted) return Math.max(due - clock.now(), pauseMs);
+    const command: Command = muted === null ? { type: 'UnmuteWord', word, due } : { type: 'UnmuteUser', otherId: muted, due };
+    await commands.send(owner, command);
+  }
+  return ends.length > 0 ? pauseMs : Infinity;
+}

@@ -1,0 +1,97 @@
+import type { DomainEvent } from '../../events/event-types.ts';
+import type { UserId } from '../../events/ids.ts';
+import { comparePositions } from '../../events/position.ts';
+import type { Position } from '../../events/position.ts';
+import type { Session } from '../../projections/postgres/database.ts';
+import type { PostId } from '../posts/events.ts';
+import type { PostRow } from '../rows.ts';
+import { changesMutedWords } from './events.ts';
+import { patternOf, patternOfPost } from './patterns.ts';
+import { findMutedWords, findMutedWordsAfter } from './queries.ts';
+import type { MutedWord } from './queries.ts';
+
+interface Change {
+  readonly event: DomainEvent;
+  readonly user: UserId;
+}
+
+const none: readonly MutedWord[] = [];
+
+/** Posts whose patterns are kept, since many read the same few. */
+const patternsMax = 5_000;
+
+/** Everybody's muted words, kept up to date by the follower of the log. So who mutes none costs a page or a push one look into a map. */
+export class MutedWords {
+  readonly #database: Session;
+  readonly #patterns = new Map<PostId, string>();
+  #byUser = new Map<UserId, readonly MutedWord[]>();
+  #position: Position | undefined;
+  /** What the follower has brought so far; undefined once all is loaded. */
+  #missed: Change[] | undefined = [];
+
+  constructor(database: Session) {
+    this.#database = database;
+  }
+
+  /** No older than `position`, which the read model has reached. Where memory is behind, that is asked. */
+  of(viewer: UserId | null, position?: Position): readonly MutedWord[] | Promise<readonly MutedWord[]> {
+    if (viewer === null) return none;
+    const isCurrent = this.#missed === undefined && (position === undefined || comparePositions(this.#position!, position) >= 0);
+    return isCurrent ? (this.#byUser.get(viewer) ?? none) : findMutedWords(this.#database, viewer);
+  }
+
+  /** Those of `words` that the post has. One's own posts have none. */
+  foundIn(post: PostRow, viewer: UserId | null, words: readonly MutedWord[]): readonly MutedWord[] {
+    if (words.length === 0 || post.author.id === viewer) return none;
+    if (this.#patterns.size >= patternsMax) this.#patterns.clear();
+    const written = this.#patterns.get(post.id) ?? patternOfPost(post);
+    this.#patterns.set(post.id, written);
+    return words.filter(({ pattern }) => written.includes(pattern));
+  }
+
+  /** For pushes, which cannot wait. Call `prepare` first. */
+  hides(post: PostRow | undefined, viewer: UserId | null): boolean {
+    const words = viewer === null ? undefined : this.#byUser.get(viewer);
+    return words !== undefined && post !== undefined && this.foundIn(post, viewer, words).length > 0;
+  }
+
+  /** Subscribers come back to a gateway that has just started before it has loaded all. */
+  async prepare(viewer: UserId | null): Promise<void> {
+    if (viewer === null || this.#missed === undefined) return;
+    const words = await findMutedWords(this.#database, viewer);
+    if (this.#missed !== undefined) this.#byUser.set(viewer, words);
+  }
+
+  /** `from`: where the follower began. The read model has reached it; events that it shows already change nothing when they come again. */
+  async load(from: Position): Promise<void> {
+    const byUser = new Map<UserId, readonly MutedWord[]>();
+    let last: UserId | undefined;
+    do {
+      const found = await findMutedWordsAfter(this.#database, last);
+      for (const { user_id, words } of found) byUser.set(user_id, words);
+      last = found.at(-1)?.user_id;
+    } while (last !== undefined);
+    const missed = this.#missed ?? [];
+    this.#byUser = byUser;
+    this.#missed = undefined;
+    this.take(missed, this.#position ?? from);
+  }
+
+  take(changes: readonly Change[], end: Position): void {
+    for (const { event, user } of changes) {
+      if (!changesMutedWords(event) && event.type !== 'AccountDeleted') continue;
+      this.#missed?.push({ event, user });
+      const words = wordsAfter(event, this.#byUser.get(user) ?? none);
+      if (words.length > 0) this.#byUser.set(user, words);
+      else this.#byUser.delete(user);
+    }
+    this.#position = end;
+  }
+}
+
+function wordsAfter(event: DomainEvent, before: readonly MutedWord[]): readonly MutedWord[] {
+  if (event.type !== 'WordMuted' && event.type !== 'WordUnmuted') return none;
+  const pattern = patternOf(event.word);
+  const others = before.filter((each) => each.pattern !== pattern);
+  return event.type === 'WordMuted' ? [{ word: event.word, pattern }, ...others] : others;
+}

@@ -1,0 +1,41 @@
+import { table } from '../../projections/tables/table.ts';
+import { entitiesOf } from '../../words/entities.ts';
+import { isOpen } from '../posts/events.ts';
+import { patternOf, patternOfPost } from './patterns.ts';
+
+const mutedWords = table({
+  name: 'muted_words',
+  columns: {
+    user_id: 'uuid not null',
+    pattern: 'text collate "C" not null',
+    place: 'bigint not null',
+    word: 'text not null',
+    // Milliseconds since the epoch.
+    until: 'bigint',
+  },
+  key: ['user_id', 'pattern'],
+  indexes: { muted_words_by_end: '(until) where until is not null' },
+  addedBy: { WordMuted: ({ word, until }, { user }) => ({ user_id: user, pattern: patternOf(word), word, until }) },
+  removedBy: {
+    WordMuted: ({ word }, { user }) => ({ user_id: user, pattern: patternOf(word) }),
+    WordUnmuted: ({ word }, { user }) => ({ user_id: user, pattern: patternOf(word) }),
+    AccountDeleted: (_, { user }) => ({ user_id: user }),
+  },
+});
+
+/** Of posts that tell somebody, so that SQL leaves muted ones out of notifications and their count. A plain post has no row. */
+const postPatterns = table({
+  name: 'post_patterns',
+  columns: { post_id: 'uuid not null', place: 'bigint not null', pattern: 'text collate "C" not null' },
+  key: ['post_id'],
+  addedBy: {
+    PostCreated: ({ postId, text, inReplyTo, details }) =>
+      isOpen(details) && (inReplyTo || details?.to || entitiesOf(text).handles.length > 0)
+        ? { post_id: postId, pattern: patternOfPost({ ...details, text }) }
+        : [],
+  },
+  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  appendedByReplay: true,
+});
+
+export const filterTables = [mutedWords, postPatterns];

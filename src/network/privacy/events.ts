@@ -1,0 +1,18 @@
+import { defineEvent, isId } from '../../events/event-types.ts';
+
+/** Each is off at first. */
+export const privacyChoices = ['strangersApart', 'notSuggested'] as const;
+export type PrivacyChoice = (typeof privacyChoices)[number];
+
+export type PrivacyChosen = { readonly type: 'PrivacyChosen'; readonly choice: PrivacyChoice; readonly on: boolean };
+
+export const privacyEvents = {
+  PrivacyChosen: defineEvent<PrivacyChosen, [PrivacyChoice, boolean]>({
+    version: 1,
+    generation: 4,
+    personal: [],
+    toFields: ({ choice, on }) => [choice, on],
+    fits: ([choice, on, ...rest]) => isId(choice) && typeof on === 'boolean' && rest.length === 0,
+    fromFields: ([choice, on]) => ({ type: 'PrivacyChosen', choice, on }),
+  }),
+};

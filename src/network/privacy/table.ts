@@ -1,0 +1,21 @@
+import { table } from '../../projections/tables/table.ts';
+import type { UserSql } from '../blocks/hidden.ts';
+import { live } from '../live-schema.ts';
+import type { PrivacyChoice } from './events.ts';
+
+/** The choices that are on. */
+export const privacy = table({
+  name: 'privacy',
+  columns: { user_id: 'uuid not null', choice: 'text collate "C" not null', place: 'bigint not null' },
+  key: ['user_id', 'choice'],
+  addedBy: { PrivacyChosen: ({ choice, on }, { user }) => (on ? { user_id: user, choice } : []) },
+  removedBy: {
+    PrivacyChosen: ({ choice }, { user }) => ({ user_id: user, choice }),
+    AccountDeleted: (_, { user }) => ({ user_id: user }),
+  },
+});
+
+/** SQL of a boolean. */
+export function hasChosen(user: UserSql, choice: PrivacyChoice): string {
+  return `exists (select from ${live}.privacy where privacy.user_id = ${user} and choice = '${choice}')`;
+}

@@ -1,0 +1,114 @@
+import type { Command } from '../../actors/decider.ts';
+import { userIdOf } from '../../events/ids.ts';
+import type { Handle, UserId } from '../../events/ids.ts';
+import type { CommandGate, CommandResult } from '../../gateway/context.ts';
+import { apiError, hasCode } from '../../gateway/errors.ts';
+import { limits } from '../../limits.ts';
+import { defaultRates } from '../../rate-settings.ts';
+import type { RateName, RateSettings } from '../../rate-settings.ts';
+import { entitiesOf } from '../../words/entities.ts';
+import type { Context } from '../context.ts';
+import { ratedTypes } from './commands.ts';
+import { startReports } from './reports.ts';
+import type { ReportPorts } from './reports.ts';
+import { Tally } from './tally.ts';
+
+// How much one account may do within an hour. Gateways count in memory, and read nothing before an account is over the rate of new ones. Imports and the
+// demo talk to the actors themselves, and are not counted.
+
+interface Settings {
+  readonly rates?: RateSettings | 'off' | undefined;
+  readonly publicUrl?: string | undefined;
+}
+
+interface Charge {
+  readonly rate: RateName;
+  readonly key: string;
+  readonly amount: number;
+  /** Who is written to. */
+  readonly to?: UserId;
+}
+
+/** What an account may do, for `max` of it. */
+const allowed: Record<RateName, (max: number) => string> = {
+  posts: (max) => `post or repost ${max} times`,
+  mentions: (max) => `mention or answer ${max} people`,
+  unanswered: (max) => `write to somebody who neither follows nor answers it ${max} times`,
+  follows: (max) => `follow ${max} people`,
+};
+
+const thisMachine = /^(?:(?:::ffff:)?127\.|::1$)/;
+
+export function startRates(ports: ReportPorts, { rates, publicUrl }: Settings): { gate?: CommandGate; stop(): Promise<void> } {
+  if (rates === 'off') return { stop: async () => undefined };
+  const { perHour, newDays } = rates ?? defaultRates;
+  // Who tries Starling out, or measures it, is no spammer. With a public address a proxy on this machine may speak for everybody.
+  const sparesThisMachine = rates === undefined && publicUrl === undefined;
+  const tally = new Tally(ports.clock);
+  const reports = startReports(ports, tally);
+  const waitMs = ({ rate, key, amount }: Charge, isNew: boolean) => tally.waitMs(key, amount, perHour[rate][isNew ? 1 : 0]);
+
+  /** What may allow more than every account may do. */
+  async function standingOf(user: UserId, charges: readonly Charge[], { loaders }: Context) {
+    const isWelcome = async (to: UserId) => tally.has(pairOf(to, user)) || (await loaders.relations.load(to)).followedBy;
+    const [row, welcome] = await Promise.all([loaders.users.load(user), Promise.all(charges.map(async ({ to }) => to && isWelcome(to)))]);
+    const isNew = newDays > 0 && (row === null || ports.clock.now() - row.createdAt < newDays * 86_400_000);
+    return { isNew, binding: charges.filter((_, index) => !welcome[index]) };
+  }
+
+  async function sendRated(context: Context, user: UserId, command: Command, send: (command: Command) => Promise<CommandResult>) {
+    const charges = chargesOf(command, user, context.services.namespace);
+    if (charges.some((charge) => waitMs(charge, true) > 0)) {
+      const { isNew, binding } = await standingOf(user, charges, context);
+      const longest = binding.toSorted((a, b) => waitMs(b, isNew) - waitMs(a, isNew))[0]!;
+      const retryAfterMs = waitMs(longest, isNew);
+      if (retryAfterMs > 0) {
+        const result = await send(Object.assign({ overRate: true }, command));
+        if (result.accepted || result.rejection !== 'too-fast') return result;
+        const may = `${isNew ? 'A new' : 'An'} account may ${allowed[longest.rate](perHour[longest.rate][isNew ? 1 : 0])} in an hour.`;
+        throw apiError('RATE_LIMITED', `${may} Try again in ${Math.ceil(retryAfterMs / 60_000)} min.`, { retryAfterMs });
+      }
+    }
+    // Counted before it is sent, or a thousand at once would all fit.
+    for (const { key, amount } of charges) tally.add(key, amount);
+    let counts = false;
+    try {
+      const result = await send(command);
+      counts = result.accepted && !result.repeated;
+      return result;
+    } catch (error) {
+      counts = hasCode(error, 'TIMEOUT');
+      throw error;
+    } finally {
+      for (const { key, amount } of charges) {
+        if (counts) reports.tell(key, amount);
+        else tally.takeBack(key, amount);
+      }
+    }
+  }
+
+  return {
+    gate(context, command, send) {
+      const { viewerId, asker } = context;
+      const isFree = viewerId === null || !ratedTypes.has(command.type) || (sparesThisMachine && thisMachine.test(asker.address));
+      return isFree ? send(command) : sendRated(context as Context, viewerId, command, send);
+    },
+    stop: () => reports.stop(),
+  };
+}
+
+const pairOf = (from: UserId, to: UserId): string => `${from} ${to}`;
+
+/** Those who are told of an answer because they are in the thread do not count: the writer has not brought them in. */
+function chargesOf(command: Command, user: UserId, namespace: string): Charge[] {
+  const charge = (rate: RateName, amount = 1) => ({ rate, key: `${rate} ${user}`, amount });
+  if (command.type !== 'CreatePost') return [charge(command.type === 'FollowUser' ? 'follows' : 'posts')];
+  // A longer text is refused anyway.
+  const { handles } = entitiesOf(command.text.slice(0, limits.postBytesMax));
+  const told = new Set(handles.map((handle) => userIdOf(handle as Handle, namespace)));
+  if (command.inReplyTo?.authorId) told.add(command.inReplyTo.authorId);
+  told.delete(user);
+  if (told.size === 0) return [charge('posts')];
+  const each = [...told].map((to): Charge => ({ rate: 'unanswered', key: pairOf(user, to), amount: 1, to }));
+  return [charge('posts'), charge('mentions', told.size), ...each];
+}

@@ -1,0 +1,25 @@
+import { pageRange } from '../../gateway/connections.ts';
+import { viewerOf } from '../../gateway/context.ts';
+import { waitForAtLeast } from '../context.ts';
+import type { AtLeast, Context } from '../context.ts';
+import { findSuggestions } from './queries.ts';
+import type { Suggestion } from './queries.ts';
+
+export const suggestions = {
+  Query: {
+    async suggestions(_: unknown, args: { first: number | null } & AtLeast, context: Context) {
+      const { database, logId, clock, suggested = [] } = context.services;
+      const viewerId = viewerOf(context);
+      const { count } = pageRange(args, 'suggestions', logId);
+      await waitForAtLeast(context, ['network'], args.atLeast);
+      return findSuggestions(database, viewerId, { count, chosen: suggested, now: clock.now() });
+    },
+  },
+
+  Suggestion: {
+    async followedBy({ through }: Suggestion, args: { first: number | null }, { loaders, services }: Context) {
+      const some = through.slice(0, pageRange(args, 'suggestions', services.logId).count);
+      return (await Promise.all(some.map((id) => loaders.users.load(id)))).filter((user) => user !== null);
+    },
+  },
+};
