@@ -167,6 +167,17 @@ export const limits = {
   reportsPerUserMax: 30,
   /** Accounts opened from one address within the same window: a school behind one address fits, a flood does not. */
   registrationsPerAddressMax: 1_000,
+  /** Accounts that one invitation opens, and days that it lasts: a link that leaks does bounded harm. */
+  invitationUsesMax: 2_000,
+  invitationDaysMax: 365,
+  /** How long an application holds its handle, and how long its refusal is remembered. */
+  applicationMs: 7 * 24 * 3_600_000,
+  refusalMs: 90 * 24 * 3_600_000,
+  /** Characters of the site's name, of its short texts and of its page on privacy, and its rules: all fit one request. */
+  siteNameLengthMax: 60,
+  siteTextLengthMax: 500,
+  sitePrivacyLengthMax: 20_000,
+  siteRulesMax: 30,
   /** Entries that a resuming subscription may have missed: beyond it, CURSOR_TOO_OLD. */
   resumeEntriesMax: 1_000,
   /** Bytes that may wait for one WebSocket before its client is too slow. */

@@ -52,6 +52,8 @@ export interface GatewayServices {
 /** The system as this gateway sees it. */
 export interface ClusterView {
   nodes(): readonly Member[];
+  /** Can every node read events of this generation? For what no actor appends. */
+  understands?(generation: number): boolean;
   readonly transport: string;
   readonly eventLog: string;
   projections(): Promise<readonly ProjectionStatus[]>;

@@ -1,4 +1,6 @@
 import { cluster, machineRoom } from './machine-room/api.ts';
+import { about } from './about/api.ts';
+import { joining } from './joining/api.ts';
 import { accounts } from './accounts/api.ts';
 import { blocks } from './blocks/api.ts';
 import { follows } from './follows/api.ts';
@@ -22,10 +24,12 @@ import { pins } from './pins/api.ts';
 
 /** One file for each concern, with all its queries, mutations, subscriptions and fields of types. A new concern is a file and a line here. */
 const resolvers: readonly Resolvers[] = [
+  about,
   accounts,
   blocks,
   cluster,
   follows,
+  joining,
   machineRoom,
   media,
   moderation,

@@ -8,6 +8,7 @@ import type { Position } from '../events/position.ts';
 import type { Marks } from './reactions/queries.ts';
 import type { PostRow, UserRow } from './rows.ts';
 import type { ProfileFilter } from './timelines/queries.ts';
+import type { AboutSite } from './about/about.ts';
 import type { ReadModel } from './read-model.ts';
 import type { RelatedUserRow, Relation, UserList } from './follows/queries.ts';
 import type { Page, PageRange } from '../projections/pages.ts';
@@ -27,6 +28,7 @@ import type { Pictures } from './media/pictures.ts';
 
 /** What the resolvers of the network use, as long as the gateway lives. */
 export interface NetworkServices extends GatewayServices {
+  readonly about: AboutSite;
   readonly readModel: ReadModel;
   readonly timelinePages: Pick<TimelinePages, 'home' | 'public' | 'profiles' | 'mostFollowed'>;
   readonly liveFeed: LiveFeed;

@@ -1,3 +1,4 @@
+import { aboutEvents } from './about/events.ts';
 import { accountEvents } from './accounts/events.ts';
 import { blockEvents } from './blocks/events.ts';
 import { followEvents } from './follows/events.ts';
@@ -22,10 +23,10 @@ const userEvents = {
   ...pinEvents,
 };
 
-export const eventTypes: EventTypes = { ...userEvents, ...machineEvents };
+export const eventTypes: EventTypes = { ...userEvents, ...aboutEvents, ...machineEvents };
 
 declare module '../registered.ts' {
   interface Registered {
-    event: EventOf<typeof userEvents>;
+    event: EventOf<typeof userEvents> | EventOf<typeof aboutEvents>;
   }
 }

@@ -18,6 +18,7 @@ import { live, tablesVersion } from './live-schema.ts';
 import type { NonEmpty } from '../events/event-log.ts';
 import { statisticsProjection } from '../projections/statistics/projection.ts';
 import { readMarksTable } from './notifications/read-marks.ts';
+import { joiningTables } from './joining/tables.ts';
 import { trackerTables } from './trackers/tables.ts';
 import { uploadsTable } from './media/uploads.ts';
 import { pins } from './pins/table.ts';
@@ -67,6 +68,7 @@ export const keptTables = [
   // A backup has those that `saved-tables.ts` names.
   proofsOfSessions,
   readMarksTable,
+  joiningTables,
   trackerTables,
   uploadsTable,
 ];

@@ -1,6 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import type { Config } from '../config.ts';
 import type { GatewayServices } from '../gateway/context.ts';
+import { createAbout } from '../network/about/about.ts';
+import { sweepJoining } from '../network/joining/tables.ts';
 import { MachineRoom } from '../network/machine-room/machine-room.ts';
 import { createReadMarks } from '../network/notifications/read-marks.ts';
 import { Loaders, shareReads } from '../network/context.ts';
@@ -26,6 +28,8 @@ export const networkFace: Face = { api: networkApi, isSessionEnded: isEnded, sta
 async function start(machine: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedFace> {
   const { database, logId, metrics, sessions, throughput } = machine;
   const readModel = createReadModel(database, logId);
+  const about = createAbout(ports);
+  stack.push('sweeper of applications', sweepJoining(ports));
   const machineRoom = startMachineRoom(ports, stack);
   const bytesMax = config.timelineMemoryMb * 1024 ** 2;
   const { timelinePages, liveFeed, close } = startTimelines({
@@ -43,6 +47,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   stack.push('sweeper of pictures', () => sweeper.stop());
   const services: NetworkServices = {
     ...machine,
+    about,
     Loaders,
     readModel: shareReads(readModel),
     liveFeed,

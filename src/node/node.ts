@@ -160,6 +160,7 @@ export async function startNode(application: Application, config: Config, option
   function gatewayPorts(reading: ReadSide) {
     const cluster = {
       nodes: () => membership.members(),
+      understands: (generation: number) => generation <= membership.understood().events,
       transport: transport.name,
       eventLog: config.logEngine,
       projections: () => readProjectionStatuses(reading.database, log, projections),

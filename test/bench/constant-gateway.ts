@@ -44,6 +44,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     ...node,
     ...readSide,
     readModel: {} as ReadModel,
+    about: {} as NetworkServices['about'],
     Loaders,
     logId: log.id,
     namespace: log.namespace,

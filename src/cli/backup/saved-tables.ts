@@ -8,6 +8,8 @@ import type { Database, Session } from '../../projections/postgres/database.ts';
 const tables = [
   // Only that registration is closed (`operator-locks.ts`): locks on log-ins end by themselves.
   { name: 'starling.log_in_attempts', by: 'key', where: `window_start = ${Number.MAX_SAFE_INTEGER}` },
+  { name: 'starling.invitations', by: 'code' },
+  { name: 'starling.applications', by: 'handle' },
   { name: 'starling.read_marks', by: 'user_id' },
   { name: 'trackers.sources', by: 'type, name' },
   { name: 'trackers.trackers', by: 'number' },

@@ -1,5 +1,6 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import { runsStream, userIdOf, userOfStream } from '../../events/ids.ts';
+import { siteStream } from '../../network/about/events.ts';
 import type { PostId } from '../../network/posts/events.ts';
 import type { ReportId } from '../../network/reports/events.ts';
 import type { RunId, StreamName, UserId } from '../../events/ids.ts';
@@ -28,6 +29,7 @@ export function createEventsCheck(namespace: string, findings: Findings): { visi
       if (event.type === 'RunStarted') return before !== undefined && 'comes while another run is open';
       return before !== event.runId && 'ends a run that is not open';
     }
+    if (event.type === 'SiteDescribed') return stream !== siteStream && 'stands outside of the stream of the site';
     const id = userOfStream(stream);
     if (id === undefined) return 'stands outside of the stream of a user';
     const user = users.get(id);

@@ -7,7 +7,7 @@ import type { Database } from '../../projections/postgres/database.ts';
 // A closed registration is a row among the counters of log-ins, in a window that never ends. A table of its own would be a new migration, and nodes of
 // the released version could not start on the database again: an upgrade node by node would not work.
 
-const closedKey = createHash('sha256').update('registration closed').digest();
+export const closedKey = createHash('sha256').update('registration closed').digest();
 
 export async function isRegistrationOpen(database: Database): Promise<boolean> {
   const rows = await database.query({

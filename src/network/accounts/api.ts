@@ -1,26 +1,16 @@
-import { userIdOf } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
-import { placeText } from '../../events/position.ts';
 import type { Context } from '../context.ts';
-import { parseBio, parseName, readHandle } from './names.ts';
-import { loadOrWait, waitForAtLeast, waitForPosition } from '../context.ts';
+import { parseBio, parseName } from './names.ts';
+import { waitForAtLeast } from '../context.ts';
 import { checkStorable, payloadOf, refused } from '../payloads.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import type { Payload } from '../payloads.ts';
-import { allowAttempt, checkPassword, confirmPassword } from './check-password.ts';
+import { confirmPassword } from './check-password.ts';
 import { isLongEnough } from '../../gateway/sessions/passwords.ts';
-import { signIn } from './sessions-api.ts';
 import type { SessionPayload } from './sessions-api.ts';
 import { claimPicture } from '../media/api.ts';
 import { faces, facesOf } from './events.ts';
 import type { Faces } from './events.ts';
-
-interface RegisterInput {
-  readonly handle: string;
-  readonly password: string;
-  readonly name?: string | null;
-  readonly commandId?: string | null;
-}
 
 interface ChangePasswordInput {
   readonly oldPassword: string;
@@ -47,35 +37,6 @@ export const accounts = {
   },
 
   Mutation: {
-    async register(_: unknown, { input }: { input: RegisterInput }, context: Context): Promise<SessionPayload> {
-      const { services } = context;
-      checkStorable(input.password, 'password');
-      const name = parseName(input.name ?? '');
-      const handle = readHandle(input.handle);
-      if (handle === undefined) return refused('handle-invalid', 'input', 'handle');
-      if (!isLongEnough(input.password)) return refused('password-too-short', 'input', 'password');
-      const userId = userIdOf(handle, services.namespace);
-      // For a user who exists the answer is the usual one: a client may repeat a command whose answer was lost.
-      const isNew = async () => (await loadOrWait(context, context.loaders.users, userId)) === null;
-      if (services.operators.reserve(userId) && (await isNew())) return refused('handle-taken', 'input', 'handle');
-      if (!(await services.attempts.isRegistrationOpen()) && (await isNew())) return refused('registration-closed');
-      allowAttempt(await services.attempts.register(context.asker.address));
-
-      const passwordHash = await services.passwords.hash(input.password);
-      const command = { type: 'RegisterUser', handle, name: name ?? handle, passwordHash } as const;
-      const result = await sendCommand(context, command, input.commandId, userId);
-      if (!result.accepted) return payloadOf(result, 'handle');
-      // A client that repeats its command signs in again, but must know the password: others may know the command id.
-      // Without an id from the client, the command was only repeated on its way to the actor.
-      if (!result.repeated || typeof input.commandId !== 'string')
-        return { ...payloadOf(result, 'handle'), ...signIn(context, userId, placeText(result.position)) };
-      const registered = () => waitForPosition(services, ['network'], result.position);
-      const credentials = await checkPassword(context, handle, input.password, registered);
-      if (credentials === null) return refused('handle-taken', 'input', 'handle');
-      if (credentials.suspended) return refused('account-suspended');
-      return { ...payloadOf(result, 'handle'), ...signIn(context, userId, credentials.sessionsFrom) };
-    },
-
     async changePassword(_: unknown, { input }: { input: ChangePasswordInput }, context: Context): Promise<SessionPayload> {
       const { services, session } = context;
       const viewerId = viewerOf(context);

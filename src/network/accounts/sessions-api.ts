@@ -8,6 +8,7 @@ import { payloadOf, refused } from '../payloads.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import type { Payload } from '../payloads.ts';
 import { checkPassword } from './check-password.ts';
+import { whyNotLoggedIn } from '../joining/applicants.ts';
 import { deviceOf } from '../../gateway/sessions/device.ts';
 import type { OwnSession } from '../../gateway/sessions/sessions.ts';
 
@@ -34,7 +35,7 @@ export const sessions = {
     async login(_: unknown, { input }: { input: LoginInput }, context: Context): Promise<SessionPayload> {
       const { services } = context;
       const credentials = await checkPassword(context, input.handle, input.password, () => catchUpForAMoment(services));
-      if (credentials === null) return refused('wrong-credentials');
+      if (credentials === null) return refused(await whyNotLoggedIn(context, input.handle, input.password));
       if (credentials.suspended) return refused('account-suspended');
       const position: Position = (await services.readModel.position('network')) ?? startOfLog(services.logId);
       return { position, userErrors: [], ...signIn(context, credentials.userId, credentials.sessionsFrom) };

@@ -19,6 +19,11 @@ const statuses: Readonly<Record<string, number>> = {
   'not-the-author': 403,
   'post-not-found': 404,
   'registration-closed': 403,
+  'invitation-needed': 403,
+  'invitation-invalid': 403,
+  'reason-needed': 403,
+  'application-pending': 403,
+  'application-refused': 403,
   'user-not-found': 404,
   'wrong-credentials': 401,
 };

@@ -69,12 +69,25 @@ export const endpoints: readonly Endpoint[] = [
     path: '/user',
     says: 'Opens an account. Sign in with POST /rest/session.',
     signedIn: false,
-    input: { name, password },
+    input: {
+      name,
+      password,
+      invitation: { says: 'The code of an invitation, where one is needed.', secret: true, example: '7kq2m9x4c1vb8n5t' },
+      reason: { says: 'Where accounts need approval. Until then the answer is "application-pending".', example: 'I watch birds.' },
+    },
     answers: userExample,
     async run({ graphql, input, commandId }) {
       const { register } = await graphql(
         `mutation ($input: RegisterInput!) { register(input: $input) { user { ${userFields} } userErrors { code message } } }`,
-        { input: { handle: input['name'], password: input['password'], commandId } },
+        {
+          input: {
+            handle: input['name'],
+            password: input['password'],
+            invitation: input['invitation'],
+            reason: input['reason'],
+            commandId,
+          },
+        },
       );
       return userOf(register.user);
     },

@@ -15,7 +15,7 @@ import type { View } from './views.ts';
 const policyOf = (mediaUrl: string | undefined) =>
   [
     "default-src 'none'",
-    ...['script', 'style', 'font', 'connect'].map((kind) => `${kind}-src 'self'`),
+    ...['script', 'style', 'font', 'connect', 'manifest'].map((kind) => `${kind}-src 'self'`),
     // The site shows what somebody has chosen before it is sent.
     `img-src 'self' blob: data:${mediaUrl === undefined ? '' : ` ${new URL(mediaUrl).origin}`}`,
     "base-uri 'self'",
@@ -24,7 +24,26 @@ const policyOf = (mediaUrl: string | undefined) =>
   ].join('; ');
 
 /** Places of the site that say nothing to readers without JavaScript. What they show, the scripts in `web/` decide. */
-const places = ['everyone', 'search', 'notifications', 'bookmarks', 'likes', 'settings', 'login', 'join', 'tags'];
+const places = [
+  'everyone',
+  'search',
+  'notifications',
+  'bookmarks',
+  'likes',
+  'settings',
+  'login',
+  'join',
+  'tags',
+  'moderation',
+  'standing',
+  'forgot',
+  'reset',
+  'confirm',
+  'undo',
+  'recover',
+  'provider',
+  'authorize',
+];
 
 const front: PageContent = {
   title: 'Starling',

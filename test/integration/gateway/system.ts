@@ -14,6 +14,7 @@ import type { LiveFeed } from '../../../src/network/timelines/pushes/live-feed.t
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import { MachineRoom } from '../../../src/network/machine-room/machine-room.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
+import { createAbout } from '../../../src/network/about/about.ts';
 import { createReadMarks } from '../../../src/network/notifications/read-marks.ts';
 import { Loaders, shareReads } from '../../../src/network/context.ts';
 import { createPasswords, hashPassword } from '../../../src/gateway/sessions/passwords.ts';
@@ -101,6 +102,7 @@ export async function startSystem(
   const services: NetworkServices = {
     ...ports,
     database: counted,
+    about: createAbout({ log, clock: systemClock }),
     Loaders,
     logId: log.id,
     namespace: log.namespace,

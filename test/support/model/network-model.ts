@@ -30,6 +30,7 @@ export function createNetworkModel(namespace: string, findings: Findings): Netwo
     apply(commit) {
       const id = userOfStream(commit.stream);
       for (const [index, event] of commit.events.entries()) {
+        if (event.type === 'SiteDescribed') continue;
         // The statistics check these.
         if (event.type === 'RunStarted' || event.type === 'RunEnded') continue;
         const place = placeOf({ logId: '' as never, commit: commit.commit, index }).toString();

@@ -184,6 +184,22 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["CommandNoted",1]]]`,
     recordedOf({ type: 'CommandNoted' }),
   ],
+  SiteDescribed: [
+    `[1,"site",3,8,1763700000123,null,[["SiteDescribed",1,"9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21",["Be kind"],"7b","A class","Room 4","None","de"]]]`,
+    recordedOf(
+      {
+        type: 'SiteDescribed',
+        by: '9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21' as UserId,
+        rules: ['Be kind'],
+        name: '7b',
+        description: 'A class',
+        contact: 'Room 4',
+        privacy: 'None',
+        language: 'de',
+      },
+      { stream: 'site' as StreamName },
+    ),
+  ],
   RunStarted: [
     `[1,"runs",3,8,1763700000123,null,[["RunStarted",1,"019a8c5e-1111-7111-8111-111111111111","demo"]]]`,
     recordedOf({ type: 'RunStarted', runId, label: 'demo' }, { stream: 'runs' as StreamName }),
@@ -361,6 +377,7 @@ describe('the codec', () => {
       PostPinned: [],
       PostUnpinned: [],
       CommandNoted: [],
+      SiteDescribed: [],
       RunStarted: [],
       RunEnded: [],
     });

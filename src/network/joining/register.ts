@@ -1,0 +1,58 @@
+import { placeText } from '../../events/position.ts';
+import { isLongEnough } from '../../gateway/sessions/passwords.ts';
+import { allowAttempt, checkPassword } from '../accounts/check-password.ts';
+import { parseName, readHandle } from '../accounts/names.ts';
+import { signIn } from '../accounts/sessions-api.ts';
+import type { SessionPayload } from '../accounts/sessions-api.ts';
+import { waitForPosition } from '../context.ts';
+import type { Context } from '../context.ts';
+import { checkStorable, payloadOf, refused } from '../payloads.ts';
+import { isPasswordOf } from './applicants.ts';
+import { join } from './join.ts';
+
+interface RegisterInput {
+  readonly handle: string;
+  readonly password: string;
+  readonly name?: string | null;
+  readonly invitation?: string | null;
+  readonly reason?: string | null;
+  readonly commandId?: string | null;
+}
+
+/** Signing up with a password. */
+export async function register(_: unknown, { input }: { input: RegisterInput }, context: Context): Promise<SessionPayload> {
+  const { services } = context;
+  const { password, invitation, reason, commandId } = input;
+  checkStorable(password, 'password');
+  const typedName = parseName(input.name ?? '');
+  const handle = readHandle(input.handle);
+  if (handle === undefined) return refused('handle-invalid', 'input', 'handle');
+  if (!isLongEnough(password)) return refused('password-too-short', 'input', 'password');
+  const name = typedName ?? handle;
+
+  const joined = await join(context, {
+    handle,
+    name,
+    invitation,
+    reason,
+    commandId,
+    command: async () => ({ type: 'RegisterUser', handle, name, passwordHash: await services.passwords.hash(password) }),
+    async hasSent(application) {
+      // It is a guess at a password like any other.
+      allowAttempt(await services.attempts.logIn(handle, context.asker.address));
+      return isPasswordOf(services, application, password);
+    },
+  });
+  if ('refusal' in joined) return joined.refusal;
+  const { userId, result } = joined;
+  // A client that repeats its command signs in again, but must know the password: others may know the command id.
+  // Without an id from the client, the command was only repeated on its way to the actor.
+  let place = placeText(result.position);
+  if (result.repeated && typeof commandId === 'string') {
+    const credentials = await checkPassword(context, handle, password, () => waitForPosition(services, ['network'], result.position));
+    if (credentials === null) return refused('handle-taken', 'input', 'handle');
+    if (credentials.suspended) return refused('account-suspended');
+    place = credentials.sessionsFrom;
+  }
+  return { ...payloadOf(result, 'handle'), ...signIn(context, userId, place) };
+}

@@ -1,0 +1,26 @@
+import { closedKey, openRegistration } from '../../gateway/sessions/operator-locks.ts';
+import type { Database } from '../../projections/postgres/database.ts';
+
+// The way of joining is the row by which earlier versions know that registration is closed. Its count says who gets in all the same.
+// So old and new gateways never disagree about strangers, and backups of both have it.
+
+/** By the count of the row: the order stays. */
+const guarded = ['CLOSED', 'INVITED', 'APPROVAL'] as const;
+
+export const ways = ['OPEN', ...guarded] as const;
+export type Way = (typeof ways)[number];
+
+export async function readWay(database: Database): Promise<Way> {
+  const text = 'select count from starling.log_in_attempts where key = $1';
+  const [row] = await database.query<{ count: number }>({ name: 'way-of-joining', text, values: [closedKey] });
+  return row === undefined ? 'OPEN' : (guarded[row.count] ?? 'CLOSED');
+}
+
+export async function setWay(database: Database, way: Way): Promise<void> {
+  if (way === 'OPEN') return openRegistration(database);
+  await database.query({
+    text: `insert into starling.log_in_attempts (key, window_start, count) values ($1, $2, $3)
+      on conflict (key) do update set count = excluded.count`,
+    values: [closedKey, Number.MAX_SAFE_INTEGER, guarded.indexOf(way)],
+  });
+}
