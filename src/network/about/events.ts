@@ -20,21 +20,15 @@ export interface Description {
 export type SiteDescribed = { readonly type: 'SiteDescribed'; readonly by: UserId } & Description;
 
 export const aboutEvents = {
-  SiteDescribed: defineEvent<SiteDescribed, [UserId, readonly string[], string, string, string, string, Language]>({
+  SiteDescribed: defineEvent<SiteDescribed, [UserId, string, string, string, string, string, Language]>({
     version: 1,
     generation: 4,
     personal: [],
-    toFields: ({ by, rules, name, description, contact, privacy, language }) => [by, rules, name, description, contact, privacy, language],
-    fits: ([by, rules, ...texts]) => isId(by) && Array.isArray(rules) && texts.length === 5 && [...rules, ...texts].every(isText),
-    fromFields: ([by, rules, name, description, contact, privacy, language]) => ({
-      type: 'SiteDescribed',
-      by,
-      rules,
-      name,
-      description,
-      contact,
-      privacy,
-      language,
-    }),
+    // A rule is one line.
+    toFields: (event) => [event.by, event.rules.join('\n'), event.name, event.description, event.contact, event.privacy, event.language],
+    fits: ([by, ...texts]) => isId(by) && texts.length === 6 && texts.every(isText),
+    fromFields([by, lines, name, description, contact, privacy, language]) {
+      return { type: 'SiteDescribed', by, rules: lines === '' ? [] : lines.split('\n'), name, description, contact, privacy, language };
+    },
   }),
 };
