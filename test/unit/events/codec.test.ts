@@ -185,7 +185,7 @@ const version1: Record<
     recordedOf({ type: 'CommandNoted' }),
   ],
   SiteDescribed: [
-    `[1,"site",3,8,1763700000123,null,[["SiteDescribed",1,"9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21",["Be kind"],"7b","A class","Room 4","None","de"]]]`,
+    `[1,"site",3,8,1763700000123,null,[["SiteDescribed",1,"9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21","Be kind","7b","A class","Room 4","None","de"]]]`,
     recordedOf(
       {
         type: 'SiteDescribed',
