@@ -1,3 +1,4 @@
+import DataLoader from 'dataloader';
 import type { Command } from '../../actors/decider.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { UserList } from '../follows/queries.ts';
@@ -10,9 +11,12 @@ import { payloadOf, refused } from '../payloads.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import type { Payload } from '../payloads.ts';
 import { userConnection } from '../accounts/users-api.ts';
+import { termOf } from '../filters/ends.ts';
+import { findMuteEnds } from './queries.ts';
 
 interface BlockInput {
   readonly handle: string;
+  readonly seconds?: number | null;
   readonly commandId?: string | null;
 }
 
@@ -58,6 +62,11 @@ export const blocks = {
     async viewerMutes({ id }: UserRow, _: unknown, { viewerId, loaders }: Context) {
       return viewerId === null ? false : (await loaders.relations.load(id)).mutes;
     },
+    viewerMutesUntil({ id }: UserRow, _: unknown, { viewerId, loaders, services }: Context) {
+      if (viewerId === null) return null;
+      const read = (others: readonly UserId[]) => findMuteEnds(services.database, viewerId, others);
+      return loaders.once('mute ends', () => new DataLoader(read)).load(id);
+    },
   },
 };
 
@@ -75,7 +84,7 @@ async function change(
   viewerOf(context);
   const otherId = await findOther(input.handle, context);
   if (otherId === undefined) return refused('user-not-found', 'input', 'handle');
-  const command: Command = { type, otherId };
+  const command: Command = { type, otherId, ...(type === 'MuteUser' && termOf(input.seconds, context.services.clock)) };
   const result = await sendCommand(context, command, input.commandId);
   return { ...payloadOf(result, 'handle'), ...(result.accepted ? { otherId } : {}) };
 }

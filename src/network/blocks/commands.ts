@@ -1,19 +1,22 @@
-import type { UserEvent } from '../../events/event-types.ts';
 import { parseUserId } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
 import { accept, parsed, reject } from '../../actors/decider.ts';
 import type { Changes, CommandEntry } from '../../actors/decider.ts';
 import type { FollowState } from '../follows/commands.ts';
 import { IdSet } from '../../actors/id-set.ts';
+import { parseTimed } from '../filters/term.ts';
+import type { Timed } from '../filters/term.ts';
 
 export interface BlocksState {
   blocked: IdSet | undefined;
+  /** Of mutes for a time. */
+  muteEnds: Record<UserId, number> | null;
 }
 
 export type BlockUser = { readonly type: 'BlockUser'; readonly otherId: UserId };
 export type UnblockUser = { readonly type: 'UnblockUser'; readonly otherId: UserId };
-export type MuteUser = { readonly type: 'MuteUser'; readonly otherId: UserId };
-export type UnmuteUser = { readonly type: 'UnmuteUser'; readonly otherId: UserId };
+export type MuteUser = { readonly type: 'MuteUser'; readonly otherId: UserId } & Timed;
+export type UnmuteUser = { readonly type: 'UnmuteUser'; readonly otherId: UserId } & Timed;
 
 const rejections = ['cannot-block-self', 'cannot-mute-self'] as const;
 type Entry<Command extends { readonly type: string }> = CommandEntry<
@@ -49,18 +52,28 @@ const unblockUser = towards<UnblockUser>('UnblockUser', ({ otherId }, { userId, 
   return blocked?.has(otherId) ? accept({ type: 'UserUnblocked', blockedId: otherId }) : accept();
 });
 
-// No decision depends on whom somebody mutes. So one that changes nothing is recorded too, and the read models ignore it.
+function timed<Command extends MuteUser | UnmuteUser>(type: Command['type'], decide: Entry<Command>['decide']): Entry<Command> {
+  const plain = towards<Command>(type, (command, state) => (command.otherId === state.userId ? reject('cannot-mute-self') : decide(command, state)));
+  return {
+    ...plain,
+    newerFormat: ({ term, due }) => ((term ?? due) === undefined ? undefined : 6),
+    parse(body) {
+      const [command, times] = [plain.parse(body), parseTimed(body)];
+      return command && times && { ...command, ...times };
+    },
+    wish: ({ otherId, term }) => (term ? [otherId, term.seconds] : [otherId]),
+  };
+}
 
-const mute = (eventOf: (mutedId: UserId) => UserEvent): Entry<MuteUser | UnmuteUser>['decide'] => {
-  return ({ otherId }, { userId }) => (otherId === userId ? reject('cannot-mute-self') : accept(eventOf(otherId)));
-};
-const muteUser = towards<MuteUser>(
-  'MuteUser',
-  mute((mutedId) => ({ type: 'UserMuted', mutedId })),
-);
-const unmuteUser = towards<UnmuteUser>(
-  'UnmuteUser',
-  mute((mutedId) => ({ type: 'UserUnmuted', mutedId })),
+// Actors do not know whom somebody mutes for good. So a mute that changes nothing is recorded too, and the read models ignore it.
+
+const muteUser = timed<MuteUser>('MuteUser', ({ otherId: mutedId, term }) => {
+  const muted = { type: 'UserMuted', mutedId } as const;
+  return term ? accept(muted, { type: 'MuteTimed', mutedId, until: term.until }) : accept(muted);
+});
+
+const unmuteUser = timed<UnmuteUser>('UnmuteUser', ({ otherId: mutedId, due }, { muteEnds }) =>
+  due === undefined || due === muteEnds?.[mutedId] ? accept({ type: 'UserUnmuted', mutedId }) : accept(),
 );
 
 const changes: Changes<BlocksState & FollowState> = {
@@ -68,13 +81,16 @@ const changes: Changes<BlocksState & FollowState> = {
     (state.blocked ??= new IdSet()).add(blockedId);
     state.followees?.delete(blockedId);
   },
+  UserMuted: (state, { mutedId }) => delete state.muteEnds?.[mutedId],
+  MuteTimed: (state, { mutedId, until }) => ((state.muteEnds ??= {})[mutedId] = until),
+  UserUnmuted: (state, { mutedId }) => delete state.muteEnds?.[mutedId],
   UserUnblocked(state, { blockedId }) {
     state.blocked?.delete(blockedId);
   },
 };
 
 export const blocks = {
-  initial: { blocked: undefined } as BlocksState,
+  initial: { blocked: undefined, muteEnds: null } as BlocksState,
   rejections,
   commands: [blockUser, unblockUser, muteUser, unmuteUser],
   changes,

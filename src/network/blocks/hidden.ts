@@ -27,6 +27,11 @@ export function isHidden(viewer: UserSql, other: UserSql): string {
   return `(${isBlocked(viewer, other)} or exists (select from ${live}.mutes where (muter, muted) = (${viewer}, ${other})))`;
 }
 
+/** SQL of a boolean. */
+export function doesFollow(viewer: UserSql, other: UserSql): string {
+  return `exists (select from ${live}.follows where (follower, followee) = (${viewer}, ${other}))`;
+}
+
 /** A common table expression `hidden` of all whom blocks and mutes hide from the viewer; of some twice. */
 export function hiddenFrom(viewer: string): string {
   return `hidden as materialized (

@@ -38,3 +38,23 @@ export const mutes = table({
     UserUnmuted: ({ mutedId }, { user }) => ({ muter: user, muted: mutedId }),
   },
 });
+
+/** Of mutes for a time. */
+export const muteEnds = table({
+  name: 'mute_ends',
+  columns: {
+    muter: 'uuid not null',
+    muted: 'uuid not null',
+    place: 'bigint not null',
+    // Milliseconds since the epoch.
+    until: 'bigint not null',
+  },
+  key: ['muter', 'muted'],
+  indexes: { mute_ends_by_time: '(until)' },
+  addedBy: { MuteTimed: ({ mutedId, until }, { user }) => ({ muter: user, muted: mutedId, until }) },
+  unless: wasDeleted('new.muted'),
+  removedBy: {
+    UserMuted: ({ mutedId }, { user }) => ({ muter: user, muted: mutedId }),
+    UserUnmuted: ({ mutedId }, { user }) => ({ muter: user, muted: mutedId }),
+  },
+});

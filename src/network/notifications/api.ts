@@ -1,6 +1,7 @@
 import { comparePositions, numberOf, placeOf, positionOf } from '../../events/position.ts';
-import type { NotificationRow } from './queries.ts';
-import { connectionOf, pageRange, parseCursor, startOf } from '../../gateway/connections.ts';
+import type { Position } from '../../events/position.ts';
+import type { NotificationList, NotificationRow } from './queries.ts';
+import { connectionOf, pageRange, parseCursor, startOf, startOfLog } from '../../gateway/connections.ts';
 import { notificationEdge } from './queries.ts';
 import type { PageArguments, Since } from '../../gateway/connections.ts';
 import type { AtLeast, Context } from '../context.ts';
@@ -10,23 +11,28 @@ import { viewerOf } from '../../gateway/context.ts';
 /** More unread notifications are not counted. */
 const unreadMax = 100;
 
+interface Only {
+  readonly only?: NotificationList | null;
+}
+
 export const notifications = {
   Query: {
-    async notifications(_: unknown, args: PageArguments & AtLeast, context: Context) {
+    async notifications(_: unknown, args: Only & PageArguments & AtLeast, context: Context) {
       const { readModel, logId } = context.services;
       const viewerId = viewerOf(context);
       const range = pageRange(args, 'notifications', logId);
       await waitForAtLeast(context, ['network'], args.atLeast);
-      const page = await readModel.notifications(viewerId, range);
+      const page = await readModel.notifications(viewerId, range, args.only ?? 'ALL');
       return connectionOf(page, logId, notificationEdge);
     },
 
-    async unreadNotifications(_: unknown, __: unknown, context: Context) {
-      const { readModel, readMarks, logId } = context.services;
+    async unreadNotifications(_: unknown, { only, atLeast }: Only & AtLeast, context: Context) {
       const viewerId = viewerOf(context);
-      const place = await readMarks.find(viewerId);
-      return readModel.countNotifications(viewerId, place === null ? null : positionOf(logId, place), unreadMax);
+      await waitForAtLeast(context, ['network'], atLeast);
+      return context.services.readModel.countNotifications(viewerId, await readMarkOf(context), unreadMax, only ?? 'ALL');
     },
+
+    notificationsReadUpTo: (_: unknown, __: unknown, context: Context) => readMarkOf(context),
   },
 
   Mutation: {
@@ -47,8 +53,18 @@ export const notifications = {
   Notification: {
     id: ({ recipient, position }: NotificationRow) => `${numberOf(position)}-${recipient}`,
     post: ({ postId }: NotificationRow, _: unknown, { loaders }: Context) => (postId === null ? null : loaders.posts.load(postId)),
+    isNew: async ({ position }: NotificationRow, { since }: Pick<Since, 'since'>, context: Context) =>
+      comparePositions(position, startOf({ since: since ?? null }, 'notifications', context.services) ?? (await readMarkOf(context))) > 0,
   },
 };
+
+function readMarkOf(context: Context): Promise<Position> {
+  const { readMarks, logId } = context.services;
+  return context.loaders.once('read mark', async () => {
+    const place = await readMarks.find(viewerOf(context));
+    return place === null ? startOfLog(logId) : positionOf(logId, place);
+  });
+}
 
 /** One of the viewer's own, by its id; null for any other id. */
 export async function findNotification(id: string, { services, viewerId }: Context): Promise<NotificationRow | null> {
@@ -56,6 +72,9 @@ export async function findNotification(id: string, { services, viewerId }: Conte
   if (digits === undefined || viewerId === null || recipient !== viewerId) return null;
   const position = positionOf(services.logId, digits);
   const older = { ...position, index: position.index - 1 };
-  const { rows } = await services.readModel.notifications(viewerId, { take: 'last', count: 1, before: older });
-  return rows.find((row) => comparePositions(row.position, position) === 0) ?? null;
+  const findIn = async (list: NotificationList) => {
+    const { rows } = await services.readModel.notifications(viewerId, { take: 'last', count: 1, before: older }, list);
+    return rows.find((row) => comparePositions(row.position, position) === 0);
+  };
+  return (await findIn('ALL')) ?? (await findIn('STRANGERS')) ?? null;
 }

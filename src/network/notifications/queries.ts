@@ -6,12 +6,15 @@ import { readPage } from '../../projections/pages.ts';
 import type { List, Page, PageRange, Rows } from '../../projections/pages.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import { hiddenFrom, isInHidden, isAway, isHidden } from '../blocks/hidden.ts';
+import { doesFollow, hiddenFrom, isInHidden, isAway, isHidden } from '../blocks/hidden.ts';
 import type { UserSql } from '../blocks/hidden.ts';
 import { userColumns, userRow } from '../rows.ts';
 import type { UserColumns, UserRow } from '../rows.ts';
 import { live } from '../live-schema.ts';
 import { Edge } from '../../gateway/connections.ts';
+import { hasMutedWord } from '../filters/queries.ts';
+import { isLimited } from '../moderation/limited.ts';
+import { hasChosen } from '../privacy/table.ts';
 
 export type NotificationKind = 'FOLLOW' | 'MENTION' | 'REPLY' | 'REPOST' | 'LIKE';
 
@@ -36,32 +39,48 @@ export interface NotificationsAsOf {
   readonly notifications: readonly (NotificationRow | null)[];
 }
 
+/** `ALL` and `MENTIONS` are without `STRANGERS` for who keeps those apart. */
+export type NotificationList = 'ALL' | 'MENTIONS' | 'STRANGERS';
+
+/** SQL of a boolean: does what the actor does belong into this list? Only followers hear of who is limited. */
+function belongs(list: NotificationList, recipient: UserSql, actor: UserSql): string {
+  if (list === 'STRANGERS') return `not (${doesFollow(recipient, actor)} or ${isLimited(actor)})`;
+  return `(not (${hasChosen(recipient, 'strangersApart')} or ${isLimited(actor)}) or ${doesFollow(recipient, actor)})`;
+}
+
+/** The post of the other kinds is the recipient's own. */
+const isWritten = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;
+
 /**
  * What others did that concerns the recipient, and where the recipient is mentioned. `recipient`: SQL of a user's id. `hides`: SQL of a boolean, for SQL of
  * another user's.
  */
-const events = (recipient: string, hides: (other: UserSql) => string, condition: string): string => `
+const events = (list: NotificationList, recipient: UserSql, hides: (other: UserSql) => string, condition: string): string => `
   select * from (
     (select place, kind, actor, case kind when 'FOLLOW' then null else about end as post_id, notified_at from ${live}.notifications
-      where recipient = ${recipient} and not undone and not ${hides('notifications.actor')} and ${condition})
+      where recipient = ${recipient} and not undone and not ${hides('notifications.actor')}
+        and ${belongs(list, recipient, 'notifications.actor')} ${list === 'MENTIONS' ? `and ${isWritten}` : ''}
+        and not (${isWritten} and ${hasMutedWord(recipient, 'notifications.about')})
+        and ${condition})
     union all
     (select mentions.place, 'MENTION', posts.author_id, posts.id, posts.created_at
       from (select place, post_id from ${live}.mentions
         where handle = (select handle from ${live}.users where id = ${recipient})
           -- Not in one's own post; and an answer that also mentions its receiver is an answer.
           and exists (select from ${live}.posts where posts.id = post_id and author_id <> ${recipient}
-            and parent_author_id is distinct from ${recipient} and not ${hides('posts.author_id')})
+            and parent_author_id is distinct from ${recipient} and not ${hides('posts.author_id')}
+            and ${belongs(list, recipient, 'posts.author_id')} and not ${hasMutedWord(recipient, 'posts.id')})
           and ${condition}) mentions
       join ${live}.posts on posts.id = mentions.post_id)
   ) events where ${condition}`;
 
 /** Of the recipient `$3`. */
-const notifications: List = {
-  name: 'notifications',
+const listOf = (list: NotificationList): List => ({
+  name: `notifications ${list}`,
   schema: live,
   with: `${hiddenFrom('$3')},`,
-  entries: (condition) => events('$3', (other) => `(${isInHidden(other)} or ${isAway(other)})`, condition),
-};
+  entries: (condition) => events(list, '$3', (other) => `(${isInHidden(other)} or ${isAway(other)})`, condition),
+});
 
 interface Columns extends UserColumns {
   readonly kind: NotificationKind;
@@ -86,8 +105,8 @@ const rows: Rows<Columns, NotificationRow> = {
   }),
 };
 
-export function readNotifications(session: Session, logId: LogId, recipient: UserId, range: PageRange): Promise<Page<NotificationRow>> {
-  return readPage(session, logId, notifications, rows, range, [recipient]);
+export function readNotifications(session: Session, logId: LogId, recipient: UserId, range: PageRange, list: NotificationList = 'ALL'): Promise<Page<NotificationRow>> {
+  return readPage(session, logId, listOf(list), rows, range, [recipient]);
 }
 
 /** What the lists of some recipients have at some positions. */
@@ -100,7 +119,7 @@ export async function findNotifications(session: Session, logId: LogId, wanted: 
       left join (
         select wanted.number, ${columnsOf('wanted.recipient')}
         from unnest($1::uuid[], $2::bigint[]) with ordinality as wanted (recipient, place, number)
-        cross join lateral (${events('wanted.recipient', (other) => isHidden('wanted.recipient', other), 'place = wanted.place')}) page
+        cross join lateral (${events('ALL', 'wanted.recipient', (other) => isHidden('wanted.recipient', other), 'place = wanted.place')}) page
         join ${live}.users on users.id = page.actor
       ) rows on true`,
     values: [plainArray(wanted.map(({ recipient }) => recipient)), plainArray(wanted.map(({ position }) => placeText(position)))],
@@ -111,10 +130,10 @@ export async function findNotifications(session: Session, logId: LogId, wanted: 
 }
 
 /** How many came after a position; no more than `max` are counted. */
-export async function countNotifications(session: Session, recipient: UserId, after: Position | null, max: number): Promise<number> {
+export async function countNotifications(session: Session, recipient: UserId, after: Position | null, max: number, list: NotificationList = 'ALL'): Promise<number> {
   const [found] = await session.query<{ count: string }>({
-    name: 'count-notifications',
-    text: `with ${hiddenFrom('$3')} select count(*) as count from (${notifications.entries('place > $1 order by place limit $2')}) counted`,
+    name: `count-notifications ${list}`,
+    text: `with ${hiddenFrom('$3')} select count(*) as count from (${listOf(list).entries('place > $1 order by place limit $2')}) counted`,
     values: [after === null ? '-1' : placeText(after), max, recipient],
   });
   return Number(found?.count ?? 0);

@@ -15,6 +15,8 @@ import { readHandle } from '../accounts/names.ts';
 import { typeOfNode } from '../node-api.ts';
 import { waitForAtLeast } from '../context.ts';
 import { viewerOf } from '../../gateway/context.ts';
+import { withoutMutedWords } from '../filters/pages.ts';
+import { patternOf } from '../filters/patterns.ts';
 
 interface SearchArguments extends PageArguments, AtLeast {
   readonly text: string;
@@ -39,8 +41,9 @@ async function findPosts(text: string, kind: CursorKind, range: PageRange, conte
   const { readModel, logId } = context.services;
   const { words, from } = parsePostSearch(text);
   const authors = from.map((typed) => authorOf(typed, context));
-  const page = await readModel.searchPosts(context.viewerId, { words, authors }, range);
-  return connectionOf(page, logId, (row) => postEdge(kind, row));
+  return withoutMutedWords(context, range, async (part) =>
+    connectionOf(await readModel.searchPosts(context.viewerId, { words, authors }, part), logId, (row) => postEdge(kind, row)),
+  );
 }
 
 /** `from:me` is the viewer, and `from:@me` the user of that handle. Null for what cannot be a handle. */
@@ -57,9 +60,16 @@ async function findBest(type: 'USERS' | 'HASHTAGS', text: string, kind: CursorKi
       ? await readModel.searchUsers(viewerId, { words: searchWordsOf(text), handle: readHandle(text) ?? null }, (count) =>
           timelinePages.mostFollowed(count),
         )
-      : await readModel.searchHashtags(parseHashtagPrefix(text.replaceAll(/\s/g, '')) ?? null);
+      : await findHashtags(text, viewerId, services);
   // These have no place in the log: a cursor holds the rank.
   return connectionOf(pageOfBest(best, range), logId, ({ rank, row }) => new Edge(kind, { logId, commit: rank, index: 0 }, noId, row));
+}
+
+async function findHashtags(text: string, viewerId: UserId | null, { readModel, mutedWords }: Context['services']) {
+  const { rows, position } = await readModel.searchHashtags(parseHashtagPrefix(text.replaceAll(/\s/g, '')) ?? null);
+  const words = await mutedWords.of(viewerId, position ?? undefined);
+  const isMuted = (written: string) => words.some(({ pattern }) => written.includes(pattern));
+  return { rows: rows.filter(({ tag }) => !isMuted(patternOf(`#${tag}`))), position };
 }
 
 const noId = '00000000-0000-0000-0000-000000000000';

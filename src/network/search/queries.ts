@@ -11,6 +11,7 @@ import { hiddenFrom, showsNobodyHidden } from '../blocks/hidden.ts';
 import { entryRows } from '../rows.ts';
 import { live } from '../live-schema.ts';
 import type { Position } from '../../events/position.ts';
+import { isLimited } from '../moderation/limited.ts';
 
 /** What is best among all that was found, the best first. */
 export interface Best<Row> {
@@ -32,9 +33,13 @@ const newestPerEntry = 25;
 
 const has = 'words @> $4::text[]';
 
+/** Who is limited is found by nobody else. */
+const shows = `${showsNobodyHidden('$3::uuid')} and (not ${isLimited('posts.author_id')} or posts.author_id = $3::uuid)`;
+
 /** The first word names the author. So what an account that is away or hidden has written is left out without looking at each post. */
 const byAuthorsWhoShow = `words[1] not in (
-  select '@' || id from hidden union all select '@' || user_id from ${live}.absences where state <> 'gone')`;
+  select '@' || id from hidden union all select '@' || user_id from ${live}.absences where state <> 'gone'
+  union all select '@' || user_id from ${live}.limitations where user_id is distinct from $3::uuid)`;
 
 /**
  * `$4`: the words. A word that most posts have is found among the newest posts, one after the other, and only a rare one by the index, which gives all
@@ -46,12 +51,12 @@ const foundPosts: List = {
   with: `${hiddenFrom('$3::uuid')},`,
   entries: (condition) => `
     select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-    where (select ${has} from ${live}.post_words where post_id = posts.id) and ${showsNobodyHidden('$3::uuid')} and ${condition}`,
+    where (select ${has} from ${live}.post_words where post_id = posts.id) and ${shows} and ${condition}`,
   page: ({ condition, limit }) => `
     with newest as materialized (
       select place, id as post_id, null::uuid as reposted_by
       from (select * from ${live}.posts where place < $1 and place > $2 order by place desc limit ${limit * newestPerEntry}) posts
-      where (select ${has} from ${live}.post_words where post_id = posts.id) and ${showsNobodyHidden('$3::uuid')}
+      where (select ${has} from ${live}.post_words where post_id = posts.id) and ${shows}
       order by place desc limit ${limit})
     select * from newest where (select count(*) from newest) = ${limit}
     union all (
@@ -60,7 +65,7 @@ const foundPosts: List = {
         where (select count(*) from newest) < ${limit} and ${has} and ${byAuthorsWhoShow} and place < $1 and place > $2
         order by place desc offset 0
       ) found
-      where exists (select from ${live}.posts where posts.id = found.post_id and ${showsNobodyHidden('$3::uuid')}) and ${condition})`,
+      where exists (select from ${live}.posts where posts.id = found.post_id and ${shows}) and ${condition})`,
 };
 
 /** Public posts with all the words, by all the authors. */
@@ -79,7 +84,7 @@ export function searchPosts(
 const begins = 'tag >= $1 and tag < $2';
 
 /**
- * Those that begin with `prefix`, the most used first. All are counted in the index, and then those of people who are away taken off. How a tag is written
+ * Those that begin with `prefix`, the most used first. All are counted in the index, and then those of people who are away or limited taken off. How a tag is written
  * says the newest post that has it.
  */
 export async function searchHashtags(session: Session, logId: LogId, prefix: string | null): Promise<Best<HashtagRow>> {
@@ -88,7 +93,8 @@ export async function searchHashtags(session: Session, logId: LogId, prefix: str
     text: `
       with of_away as materialized (
         select tag, count(*) as post_count from ${live}.hashtags where ${begins} and post_id in (
-          select id from ${live}.posts where author_id in (select user_id from ${live}.absences where state <> 'gone'))
+          select id from ${live}.posts where author_id in (
+            select user_id from ${live}.absences where state <> 'gone' union all select user_id from ${live}.limitations))
         group by tag)
       ${readAt} left join (
         select tag, all_posts.post_count - coalesce(of_away.post_count, 0) as post_count, (

@@ -9,6 +9,7 @@ import { hiddenFrom, isHidden } from '../blocks/hidden.ts';
 import { userColumns, userRow } from '../rows.ts';
 import { bestMax, bestOf, readAt } from './queries.ts';
 import { live } from '../live-schema.ts';
+import { isLimited } from '../moderation/limited.ts';
 
 /** Among the first so many, a search finds enough people if it fits one in ten, or one in a hundred. */
 const [mostFollowed, moreFollowed] = [1_000, 10_000];
@@ -30,11 +31,13 @@ const fitting = (from: string): string => `
 const search = (rows: string): string => `
   with ${hiddenFrom('$2::uuid')}, followed as materialized (select followee from ${live}.follows where follower = $2::uuid)
   ${readAt} left join (
-    select * from (${rows}) found where not ${isHidden('$2::uuid', 'found.user_id')} order by ${best} limit ${bestMax}
+    select * from (${rows}) found where not ${isHidden('$2::uuid', 'found.user_id')}
+      and (known or found.user_id = $2::uuid or not ${isLimited('found.user_id')}) order by ${best} limit ${bestMax}
   ) rows on true order by ${best}`;
 
 const amongAll = search(`${fitting(`${live}.user_words`)}
-  order by ${best} limit ${bestMax} + (select count(*) from hidden) + (select count(*) from ${live}.absences where state = 'suspended')`);
+  order by ${best} limit ${bestMax} + (select count(*) from hidden) + (select count(*) from ${live}.absences where state = 'suspended')
+    + (select count(*) from ${live}.limitations)`);
 
 /** Among all who can come before somebody with `$5` followers, `$4` being those with more. */
 const amongTheBest = search(`

@@ -1,4 +1,7 @@
 import { table } from '../../projections/tables/table.ts';
+import type { Measure } from '../moderation/events.ts';
+
+const against: readonly Measure[] = ['WARN', 'DELETE', 'LIMIT', 'SUSPEND'];
 
 /** When moderators did something about somebody: for a while such a person is not suggested. */
 export const sanctions = table({
@@ -13,7 +16,7 @@ export const sanctions = table({
   key: ['user_id', 'decision_id'],
   addedBy: {
     ModerationDecided: ({ decisionId, measures }, { user, time }) =>
-      measures.length === 0 ? [] : { user_id: user, decision_id: decisionId, decided_at: time },
+      !measures.some((measure) => against.includes(measure)) ? [] : { user_id: user, decision_id: decisionId, decided_at: time },
   },
   removedBy: {
     AppealAnswered: ({ decisionId, granted }, { user }) => (granted ? { user_id: user, decision_id: decisionId } : []),
