@@ -4,6 +4,8 @@ import type { Handle } from './events/ids.ts';
 import { limits } from './limits.ts';
 import type { LogLevel } from './logger.ts';
 import { completeDatabaseAddress } from './projections/postgres/address.ts';
+import { parseRates } from './rate-settings.ts';
+import type { RateSettings } from './rate-settings.ts';
 import { roles, settings } from './settings.ts';
 import { parseOutsideSources } from './outside-sources.ts';
 import type { OutsideSource } from './outside-sources.ts';
@@ -23,6 +25,7 @@ import {
   parseLogEngine,
   parseLogLevel,
   parseMegabytes,
+  parseNamedHandles,
   parseNatsUrls,
   parseNodeName,
   parseOrigins,
@@ -80,6 +83,10 @@ export interface Config {
   readonly sources: readonly OutsideSource[];
   /** Days after which what came from them is deleted. */
   readonly keepDays: number;
+  /** What one account may do in an hour; undefined where the operator has said nothing. */
+  readonly rates: RateSettings | 'off' | undefined;
+  /** Whom newcomers might follow. */
+  readonly suggested: readonly Handle[] | undefined;
   /** Room for the home timelines that a gateway keeps in memory, in megabytes; 0: none. */
   readonly timelineMemoryMb: number;
   /** Where pictures are kept; undefined: nowhere. May have a password, so it is never shown. */
@@ -166,6 +173,8 @@ export function readConfig(
     stopDelayMs: read('stopDelay', parseSeconds) ?? 0,
     sources: read('sources', parseOutsideSources) ?? [],
     keepDays: read('keepDays', parseDays) ?? 30,
+    rates: read('rates', parseRates),
+    suggested: read('suggest', parseNamedHandles),
     timelineMemoryMb: read('timelineMemory', parseMegabytes) ?? 256,
     media: read('media', parseStoreAddress),
     mediaUrl: read('mediaUrl', parsePublicUrl),

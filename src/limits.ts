@@ -7,6 +7,10 @@ export const limits = {
   postGraphemesMax: 500,
   /** Bytes of a post as UTF-8: 500 graphemes of many combining marks must not become a megabyte. */
   postBytesMax: 8 * 1024,
+  /** Words that a user may mute. */
+  mutedWordsMax: 200,
+  /** Characters of one. */
+  mutedWordLengthMax: 100,
   /** Posts that a user may pin. */
   pinsMax: 5,
   /** Graphemes of a display name. */

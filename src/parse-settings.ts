@@ -96,6 +96,10 @@ export function parseNodeName(text: string): string {
 
 export function parseHandles(text: string): Handle[] | 'everybody' {
   if (text.trim() === '*') return 'everybody';
+  return parseNamedHandles(text);
+}
+
+export function parseNamedHandles(text: string): Handle[] {
   return parseList(text).map((typed) => {
     const handle = handleMeantBy(typed);
     if (handle === undefined) throw new Error(`"${typed}" is not a handle: ada is, and several with commas between`);

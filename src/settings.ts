@@ -1,4 +1,5 @@
 import { logLevels } from './logger.ts';
+import { defaultRatesText } from './rate-settings.ts';
 
 /** What a node does. It can have any of them, or all. */
 export const roles = ['gateway', 'actors', 'projections'] as const;
@@ -110,6 +111,13 @@ export const settings = {
     placeholder: 'DAYS',
     says: 'after which messages from outside are deleted (default 30)',
   },
+  rates: {
+    environment: 'STARLING_RATES',
+    flag: 'rates',
+    placeholder: 'LIST',
+    says: `what an account, and a new one, may do in an hour: on, off, or some of ${defaultRatesText} (default: these; without --public-url not for clients on this machine)`,
+  },
+  suggest: { environment: 'STARLING_SUGGEST', flag: 'suggest', placeholder: 'LIST', says: 'handles of people whom newcomers might follow' },
   timelineMemory: {
     environment: 'STARLING_TIMELINE_MEMORY',
     flag: 'timeline-memory',

@@ -28,6 +28,7 @@ export interface GatewayServices {
   /** The end of the log now, or undefined while it is empty (`EventLog.tail`). */
   logTail(): Promise<Position | undefined>;
   readonly commands: CommandClient;
+  readonly gate?: CommandGate | undefined;
   readonly database: Database;
   readonly caughtUp: CaughtUp;
   readonly throughput: Throughput;
@@ -93,6 +94,13 @@ export type CommandResult =
     } & Made)
   | { readonly accepted: false; readonly rejection: Rejection; readonly commandId: CommandId };
 
+/** What every command of a client passes on its way to `send`, for an application that counts them. */
+export type CommandGate = (
+  context: GatewayContext,
+  command: Command,
+  send: (command: Command) => Promise<CommandResult>,
+) => Promise<CommandResult>;
+
 /** @throws UNAUTHENTICATED */
 export function viewerOf(context: GatewayContext): UserId {
   if (context.viewerId === null) throw apiError('UNAUTHENTICATED');
@@ -109,6 +117,16 @@ export async function sendCommand(
   command: Command,
   chosenId: string | null | undefined,
   userId: UserId = viewerOf(context),
+): Promise<CommandResult> {
+  const send = (passed: Command) => askActor(context, passed, chosenId, userId);
+  return context.services.gate?.(context, command, send) ?? send(command);
+}
+
+async function askActor(
+  context: GatewayContext,
+  command: Command,
+  chosenId: string | null | undefined,
+  userId: UserId,
 ): Promise<CommandResult> {
   const { answer, commandId } = await context.services.commands.send(userId, command, parseChosenId(chosenId));
   switch (answer.outcome) {

@@ -3,6 +3,9 @@ import { about } from './about/api.ts';
 import { joining } from './joining/api.ts';
 import { accounts } from './accounts/api.ts';
 import { blocks } from './blocks/api.ts';
+import { filters } from './filters/api.ts';
+import { privacy } from './privacy/api.ts';
+import { suggestions } from './suggestions/api.ts';
 import { follows } from './follows/api.ts';
 import { node, typeOfNode } from './node-api.ts';
 import { posts } from './posts/api.ts';
@@ -28,6 +31,7 @@ const resolvers: readonly Resolvers[] = [
   accounts,
   blocks,
   cluster,
+  filters,
   follows,
   joining,
   machineRoom,
@@ -37,11 +41,13 @@ const resolvers: readonly Resolvers[] = [
   notifications,
   pins,
   posts,
+  privacy,
   reactions,
   reports,
   search,
   sessions,
   statistics,
+  suggestions,
   threads,
   timelines,
   trackers,

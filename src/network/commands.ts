@@ -1,5 +1,8 @@
 import { account, refusalOf } from './accounts/commands.ts';
 import { blocks } from './blocks/commands.ts';
+import { filters } from './filters/commands.ts';
+import { privacy } from './privacy/commands.ts';
+import { heedingRates, rates } from './rates/commands.ts';
 import { follows } from './follows/commands.ts';
 import { posts } from './posts/commands.ts';
 import { reactions } from './reactions/commands.ts';
@@ -16,6 +19,9 @@ const concerns = [
   follows,
   posts,
   blocks,
+  filters,
+  privacy,
+  rates,
   reactions,
   reports,
   pins,
@@ -26,7 +32,7 @@ type Concern = (typeof concerns)[number];
 export type UserState = ActorState & AllOf<Concern['initial']>;
 type AllOf<Union> = (Union extends unknown ? (each: Union) => void : never) extends (all: infer All) => void ? All : never;
 
-export const decider = deciderOf<UserState>(concerns, refusalOf);
+export const decider = deciderOf<UserState>(concerns.map(heedingRates), refusalOf);
 
 declare module '../registered.ts' {
   interface Registered {

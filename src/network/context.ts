@@ -2,7 +2,8 @@ import DataLoader from 'dataloader';
 import { visit, BREAK } from 'graphql';
 import type { GraphQLResolveInfo, OperationDefinitionNode } from 'graphql';
 import type { PostId } from './posts/events.ts';
-import type { UserId } from '../events/ids.ts';
+import type { Handle, UserId } from '../events/ids.ts';
+import type { MutedWords } from './filters/muted-words.ts';
 import { comparePositions, placeOf, positionOf } from '../events/position.ts';
 import type { Position } from '../events/position.ts';
 import type { Marks } from './reactions/queries.ts';
@@ -31,6 +32,9 @@ export interface NetworkServices extends GatewayServices {
   readonly about: AboutSite;
   readonly readModel: ReadModel;
   readonly timelinePages: Pick<TimelinePages, 'home' | 'public' | 'profiles' | 'mostFollowed'>;
+  readonly mutedWords: MutedWords;
+  /** Whom the operators suggest to follow. */
+  readonly suggested?: readonly Handle[] | undefined;
   readonly liveFeed: LiveFeed;
   readonly pictures: Pictures;
   readonly readMarks: ReadMarks;
@@ -113,6 +117,11 @@ export class Loaders {
     if (this.#madeAt !== undefined && comparePositions(position, this.#madeAt) <= 0) return;
     this.#made = undefined;
     this.#madeAt = position;
+  }
+
+  /** The latest position that a field has needed. */
+  get reachedAt(): Position | undefined {
+    return this.#madeAt;
   }
 
   /** A loader that only one subject uses stands there, and is kept here by its name. */

@@ -1,6 +1,8 @@
 import { aboutEvents } from './about/events.ts';
 import { accountEvents } from './accounts/events.ts';
 import { blockEvents } from './blocks/events.ts';
+import { filterEvents } from './filters/events.ts';
+import { privacyEvents } from './privacy/events.ts';
 import { followEvents } from './follows/events.ts';
 import { postEvents } from './posts/events.ts';
 import { reactionEvents } from './reactions/events.ts';
@@ -16,6 +18,8 @@ const userEvents = {
   ...accountEvents,
   ...followEvents,
   ...blockEvents,
+  ...filterEvents,
+  ...privacyEvents,
   ...postEvents,
   ...reactionEvents,
   ...reportEvents,

@@ -1,6 +1,9 @@
 import { projectionOf } from '../projections/tables/projection-of.ts';
 import { absences } from './accounts/absences.ts';
-import { blocks, mutes } from './blocks/tables.ts';
+import { blocks, muteEnds, mutes } from './blocks/tables.ts';
+import { filterTables } from './filters/tables.ts';
+import { privacy } from './privacy/table.ts';
+import { sanctions } from './suggestions/table.ts';
 import { accountChanges, endedRelations, entries } from './timelines/changes-tables.ts';
 import { departuresOf } from './accounts/departures.ts';
 import { hashtags, mentions, pictureUses, posts } from './posts/tables.ts';
@@ -28,6 +31,10 @@ const tables = [
   absences,
   blocks,
   mutes,
+  muteEnds,
+  ...filterTables,
+  privacy,
+  sanctions,
   follows,
   posts,
   pictureUses,

@@ -5,6 +5,9 @@ import { createAbout } from '../network/about/about.ts';
 import { sweepJoining } from '../network/joining/tables.ts';
 import { MachineRoom } from '../network/machine-room/machine-room.ts';
 import { createReadMarks } from '../network/notifications/read-marks.ts';
+import { startEndingMutes } from '../network/filters/ends.ts';
+import { MutedWords } from '../network/filters/muted-words.ts';
+import { startRates } from '../network/rates/rates.ts';
 import { Loaders, shareReads } from '../network/context.ts';
 import { subscribeActivity } from '../meters/activity-reports.ts';
 import { createSources } from '../network/trackers/sources/sources.ts';
@@ -31,11 +34,16 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   const about = createAbout(ports);
   stack.push('sweeper of applications', sweepJoining(ports));
   const machineRoom = startMachineRoom(ports, stack);
+  const mutedWords = new MutedWords(database);
+  stack.push('ends of mutes', startEndingMutes(ports));
+  const rates = startRates(ports, config);
+  stack.push('rates', () => rates.stop());
   const bytesMax = config.timelineMemoryMb * 1024 ** 2;
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
     readModel,
     bytesMax,
+    mutedWords,
     throughput,
     sessions,
     posts: machineRoom.posts,
@@ -53,6 +61,9 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     liveFeed,
     pictures,
     timelinePages,
+    mutedWords,
+    gate: rates.gate,
+    suggested: config.suggested,
     machineRoom,
     readMarks: createReadMarks(database),
     trackers: createTrackerStore(database),

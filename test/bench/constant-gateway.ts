@@ -50,6 +50,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     namespace: log.namespace,
     logTail: async () => (await log.tail())?.position,
     maskError: (error) => ({ message: String(error) }),
+    mutedWords: {} as NetworkServices['mutedWords'],
     timelinePages: {} as TimelinePages,
     // Nobody subscribes here.
     liveFeed: {} as LiveFeed,

@@ -41,6 +41,7 @@ export async function startServers(
     STARLING_LOG: 'jetstream',
     STARLING_LOG_REPLICAS: String(natsUrls.length),
     STARLING_LABEL: label,
+    STARLING_RATES: 'off',
     STARLING_LOG_LEVEL: 'warn',
   };
   const nodes: { process: LabProcess; metricsUrl: string }[] = [];

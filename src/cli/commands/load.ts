@@ -37,6 +37,7 @@ export const spec: CommandSpec = {
   notes: [
     ...Object.entries(scenarios).map(([name, { says }]) => `Scenario ${name}: ${says}.`),
     'Scenario replay: a network and posts out of your own files.',
+    'Start a gateway on another machine, or one with --public-url, with --rates off: it would take these users for spammers.',
     'Turns come by a schedule, and latency counts from when a turn was due. Exit code: 0 measured, also with errors of the servers; 1 the scenario or the target failed.',
   ],
 };

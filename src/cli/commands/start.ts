@@ -20,6 +20,8 @@ export const spec: CommandSpec = {
     'stopDelay',
     'metricsPort',
     'keepDays',
+    'rates',
+    'suggest',
     'timelineMemory',
     'mediaUrl',
     'sweepMax',

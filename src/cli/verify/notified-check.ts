@@ -32,6 +32,8 @@ export function createNotifiedCheck(
   const gone = new Set<UserId | PostId | null>();
   const deleted = new Set<UserId>();
   const unsure = new Set<string>();
+  /** Who has muted a word or kept strangers apart at any time. */
+  const filtering = new Set<UserId>();
 
   function note(event: DomainEvent, actor: UserId, place: string): void {
     const tell = (recipient: UserId, postId: PostId | null) => {
@@ -56,6 +58,7 @@ export function createNotifiedCheck(
     if (event.type === 'PostUnliked' || event.type === 'RepostUndone') unsure.add(`${user} ${event.postId}`);
     if (event.type === 'UserUnfollowed') unsure.add(`${user} ${event.followeeId}`);
     if (event.type === 'UserMuted') unsure.add(`${event.mutedId} ${user}`);
+    if (event.type === 'WordMuted' || (event.type === 'PrivacyChosen' && event.choice === 'strangersApart')) filtering.add(user);
     if (event.type === 'UserBlocked') unsure.add(`${event.blockedId} ${user}`).add(`${user} ${event.blockedId}`);
   }
 
@@ -74,7 +77,7 @@ export function createNotifiedCheck(
       seen.add(place);
     }
     const [from, to] = [since ?? notified[0], until ?? notified.at(-1)];
-    if (from === undefined || to === undefined) return;
+    if (from === undefined || to === undefined || filtering.has(userId)) return;
     for (const [place, each] of told) {
       const position = positionOf(logId, place);
       const isExpected = comparePositions(position, from) > 0 && comparePositions(position, to) <= 0;

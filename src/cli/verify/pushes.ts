@@ -52,6 +52,8 @@ export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber
   const pushed = new Set(all.flatMap(({ pushes }) => pushes));
   const unjudged = new Set<PostId>();
   const closed = new Set<PostId>();
+  /** Who has muted a word at any time: a post may come or not. */
+  const filtering = new Set<UserId>();
 
   function create(id: PostId, author: UserId, position: Position): void {
     const audience = relations.audienceOf(author);
@@ -78,6 +80,7 @@ export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber
         else if (event.type === 'PostReposted') unjudged.add(event.postId);
         else if (event.type === 'PostCreated' && event.inReplyTo) unjudged.add(event.postId);
         else if (event.type === 'PostCreated') create(event.postId, user, position);
+        else if (event.type === 'WordMuted') filtering.add(user);
         else if (event.type === 'PostDeleted') {
           const entry = entries.get(event.postId);
           if (entry) entry.deleted ??= position;
@@ -95,7 +98,7 @@ export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber
           candidates: subscriber.candidates.filter(({ id }) => !got.has(id)),
         };
         checkPushed(judged, entries, findings);
-        checkLost(judged, entries, findings);
+        if (!filtering.has(subscriber.userId)) checkLost(judged, entries, findings);
         if (subscriber.timeline === 'changes') checkRemoved(judged, entries, findings);
       }
       findings.looked('pushes', { subscribers: all.length, pushes: all.reduce((sum, { pushes }) => sum + pushes.length, 0) });

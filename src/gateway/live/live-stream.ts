@@ -37,6 +37,8 @@ interface Late<Item> {
   load?(items: readonly Item[]): Promise<void>;
   /** Should the subscriber have it, by what its fields say? */
   shows?(item: Item): boolean;
+  /** Asked of every item, right before it is delivered. */
+  hides?(item: Item): boolean | undefined;
 }
 
 export class LiveStream<Item extends Pushed> implements AsyncIterable<Item> {
@@ -129,7 +131,7 @@ export class LiveStream<Item extends Pushed> implements AsyncIterable<Item> {
 
   /** An error of one subscriber ends its own stream alone. */
   #deliverAtOnce(sink: Sink<Item>, item: Item): void {
-    if (item.gone) return;
+    if (item.gone || this.#late.hides?.(item)) return;
     try {
       this.#next = item;
       const delivering = sink.deliver(item, this.#isNextWanted);
@@ -179,6 +181,7 @@ export class LiveStream<Item extends Pushed> implements AsyncIterable<Item> {
   }
 
   #isShown(item: Item): boolean {
+    if (this.#late.hides?.(item)) return false;
     return !this.#unchecked.has(item) || (this.#late.shows?.(item) ?? true);
   }
 

@@ -53,7 +53,9 @@ const unblockUser = towards<UnblockUser>('UnblockUser', ({ otherId }, { userId, 
 });
 
 function timed<Command extends MuteUser | UnmuteUser>(type: Command['type'], decide: Entry<Command>['decide']): Entry<Command> {
-  const plain = towards<Command>(type, (command, state) => (command.otherId === state.userId ? reject('cannot-mute-self') : decide(command, state)));
+  const plain = towards<Command>(type, (command, state) =>
+    command.otherId === state.userId ? reject('cannot-mute-self') : decide(command, state),
+  );
   return {
     ...plain,
     newerFormat: ({ term, due }) => ((term ?? due) === undefined ? undefined : 6),

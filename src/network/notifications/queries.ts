@@ -105,7 +105,13 @@ const rows: Rows<Columns, NotificationRow> = {
   }),
 };
 
-export function readNotifications(session: Session, logId: LogId, recipient: UserId, range: PageRange, list: NotificationList = 'ALL'): Promise<Page<NotificationRow>> {
+export function readNotifications(
+  session: Session,
+  logId: LogId,
+  recipient: UserId,
+  range: PageRange,
+  list: NotificationList = 'ALL',
+): Promise<Page<NotificationRow>> {
   return readPage(session, logId, listOf(list), rows, range, [recipient]);
 }
 
@@ -130,7 +136,13 @@ export async function findNotifications(session: Session, logId: LogId, wanted: 
 }
 
 /** How many came after a position; no more than `max` are counted. */
-export async function countNotifications(session: Session, recipient: UserId, after: Position | null, max: number, list: NotificationList = 'ALL'): Promise<number> {
+export async function countNotifications(
+  session: Session,
+  recipient: UserId,
+  after: Position | null,
+  max: number,
+  list: NotificationList = 'ALL',
+): Promise<number> {
   const [found] = await session.query<{ count: string }>({
     name: `count-notifications ${list}`,
     text: `with ${hiddenFrom('$3')} select count(*) as count from (${listOf(list).entries('place > $1 order by place limit $2')}) counted`,

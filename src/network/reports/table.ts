@@ -17,6 +17,7 @@ export const reports = table({
   },
   key: ['id'],
   indexes: {
+    reports_made_by: '(reporter_id)',
     reports_by_place: '((closed_at is not null), place desc)',
   },
   addedBy: {

@@ -1,6 +1,7 @@
 import { limits } from '../../limits.ts';
 import { RestPage } from './endpoint.ts';
 import type { Call, Endpoint, GraphqlData, Input } from './endpoint.ts';
+import { peaceEndpoints } from './peace-endpoints.ts';
 import { findUser, ownHandle } from './people.ts';
 import { mediaExample, mediaFields } from './pictures.ts';
 import { trackerEndpoints } from './tracker-endpoints.ts';
@@ -188,6 +189,7 @@ export const endpoints: readonly Endpoint[] = [
       return pageOf(homeTimeline, tweetOf);
     },
   },
+  ...peaceEndpoints,
   ...trackerEndpoints,
 ];
 

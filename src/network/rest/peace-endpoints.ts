@@ -37,7 +37,13 @@ export const peaceEndpoints: readonly Endpoint[] = [
   },
 ];
 
-function change(method: 'POST' | 'DELETE', path: string, says: string, input: Record<string, Input>, [mutation, type]: [string, string]): Endpoint {
+function change(
+  method: 'POST' | 'DELETE',
+  path: string,
+  says: string,
+  input: Record<string, Input>,
+  [mutation, type]: [string, string],
+): Endpoint {
   const answers = { muted: method === 'POST' };
   const document = `mutation ($input: ${type}!) { done: ${mutation}(input: $input) { position userErrors { code message } } }`;
   async function run(call: Call) {

@@ -24,7 +24,8 @@ const postsMax = 2_000;
 const candidatesMax = 500;
 const sanctionCountsMs = 30 * 86_400_000;
 
-const latestFollows = (user: string) => `select followee from ${live}.follows where follower = ${user} order by place desc limit ${followsMax}`;
+const latestFollows = (user: string) =>
+  `select followee from ${live}.follows where follower = ${user} order by place desc limit ${followsMax}`;
 const followersOf = (user: string) => `(select follower_count from ${live}.users where users.id = ${user})`;
 
 /** Rows (id, score, through), in the order in which they are asked. */

@@ -8,6 +8,7 @@ import type { CursorKind, PageArguments, Since } from '../../gateway/connections
 import type { AtLeast, Context, NetworkServices } from '../context.ts';
 import { apiError, badUserInput } from '../../gateway/errors.ts';
 import { asksForCounts, isViewerGone, waitForAtLeast, waitForLogTail } from '../context.ts';
+import { withoutMutedWords } from '../filters/pages.ts';
 import { readHandle } from '../accounts/names.ts';
 import { viewerOf } from '../../gateway/context.ts';
 import { parseHashtag } from '../../words/entities.ts';
@@ -22,7 +23,9 @@ export const timelines = {
       const viewerId = viewerOf(context);
       const range = pageRange(args, 'home', logId);
       await waitForAtLeast(context, ['network'], args.atLeast);
-      const page = await timelinePages.home(viewerId, args.own ?? true, range, asksForCounts(info));
+      const page = await withoutMutedWords(context, range, (part) =>
+        timelinePages.home(viewerId, args.own ?? true, part, asksForCounts(info)),
+      );
       // A deleted user may still have a session. An empty page is rare, so only there it costs a statement to find out.
       if (page.edges.length === 0 && (await isViewerGone({ ...context, viewerId }))) throw apiError('UNAUTHENTICATED');
       return page;
@@ -32,7 +35,7 @@ export const timelines = {
       const { timelinePages, logId } = context.services;
       const range = pageRange(args, 'public', logId);
       await waitForAtLeast(context, ['network'], args.atLeast);
-      return timelinePages.public(context.viewerId, range, asksForCounts(info));
+      return withoutMutedWords(context, range, (part) => timelinePages.public(context.viewerId, part, asksForCounts(info)));
     },
 
     async hashtagTimeline(_: unknown, args: { tag: string } & PageArguments & AtLeast, context: Context) {
@@ -41,7 +44,9 @@ export const timelines = {
       const kind: CursorKind = `tag/${name}`;
       const range = pageRange(args, kind, logId);
       await waitForAtLeast(context, ['network'], args.atLeast);
-      return connectionOf(await readModel.hashtagTimeline(context.viewerId, key, range), logId, (row) => postEdge(kind, row));
+      return withoutMutedWords(context, range, async (part) =>
+        connectionOf(await readModel.hashtagTimeline(context.viewerId, key, part), logId, (row) => postEdge(kind, row)),
+      );
     },
   },
 

@@ -30,7 +30,7 @@ export const entries = table({
   appendedByReplay: true,
 });
 
-/** Where a user has ended a follow, block or mute, or was unblocked. The beginnings stand in the tables of each. */
+/** Where a user has ended a follow, block or mute, was unblocked, or has changed muted words. The beginnings stand in the tables of each. */
 export const endedRelations = table({
   name: 'ended_relations',
   columns: {
@@ -41,6 +41,8 @@ export const endedRelations = table({
   addedBy: {
     UserUnfollowed: (_, { user }) => ({ user_id: user }),
     UserUnblocked: ({ blockedId }, { user }) => [{ user_id: user }, { user_id: blockedId }],
+    WordMuted: (_, { user }) => ({ user_id: user }),
+    WordUnmuted: (_, { user }) => ({ user_id: user }),
     UserUnmuted: (_, { user }) => ({ user_id: user }),
   },
   appendedByReplay: true,

@@ -12,6 +12,7 @@ import type { Sessions } from '../../gateway/sessions/sessions.ts';
 import { limits } from '../../limits.ts';
 import type { Logger } from '../../logger.ts';
 import type { DomainEvent, EventType } from '../../events/event-types.ts';
+import type { MutedWords } from '../filters/muted-words.ts';
 import type { PostRow } from '../rows.ts';
 import type { ReadModel } from '../read-model.ts';
 import { Entry, rowOfNewPost } from './entry.ts';
@@ -39,6 +40,7 @@ export interface FollowerPorts {
   /** Counts the events. */
   readonly throughput?: Pick<Throughput, 'countCommits' | 'fail'>;
   readonly sessions?: Pick<Sessions, 'checkAgain'>;
+  readonly mutedWords?: MutedWords;
   /** Room for the index. With 0 there is none. */
   readonly bytesMax: number;
   readonly clock: Clock;
@@ -74,6 +76,7 @@ interface Feed {
 }
 
 const changesTimelines: ReadonlySet<EventType> = new Set([
+  ...(['WordMuted', 'WordUnmuted'] as const),
   ...(['PostCreated', 'PostDeleted', 'PostReposted', 'RepostUndone', 'ProfileChanged'] as const),
   ...(['UserFollowed', 'UserUnfollowed', 'UserBlocked', 'UserUnblocked', 'UserMuted', 'UserUnmuted'] as const),
   ...(['AccountSuspended', 'AccountRestored', 'AccountDeleted'] as const),
@@ -114,7 +117,7 @@ export class Follower {
 
   /** Resolves when the end of the log is known. */
   start(feed: Feed): Promise<void> {
-    const { log, sessions } = this.#ports;
+    const { log, sessions, mutedWords } = this.#ports;
     const started = this.retry('find the end of the log', async () => {
       this.#position = (await log.tail())?.position ?? this.#position;
       feed.begin(this.#position);
@@ -124,6 +127,7 @@ export class Follower {
         // Sessions may have been looked up before the read model knew that something from before the start had ended them.
         this.waitForReadModel(this.#position).then(() => sessions?.checkAgain()),
         this.memory.keepLoaded(),
+        this.waitForReadModel(this.#position).then(() => this.retry('load muted words', async () => mutedWords?.load(this.#position))),
         this.retry('follow the log', () => this.#follow(feed)),
       ]),
     );
@@ -170,6 +174,7 @@ export class Follower {
     if (loggedOut.length > 0) sessions?.checkAgain(new Set(loggedOut.map(({ user }) => user)));
 
     this.#position = end;
+    this.#ports.mutedWords?.take(events, end);
     await this.memory.take(events, end);
 
     this.#unpushed.push({ commits, events, end, committedAt, projectedAt });

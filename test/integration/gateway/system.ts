@@ -15,6 +15,7 @@ import { createGateway } from '../../../src/gateway/http/server.ts';
 import { MachineRoom } from '../../../src/network/machine-room/machine-room.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
 import { createAbout } from '../../../src/network/about/about.ts';
+import { MutedWords } from '../../../src/network/filters/muted-words.ts';
 import { createReadMarks } from '../../../src/network/notifications/read-marks.ts';
 import { Loaders, shareReads } from '../../../src/network/context.ts';
 import { createPasswords, hashPassword } from '../../../src/gateway/sessions/passwords.ts';
@@ -98,7 +99,8 @@ export async function startSystem(
   // Its own reads of new posts do not count.
   const { homeTimeline, publicTimeline, userTimelines } = readModel;
   const pages = { ...plainReadModel, homeTimeline, publicTimeline, userTimelines };
-  const timelines = startTimelines({ ...ports, database: counted, readModel: pages, bytesMax: 2 ** 26, log, caughtUp });
+  const mutedWords = new MutedWords(database);
+  const timelines = startTimelines({ ...ports, mutedWords, database: counted, readModel: pages, bytesMax: 2 ** 26, log, caughtUp });
   const services: NetworkServices = {
     ...ports,
     database: counted,
@@ -111,6 +113,7 @@ export async function startSystem(
     readModel,
     caughtUp: options.caughtUp?.(caughtUp) ?? caughtUp,
     maskError: createErrorMask(ports),
+    mutedWords,
     timelinePages: timelines.timelinePages,
     // Nobody subscribes here.
     liveFeed: {} as LiveFeed,

@@ -62,6 +62,22 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["UserMuted",1,"9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21"]]]`,
     recordedOf({ type: 'UserMuted', mutedId: otherId }),
   ],
+  MuteTimed: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["MuteTimed",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab",1763700060123]]]`,
+    recordedOf({ type: 'MuteTimed', mutedId: postId as never, until: 1763700060123 }),
+  ],
+  WordMuted: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["WordMuted",1,"moth",null]]]`,
+    recordedOf({ type: 'WordMuted', word: 'moth', until: null }),
+  ],
+  WordUnmuted: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["WordUnmuted",1,"moth"]]]`,
+    recordedOf({ type: 'WordUnmuted', word: 'moth' }),
+  ],
+  PrivacyChosen: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PrivacyChosen",1,"strangersApart",true]]]`,
+    recordedOf({ type: 'PrivacyChosen', choice: 'strangersApart', on: true }),
+  ],
   UserUnmuted: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["UserUnmuted",1,"9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21"]]]`,
     recordedOf({ type: 'UserUnmuted', mutedId: otherId }),
@@ -366,6 +382,10 @@ describe('the codec', () => {
       UserUnblocked: [],
       UserMuted: [],
       UserUnmuted: [],
+      MuteTimed: [],
+      WordMuted: ['word'],
+      WordUnmuted: ['word'],
+      PrivacyChosen: [],
       PostCreated: ['text', 'details'],
       PostDeleted: [],
       PostLiked: [],

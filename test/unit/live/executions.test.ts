@@ -135,6 +135,7 @@ test('every field that depends on the viewer says so, in its name or by a direct
     'FollowPayload.viewer',
     'LikePayload.viewer',
     'MutePayload.viewer',
+    'Notification.isNew',
     'Post.ancestors',
     'Post.inReplyTo',
     'Post.likedBy',
@@ -144,6 +145,7 @@ test('every field that depends on the viewer says so, in its name or by a direct
     'Post.thread',
     'Post.viewerBookmarked',
     'Post.viewerLikes',
+    'Post.viewerMutedWords',
     'Post.viewerReposted',
     'Query.viewer',
     'RepostPayload.viewer',
@@ -157,5 +159,6 @@ test('every field that depends on the viewer says so, in its name or by a direct
     'User.viewerBlocks',
     'User.viewerFollows',
     'User.viewerMutes',
+    'User.viewerMutesUntil',
   ]);
 });

@@ -25,7 +25,7 @@ import type { FeedEvent, Timeline } from './who-gets-a-push.ts';
 
 export type PostStream = LiveStream<PushedPost>;
 
-export interface LiveFeedPorts extends Pick<FollowerPorts, 'log' | 'readModel' | 'caughtUp' | 'clock'> {
+export interface LiveFeedPorts extends Pick<FollowerPorts, 'log' | 'readModel' | 'caughtUp' | 'clock' | 'mutedWords'> {
   /** Told the way of new posts. */
   readonly posts?: Pick<PostTraces, 'add'>;
   readonly metrics: Metrics;
@@ -110,9 +110,10 @@ export class LiveFeed {
 
   /** A timeline decides which items come. */
   #subscribe<Item extends FeedItem>(field: string, timeline: Timeline, since: Position | undefined, counts: boolean): LiveStream<Item> {
-    const { log, metrics } = this.#ports;
+    const { log, metrics, mutedWords } = this.#ports;
     const stream = new LiveStream<Item>({
       load: (items) => this.#load(items),
+      hides: (item) => item instanceof PushedPost && timeline.kind !== 'user' && mutedWords?.hides(item.entry?.row, timeline.viewerId),
       shows: (item) => {
         const audience = this.#audiences.find(timeline);
         return !(item instanceof PushedPost) || audience === undefined || shows(audience, item, log.namespace);
@@ -134,6 +135,7 @@ export class LiveFeed {
   async #begin(timeline: Timeline, stream: LiveStream<FeedItem>, since: Position | undefined): Promise<void> {
     await this.started;
     if (this.#damage !== undefined) throw this.#damage;
+    await this.#ports.mutedWords?.prepare(timeline.viewerId);
     await this.#handOvers.run(timeline, stream, since);
   }
 

@@ -7,6 +7,7 @@ import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { PushedPost, showsInHome, showsInPublic, showsOnProfile } from '../entry.ts';
 import type { FeedItem, TakenBack, Viewpoint } from '../entry.ts';
+import { changesMutedWords } from '../../filters/events.ts';
 import type { Happened } from '../follower.ts';
 import { SetsByKey } from '../memory/timeline-index.ts';
 import { NotificationEntry, Removal, Reset } from './items.ts';
@@ -23,7 +24,7 @@ export interface FeedEvent extends Pick<Happened, 'event' | 'user' | 'position'>
 export function feedEventOf({ event, user, position, posted }: Happened, namespace: string): FeedEvent {
   const items: FeedItem[] = notificationsOf(event, user, position, namespace);
   if (posted !== undefined) items.unshift(new PushedPost(posted));
-  else if (otherUserOf(event) !== undefined || changesAccount(event)) items.unshift(new Reset(position));
+  else if (otherUserOf(event) !== undefined || changesAccount(event) || changesMutedWords(event)) items.unshift(new Reset(position));
   return { event, user, position, items };
 }
 
@@ -191,7 +192,7 @@ export class Audiences {
   /** Returns whose timelines the event of `from` has changed. */
   relate(event: DomainEvent, from: UserId): UserId[] {
     const to = otherUserOf(event);
-    if (to === undefined) return [];
+    if (to === undefined) return changesMutedWords(event) ? [from] : [];
     for (const audience of this.#byViewer.get(from)) {
       const { timeline, view } = audience;
       const mayFollow = isHome(timeline) && !view.blocked.has(to) && !view.blockedBy.has(to);
