@@ -1,4 +1,5 @@
 import { defineConfig } from 'vite';
+import { textsByLanguage } from './texts-plugin.js';
 
 const gateway = process.env.STARLING_GATEWAY ?? 'http://localhost:8080';
 
@@ -35,7 +36,7 @@ export default defineConfig({
       '/media': { target: gateway, changeOrigin: true, configure: asOwnOrigin },
     },
   },
-  plugins: [baseOfDevelopment],
+  plugins: [baseOfDevelopment, textsByLanguage],
 });
 
 /** The gateway answers pages of its own origin alone. */

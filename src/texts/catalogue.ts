@@ -1,4 +1,5 @@
 import { aboutTexts } from './catalogue/about.ts';
+import { accountTexts } from './catalogue/account.ts';
 import { commonTexts } from './catalogue/common.ts';
 import { exportTexts } from './catalogue/export.ts';
 import { joiningTexts } from './catalogue/joining.ts';
@@ -6,15 +7,20 @@ import { keysTexts } from './catalogue/keys.ts';
 import { mailTexts } from './catalogue/mail.ts';
 import { moderationTexts } from './catalogue/moderation.ts';
 import { peaceTexts } from './catalogue/peace.ts';
+import { peopleTexts } from './catalogue/people.ts';
 import { phoneTexts } from './catalogue/phone.ts';
+import { picturesTexts } from './catalogue/pictures.ts';
+import { postsTexts } from './catalogue/posts.ts';
+import { refusalsTexts } from './catalogue/refusals.ts';
 import { threadsTexts } from './catalogue/threads.ts';
 import { writingTexts } from './catalogue/writing.ts';
 import { fill } from './text.ts';
-import type { Language, Texts, ValuesOf } from './text.ts';
+import type { Language, Texts, Translation, ValuesOf } from './text.ts';
 
 /** All that pages, mails and pushes say, by subject. The translations were made by a model. */
 export const catalogue = {
   ...aboutTexts,
+  ...accountTexts,
   ...commonTexts,
   ...exportTexts,
   ...joiningTexts,
@@ -22,7 +28,11 @@ export const catalogue = {
   ...mailTexts,
   ...moderationTexts,
   ...peaceTexts,
+  ...peopleTexts,
   ...phoneTexts,
+  ...picturesTexts,
+  ...postsTexts,
+  ...refusalsTexts,
   ...threadsTexts,
   ...writingTexts,
 };
@@ -33,4 +43,11 @@ export type Text = keyof typeof catalogue;
 export function translatorOf(language: Language) {
   return <Key extends Text>(text: Key, ...[values]: ValuesOf<Key>): string =>
     fill<string>(language, text, language === 'en' ? undefined : (catalogue as Texts)[text]![language], values).join('');
+}
+
+export type Translate = ReturnType<typeof translatorOf>;
+
+/** All texts in one language, as a page loads them. */
+export function translationsOf(language: Exclude<Language, 'en'>): Record<string, Translation> {
+  return Object.fromEntries(Object.entries(catalogue as Texts).map(([text, all]) => [text, all[language]]));
 }

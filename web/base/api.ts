@@ -1,5 +1,6 @@
 import { apiUrl } from './address.ts';
 import { stored } from './storage.ts';
+import { t, translated } from './texts.ts';
 
 /** The token of the session; null when signed out. */
 export const token = stored<string | null>('token', null);
@@ -16,7 +17,7 @@ export class ApiError extends Error {
   readonly retryAfterMs: number | undefined;
 
   constructor(message: string, code: string, retryAfterMs?: number) {
-    super(message);
+    super(translated(message));
     this.code = code;
     this.retryAfterMs = retryAfterMs;
   }
@@ -54,12 +55,12 @@ export async function ask<T>(query: string, variables: object = {}, signal?: Abo
 export function apiErrorOf(error?: GraphqlError): ApiError {
   // While a cluster is upgraded, a gateway may be older than this page.
   if (error?.message.startsWith('Cannot query field'))
-    return new ApiError('Starling is being updated. Try again in a moment.', 'UPGRADING');
+    return new ApiError(t('Starling is being updated. Try again in a moment.'), 'UPGRADING');
   const { code = 'INTERNAL', retryAfterMs } = error?.extensions ?? {};
-  return new ApiError(error?.message ?? 'The server gave no answer.', code, retryAfterMs);
+  return new ApiError(error?.message ?? t('The server gave no answer.'), code, retryAfterMs);
 }
 
-export const unreachable = (): ApiError => new ApiError('Starling cannot be reached at the moment.', 'OFFLINE');
+export const unreachable = (): ApiError => new ApiError(t('Starling cannot be reached at the moment.'), 'OFFLINE');
 
 async function send<T>(request: RequestInit): Promise<Answer<T>> {
   try {

@@ -4,6 +4,7 @@ import type { Client } from 'graphql-ws';
 import { liveUrl } from './address.ts';
 import { ApiError, apiErrorOf, sessionEnded, token } from './api.ts';
 import type { GraphqlError } from './api.ts';
+import { t } from './texts.ts';
 
 // Subscriptions over one WebSocket. After a break each goes on where it was: `variables` is asked again, and gives the last cursor or position.
 
@@ -80,7 +81,7 @@ function refusalOf(outcome: unknown): ApiError | undefined {
     return error.isPassing || error.code === 'CONSUMER_TOO_SLOW' ? undefined : error;
   }
   const isEnded = outcome instanceof CloseEvent && outcome.code === sessionEndedCode;
-  return isEnded ? new ApiError('The session has ended.', 'UNAUTHENTICATED') : undefined;
+  return isEnded ? new ApiError(t('The session has ended.'), 'UNAUTHENTICATED') : undefined;
 }
 
 let client: { readonly token: string | null; readonly socket: Client } | undefined;

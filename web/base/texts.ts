@@ -1,12 +1,28 @@
 import type { ComponentChild } from 'preact';
+import { loaders } from 'virtual:texts';
 import type { Text } from '../../src/texts/catalogue.ts';
-import { fill } from '../../src/texts/text.ts';
-import type { Language, Translation, ValuesOf } from '../../src/texts/text.ts';
+import { recognise } from '../../src/texts/recognise.ts';
+import { directionOf, fill, languageOfTag } from '../../src/texts/text.ts';
+import type { Language, ValuesOf } from '../../src/texts/text.ts';
+import { stored } from './storage.ts';
+
+/** Empty as long as the browser decides. */
+export const chosenLanguage = stored('language', '');
+
+const page = document.documentElement;
+const wished = [chosenLanguage.peek(), ...navigator.languages, page.lang].map(languageOfTag).find(Boolean) ?? 'en';
+// Every module that imports this one waits for it, so `t` works in constants too. English is better than no page.
+const loaded = await loaders[wished]?.().catch(() => undefined);
+const translations = loaded?.translations ?? {};
 
 /** Of this page, as long as it lives. */
-export const language = 'en' as Language;
+export const language: Language = loaded ? wished : 'en';
 
-const translations: Readonly<Record<string, Translation>> = {};
+/** For `Intl`: the language with the browser's region, so that London and Boston each get their dates. */
+export const locale = navigator.languages.find((tag) => languageOfTag(tag) === language && /^\w+(-[A-Z]{2})?$/.test(tag)) ?? language;
+
+page.lang = language;
+page.dir = directionOf(language);
 
 /** A text in the language of the page. */
 export function t<Key extends Text>(text: Key, ...[values]: ValuesOf<Key>): string {
@@ -17,3 +33,6 @@ export function t<Key extends Text>(text: Key, ...[values]: ValuesOf<Key>): stri
 export function rich<Key extends Text>(text: Key, ...[values]: ValuesOf<Key, ComponentChild>): ComponentChild[] {
   return fill<ComponentChild>(language, text, translations[text], values);
 }
+
+/** A sentence of the server, which speaks English. */
+export const translated = (said: string): string => recognise(language, translations, said);

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { cover } from '../base/covers.ts';
+import { t } from '../base/texts.ts';
 import { Icon } from './icon.tsx';
 import './dialog.css';
 
@@ -33,7 +34,7 @@ export function Dialog({ title, onClose, children }: DialogProps) {
       <div>
         <header>
           <h2>{title}</h2>
-          <button class="round-button" type="button" aria-label="Close" onClick={onClose}>
+          <button class="round-button" type="button" aria-label={t('Close')} onClick={onClose}>
             <Icon name="close" />
           </button>
         </header>

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { ApiError } from '../base/api.ts';
+import { locale, t } from '../base/texts.ts';
 import './form.css';
 
 interface FormProps {
@@ -44,9 +45,11 @@ export function Form({ submit, kind = 'main', onSubmit, children }: FormProps) {
   );
 }
 
-const soon = new Intl.RelativeTimeFormat('en');
+const soon = new Intl.RelativeTimeFormat(locale);
 
 function sentenceOf({ code, message, retryAfterMs = 0 }: ApiError): string {
   const minutes = Math.ceil(retryAfterMs / 60_000);
-  return code === 'RATE_LIMITED' && minutes > 0 ? `Too many attempts. Try again ${soon.format(minutes, 'minute')}.` : message;
+  return code === 'RATE_LIMITED' && minutes > 0
+    ? t('Too many attempts. Try again {when}.', { when: soon.format(minutes, 'minute') })
+    : message;
 }

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { stored } from '../base/storage.ts';
+import { t } from '../base/texts.ts';
 import { Icon } from './icon.tsx';
 import './murmuration.css';
 
@@ -43,7 +44,7 @@ export function Murmuration({ beat = 0 }: MurmurationProps) {
       <button
         class="round-button murmuration-button"
         type="button"
-        aria-label={isFlying ? 'Let the birds rest' : 'Let the birds fly'}
+        aria-label={isFlying ? t('Let the birds rest') : t('Let the birds fly')}
         onClick={change}
       >
         <Icon name={isFlying ? 'rest' : 'fly'} />

@@ -1,4 +1,5 @@
 import { useId, useState } from 'preact/hooks';
+import { language, t } from '../base/texts.ts';
 
 interface PasswordFieldProps {
   /** Of the form's field. */
@@ -10,9 +11,10 @@ interface PasswordFieldProps {
 }
 
 /** What is typed can be looked at. */
-export function PasswordField({ name = 'password', label = 'Password', isNew = false, hint }: PasswordFieldProps) {
+export function PasswordField({ name = 'password', label = t('Password'), isNew = false, hint }: PasswordFieldProps) {
   const [isShown, setShown] = useState(false);
-  const does = isShown ? 'Hide' : 'Show';
+  const does = isShown ? t('Hide') : t('Show');
+  const field = language === 'en' ? label.toLowerCase() : label;
   const id = useId();
   return (
     <div class="field">
@@ -30,7 +32,7 @@ export function PasswordField({ name = 'password', label = 'Password', isNew = f
           minLength={isNew ? 8 : undefined}
           aria-describedby={hint === undefined ? undefined : `${id}-hint`}
         />
-        <button type="button" aria-label={`${does} ${label.toLowerCase()}`} onClick={() => setShown(!isShown)}>
+        <button type="button" aria-label={t(isShown ? 'Hide {field}' : 'Show {field}', { field })} onClick={() => setShown(!isShown)}>
           {does}
         </button>
       </span>

@@ -1,17 +1,21 @@
 import { signal } from '@preact/signals';
+import { language, locale, t } from '../base/texts.ts';
 
 const now = signal(Date.now());
 setInterval(() => (now.value = Date.now()), 20_000);
 
-const short = new Intl.DateTimeFormat(undefined, { day: 'numeric', month: 'short' });
-const withYear = new Intl.DateTimeFormat(undefined, { day: 'numeric', month: 'short', year: 'numeric' });
-const full = new Intl.DateTimeFormat(undefined, { dateStyle: 'long', timeStyle: 'short' });
+const short = new Intl.DateTimeFormat(locale, { day: 'numeric', month: 'short' });
+const withYear = new Intl.DateTimeFormat(locale, { day: 'numeric', month: 'short', year: 'numeric' });
+const unitDisplay = language === 'en' ? 'narrow' : 'short';
+const inMinutes = new Intl.NumberFormat(locale, { style: 'unit', unit: 'minute', unitDisplay });
+const inHours = new Intl.NumberFormat(locale, { style: 'unit', unit: 'hour', unitDisplay });
+const full = new Intl.DateTimeFormat(locale, { dateStyle: 'long', timeStyle: 'short' });
 
 export function fullTime(time: string): string {
   return full.format(new Date(time));
 }
 
-/** "now", "4m", "3h", "12 Mar". It grows older by itself. Dates are in the browser's language, and so in its direction. */
+/** "now", "4m", "3h", "12 Mar". It grows older by itself. */
 export function Time({ at }: { readonly at: string }) {
   const date = new Date(at);
   return (
@@ -23,8 +27,8 @@ export function Time({ at }: { readonly at: string }) {
 
 function ageOf(date: Date, at: number): string {
   const minutes = Math.floor((at - date.getTime()) / 60_000);
-  if (minutes < 1) return 'now';
-  if (minutes < 60) return `${minutes}m`;
-  if (minutes < 24 * 60) return `${Math.floor(minutes / 60)}h`;
+  if (minutes < 1) return t('now');
+  if (minutes < 60) return inMinutes.format(minutes);
+  if (minutes < 24 * 60) return inHours.format(Math.floor(minutes / 60));
   return (date.getFullYear() === new Date(at).getFullYear() ? short : withYear).format(date);
 }

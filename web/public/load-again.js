@@ -8,6 +8,8 @@ addEventListener(
   'error',
   ({ target }) => {
     if (target === window) showPlain();
+    // A part that a running page loads later tells of its failure itself.
+    if (document.getElementById('app')?.hasChildNodes()) return;
     if (isOver || !/\/assets\//.test(target.src ?? target.href)) return;
     isOver = true;
     const isFirst = Date.now() - Number(remembered()) > 60_000;

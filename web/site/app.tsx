@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect } from 'preact/hooks';
+import { t } from '../base/texts.ts';
 import { cannotSignIn, isSigningIn, viewer } from './data/viewer.ts';
 import { Flying } from '../parts/flying.tsx';
 import { place } from './router.ts';
@@ -28,7 +29,7 @@ function SigningIn() {
   return (
     <main>
       <Flying />
-      <p class="signing-in">{cannotSignIn.value ? 'Starling cannot be reached at the moment. Trying again …' : 'One moment …'}</p>
+      <p class="signing-in">{cannotSignIn.value ? t('Starling cannot be reached at the moment. Trying again …') : t('One moment …')}</p>
     </main>
   );
 }

@@ -1,5 +1,6 @@
 import { effect, signal } from '@preact/signals';
 import { connection } from '../base/live.ts';
+import { t } from '../base/texts.ts';
 import { outbox } from './data/outbox.ts';
 
 const patienceMs = 1_500;
@@ -22,8 +23,12 @@ export function Connection() {
   const waits = outbox.value.some(({ refusal }) => refusal === undefined);
   return (
     <div class="connection" role="status">
-      {told.value === 'lost' && <p>No connection. {waits ? 'What you wrote is sent as soon as it is back.' : 'Trying again …'}</p>}
-      {told.value === 'back' && <p class="back">Back again. Nothing was missed.</p>}
+      {told.value === 'lost' && (
+        <p>
+          {t('No connection.')} {waits ? t('What you wrote is sent as soon as it is back.') : t('Trying again …')}
+        </p>
+      )}
+      {told.value === 'back' && <p class="back">{t('Back again. Nothing was missed.')}</p>}
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { t } from '../base/texts.ts';
 import { Icon } from '../parts/icon.tsx';
 import { unread } from './data/viewer.ts';
 import { goBack } from './router.ts';
@@ -16,7 +17,7 @@ export function Head({ title, hasBack = false, children }: HeadProps) {
   return (
     <header class="head">
       {hasBack && (
-        <button class="round-button" type="button" aria-label="Back" onClick={goBack}>
+        <button class="round-button" type="button" aria-label={t('Back')} onClick={goBack}>
           <Icon name="back" />
         </button>
       )}

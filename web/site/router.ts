@@ -19,7 +19,13 @@ export interface Place extends Entry {
   readonly query: URLSearchParams;
 }
 
-const mine = /^\/(?:|@\w+(?:\/\w+)?|tags\/[^/]+|(?:everyone|search|notifications|bookmarks|likes|settings|login|join)(?:\/\w+)?)$/;
+const names = new Set<string | undefined>();
+const isMine = (path: string) => /^\/(?:@\w+(?:\/\w+)?|tags\/[^/]+)$/.test(path) || names.has(path.split('/')[1]);
+
+/** These paths are the site's, with all below them. */
+export function claim(paths: readonly string[]): void {
+  for (const path of paths) names.add(path.split('/')[1]);
+}
 
 export const place = signal<Place>(read());
 history.scrollRestoration = 'manual';
@@ -67,9 +73,9 @@ addEventListener('pagehide', () => leavePage(place.peek().key));
 document.addEventListener('click', (event) => {
   if (event.defaultPrevented || event.button !== 0 || isForNewTab(event) || event.altKey) return;
   const link = event.composedPath().find((node) => node instanceof HTMLAnchorElement);
-  if (!link || link.target || link.hasAttribute('download')) return;
+  if (!link || link.hash || link.target || link.hasAttribute('download')) return;
   const path = pathOf(new URL(link.href));
-  if (path === undefined || !mine.test(path.replace(/\?.*/, ''))) return;
+  if (path === undefined || !isMine(path.replace(/\?.*/, ''))) return;
   event.preventDefault();
   if (path !== `${place.peek().path}${location.search}`) go(path);
   else scrollTo({ top: 0, behavior: 'smooth' });

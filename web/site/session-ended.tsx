@@ -1,3 +1,4 @@
+import { t } from '../base/texts.ts';
 import { Dialog } from '../parts/dialog.tsx';
 import { Form } from '../parts/form.tsx';
 import { PasswordField } from '../parts/password-field.tsx';
@@ -16,11 +17,11 @@ export function SessionEnded() {
   };
   const comeBack = ({ password = '' }: Readonly<Record<string, string>>) => logIn(former.handle, password);
   return (
-    <Dialog title="Your session has ended" onClose={forgetViewer}>
-      <Form submit="Log in" onSubmit={comeBack}>
-        <p>Log in again to go on here. What you were writing is kept.</p>
+    <Dialog title={t('Your session has ended')} onClose={forgetViewer}>
+      <Form submit={t('Log in')} onSubmit={comeBack}>
+        <p>{t('Log in again to go on here. What you were writing is kept.')}</p>
         <label class="field">
-          <span>Handle</span>
+          <span>{t('Handle')}</span>
           <span class="as-whom">
             <Face handle={former.handle} />
             <input class="input" name="username" autocomplete="username" value={former.handle} readOnly />
@@ -30,7 +31,7 @@ export function SessionEnded() {
       </Form>
       {hasWritten(former.handle) && (
         <button class="button small stay-out" type="button" onClick={leave}>
-          Delete what I was writing, and stay out
+          {t('Delete what I was writing, and stay out')}
         </button>
       )}
     </Dialog>

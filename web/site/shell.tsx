@@ -1,7 +1,9 @@
 import type { ComponentChildren } from 'preact';
 import { to } from '../base/address.ts';
+import { t } from '../base/texts.ts';
 import { Icon } from '../parts/icon.tsx';
 import type { IconName } from '../parts/icon.tsx';
+import { LanguageButton } from '../parts/language-picker.tsx';
 import { Toasts } from '../parts/toast.tsx';
 import { Connection } from './connection.tsx';
 import { unread, viewer } from './data/viewer.ts';
@@ -19,7 +21,7 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
   return (
     <>
       <button class="skip" type="button" onClick={() => document.getElementById('main')?.focus()}>
-        Skip to the content
+        {t('Skip to the content')}
       </button>
       <div class={`shell ${me ? 'signed-in' : 'signed-out'}`}>
         {me ? <Rail handle={me.handle} /> : <TopBar />}
@@ -39,7 +41,7 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
 
 export function Brand() {
   return (
-    <a class="brand" href={to('/')} aria-label="Starling, home">
+    <a class="brand" href={to('/')} aria-label={t('{site}, home', { site: 'Starling' })}>
       <img src={new URL('icon.svg', new URL(to('/'), location.origin)).href} alt="" width="36" height="36" />
       <span translate={false}>Starling</span>
     </a>
@@ -50,11 +52,12 @@ function TopBar() {
   return (
     <header class="top-bar">
       <Brand />
+      <LanguageButton />
       <a class="button small" href={to('/login')}>
-        Log in
+        {t('Log in')}
       </a>
       <a class="button main small" href={to('/join')}>
-        Join
+        {t('Join')}
       </a>
     </header>
   );
@@ -65,21 +68,21 @@ const unfilled = new Set<IconName>(['flock', 'search', 'settings']);
 /** At the side; on phones below. */
 function Rail({ handle }: { readonly handle: string }) {
   return (
-    <nav class="rail" aria-label="Main">
+    <nav class="rail" aria-label={t('Main')}>
       <Brand />
-      <RailLink icon="home" text="Home" path="/" />
-      <RailLink icon="flock" text="Everyone" path="/everyone" />
-      <RailLink icon="search" text="Search" path="/search" />
-      <RailLink icon="bell" text="Notifications" path="/notifications" count={unread.value} />
-      <RailLink icon="bookmark" text="Bookmarks" path="/bookmarks" isMinor />
-      <RailLink icon="settings" text="Settings" path="/settings" isMinor />
+      <RailLink icon="home" text={t('Home')} path="/" />
+      <RailLink icon="flock" text={t('Everyone')} path="/everyone" />
+      <RailLink icon="search" text={t('Search')} path="/search" />
+      <RailLink icon="bell" text={t('Notifications')} path="/notifications" count={unread.value} />
+      <RailLink icon="bookmark" text={t('Bookmarks')} path="/bookmarks" isMinor />
+      <RailLink icon="settings" text={t('Settings')} path="/settings" isMinor />
       <a class="rail-link" href={to(`/@${handle}`)} aria-current={place.value.path === `/@${handle}` ? 'page' : undefined}>
         <Face handle={handle} size="s" />
-        <span>Profile</span>
+        <span>{t('Profile')}</span>
       </a>
       <button class="rail-write" type="button" onClick={() => write()}>
         <Icon name="feather" />
-        <span>Write</span>
+        <span>{t('Write')}</span>
       </button>
     </nav>
   );
@@ -102,8 +105,8 @@ function RailLink({ icon, text, path, count = 0, isMinor = false }: RailLinkProp
       <span>{text}</span>
       {count > 0 && (
         <b class="badge">
-          {count > 99 ? '99+' : count}
-          <span class="unseen"> unread</span>
+          <bdi dir="ltr">{count > 99 ? '99+' : count}</bdi>
+          <span class="unseen"> {t('unread')}</span>
         </b>
       )}
     </a>

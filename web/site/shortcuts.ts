@@ -1,19 +1,20 @@
 import { useEffect } from 'preact/hooks';
 import { stored } from '../base/storage.ts';
+import { t } from '../base/texts.ts';
 import { react } from './data/posts.ts';
 import { write } from './post/writing.tsx';
 import { go } from './router.ts';
 
 /** Keys for those who do not want to leave the keyboard. They are told under "Settings". */
 export const shortcuts: readonly (readonly [key: string, does: string])[] = [
-  ['j', 'next post'],
-  ['k', 'previous post'],
-  ['Enter', 'open it'],
-  ['l', 'like it'],
-  ['r', 'reply'],
-  ['b', 'bookmark it'],
-  ['n', 'write a post'],
-  ['h', 'home'],
+  ['j', t('next post')],
+  ['k', t('previous post')],
+  ['Enter', t('open it')],
+  ['l', t('like it')],
+  ['r', t('reply')],
+  ['b', t('bookmark it')],
+  ['n', t('write a post')],
+  ['h', t('home')],
 ];
 
 /** Who speaks to the computer, or types by accident, can switch them off. */

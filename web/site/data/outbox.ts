@@ -4,6 +4,7 @@ import { connection } from '../../base/live.ts';
 import { stored } from '../../base/storage.ts';
 import { say } from '../../parts/toast.tsx';
 import { to } from '../../base/address.ts';
+import { t } from '../../base/texts.ts';
 import { mutations } from './documents.ts';
 import { keepFile } from './files.ts';
 import { newCommandId, send } from './mutate.ts';
@@ -76,7 +77,7 @@ export function attach(about: string, files: readonly File[]): string | undefine
     return { key, description: '' };
   });
   keepDraft(about, { pictures: [...pictures, ...added] });
-  if (added.length < fitting.length) return `A post takes up to ${picturesMax} pictures. The others were left out.`;
+  if (added.length < fitting.length) return t('A post takes up to {max} pictures. The others were left out.', { max: picturesMax });
   return fitting.length < files.length ? tooLarge : undefined;
 }
 
@@ -141,7 +142,7 @@ export function holdBack({ commandId }: Letter, refusal: string): void {
 
 function refuse(letter: Letter, why: string): void {
   holdBack(letter, why);
-  say('Not posted. What you wrote is kept.', { text: 'Show', href: to('/') });
+  say(t("Not posted. What you wrote is kept."), { text: t("Show"), href: to('/') });
 }
 
 const unsent = () => outbox.peek().filter(({ refusal }) => refusal === undefined);
@@ -169,7 +170,7 @@ async function deliver(): Promise<void> {
       if (!posted) continue;
       keepPost(posted);
       if (posted.inReplyTo) takeAnswer(posted);
-      say('Posted.', { text: 'View', href: to(pathOfPost(posted)) });
+      say(t("Posted."), { text: t("View"), href: to(pathOfPost(posted)) });
     } catch (error) {
       if (token.peek() === null) break;
       const { code, isPassing, message, retryAfterMs = retryMs } = error as ApiError;

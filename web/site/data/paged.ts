@@ -1,6 +1,7 @@
 import { batch, signal } from '@preact/signals';
 import type { ReadonlySignal, Signal } from '@preact/signals';
 import { ApiError, ask } from '../../base/api.ts';
+import { t } from '../../base/texts.ts';
 import type { Page } from './types.ts';
 
 const pageSize = 20;
@@ -44,7 +45,7 @@ export function createPaged<E extends { readonly cursor: string }, T = E>(
       const answer = await ask<PageAnswer<E>>(query, { ...variables, first: pageSize, after, ...(atLeast && { atLeast }) });
       if (asked !== beginning) return;
       const page = answer.page ?? answer.user?.page;
-      if (!page) throw new ApiError('There is nothing here.', 'NOT_FOUND');
+      if (!page) throw new ApiError(t("There is nothing here."), 'NOT_FOUND');
       const { edges, pageInfo } = page;
       end = pageInfo.endCursor ?? end;
       if (after === null) begin = pageInfo.position;

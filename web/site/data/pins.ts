@@ -1,4 +1,5 @@
 import type { ApiError } from '../../base/api.ts';
+import { t } from '../../base/texts.ts';
 import { say } from '../../parts/toast.tsx';
 import { mutations } from './documents.ts';
 import { mutate } from './mutate.ts';
@@ -15,7 +16,7 @@ export async function setPinned(id: string, isOn: boolean): Promise<void> {
   try {
     const { post } = await mutate<{ post: { author: Pick<Profile, 'pinnedPosts'> } | null }>(isOn ? mutations.pin : mutations.unpin, { id });
     if (post) changeViewer(post.author);
-    say(isOn ? 'Pinned to your profile.' : 'Unpinned.');
+    say(isOn ? t("Pinned to your profile.") : t("Unpinned."));
   } catch (error) {
     say((error as ApiError).message);
   }

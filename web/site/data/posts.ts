@@ -2,6 +2,7 @@ import { signal } from '@preact/signals';
 import type { Signal } from '@preact/signals';
 import { ask } from '../../base/api.ts';
 import type { ApiError } from '../../base/api.ts';
+import { t } from '../../base/texts.ts';
 import { say } from '../../parts/toast.tsx';
 import { mutations, queries } from './documents.ts';
 import { mutate } from './mutate.ts';
@@ -109,7 +110,7 @@ export async function deletePost(id: string): Promise<void> {
   try {
     await mutate(mutations.deletePost, { id });
     deleted.add(id);
-    say('Deleted.');
+    say(t("Deleted."));
   } catch (error) {
     known.value = post;
     say((error as ApiError).message);

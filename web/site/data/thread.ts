@@ -1,6 +1,7 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { ReadonlySignal } from '@preact/signals';
 import { ApiError, ask } from '../../base/api.ts';
+import { t } from '../../base/texts.ts';
 import { withAnswer, withoutHidden } from './answers.ts';
 import { queries } from './documents.ts';
 import { isHidden } from './people.ts';
@@ -51,7 +52,7 @@ export function createThread(path: string): Thread {
   async function load(): Promise<void> {
     const isFirst = all.peek() === null;
     const { postByUrl } = await ask<Answer>(isFirst ? queries.thread : queries.moreAnswers, { url: path, answers, ...(!isFirst && { skip: read }) });
-    if (!postByUrl) throw new ApiError('This post is gone, or never was', 'NOT_FOUND');
+    if (!postByUrl) throw new ApiError(t("This post is gone, or never was"), 'NOT_FOUND');
     const { ancestors = [], thread, ...post } = postByUrl;
     read += thread.length;
     const { id, above, below } = all.peek() ?? { id: post.id, above: ancestors.map((each) => each.id), below: [] };

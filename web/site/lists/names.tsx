@@ -1,17 +1,9 @@
+import { rich } from '../../base/texts.ts';
 import type { PersonName } from '../data/types.ts';
 
 /** "Ada", "Ada and Bob", "Ada and 2 others": each name in its own direction. */
 export function Names({ of: [first, second, ...others] }: { readonly of: readonly PersonName[] }) {
-  return (
-    <>
-      <bdi>{first?.name}</bdi>
-      {others.length > 0 && ` and ${others.length + 1} others`}
-      {second && others.length === 0 && (
-        <>
-          {' and '}
-          <bdi>{second.name}</bdi>
-        </>
-      )}
-    </>
-  );
+  const name = <bdi>{first?.name}</bdi>;
+  if (others.length > 0) return <>{rich('{name} and {count} others', { name, count: others.length + 1 })}</>;
+  return second ? <>{rich('{name} and {other}', { name, other: <bdi>{second.name}</bdi> })}</> : name;
 }

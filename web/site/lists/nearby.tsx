@@ -3,6 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { textParts } from '../../../src/words/text-parts.ts';
 import { to } from '../../base/address.ts';
 import { ask } from '../../base/api.ts';
+import { t } from '../../base/texts.ts';
 import { Murmuration } from '../../parts/murmuration.tsx';
 import { queries } from '../data/documents.ts';
 import { notifications } from '../data/notifications.ts';
@@ -54,7 +55,7 @@ export function PeopleNearby() {
   if (people.length === 0) return null;
   return (
     <section class="people-nearby">
-      <h2>Birds nearby</h2>
+      <h2>{t('Birds nearby')}</h2>
       {people.map(({ handle }) => (
         <PersonRow key={handle} handle={handle} />
       ))}
@@ -72,14 +73,14 @@ export function Nearby() {
       .catch(() => undefined);
   }, []);
   return (
-    <aside class="nearby" aria-label="Around">
+    <aside class="nearby" aria-label={t('Around')}>
       <div class="nearby-sky">
         <Murmuration />
       </div>
       <PeopleNearby />
       <footer>
         <a href={to('/graphiql')}>API</a>
-        {mayWatch && <a href={to('/machine-room')}>Machine room</a>}
+        {mayWatch && <a href={to('/machine-room')}>{t('Machine room')}</a>}
       </footer>
     </aside>
   );

@@ -2,6 +2,7 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { ApiError } from '../../base/api.ts';
+import { t } from '../../base/texts.ts';
 import { Flying } from '../../parts/flying.tsx';
 import type { PagedState } from '../data/paged.ts';
 import { Windowed } from './windowed.tsx';
@@ -45,13 +46,13 @@ export function PagedList<T>({ label, list, keyOf, show, empty }: PagedListProps
       <div class="list-end" ref={end}>
         {(state === 'loading' || state === 'more') && <Flying />}
         {state === 'end' && pages.length === 0 && empty}
-        {state === 'end' && pages.length > 0 && <p class="list-bottom">That is all.</p>}
+        {state === 'end' && pages.length > 0 && <p class="list-bottom">{t('That is all.')}</p>}
         {state instanceof ApiError && (
           <>
             <p>{state.message}</p>
             {state.code !== 'NOT_FOUND' && (
               <button class="button" type="button" onClick={() => void list.more()}>
-                Try again
+                {t('Try again')}
               </button>
             )}
           </>

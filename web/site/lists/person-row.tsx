@@ -1,4 +1,5 @@
 import { to } from '../../base/address.ts';
+import { t } from '../../base/texts.ts';
 import { personOf, relate } from '../data/people.ts';
 import { viewer } from '../data/viewer.ts';
 import { Face } from '../pictures/face.tsx';
@@ -24,7 +25,9 @@ export function PersonRow({ handle, bio = '', relation }: PersonRowProps) {
           <b translate={false}>
             <bdi>{person.name}</bdi>
           </b>
-          <small translate={false}>@{handle}</small>
+          <small translate={false}>
+            <bdi>@{handle}</bdi>
+          </small>
           {bio !== '' && <Excerpt text={bio} />}
         </span>
       </a>
@@ -39,9 +42,9 @@ export function FollowButton({ handle }: { readonly handle: string }) {
 }
 
 const relations = {
-  follow: { flag: 'viewerFollows', on: 'Following', off: 'Follow' },
-  block: { flag: 'viewerBlocks', on: 'Unblock', off: 'Block' },
-  mute: { flag: 'viewerMutes', on: 'Unmute', off: 'Mute' },
+  follow: { flag: 'viewerFollows', on: t('Following'), off: t('Follow') },
+  block: { flag: 'viewerBlocks', on: t('Unblock'), off: t('Block') },
+  mute: { flag: 'viewerMutes', on: t('Unmute'), off: t('Mute') },
 } as const;
 
 interface RelationButtonProps {
@@ -59,7 +62,7 @@ export function RelationButton({ handle, relation }: RelationButtonProps) {
     <button
       type="button"
       class={`button small follow${relation === 'follow' && !person[flag] ? ' main' : ''}`}
-      aria-label={`${text} ${person.name}`}
+      aria-label={t('{action} {name}', { action: text, name: person.name })}
       onClick={() => (viewer.peek() ? void relate(relation, handle) : go('/join'))}
     >
       {text}

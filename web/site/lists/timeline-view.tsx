@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';
 import { postOf } from '../data/posts.ts';
 import { readingFrom } from '../data/timeline.ts';
@@ -66,7 +67,7 @@ function NewPosts({ timeline }: { readonly timeline: Timeline }) {
               <Face key={handle} handle={handle} size="s" />
             ))}
           </span>
-          {waiting.length === 1 ? '1 new post' : `${waiting.length} new posts`}
+          {t('{count} new post|{count} new posts', { count: waiting.length })}
         </button>
       )}
     </div>

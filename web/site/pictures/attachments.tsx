@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';
 import { fileOf } from '../data/files.ts';
 import type { Attachment } from '../data/outbox.ts';
@@ -35,15 +36,15 @@ export function Attachments({ pictures, onChange }: AttachmentsProps) {
   };
   if (pictures.length === 0) return null;
   return (
-    <ol class="attachments" aria-label="Pictures">
+    <ol class="attachments" aria-label={t('Pictures')}>
       {pictures.map((picture, index) => (
         <li key={picture.key}>
           <Thumbnail picture={picture} number={index + 1} />
           <textarea
             rows={2}
             dir="auto"
-            aria-label={`Description of picture ${index + 1}`}
-            placeholder="Describe it for those who cannot see it"
+            aria-label={t('Description of picture {number}', { number: index + 1 })}
+            placeholder={t('Describe it for those who cannot see it')}
             hidden={uploadOf(picture.key).state === 'refused'}
             value={picture.description}
             onInput={(event) => onChange(pictures.with(index, { ...picture, description: event.currentTarget.value }))}
@@ -54,16 +55,25 @@ export function Attachments({ pictures, onChange }: AttachmentsProps) {
           <div class="attachment-tools">
             {pictures.length > 1 && (
               <>
-                <Tool icon="up" label={`Move picture ${index + 1} up`} isOff={index === 0} onClick={() => move(index, index - 1)} />
+                <Tool
+                  icon="up"
+                  label={t('Move picture {number} up', { number: index + 1 })}
+                  isOff={index === 0}
+                  onClick={() => move(index, index - 1)}
+                />
                 <Tool
                   icon="down"
-                  label={`Move picture ${index + 1} down`}
+                  label={t('Move picture {number} down', { number: index + 1 })}
                   isOff={index === pictures.length - 1}
                   onClick={() => move(index, index + 1)}
                 />
               </>
             )}
-            <Tool icon="close" label={`Remove picture ${index + 1}`} onClick={() => onChange(pictures.toSpliced(index, 1))} />
+            <Tool
+              icon="close"
+              label={t('Remove picture {number}', { number: index + 1 })}
+              onClick={() => onChange(pictures.toSpliced(index, 1))}
+            />
           </div>
         </li>
       ))}
@@ -87,7 +97,9 @@ export function Thumbnail({ picture: { key }, number }: { readonly picture: Atta
       ) : (
         <Icon name={upload.state === 'refused' ? 'warning' : 'picture'} />
       )}
-      {upload.state === 'sending' && <progress class="progress" aria-label={`Sending picture ${number}`} value={upload.part} />}
+      {upload.state === 'sending' && (
+        <progress class="progress" aria-label={t('Sending picture {number}', { number })} value={upload.part} />
+      )}
     </div>
   );
 }
@@ -100,14 +112,19 @@ function State({ picture: { key, description } }: { readonly picture: Attachment
       <p class="wrong">
         {upload.why}{' '}
         <button type="button" onClick={() => uploadAgain(key)}>
-          Try again
+          {t('Try again')}
         </button>
       </p>
     );
   }
-  if (excess > 0) return <p class="wrong">The description is too long by {excess}.</p>;
-  if (upload.state === 'waiting') return <p>{upload.why} Trying again …</p>;
-  return description.trim() === '' ? <span>No description</span> : null;
+  if (excess > 0) return <p class="wrong">{t('The description is too long by {excess}.', { excess })}</p>;
+  if (upload.state === 'waiting')
+    return (
+      <p>
+        {upload.why} {t('Trying again …')}
+      </p>
+    );
+  return description.trim() === '' ? <span>{t('No description')}</span> : null;
 }
 
 interface ToolProps {

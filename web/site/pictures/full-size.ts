@@ -1,5 +1,6 @@
 import PhotoSwipe from 'photoswipe';
 import { cover } from '../../base/covers.ts';
+import { t } from '../../base/texts.ts';
 import type { Media } from '../data/types.ts';
 import 'photoswipe/style.css';
 import './full-size.css';
@@ -8,7 +9,11 @@ import './full-size.css';
 export function showFullSize(media: readonly Media[], index: number, tiles: readonly HTMLElement[]): void {
   if (document.querySelector('.full-size')) return;
   // In a dialog of the browser it lies above other dialogs, and keeps the focus and the keys to itself.
-  const dialog = Object.assign(document.createElement('dialog'), { className: 'full-size', ariaLabel: 'Pictures in full size' });
+  const dialog = Object.assign(document.createElement('dialog'), {
+    className: 'full-size',
+    dir: 'ltr',
+    ariaLabel: t('Pictures in full size'),
+  });
   const caption = Object.assign(document.createElement('p'), {
     className: 'pswp__hide-on-close',
     dir: 'auto',
@@ -24,7 +29,7 @@ export function showFullSize(media: readonly Media[], index: number, tiles: read
       msrc: previewUrl,
       width,
       height,
-      alt: description || 'A picture without a description',
+      alt: description || t('A picture without a description'),
       element: tiles[at]!,
       thumbCropped: true,
     })),
@@ -35,7 +40,11 @@ export function showFullSize(media: readonly Media[], index: number, tiles: read
     wheelToZoom: true,
     trapFocus: false,
     returnFocus: false,
-    errorMsg: 'This picture cannot be loaded at the moment.',
+    closeTitle: t('Close'),
+    zoomTitle: t('Zoom'),
+    arrowPrevTitle: t('Previous'),
+    arrowNextTitle: t('Next'),
+    errorMsg: t('This picture cannot be loaded at the moment.'),
     paddingFn: (_size, _data, at) => ({ top: 0, left: 0, right: 0, bottom: media[at]?.description ? 56 : 0 }),
   });
   // While it opens, it takes no notice of `close`.

@@ -1,6 +1,7 @@
 import { decode, isBlurhashValid } from 'blurhash';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { connection } from '../../base/live.ts';
+import { t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';
 import { say } from '../../parts/toast.tsx';
 import type { Media } from '../data/types.ts';
@@ -32,7 +33,7 @@ export function Gallery({ media, isHidden, onShow, isSharp }: GalleryProps) {
     void import('./full-size.ts').then(
       ({ showFullSize }) => gallery.current && showFullSize(media, index, [...gallery.current.querySelectorAll('a')]),
       // No connection, or the gateway has a newer version of the scripts.
-      () => say('It cannot be shown here at the moment.', { text: 'Open the picture', href: media[index]!.url }),
+      () => say(t('It cannot be shown here at the moment.'), { text: t('Open the picture'), href: media[index]!.url }),
     );
   };
   const show = () => {
@@ -59,7 +60,7 @@ export function Gallery({ media, isHidden, onShow, isSharp }: GalleryProps) {
       ))}
       {isHidden && (
         <button class="gallery-cover" type="button" onClick={show}>
-          <span class="on-picture">{isSingle ? 'Show picture' : `Show ${media.length} pictures`}</span>
+          <span class="on-picture">{t('Show picture|Show {count} pictures', { count: media.length })}</span>
         </button>
       )}
     </div>
@@ -84,21 +85,21 @@ function Picture({ picture: { url, previewUrl, width, height, animated, descript
     <>
       <a class={state} href={url} draggable={false} aria-haspopup="dialog" onClick={onOpen}>
         {state === 'failed' ? (
-          <span dir="auto">{description || 'This picture cannot be loaded at the moment.'}</span>
+          <span dir="auto">{description || t('This picture cannot be loaded at the moment.')}</span>
         ) : (
           <img
             loading="lazy"
             decoding="async"
             draggable={false}
             src={source}
-            alt={description || 'A picture without a description'}
+            alt={description || t('A picture without a description')}
             onLoad={() => setState('loaded')}
             onError={() => setState('failed')}
           />
         )}
       </a>
       {animated && (
-        <button class="on-picture" type="button" aria-label={isPlaying ? 'Pause' : 'Play'} onClick={() => setPlaying(!isPlaying)}>
+        <button class="on-picture" type="button" aria-label={isPlaying ? t('Pause') : t('Play')} onClick={() => setPlaying(!isPlaying)}>
           <Icon name={isPlaying ? 'rest' : 'fly'} />
         </button>
       )}

@@ -1,5 +1,6 @@
 import type { RefObject } from 'preact';
 import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';
 import { attach, draftOf, keepDraft, post } from '../data/outbox.ts';
 import type { Attachment } from '../data/outbox.ts';
@@ -86,7 +87,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
     keepDraft(about, { warning: warning === null ? '' : null });
   };
   const answered = inReplyTo === undefined ? null : postOf(inReplyTo).value;
-  const label = answered ? `Reply to ${answered.author.name}` : 'What is going on?';
+  const label = answered ? t('Reply to {name}', { name: answered.author.name }) : t('What is going on?');
   return (
     <form
       class="composer"
@@ -96,7 +97,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
       onMouseDown={onMouseDown}
       onPaste={(event) => takePasted(event, onFiles)}
     >
-      {isDropping && <p class="composer-drop">Drop pictures to add them</p>}
+      {isDropping && <p class="composer-drop">{t('Drop pictures to add them')}</p>}
       <Face handle={viewer.value?.handle ?? ''} />
       <div>
         {warning !== null && (
@@ -104,8 +105,8 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
             class="composer-warning"
             ref={goOnIn}
             dir="auto"
-            aria-label="Content warning"
-            placeholder="What should people know before they read?"
+            aria-label={t('Content warning')}
+            placeholder={t('What should people know before they read?')}
             value={warning}
             onInput={(event) => keepDraft(about, { warning: event.currentTarget.value })}
           />
@@ -127,22 +128,22 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
           </p>
         )}
         <footer>
-          <Choose class="round-button" label="Add pictures" from="many" onFiles={onFiles}>
+          <Choose class="round-button" label={t('Add pictures')} from="many" onFiles={onFiles}>
             <Icon name="picture" />
           </Choose>
-          <Choose class="round-button composer-camera" label="Take a picture" from="camera" onFiles={onFiles}>
+          <Choose class="round-button composer-camera" label={t('Take a picture')} from="camera" onFiles={onFiles}>
             <Icon name="camera" />
           </Choose>
-          <Toggle icon="warning" label="Content warning" isOn={warning !== null} onClick={toggleWarning} />
+          <Toggle icon="warning" label={t('Content warning')} isOn={warning !== null} onClick={toggleWarning} />
           <Toggle
             icon="quiet"
-            label="Unlisted: not in public lists"
+            label={t('Unlisted: not in public lists')}
             isOn={isUnlisted}
             onClick={() => keepDraft(about, { isUnlisted: !isUnlisted })}
           />
           <Counter id={`${id}-left`} left={left} />
           <button class="button main small" type="submit" aria-disabled={!canPost}>
-            {inReplyTo === undefined ? 'Post' : 'Reply'}
+            {inReplyTo === undefined ? t('Post') : t('Reply')}
           </button>
         </footer>
       </div>
@@ -182,8 +183,8 @@ function Counter({ id, left }: { readonly id: string; readonly left: number }) {
   return (
     <span class={`counter ${state}`}>
       <span id={id} class={left <= 50 ? '' : 'unseen'}>
-        {left}
-        <span class="unseen"> characters left</span>
+        <bdi dir="ltr">{left}</bdi>
+        <span class="unseen"> {t('characters left')}</span>
       </span>
       <svg viewBox="0 0 24 24" aria-hidden="true">
         <circle cx="12" cy="12" r="9" />

@@ -1,3 +1,4 @@
+import { t } from '../../base/texts.ts';
 import { say } from '../../parts/toast.tsx';
 
 /** To the clipboard. Over plain HTTP, and where nobody allows it, browsers copy only what is selected. */
@@ -6,11 +7,11 @@ export async function copy(text: string): Promise<void> {
     await navigator.clipboard.writeText(text);
   } catch {
     if (!copySelected(text)) {
-      prompt('Copy it from here:', text);
+      prompt(t('Copy it from here:'), text);
       return;
     }
   }
-  say('Copied.');
+  say(t('Copied.'));
 }
 
 function copySelected(text: string): boolean {

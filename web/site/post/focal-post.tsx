@@ -1,4 +1,5 @@
 import { to } from '../../base/address.ts';
+import { t } from '../../base/texts.ts';
 import { fullTime } from '../../parts/time.tsx';
 import type { Post } from '../data/types.ts';
 import { Face } from '../pictures/face.tsx';
@@ -10,7 +11,12 @@ import { PostText } from './post-text.tsx';
 export function FocalPost({ post, joins }: { readonly post: Post; readonly joins: boolean }) {
   const { author } = post;
   return (
-    <article class={`focal${joins ? ' joins-above' : ''}`} tabIndex={-1} data-post={post.id} aria-label={`Post by ${author.name}`}>
+    <article
+      class={`focal${joins ? ' joins-above' : ''}`}
+      tabIndex={-1}
+      data-post={post.id}
+      aria-label={t('Post by {name}', { name: author.name })}
+    >
       <header>
         <a href={to(`/@${author.handle}`)}>
           <Face handle={author.handle} />
@@ -18,7 +24,9 @@ export function FocalPost({ post, joins }: { readonly post: Post; readonly joins
             <b>
               <bdi>{author.name}</bdi>
             </b>
-            <small>@{author.handle}</small>
+            <small>
+              <bdi>@{author.handle}</bdi>
+            </small>
           </span>
         </a>
         <FollowButton handle={author.handle} />
@@ -28,7 +36,7 @@ export function FocalPost({ post, joins }: { readonly post: Post; readonly joins
         <time dateTime={post.createdAt} dir="auto">
           {fullTime(post.createdAt)}
         </time>
-        {post.visibility === 'UNLISTED' && <span title="Not in public lists"> · Unlisted</span>}
+        {post.visibility === 'UNLISTED' && <span title={t('Not in public lists')}> · {t('Unlisted')}</span>}
       </p>
       <PostActions post={post} />
     </article>

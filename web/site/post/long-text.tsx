@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { t } from '../../base/texts.ts';
 import { RichText } from './rich-text.tsx';
 
 /** What somebody wrote. Of very many lines only the first are shown, with a button for the others. */
@@ -19,7 +20,7 @@ export function LongText({ text, language }: { readonly text: string; readonly l
       </p>
       {isLong && (
         <button type="button" class="button small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-          {isOpen ? 'Show less' : 'Show more'}
+          {isOpen ? t('Show less') : t('Show more')}
         </button>
       )}
     </>

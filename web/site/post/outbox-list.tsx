@@ -1,3 +1,4 @@
+import { t } from '../../base/texts.ts';
 import { draftOf, holdBack, inputOf, isEmpty, outbox, throwAway } from '../data/outbox.ts';
 import type { Letter } from '../data/outbox.ts';
 import { uploadOf } from '../data/uploads.ts';
@@ -37,19 +38,19 @@ function Waiting({ letter }: { readonly letter: Letter }) {
           </div>
         )}
         <p class="waiting-why" role="status">
-          <span>{refusal ?? (delay ? `${delay.why} Trying again …` : 'Sending …')}</span>
+          <span>{refusal ?? (delay ? `${delay.why} ${t('Trying again …')}` : t('Sending …'))}</span>
           {refusal === undefined && !inputOf(letter) && (
-            <button class="button small" type="button" onClick={() => holdBack(letter, 'Not posted.')}>
-              Stop
+            <button class="button small" type="button" onClick={() => holdBack(letter, t('Not posted.'))}>
+              {t('Stop')}
             </button>
           )}
           {refusal !== undefined && (
             <>
               <button class="button small" type="button" onClick={() => writeAgain(letter)}>
-                Edit
+                {t('Edit')}
               </button>
               <button class="button small" type="button" onClick={() => throwAway(commandId)}>
-                Delete
+                {t('Delete')}
               </button>
             </>
           )}

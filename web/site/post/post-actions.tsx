@@ -1,4 +1,5 @@
 import { to } from '../../base/address.ts';
+import { locale, t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';
 import type { IconName } from '../../parts/icon.tsx';
 import { Menu } from '../../parts/menu.tsx';
@@ -15,17 +16,17 @@ import { copy } from './copy.ts';
 import { report } from './report.tsx';
 import { write } from './writing.tsx';
 
-const count = new Intl.NumberFormat(undefined, { notation: 'compact' });
+const count = new Intl.NumberFormat(locale, { notation: 'compact' });
 
 export function PostActions({ post }: { readonly post: Post }) {
   const act = (reaction: Reaction) => () => (viewer.peek() ? react(reaction, post.id) : go('/join'));
   return (
     <div class="post-actions">
-      <Action icon="reply" label="Reply" count={post.replyCount} onClick={() => write(post.id)} />
-      <Action icon="repost" label="Repost" count={post.repostCount} isOn={post.viewerReposted} onClick={act('repost')} />
-      <Action icon="heart" label="Like" count={post.likeCount} isOn={post.viewerLikes} onClick={act('like')} />
-      <Action icon="bookmark" label="Bookmark" isOn={post.viewerBookmarked} onClick={act('bookmark')} />
-      <Menu label="More" items={() => menuOf(post)} />
+      <Action icon="reply" label={t('Reply')} count={post.replyCount} onClick={() => write(post.id)} />
+      <Action icon="repost" label={t('Repost')} count={post.repostCount} isOn={post.viewerReposted} onClick={act('repost')} />
+      <Action icon="heart" label={t('Like')} count={post.likeCount} isOn={post.viewerLikes} onClick={act('like')} />
+      <Action icon="bookmark" label={t('Bookmark')} isOn={post.viewerBookmarked} onClick={act('bookmark')} />
+      <Menu label={t('More')} items={() => menuOf(post)} />
     </div>
   );
 }
@@ -57,7 +58,7 @@ function menuOf(post: Post): readonly MenuItem[] {
   const { handle } = post.author;
   const link: MenuItem = {
     icon: 'link',
-    text: 'Copy link',
+    text: t('Copy link'),
     run: () => void copy(new URL(to(pathOfPost(post)), location.origin).href),
   };
   if (!viewer.peek()) return [link];
@@ -65,11 +66,15 @@ function menuOf(post: Post): readonly MenuItem[] {
     const isOn = isPinned(post);
     return [
       link,
-      { icon: 'pin', text: isOn ? 'Unpin' : 'Pin to profile', run: () => void setPinned(post.id, !isOn) },
-      { icon: 'trash', text: 'Delete', isDanger: true, run: () => void (confirm('Delete this post?') && deletePost(post.id)) },
+      { icon: 'pin', text: isOn ? t('Unpin') : t('Pin to profile'), run: () => void setPinned(post.id, !isOn) },
+      { icon: 'trash', text: t('Delete'), isDanger: true, run: () => void (confirm(t('Delete this post?')) && deletePost(post.id)) },
     ];
   }
-  return [link, ...relationsTo(handle), { icon: 'flag', text: 'Report', run: () => report({ postId: post.id }, `the post of @${handle}`) }];
+  return [
+    link,
+    ...relationsTo(handle),
+    { icon: 'flag', text: t('Report'), run: () => report({ postId: post.id }, t('Report the post of @{handle}', { handle })) },
+  ];
 }
 
 /** Mute and block, or their ends. */
@@ -78,10 +83,15 @@ export function relationsTo(handle: string): readonly MenuItem[] {
   const change = (relation: 'mute' | 'block', done: string) => () => void relate(relation, handle).then((isDone) => isDone && say(done));
   return [
     person?.viewerMutes
-      ? { icon: 'mute', text: `Unmute @${handle}`, run: change('mute', `You hear @${handle} again.`) }
-      : { icon: 'mute', text: `Mute @${handle}`, run: change('mute', `@${handle} is muted, and is not told.`) },
+      ? { icon: 'mute', text: t('Unmute @{handle}', { handle }), run: change('mute', t('You hear @{handle} again.', { handle })) }
+      : { icon: 'mute', text: t('Mute @{handle}', { handle }), run: change('mute', t('@{handle} is muted, and is not told.', { handle })) },
     person?.viewerBlocks
-      ? { icon: 'block', text: `Unblock @${handle}`, run: change('block', `@${handle} is no longer blocked.`) }
-      : { icon: 'block', text: `Block @${handle}`, isDanger: true, run: change('block', `@${handle} is blocked.`) },
+      ? { icon: 'block', text: t('Unblock @{handle}', { handle }), run: change('block', t('@{handle} is no longer blocked.', { handle })) }
+      : {
+          icon: 'block',
+          text: t('Block @{handle}', { handle }),
+          isDanger: true,
+          run: change('block', t('@{handle} is blocked.', { handle })),
+        },
   ];
 }

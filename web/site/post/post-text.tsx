@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { t } from '../../base/texts.ts';
 import type { Post } from '../data/types.ts';
 import { Gallery } from '../pictures/gallery.tsx';
 import { LongText } from './long-text.tsx';
@@ -7,7 +8,7 @@ import { LongText } from './long-text.tsx';
 export function PostText({ post, isFocal = false }: { readonly post: Post; readonly isFocal?: boolean }) {
   const { text, media, contentWarning, sensitive } = post;
   const [isOpen, setOpen] = useState(false);
-  const warning = contentWarning ?? (sensitive && media.length > 0 ? 'Marked as sensitive' : null);
+  const warning = contentWarning ?? (sensitive && media.length > 0 ? t('Marked as sensitive') : null);
   const words = text !== '' && <LongText text={text} language={post.language} />;
   return (
     <>
@@ -16,7 +17,7 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
         <p class="post-warning">
           <bdi>{warning}</bdi>
           <button type="button" class="button small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-            {isOpen ? 'Hide' : 'Show'}
+            {isOpen ? t('Hide') : t('Show')}
           </button>
         </p>
       )}
@@ -28,5 +29,5 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
 
 /** A post in words alone, without what it hides. */
 export function gistOf({ contentWarning, text, media, sensitive }: Post): string {
-  return contentWarning || text || (!sensitive && media[0]?.description) || (media.length === 1 ? 'A picture' : `${media.length} pictures`);
+  return contentWarning || text || (!sensitive && media[0]?.description) || t('A picture|{count} pictures', { count: media.length });
 }

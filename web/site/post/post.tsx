@@ -1,4 +1,5 @@
 import { to } from '../../base/address.ts';
+import { rich, t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';
 import { Time } from '../../parts/time.tsx';
 import { personOf } from '../data/people.ts';
@@ -36,14 +37,14 @@ export function PostRow({ id, reposters = [], joins = '', isInThread = false, sh
       {isPinned && (
         <p class="post-why">
           <Icon name="pin" />
-          <span>Pinned</span>
+          <span>{t('Pinned')}</span>
         </p>
       )}
       {reposters.length > 0 && (
         <p class="post-why">
           <Icon name="repost" />
           <a href={to(`/@${reposters[0]!.handle}`)}>
-            <Names of={reposters} /> reposted
+            {rich('{names} reposted::{count}', { names: <Names of={reposters} />, count: reposters.length })}
           </a>
         </p>
       )}
@@ -53,7 +54,10 @@ export function PostRow({ id, reposters = [], joins = '', isInThread = false, sh
       <div class="post-body">
         <header>
           <a class="post-author" translate={false} href={to(`/@${author.handle}`)}>
-            <bdi>{author.name}</bdi> <span>@{author.handle}</span>
+            <bdi>{author.name}</bdi>{' '}
+            <span>
+              <bdi>@{author.handle}</bdi>
+            </span>
           </a>
           <a class="post-time" href={to(path)}>
             <Time at={post.createdAt} />
@@ -62,9 +66,7 @@ export function PostRow({ id, reposters = [], joins = '', isInThread = false, sh
         {inReplyTo && !isInThread && (
           <p class="post-answers">
             <Icon name="reply" />
-            <a href={to(pathOfPost(inReplyTo))}>
-              to <bdi>{inReplyTo.author.name}</bdi>
-            </a>
+            <a href={to(pathOfPost(inReplyTo))}>{rich('to {name}', { name: <bdi>{inReplyTo.author.name}</bdi> })}</a>
           </p>
         )}
         <PostText post={post} />

@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals';
+import { t } from '../../base/texts.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { Form } from '../../parts/form.tsx';
 import { say } from '../../parts/toast.tsx';
@@ -7,11 +8,11 @@ import { mutate } from '../data/mutate.ts';
 
 type About = { readonly postId: string } | { readonly handle: string };
 
-const reporting = signal<{ readonly about: About; readonly name: string } | null>(null);
+const reporting = signal<{ readonly about: About; readonly title: string } | null>(null);
 
 /** Asks what is wrong, and tells the operators. */
-export function report(about: About, name: string): void {
-  reporting.value = { about, name };
+export function report(about: About, title: string): void {
+  reporting.value = { about, title };
 }
 
 export function ReportDialog() {
@@ -21,15 +22,15 @@ export function ReportDialog() {
   const send = async ({ reason }: Readonly<Record<string, string>>) => {
     await mutate(mutations.report, { ...value.about, reason });
     close();
-    say('Thank you. Those who run this place will look at it.');
+    say(t('Thank you. Those who run this place will look at it.'));
   };
   return (
-    <Dialog title={`Report ${value.name}`} onClose={close}>
-      <Form submit="Report" onSubmit={send}>
+    <Dialog title={value.title} onClose={close}>
+      <Form submit={t('Report')} onSubmit={send}>
         <label class="field">
-          <span>What is wrong?</span>
+          <span>{t('What is wrong?')}</span>
           <textarea class="input" name="reason" dir="auto" rows={4} required />
-          <small>Only those who run this place read it.</small>
+          <small>{t('Only those who run this place read it.')}</small>
         </label>
       </Form>
     </Dialog>

@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import { useEffect, useState } from 'preact/hooks';
+import { t } from '../../base/texts.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { rewrite } from '../data/outbox.ts';
 import type { Letter } from '../data/outbox.ts';
@@ -37,7 +38,7 @@ export function WritingDialog() {
   const close = () => (writing.value = null);
   if (to !== undefined) return <Answer to={to} about={about} onClose={close} />;
   return (
-    <Dialog title="Write a post" onClose={close}>
+    <Dialog title={t('Write a post')} onClose={close}>
       <Composer about={about} isFocused onPosted={close} />
     </Dialog>
   );
@@ -58,14 +59,14 @@ function Answer({ to, about, onClose }: AnswerProps) {
   const post = postOf(to).value;
   if (isGone) {
     return (
-      <Dialog title="Write a post" onClose={onClose}>
-        <p class="answered">What you answered is gone. This becomes a post of its own.</p>
+      <Dialog title={t('Write a post')} onClose={onClose}>
+        <p class="answered">{t('What you answered is gone. This becomes a post of its own.')}</p>
         <Composer about={about} isFocused onPosted={onClose} />
       </Dialog>
     );
   }
   return (
-    <Dialog title={post ? `Reply to ${post.author.name}` : 'Reply'} onClose={onClose}>
+    <Dialog title={post ? t('Reply to {name}', { name: post.author.name }) : t('Reply')} onClose={onClose}>
       {post && (
         <blockquote class="answered">
           <PostText post={post} />

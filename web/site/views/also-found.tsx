@@ -2,6 +2,7 @@ import { signal } from '@preact/signals';
 import type { Signal } from '@preact/signals';
 import { to } from '../../base/address.ts';
 import { ask } from '../../base/api.ts';
+import { t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';
 import { queries } from '../data/documents.ts';
 import { keepPerson } from '../data/people.ts';
@@ -30,14 +31,14 @@ export function AlsoFound({ text, onPeople }: { readonly text: string; readonly 
   const found = useKept('also found', () => look(text)).value;
   if (!found || found.people.edges.length + found.hashtags.edges.length === 0) return null;
   return (
-    <section class="also-found" aria-label="People and hashtags">
+    <section class="also-found" aria-label={t('People and hashtags')}>
       {found.people.edges.map(({ node: { handle } }) => (
         <PersonRow key={handle} handle={handle} />
       ))}
       <p>
         {found.people.edges.length > 0 && (
           <button class="button small" type="button" onClick={onPeople}>
-            All people
+            {t('All people')}
           </button>
         )}
         {found.hashtags.edges.map(({ node: { tag } }) => (

@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { t } from '../../base/texts.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { Form } from '../../parts/form.tsx';
 import { PasswordField } from '../../parts/password-field.tsx';
@@ -14,22 +15,23 @@ export function DeleteAccount() {
     await deleteAccount(password);
     throwAllAway(handle);
     go('/', { replace: true });
-    say('Your account is deleted. Fly well.');
+    say(t('Your account is deleted. Fly well.'));
   };
   return (
     <section>
-      <h2>Delete account</h2>
+      <h2>{t('Delete account')}</h2>
       <p>
-        What you wrote disappears from view at once, and nobody can take your handle again. Those who run this place still have it in their
-        log and backups.
+        {t(
+          'What you wrote disappears from view at once, and nobody can take your handle again. Those who run this place still have it in their log and backups.',
+        )}
       </p>
       <button class="button danger" type="button" onClick={() => setAsking(true)}>
-        Delete account …
+        {t('Delete account …')}
       </button>
       {isAsking && (
-        <Dialog title={`Delete @${viewer.peek()?.handle}?`} onClose={() => setAsking(false)}>
-          <Form submit="Delete for good" kind="danger" onSubmit={leave}>
-            <p>Your posts, likes and followers are gone at once. There is no way back.</p>
+        <Dialog title={t('Delete @{handle}?', { handle: viewer.peek()?.handle ?? '' })} onClose={() => setAsking(false)}>
+          <Form submit={t('Delete for good')} kind="danger" onSubmit={leave}>
+            <p>{t('Your posts, likes and followers are gone at once. There is no way back.')}</p>
             <PasswordField />
           </Form>
         </Dialog>

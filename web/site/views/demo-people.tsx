@@ -2,6 +2,7 @@ import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { ask } from '../../base/api.ts';
 import type { ApiError } from '../../base/api.ts';
+import { t } from '../../base/texts.ts';
 import { say } from '../../parts/toast.tsx';
 import { person } from '../data/documents.ts';
 import { keepPerson } from '../data/people.ts';
@@ -9,6 +10,7 @@ import type { Person } from '../data/types.ts';
 import { logIn } from '../data/viewer.ts';
 import { Face } from '../pictures/face.tsx';
 import { go } from '../router.ts';
+import './enter.css';
 
 /** Some of those who live in a system that was started with `--demo`, and the password that they all have. */
 const invited = ['ama', 'hiro', 'ines', 'farid', 'wren', 'dmitri'];
@@ -36,8 +38,8 @@ export function DemoPeople() {
       .then(() => go('/'))
       .catch((error: unknown) => say((error as ApiError).message));
   return (
-    <section class="demo-people" aria-label="Try it as somebody of the demo">
-      <h2>Just looking? Be somebody for a while.</h2>
+    <section class="demo-people" aria-label={t('Try it as somebody of the demo')}>
+      <h2>{t('Just looking? Be somebody for a while.')}</h2>
       <div>
         {people.value.map(({ handle, name }) => (
           <button key={handle} type="button" onClick={borrow(handle)}>

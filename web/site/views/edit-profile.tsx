@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { t } from '../../base/texts.ts';
 import { Avatar } from '../../parts/avatar.tsx';
 import { Dialog } from '../../parts/dialog.tsx';
 import { Form } from '../../parts/form.tsx';
@@ -14,6 +15,22 @@ import './edit-profile.css';
 
 /** In pixels, as the server keeps them. */
 const sizes = { header: { width: 1500, height: 500 }, avatar: { width: 400, height: 400 } } as const;
+const words = {
+  header: {
+    chosen: t('New header'),
+    choose: t('Choose header'),
+    remove: t('Remove header'),
+    move: t('Move the header'),
+    refused: t('The header was not taken.'),
+  },
+  avatar: {
+    chosen: t('New avatar'),
+    choose: t('Choose avatar'),
+    remove: t('Remove avatar'),
+    move: t('Move the avatar'),
+    refused: t('The avatar was not taken.'),
+  },
+};
 const middle = 0.5;
 const purposes = ['header', 'avatar'] as const;
 type Purpose = (typeof purposes)[number];
@@ -42,7 +59,7 @@ export function EditProfile({ profile, onClose }: { readonly profile: Profile; r
       if (part.size > pictureBytesMax) throw new Error(tooLarge);
       return await sendPicture(part, { purpose, onProgress: setSent, signal: closing.signal });
     } catch (cause) {
-      throw new Error(`The ${purpose} was not taken. ${(cause as Error).message}`, { cause });
+      throw new Error(`${words[purpose].refused} ${(cause as Error).message}`, { cause });
     } finally {
       setSent(undefined);
     }
@@ -54,8 +71,8 @@ export function EditProfile({ profile, onClose }: { readonly profile: Profile; r
     onClose();
   };
   return (
-    <Dialog title="Edit profile" onClose={onClose}>
-      <Form submit="Save" onSubmit={save}>
+    <Dialog title={t('Edit profile')} onClose={onClose}>
+      <Form submit={t('Save')} onSubmit={save}>
         <div>
           {purposes.map((purpose) => (
             <PictureField key={purpose} purpose={purpose} profile={profile} chosen={changes[purpose]} onChange={change(purpose)} />
@@ -65,14 +82,14 @@ export function EditProfile({ profile, onClose }: { readonly profile: Profile; r
           ))}
         </div>
         <label class="field">
-          <span>Name</span>
+          <span>{t('Name')}</span>
           <input class="input" name="name" dir="auto" defaultValue={profile.name} />
         </label>
         <label class="field">
-          <span>Bio</span>
+          <span>{t('Bio')}</span>
           <textarea class="input" name="bio" dir="auto" rows={3} defaultValue={profile.bio} />
         </label>
-        {sent !== undefined && <progress class="progress" aria-label="Sending the picture" value={sent} />}
+        {sent !== undefined && <progress class="progress" aria-label={t('Sending the picture')} value={sent} />}
       </Form>
     </Dialog>
   );
@@ -97,21 +114,21 @@ function PictureField({ purpose, profile, chosen, onChange }: FieldProps & { rea
         <img
           class="chosen-picture"
           src={address}
-          alt={`New ${purpose}`}
+          alt={words[purpose].chosen}
           style={{ objectPosition: `${chosen.position * 100}% ${chosen.position * 100}%` }}
           onLoad={(event) => onChange({ ...chosen, image: event.currentTarget })}
         />
       )}
       <span>
-        <Choose class="on-picture" label={`Choose ${purpose}`} onFiles={([file]) => onChange({ file: file!, position: middle })}>
+        <Choose class="on-picture" label={words[purpose].choose} onFiles={([file]) => onChange({ file: file!, position: middle })}>
           <Icon name="camera" />
         </Choose>
         {(stays ? profile[purpose] : chosen) && (
           <button
             class="on-picture"
             type="button"
-            aria-label={`Remove ${purpose}`}
-            title={`Remove ${purpose}`}
+            aria-label={words[purpose].remove}
+            title={words[purpose].remove}
             onClick={() => onChange(null)}
           >
             <Icon name="trash" />
@@ -127,7 +144,7 @@ function Position({ purpose, chosen, onChange }: FieldProps) {
   if (!chosen?.image || chosen.image.naturalWidth * height === chosen.image.naturalHeight * width) return null;
   return (
     <label class="picture-position">
-      Move the {purpose}
+      {words[purpose].move}
       <input
         type="range"
         min={0}

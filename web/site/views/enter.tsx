@@ -2,6 +2,7 @@ import { useEffect, useId, useState } from 'preact/hooks';
 import { handleMeantBy } from '../../../src/words/handles.ts';
 import { to } from '../../base/address.ts';
 import { ask } from '../../base/api.ts';
+import { t } from '../../base/texts.ts';
 import { Avatar } from '../../parts/avatar.tsx';
 import { Form } from '../../parts/form.tsx';
 import { PasswordField } from '../../parts/password-field.tsx';
@@ -17,7 +18,7 @@ export function Enter({ isNew }: { readonly isNew: boolean }) {
   const [handle, setHandle] = useState('');
   const id = useId();
   const isClosed = useRegistrationClosed() && isNew;
-  useTitle(isNew ? 'Join' : 'Log in');
+  useTitle(isNew ? t('Join') : t('Log in'));
 
   const submit = async ({ password = '', name = '' }: Readonly<Record<string, string>>) => {
     if (isNew) await register(handle, password, name);
@@ -28,13 +29,13 @@ export function Enter({ isNew }: { readonly isNew: boolean }) {
     <div class="enter">
       <div>
         <Avatar handle={handleMeantBy(handle) ?? ''} size="l" />
-        <h1>{isNew ? 'Join the flock' : 'Welcome back'}</h1>
+        <h1>{isNew ? t('Join the flock') : t('Welcome back')}</h1>
         {isClosed ? (
-          <p>New accounts cannot be opened at the moment.</p>
+          <p>{t('New accounts cannot be opened at the moment.')}</p>
         ) : (
-          <Form submit={isNew ? 'Join' : 'Log in'} onSubmit={submit}>
+          <Form submit={isNew ? t('Join') : t('Log in')} onSubmit={submit}>
             <label class="field">
-              <span>Handle</span>
+              <span>{t('Handle')}</span>
               <input
                 class="input"
                 name="username"
@@ -47,20 +48,20 @@ export function Enter({ isNew }: { readonly isNew: boolean }) {
                 value={handle}
                 onInput={(event) => setHandle(event.currentTarget.value)}
               />
-              {isNew && <small id={`${id}-handle`}>Letters, digits and _. It is yours for good, and chooses your bird.</small>}
+              {isNew && <small id={`${id}-handle`}>{t('Letters, digits and _. It is yours for good, and chooses your bird.')}</small>}
             </label>
             {isNew && (
               <label class="field">
-                <span>Name</span>
+                <span>{t('Name')}</span>
                 <input class="input" name="name" autocomplete="name" placeholder={handle} />
               </label>
             )}
-            <PasswordField isNew={isNew} hint={isNew ? 'At least 8 characters.' : undefined} />
+            <PasswordField isNew={isNew} hint={isNew ? t('At least 8 characters.') : undefined} />
           </Form>
         )}
         <p>
-          {isNew ? 'You have an account? ' : 'New here? '}
-          <a href={to(isNew ? '/login' : '/join')}>{isNew ? 'Log in' : 'Join'}</a>
+          {isNew ? t('You have an account?') : t('New here?')}{' '}
+          <a href={to(isNew ? '/login' : '/join')}>{isNew ? t('Log in') : t('Join')}</a>
         </p>
       </div>
       <DemoPeople />

@@ -1,6 +1,7 @@
 import { computed } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
 import { to } from '../../base/address.ts';
+import { rich, t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';
 import { Time } from '../../parts/time.tsx';
 import { foldNotifications } from '../data/fold-notifications.ts';
@@ -21,9 +22,9 @@ import { Empty } from './empty.tsx';
 import './notifications.css';
 
 const did = {
-  FOLLOW: { icon: 'person', text: 'followed you' },
-  LIKE: { icon: 'heart', text: 'liked your post' },
-  REPOST: { icon: 'repost', text: 'reposted your post' },
+  FOLLOW: { icon: 'person', text: '{names} followed you::{count}' },
+  LIKE: { icon: 'heart', text: '{names} liked your post::{count}' },
+  REPOST: { icon: 'repost', text: '{names} reposted your post::{count}' },
 } as const;
 
 export function Notifications() {
@@ -36,13 +37,13 @@ export function Notifications() {
   useEffect(() => keep(`notifications ${visit}`, renewNotifications), [visit]);
   return (
     <>
-      <Head title="Notifications" />
+      <Head title={t('Notifications')} />
       <PagedList
-        label="Notifications"
+        label={t('Notifications')}
         list={{ ...list, pages }}
         keyOf={({ key }) => key}
         show={(news) => <NewsRow key={news.key} news={news} />}
-        empty={<Empty title="Nothing yet" text="Who follows you, answers or likes what you write stands here." />}
+        empty={<Empty title={t('Nothing yet')} text={t('Who follows you, answers or likes what you write stands here.')} />}
       />
     </>
   );
@@ -70,10 +71,14 @@ function NewsRow({ news }: { readonly news: News }) {
         </p>
         <p>
           <a href={to(path)}>
-            <b>
-              <Names of={actors} />
-            </b>{' '}
-            {text}
+            {rich(text, {
+              names: (
+                <b>
+                  <Names of={actors} />
+                </b>
+              ),
+              count: actors.length,
+            })}
           </a>
         </p>
         {post && (

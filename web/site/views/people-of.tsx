@@ -1,3 +1,4 @@
+import { t } from '../../base/texts.ts';
 import { queries } from '../data/documents.ts';
 import { createPaged } from '../data/paged.ts';
 import { keepPerson } from '../data/people.ts';
@@ -19,7 +20,7 @@ function read({ node }: PersonEdge): ListedPerson {
 }
 
 export function PeopleOf({ handle, list }: { readonly handle: string; readonly list: 'followers' | 'following' }) {
-  const title = list === 'followers' ? `Followers of @${handle}` : `Followed by @${handle}`;
+  const title = list === 'followers' ? t('Followers of @{handle}', { handle }) : t('Followed by @{handle}', { handle });
   return (
     <>
       <Head title={title} hasBack />
@@ -36,7 +37,7 @@ interface PeopleListProps {
   readonly relation?: 'block' | 'mute';
 }
 
-export function PeopleList({ query, variables, label, empty = 'Nobody yet', relation }: PeopleListProps) {
+export function PeopleList({ query, variables, label, empty = t('Nobody yet'), relation }: PeopleListProps) {
   const list = useKept(query, () => createPaged<PersonEdge, ListedPerson>(query, variables, read));
   return (
     <PagedList

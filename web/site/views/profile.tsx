@@ -1,8 +1,10 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { to } from '../../base/address.ts';
 import { ApiError, ask } from '../../base/api.ts';
+import { locale, rich, t } from '../../base/texts.ts';
 import { Flying } from '../../parts/flying.tsx';
 import { Icon } from '../../parts/icon.tsx';
+import { lazy } from '../../parts/lazy.tsx';
 import { Menu } from '../../parts/menu.tsx';
 import { queries } from '../data/documents.ts';
 import { keepPerson, personOf } from '../data/people.ts';
@@ -19,9 +21,10 @@ import { PostRow } from '../post/post.tsx';
 import { report } from '../post/report.tsx';
 import { LongText } from '../post/long-text.tsx';
 import { place } from '../router.ts';
-import { EditProfile } from './edit-profile.tsx';
 import { Empty } from './empty.tsx';
 import './profile.css';
+
+const EditProfile = lazy(async () => (await import('./edit-profile.tsx')).EditProfile, { isQuiet: true });
 
 export function Profile({ handle }: { readonly handle: string }) {
   const error = useProfile(handle);
@@ -52,7 +55,7 @@ function useProfile(handle: string): ApiError | null {
       .then(({ user }) => {
         for (const post of user?.pins ?? []) keepPost(post);
         if (user) keepPerson(user);
-        else setError(new ApiError(`Nobody is called @${handle}`, 'NOT_FOUND'));
+        else setError(new ApiError(t('Nobody is called @{handle}', { handle }), 'NOT_FOUND'));
       })
       .catch((reason: unknown) => !stop.signal.aborted && setError(reason as ApiError));
     return () => stop.abort();
@@ -60,8 +63,9 @@ function useProfile(handle: string): ApiError | null {
   return error;
 }
 
-const since = new Intl.DateTimeFormat(undefined, { month: 'long', year: 'numeric' });
-const count = new Intl.NumberFormat(undefined, { notation: 'compact' });
+const since = new Intl.DateTimeFormat(locale, { month: 'long', year: 'numeric' });
+const compact = new Intl.NumberFormat(locale, { notation: 'compact' });
+const counted = (count: number) => ({ count, number: <b dir="auto">{compact.format(count)}</b> });
 
 function ProfileCard({ profile }: { readonly profile: ProfileData }) {
   const { handle, name, bio, createdAt, followerCount, followingCount, postCount, followsViewer, viewerMutes } = profile;
@@ -74,13 +78,16 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
         <Face handle={handle} size="l" />
         {isOwn && (
           <button class="button small" type="button" onClick={() => setEditing(true)}>
-            Edit profile
+            {t('Edit profile')}
           </button>
         )}
         {!isOwn && viewer.value && (
           <Menu
-            label={`More about ${name}`}
-            items={() => [...relationsTo(handle), { icon: 'flag', text: 'Report', run: () => report({ handle }, `@${handle}`) }]}
+            label={t('More about {name}', { name })}
+            items={() => [
+              ...relationsTo(handle),
+              { icon: 'flag', text: t('Report'), run: () => report({ handle }, t('Report @{handle}', { handle })) },
+            ]}
           />
         )}
         <FollowButton handle={handle} />
@@ -89,40 +96,32 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
         <bdi>{name}</bdi>
       </h2>
       <p class="profile-handle">
-        @{handle} {followsViewer && <span>Follows you</span>}
+        <bdi>@{handle}</bdi> {followsViewer && <span>{t('Follows you')}</span>}
       </p>
       {!isOwn && viewerMutes && (
         <p class="profile-muted">
           <Icon name="mute" />
-          <span>Muted: you see these posts only here.</span>
+          <span>{t('Muted: you see these posts only here.')}</span>
           <RelationButton handle={handle} relation="mute" />
         </p>
       )}
       {bio !== '' && <LongText key={bio} text={bio} />}
       <p class="profile-counts">
-        <a href={to(`/@${handle}/following`)}>
-          <b dir="auto">{count.format(followingCount)}</b> Following
-        </a>
-        <a href={to(`/@${handle}/followers`)}>
-          <b dir="auto">{count.format(followerCount)}</b> {followerCount === 1 ? 'Follower' : 'Followers'}
-        </a>
-        <span>
-          <b dir="auto">{count.format(postCount)}</b> {postCount === 1 ? 'Post' : 'Posts'}
-        </span>
-        <span>
-          Here since <bdi>{since.format(new Date(createdAt))}</bdi>
-        </span>
+        <a href={to(`/@${handle}/following`)}>{rich('{number} Following::{count}', counted(followingCount))}</a>
+        <a href={to(`/@${handle}/followers`)}>{rich('{number} Follower|{number} Followers::{count}', counted(followerCount))}</a>
+        <span>{rich('{number} Post|{number} Posts::{count}', counted(postCount))}</span>
+        <span>{rich('Here since {month}', { month: <bdi>{since.format(new Date(createdAt))}</bdi> })}</span>
       </p>
       {isOwn && (
-        <nav class="profile-own" aria-label="Yours alone">
+        <nav class="profile-own" aria-label={t('Yours alone')}>
           <a class="button small" href={to('/bookmarks')}>
-            <Icon name="bookmark" /> Bookmarks
+            <Icon name="bookmark" /> {t('Bookmarks')}
           </a>
           <a class="button small" href={to('/likes')}>
-            <Icon name="heart" /> Likes
+            <Icon name="heart" /> {t('Likes')}
           </a>
           <a class="button small" href={to('/settings')}>
-            <Icon name="settings" /> Settings
+            <Icon name="settings" /> {t('Settings')}
           </a>
         </nav>
       )}
@@ -139,25 +138,26 @@ function PostsOf({ handle }: { readonly handle: string }) {
     () => timelineOf(`@${handle} ${hasReplies} ${key}`, { query: queries.postsOf, variables: { handle, replies: hasReplies } }),
     [handle, hasReplies, key],
   );
-  if (person?.viewerBlocks) return <Empty title={`@${handle} is blocked`} text="Neither of you sees what the other writes." />;
+  if (person?.viewerBlocks)
+    return <Empty title={t('@{handle} is blocked', { handle })} text={t('Neither of you sees what the other writes.')} />;
   // Counts are the same for everybody, also for those who see nothing.
   const isSilent = person?.postCount === 0;
-  const others = isSilent ? `@${handle} has not written anything.` : 'None that you can see here.';
+  const others = isSilent ? t('@{handle} has not written anything.', { handle }) : t('None that you can see here.');
   const empty = (
-    <Empty title={isSilent ? 'Nothing here yet' : 'No posts'} text={isViewer(handle) ? 'What you write stands here.' : others} />
+    <Empty title={isSilent ? t('Nothing here yet') : t('No posts')} text={isViewer(handle) ? t('What you write stands here.') : others} />
   );
   return (
     <>
-      <div class="tabs" role="group" aria-label="Which posts">
+      <div class="tabs" role="group" aria-label={t('Which posts')}>
         <button type="button" aria-pressed={!hasReplies} onClick={() => setReplies(false)}>
-          Posts
+          {t('Posts')}
         </button>
         <button type="button" aria-pressed={hasReplies} onClick={() => setReplies(true)}>
-          Posts and replies
+          {t('Posts and replies')}
         </button>
       </div>
       {!hasReplies && person?.pinnedPosts?.map(({ id }) => <PostRow key={id} id={id} isPinned showsMuted />)}
-      <TimelineView key={String(hasReplies)} label={`Posts of ${handle}`} timeline={timeline} empty={empty} showsMuted />
+      <TimelineView key={String(hasReplies)} label={t('Posts of {handle}', { handle })} timeline={timeline} empty={empty} showsMuted />
     </>
   );
 }

@@ -1,5 +1,6 @@
 import { useEffect } from 'preact/hooks';
 import { to } from '../../base/address.ts';
+import { locale, rich, t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';
 import { queries } from '../data/documents.ts';
 import { createPaged } from '../data/paged.ts';
@@ -16,10 +17,10 @@ import { Empty } from './empty.tsx';
 import { PeopleList } from './people-of.tsx';
 import './search.css';
 
-const kinds = { posts: 'Posts', people: 'People', hashtags: 'Hashtags' } as const;
+const kinds = { posts: t('Posts'), people: t('People'), hashtags: t('Hashtags') } as const;
 type Kind = keyof typeof kinds;
 
-const count = new Intl.NumberFormat(undefined, { notation: 'compact' });
+const count = new Intl.NumberFormat(locale, { notation: 'compact' });
 const pauseMs = 250;
 
 /** What is searched stands in the address: it can be shared, and going back finds it. */
@@ -30,21 +31,21 @@ export function Search() {
   const kind = Object.hasOwn(kinds, asked) ? (asked as Kind) : 'posts';
   const search = (next: string, what: Kind) =>
     go(`/search?${new URLSearchParams({ q: next, ...(what !== 'posts' && { in: what }) }).toString()}`, { replace: true });
-  useTitle(text === '' ? 'Search' : `${text} · Search`);
+  useTitle(text === '' ? t('Search') : `${text} · ${t('Search')}`);
   return (
     <>
       <header class="head">
-        <h1 class="unseen">Search</h1>
+        <h1 class="unseen">{t('Search')}</h1>
         <SearchField text={text} onSearch={(next) => search(next, kind)} />
       </header>
       {text === '' ? (
         <>
-          <Empty title="Who, what, where?" text="Words of a post, a name, or a hashtag. from:ada finds what Ada wrote." />
+          <Empty title={t('Who, what, where?')} text={t('Words of a post, a name, or a hashtag. from:ada finds what Ada wrote.')} />
           <PeopleNearby />
         </>
       ) : (
         <>
-          <div class="tabs" role="group" aria-label="What to find">
+          <div class="tabs" role="group" aria-label={t('What to find')}>
             {Object.entries(kinds).map(([name, label]) => (
               <button key={name} type="button" aria-pressed={kind === name} onClick={() => search(text, name as Kind)}>
                 {label}
@@ -72,8 +73,8 @@ function SearchField({ text, onSearch }: { readonly text: string; readonly onSea
       <Icon name="search" />
       <input
         type="search"
-        aria-label="Search"
-        placeholder="Search"
+        aria-label={t('Search')}
+        placeholder={t('Search')}
         maxLength={200}
         dir="auto"
         defaultValue={text}
@@ -87,7 +88,7 @@ function SearchField({ text, onSearch }: { readonly text: string; readonly onSea
 function Found({ text, kind }: { readonly text: string; readonly kind: Kind }) {
   switch (kind) {
     case 'people':
-      return <PeopleList query={queries.searchPeople} variables={{ text }} label="People" empty="Nobody found" />;
+      return <PeopleList query={queries.searchPeople} variables={{ text }} label={t('People')} empty={t('Nobody found')} />;
     case 'hashtags':
       return <Hashtags text={text} />;
     case 'posts':
@@ -102,8 +103,8 @@ function Posts({ text }: { readonly text: string }) {
       return node;
     }),
   );
-  const empty = <Empty title="Nothing found" text="Posts are found by whole words. Fewer of them find more." />;
-  return <PagedList label="Posts" list={list} keyOf={({ id }) => id} show={({ id }) => <PostRow key={id} id={id} />} empty={empty} />;
+  const empty = <Empty title={t('Nothing found')} text={t('Posts are found by whole words. Fewer of them find more.')} />;
+  return <PagedList label={t('Posts')} list={list} keyOf={({ id }) => id} show={({ id }) => <PostRow key={id} id={id} />} empty={empty} />;
 }
 
 interface Hashtag {
@@ -122,11 +123,11 @@ function Hashtags({ text }: { readonly text: string }) {
         <b>
           <bdi>{tag}</bdi>
         </b>
-        <span>
-          <bdi>{count.format(postCount)}</bdi> {postCount === 1 ? 'post' : 'posts'}
-        </span>
+        <span>{rich('{number} post|{number} posts::{count}', { count: postCount, number: <bdi>{count.format(postCount)}</bdi> })}</span>
       </a>
     </article>
   );
-  return <PagedList label="Hashtags" list={list} keyOf={({ tag }) => tag} show={show} empty={<Empty title="No such hashtag" />} />;
+  return (
+    <PagedList label={t('Hashtags')} list={list} keyOf={({ tag }) => tag} show={show} empty={<Empty title={t('No such hashtag')} />} />
+  );
 }

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { ask } from '../../base/api.ts';
 import type { ApiError } from '../../base/api.ts';
+import { rich, t } from '../../base/texts.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { Icon } from '../../parts/icon.tsx';
 import { Time } from '../../parts/time.tsx';
@@ -37,20 +38,17 @@ export function Sessions() {
   };
   return (
     <section>
-      <h2>Sessions</h2>
+      <h2>{t('Sessions')}</h2>
       <ul class="sessions">
         {sessions.map((session) => (
           <li key={session.id}>
             <span>
-              <b>{session.device ?? 'Unknown device'}</b>
-              <small>
-                {session.current ? 'This one' : 'Last used: '}
-                {!session.current && <Time at={session.lastUsedAt} />}
-              </small>
+              <b>{session.device ?? t('Unknown device')}</b>
+              <small>{session.current ? t('This one') : rich('Last used: {time}', { time: <Time at={session.lastUsedAt} /> })}</small>
             </span>
             {!session.current && (
               <button class="button small" type="button" onClick={() => void end(session)}>
-                End
+                {t('End')}
               </button>
             )}
           </li>
@@ -71,7 +69,7 @@ function LogOut({ isElsewhere }: { readonly isElsewhere: boolean }) {
       else logOut();
       throwAllAway(handle);
       go('/');
-      if (everywhere) say('You are logged out everywhere.');
+      if (everywhere) say(t('You are logged out everywhere.'));
     } catch (error) {
       say((error as ApiError).message);
     }
@@ -80,19 +78,19 @@ function LogOut({ isElsewhere }: { readonly isElsewhere: boolean }) {
   return (
     <div class="row">
       <button class="button" type="button" onClick={begin(false)}>
-        <Icon name="leave" /> Log out
+        <Icon name="leave" /> {t('Log out')}
       </button>
       {isElsewhere && (
         <button class="button" type="button" onClick={begin(true)}>
-          Log out everywhere
+          {t('Log out everywhere')}
         </button>
       )}
       {asked && (
-        <Dialog title="Log out?" onClose={() => setAsked(null)}>
+        <Dialog title={t('Log out?')} onClose={() => setAsked(null)}>
           <div class="form">
-            <p>You have written something that is not posted. Logging out deletes it.</p>
+            <p>{t('You have written something that is not posted. Logging out deletes it.')}</p>
             <button class="button danger" type="button" onClick={() => void leave(asked.everywhere)}>
-              Delete it and log out
+              {t('Delete it and log out')}
             </button>
           </div>
         </Dialog>

@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
-import { stored } from '../../base/storage.ts';
+import { t } from '../../base/texts.ts';
 import { Form } from '../../parts/form.tsx';
+import { LanguagePicker } from '../../parts/language-picker.tsx';
 import { PasswordField } from '../../parts/password-field.tsx';
 import { say } from '../../parts/toast.tsx';
 import { mutations, queries } from '../data/documents.ts';
@@ -9,65 +10,29 @@ import { viewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
 import { Face } from '../pictures/face.tsx';
 import { hasShortcuts, shortcuts } from '../shortcuts.ts';
+import { theme } from '../theme.ts';
 import { DeleteAccount } from './delete-account.tsx';
 import { EditProfile } from './edit-profile.tsx';
 import { PeopleList } from './people-of.tsx';
 import { Sessions } from './sessions.tsx';
 import './settings.css';
 
-const themes = { auto: 'As the device', light: 'Light', dark: 'Dark' } as const;
-const theme = stored<keyof typeof themes>('theme', 'auto');
-theme.subscribe((chosen) => void (document.documentElement.dataset['theme'] = chosen));
+const themes = { auto: t('As the device'), light: t('Light'), dark: t('Dark') } as const;
 
 export function Settings() {
   /** Of the password: each ends sessions. */
   const [changes, setChanges] = useState(0);
   return (
     <>
-      <Head title="Settings" />
+      <Head title={t('Settings')} />
       <div class="settings">
         <OwnProfile />
-        <section>
-          <h2>Appearance</h2>
-          <div class="choice" role="group" aria-label="Appearance">
-            {Object.entries(themes).map(([name, text]) => (
-              <button
-                key={name}
-                type="button"
-                aria-pressed={theme.value === name}
-                onClick={() => (theme.value = name as keyof typeof themes)}
-              >
-                {text}
-              </button>
-            ))}
-          </div>
-        </section>
+        <Appearance />
+        <Language />
         <Password onChanged={() => setChanges(changes + 1)} />
         <Sessions key={changes} />
-        <section>
-          <h2>Muted and blocked</h2>
-          <Hidden title="Muted" query={queries.muted} relation="mute" />
-          <Hidden title="Blocked" query={queries.blocked} relation="block" />
-        </section>
-        <section>
-          <h2>Keys</h2>
-          <label class="check">
-            <input type="checkbox" checked={hasShortcuts.value} onChange={(event) => (hasShortcuts.value = event.currentTarget.checked)} />
-            Keys do something while nobody is writing
-          </label>
-          {hasShortcuts.value && (
-            <dl class="keys">
-              {shortcuts.map(([key, does]) => (
-                <div key={key}>
-                  <dt>
-                    <kbd>{key}</kbd>
-                  </dt>
-                  <dd>{does}</dd>
-                </div>
-              ))}
-            </dl>
-          )}
-        </section>
+        <MutedAndBlocked />
+        <Shortcuts />
         <DeleteAccount />
       </div>
     </>
@@ -80,12 +45,12 @@ function OwnProfile() {
   if (!profile) return null;
   return (
     <section>
-      <h2>Profile</h2>
+      <h2>{t('Profile')}</h2>
       <div class="own-profile">
         <Face handle={profile.handle} />
-        <p>Avatar, header, name and bio</p>
+        <p>{t('Avatar, header, name and bio')}</p>
         <button class="button" type="button" onClick={() => setEditing(true)}>
-          Edit profile
+          {t('Edit profile')}
         </button>
       </div>
       {isEditing && <EditProfile profile={profile} onClose={() => setEditing(false)} />}
@@ -97,14 +62,14 @@ function Password({ onChanged }: { readonly onChanged: () => void }) {
   const change = async (entered: object) => {
     await mutate(mutations.changePassword, entered);
     onChanged();
-    say('Your password is changed. All other sessions have ended.');
+    say(t('Your password is changed. All other sessions have ended.'));
   };
   return (
     <section>
-      <h2>Password</h2>
-      <Form submit="Change password" kind="" onSubmit={change}>
-        <PasswordField name="oldPassword" label="Old password" />
-        <PasswordField name="newPassword" label="New password" isNew hint="At least 8 characters. All other sessions end." />
+      <h2>{t('Password')}</h2>
+      <Form submit={t('Change password')} kind="" onSubmit={change}>
+        <PasswordField name="oldPassword" label={t('Old password')} />
+        <PasswordField name="newPassword" label={t('New password')} isNew hint={t('At least 8 characters. All other sessions end.')} />
       </Form>
     </section>
   );
@@ -116,7 +81,65 @@ function Hidden({ title, query, relation }: { readonly title: string; readonly q
   return (
     <details class="unfolding" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>{title}</summary>
-      {isOpen && <PeopleList query={query} label={title} empty="Nobody" relation={relation} />}
+      {isOpen && <PeopleList query={query} label={title} empty={t('Nobody')} relation={relation} />}
     </details>
+  );
+}
+
+function Appearance() {
+  return (
+    <section>
+      <h2>{t('Appearance')}</h2>
+      <div class="choice" role="group" aria-label={t('Appearance')}>
+        {Object.entries(themes).map(([name, text]) => (
+          <button key={name} type="button" aria-pressed={theme.value === name} onClick={() => (theme.value = name as keyof typeof themes)}>
+            {text}
+          </button>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+function MutedAndBlocked() {
+  return (
+    <section>
+      <h2>{t('Muted and blocked')}</h2>
+      <Hidden title={t('Muted')} query={queries.muted} relation="mute" />
+      <Hidden title={t('Blocked')} query={queries.blocked} relation="block" />
+    </section>
+  );
+}
+
+function Shortcuts() {
+  return (
+    <section>
+      <h2>{t('Keys::of the keyboard')}</h2>
+      <label class="check">
+        <input type="checkbox" checked={hasShortcuts.value} onChange={(event) => (hasShortcuts.value = event.currentTarget.checked)} />
+        {t('Keys do something while nobody is writing')}
+      </label>
+      {hasShortcuts.value && (
+        <dl class="keys">
+          {shortcuts.map(([key, does]) => (
+            <div key={key}>
+              <dt>
+                <kbd>{key}</kbd>
+              </dt>
+              <dd>{does}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
+    </section>
+  );
+}
+
+function Language() {
+  return (
+    <section>
+      <h2>{t('Language')}</h2>
+      <LanguagePicker />
+    </section>
   );
 }

@@ -1,5 +1,6 @@
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { ApiError } from '../../base/api.ts';
+import { t } from '../../base/texts.ts';
 import { Flying } from '../../parts/flying.tsx';
 import { idAtPath, latestAnswer, postOf } from '../data/posts.ts';
 import { createThread, postsInView } from '../data/thread.ts';
@@ -40,15 +41,15 @@ export function Thread({ path }: { readonly path: string }) {
   if (!post) {
     return (
       <>
-        <Head title="Post" hasBack />
-        {error || posts ? <Empty title={error?.message ?? 'This post is gone'} /> : <Flying />}
+        <Head title={t('Post::noun')} hasBack />
+        {error || posts ? <Empty title={error?.message ?? t('This post is gone')} /> : <Flying />}
       </>
     );
   }
   const above = posts?.above ?? [];
   return (
     <>
-      <Head title="Thread" hasBack />
+      <Head title={t('Thread')} hasBack />
       {above.map((each) => (
         <PostRow key={each} id={each} joins="joins-below" isInThread />
       ))}
@@ -66,14 +67,14 @@ export function Thread({ path }: { readonly path: string }) {
         {state === 'loading' && <Flying />}
         {state === 'more' && (
           <button class="button" type="button" onClick={() => void thread.more()}>
-            Show more answers
+            {t('Show more answers')}
           </button>
         )}
         {error && (
           <>
             <p>{error.message}</p>
             <button class="button" type="button" onClick={() => void thread.more()}>
-              Try again
+              {t('Try again')}
             </button>
           </>
         )}
@@ -96,7 +97,7 @@ function Answers({ of, ids }: { readonly of: string; readonly ids: readonly stri
   };
   const starts = ids.flatMap((_, index) => (index % partLength === 0 ? index : []));
   return (
-    <section aria-label="Answers">
+    <section aria-label={t('Answers')}>
       {starts.map((start) => (
         <Windowed key={ids[start]} name={`below ${of} ${ids[start]}`}>
           {() => ids.slice(start, start + partLength).map((id, index) => show(id, start + index))}

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
+import { t } from '../../base/texts.ts';
 import { queries, subscriptions } from '../data/documents.ts';
 import { outbox } from '../data/outbox.ts';
 import { timelineOf } from '../data/timeline.ts';
@@ -15,13 +16,13 @@ export function Home() {
   const timeline = timelineOf('home', { query: queries.home, live: subscriptions.home });
   return (
     <>
-      <Head title="Home" />
+      <Head title={t('Home')} />
       <div class="home-composer">
         <Composer />
       </div>
       <Outbox />
       <NobodyYet timeline={timeline} />
-      <TimelineView label="Home timeline" timeline={timeline} empty={null} />
+      <TimelineView label={t('Home timeline')} timeline={timeline} empty={null} />
     </>
   );
 }
@@ -37,7 +38,7 @@ function NobodyYet({ timeline }: { readonly timeline: Timeline }) {
   }, [isEmpty, isWriting]);
   if (!isEmpty && !(isOpen && hasFollowedNearby.value)) return null;
   return (
-    <Empty title="Quiet skies" text="Follow a few people, and what they write lands here.">
+    <Empty title={t('Quiet skies')} text={t('Follow a few people, and what they write lands here.')}>
       <PeopleNearby />
     </Empty>
   );
@@ -47,8 +48,8 @@ export function Everyone() {
   const timeline = timelineOf('everyone', { query: queries.everyone, live: subscriptions.everyone });
   return (
     <>
-      <Head title="Everyone" />
-      <TimelineView label="Posts of everyone" timeline={timeline} empty={<Empty title="Nobody has written yet" />} />
+      <Head title={t('Everyone')} />
+      <TimelineView label={t('Posts of everyone')} timeline={timeline} empty={<Empty title={t('Nobody has written yet')} />} />
     </>
   );
 }
@@ -58,7 +59,11 @@ export function Hashtag({ tag }: { readonly tag: string }) {
   return (
     <>
       <Head title={`#${tag}`} hasBack />
-      <TimelineView label={`Posts with #${tag}`} timeline={timeline} empty={<Empty title={`Nobody writes about #${tag} yet`} />} />
+      <TimelineView
+        label={t('Posts with #{tag}', { tag })}
+        timeline={timeline}
+        empty={<Empty title={t('Nobody writes about #{tag} yet', { tag })} />}
+      />
     </>
   );
 }
@@ -67,11 +72,11 @@ export function Hashtag({ tag }: { readonly tag: string }) {
 export function Saved({ name, title }: { readonly name: 'liked' | 'bookmarked'; readonly title: string }) {
   const { key } = place.value;
   const timeline = useMemo(() => timelineOf(`${name} ${key}`, { query: queries[name] }), [name, key]);
-  const text = name === 'liked' ? 'What you like is kept here.' : 'Keep a post for later: nobody else sees it.';
+  const text = name === 'liked' ? t('What you like is kept here.') : t('Keep a post for later: nobody else sees it.');
   return (
     <>
       <Head title={title} hasBack />
-      <TimelineView label={title} timeline={timeline} empty={<Empty title="Nothing here yet" text={text} />} showsMuted />
+      <TimelineView label={title} timeline={timeline} empty={<Empty title={t('Nothing here yet')} text={text} />} showsMuted />
     </>
   );
 }

@@ -1,4 +1,5 @@
 import { to } from '../../base/address.ts';
+import { t } from '../../base/texts.ts';
 import { Murmuration } from '../../parts/murmuration.tsx';
 import { queries, subscriptions } from '../data/documents.ts';
 import { timelineOf } from '../data/timeline.ts';
@@ -17,16 +18,20 @@ export function Welcome() {
       <section class="sky">
         <Murmuration beat={timeline.waiting.value.length} />
         <div>
-          <h1>Many small voices, one moving sky.</h1>
-          <p>Say something short. Follow a few who fly well.</p>
+          <h1>{t('Many small voices, one moving sky.')}</h1>
+          <p>{t('Say something short. Follow a few who fly well.')}</p>
           <a class="button main" href={to('/join')}>
-            Join the flock
+            {t('Join the flock')}
           </a>
         </div>
       </section>
       <DemoPeople />
-      <h2 class="welcome-now">In the air</h2>
-      <TimelineView label="Posts of everyone" timeline={timeline} empty={<Empty title="Nobody has written yet" text="Be the first." />} />
+      <h2 class="welcome-now">{t('In the air')}</h2>
+      <TimelineView
+        label={t('Posts of everyone')}
+        timeline={timeline}
+        empty={<Empty title={t('Nobody has written yet')} text={t('Be the first.')} />}
+      />
     </>
   );
 }

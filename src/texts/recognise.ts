@@ -1,0 +1,24 @@
+import { fill } from './text.ts';
+import type { Language, Translation } from './text.ts';
+
+/**
+ * Translates a sentence whose holes are filled already, as the API's refusals are. One code may have many of those,
+ * so they are found by their words. What the catalogue does not know stays English.
+ */
+export function recognise(language: Language, translations: Readonly<Record<string, Translation>>, said: string): string {
+  if (Object.hasOwn(translations, said)) return fill<string>(language, said, translations[said]).join('');
+  const sentences = Object.keys(translations).filter((text) => text.includes('{') && text.endsWith('.'));
+  for (const text of sentences.toSorted((a, b) => b.length - a.length)) {
+    for (const form of text.split('|')) {
+      const values = valuesIn(said, form);
+      if (values) return fill<string>(language, text, translations[text], values).join('');
+    }
+  }
+  return said;
+}
+
+function valuesIn(said: string, form: string): Record<string, string> | undefined {
+  const pattern = form.replace(/[.*+?^$()[\]\\]/g, '\\$&').replace(/\{\w+\}/g, '(.+?)');
+  const found = new RegExp(`^${pattern}$`).exec(said);
+  return found ? Object.fromEntries([...form.matchAll(/\{(\w+)\}/g)].map(([, name], index) => [name!, found[index + 1]!])) : undefined;
+}

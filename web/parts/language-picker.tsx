@@ -1,0 +1,50 @@
+import { useState } from 'preact/hooks';
+import { languageNames } from '../../src/texts/text.ts';
+import { chosenLanguage, t } from '../base/texts.ts';
+import { Dialog } from './dialog.tsx';
+import { Icon } from './icon.tsx';
+import './language-picker.css';
+
+export function LanguagePicker() {
+  return (
+    <div class="language-picker">
+      <div role="group" aria-label={t('Language')}>
+        {Object.entries({ '': t('As the browser'), ...languageNames }).map(([tag, name]) => (
+          <button
+            key={tag}
+            class={`button small${tag === chosenLanguage.value ? ' main' : ''}`}
+            type="button"
+            lang={tag || undefined}
+            aria-pressed={tag === chosenLanguage.value}
+            onClick={() => choose(tag)}
+          >
+            {name}
+          </button>
+        ))}
+      </div>
+      <small>{t('The translations were made by a model, and may have mistakes.')}</small>
+    </div>
+  );
+}
+
+/** For whoever has no settings. One finds it without reading. */
+export function LanguageButton() {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <button class="round-button" type="button" aria-label={t('Language')} title={t('Language')} onClick={() => setOpen(true)}>
+        <Icon name="globe" />
+      </button>
+      {isOpen && (
+        <Dialog title={t('Language')} onClose={() => setOpen(false)}>
+          <LanguagePicker />
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+function choose(tag: string): void {
+  chosenLanguage.value = tag;
+  location.reload();
+}
