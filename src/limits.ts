@@ -148,6 +148,16 @@ export const limits = {
   /** Passwords hashed at the same time by one gateway (each takes 19 MiB and a core), and how many may wait for that. */
   passwordHashesConcurrent: 2,
   passwordHashesWaitingMax: 128,
+  /** How long after a log-in or another proof a session may change the ways in, or delete the account. */
+  proofMs: 10 * 60_000,
+  /** Passkeys of one account. */
+  passkeysMax: 20,
+  /** How long a link that logs another device in is good. */
+  logInLinkMs: 5 * 60_000,
+  /** How long a log-in by passkey or provider may take. */
+  challengeMs: 15 * 60_000,
+  /** Such log-ins that one address has begun and not finished. Each view of the log-in page is one. */
+  challengesPerAddressMax: 2_000,
   /** A window of time, and failed log-ins in it from one address at one handle, at one handle, and from one address: it takes many to lock somebody out. */
   logInWindowMs: 15 * 60_000,
   logInAttemptsPerHandleMax: 10,
@@ -157,6 +167,17 @@ export const limits = {
   reportsPerUserMax: 30,
   /** Accounts opened from one address within the same window: a school behind one address fits, a flood does not. */
   registrationsPerAddressMax: 1_000,
+  /** Accounts that one invitation opens, and days that it lasts: a link that leaks does bounded harm. */
+  invitationUsesMax: 2_000,
+  invitationDaysMax: 365,
+  /** How long an application holds its handle, and how long its refusal is remembered. */
+  applicationMs: 7 * 24 * 3_600_000,
+  refusalMs: 90 * 24 * 3_600_000,
+  /** Characters of the site's name, of its short texts and of its page on privacy, and its rules: all fit one request. */
+  siteNameLengthMax: 60,
+  siteTextLengthMax: 500,
+  sitePrivacyLengthMax: 20_000,
+  siteRulesMax: 30,
   /** Entries that a resuming subscription may have missed: beyond it, CURSOR_TOO_OLD. */
   resumeEntriesMax: 1_000,
   /** Bytes that may wait for one WebSocket before its client is too slow. */

@@ -1,8 +1,10 @@
+import { aboutEvents } from './about/events.ts';
 import { accountEvents } from './accounts/events.ts';
 import { blockEvents } from './blocks/events.ts';
 import { followEvents } from './follows/events.ts';
 import { postEvents } from './posts/events.ts';
 import { reactionEvents } from './reactions/events.ts';
+import { moderationEvents } from './moderation/events.ts';
 import { reportEvents } from './reports/events.ts';
 import { machineEvents } from '../events/event-types.ts';
 import type { EventOf, EventTypes } from '../events/event-types.ts';
@@ -17,13 +19,14 @@ const userEvents = {
   ...postEvents,
   ...reactionEvents,
   ...reportEvents,
+  ...moderationEvents,
   ...pinEvents,
 };
 
-export const eventTypes: EventTypes = { ...userEvents, ...machineEvents };
+export const eventTypes: EventTypes = { ...userEvents, ...aboutEvents, ...machineEvents };
 
 declare module '../registered.ts' {
   interface Registered {
-    event: EventOf<typeof userEvents>;
+    event: EventOf<typeof userEvents> | EventOf<typeof aboutEvents>;
   }
 }
