@@ -27,6 +27,15 @@ export default defineConfig({
     rolldownOptions: {
       checks: { bundlerTimings: false },
       input: ['index.html', 'machine-room.html'].map((page) => new URL(page, import.meta.url).pathname),
+      // What a page needs at once stays together. Each view that is loaded later would else cut a file out of it.
+      output: {
+        codeSplitting: {
+          groups: [
+            { name: 'base', tags: ['$initial'], test: (id) => !/\/web\/(site\/|machine-room|index\.html)/.test(id), priority: 1 },
+            { name: 'site', tags: ['$initial'], test: /\/web\/site\/(?!main\.tsx)/ },
+          ],
+        },
+      },
     },
   },
   server: {
