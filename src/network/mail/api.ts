@@ -1,0 +1,14 @@
+import type { Context } from '../context.ts';
+import { findLink } from './links.ts';
+
+export const mail = {
+  Query: {
+    sendsMail: (_: unknown, __: unknown, { services }: Context) => services.mail.on,
+
+    async accountLink(_: unknown, { token }: { token: string }, { services }: Context) {
+      const link = await findLink(services.database, token);
+      if (link === undefined || link.outdated) return null;
+      return { purpose: link.purpose.toUpperCase(), handle: link.handle, address: link.recipient?.address };
+    },
+  },
+};

@@ -1,0 +1,74 @@
+import { createHash } from 'node:crypto';
+import type { Handle, UserId } from '../../events/ids.ts';
+import type { Session } from '../../projections/postgres/database.ts';
+import type { Random } from '../../random.ts';
+import { isAway } from '../blocks/hidden.ts';
+import { live } from '../live-schema.ts';
+import type { Recipient } from './recipient.ts';
+import { inMs } from './tables.ts';
+
+/** Also the page that the link opens. */
+export type Purpose = 'reset' | 'confirm' | 'undo';
+
+/** A secret that is good once, for one thing and one account. Only its hash is kept. */
+export interface Link {
+  readonly hash: string;
+  /** Later links have higher ones. */
+  readonly number: string;
+  readonly purpose: Purpose;
+  readonly userId: UserId;
+  readonly handle: Handle;
+  /** What it confirms or brings back; null for a reset. */
+  readonly recipient: Recipient | null;
+  /** The mail server did not take the mail with it. */
+  readonly refused: boolean;
+  /** What ends all sessions of a user ends the links too. Only an undo stays good: a thief would change the password. */
+  readonly outdated: boolean;
+}
+
+/** Undefined for a user who is unknown, suspended or deleted. */
+export async function makeLink(
+  session: Session,
+  random: Random,
+  { purpose, userId, goodForMs, recipient }: { purpose: Purpose; userId: UserId; goodForMs: number; recipient?: Recipient },
+): Promise<{ token: string; path: string; expiresAt: number } | undefined> {
+  // Mail programs would cut a dash off the end of a link, so no base64url.
+  const token = Buffer.from(random.bytes(20)).toString('hex');
+  const [made] = await session.query<{ expiresAt: number }>({
+    text: `insert into starling.links (token_hash, purpose, user_id, place, address, language, expires_at)
+      select $1, $2, id, sessions_from, $4, $5, ${inMs('$6')} from ${live}.users where id = $3 and not ${isAway('users.id')}
+      returning floor(extract(epoch from expires_at) * 1000)::float8 as "expiresAt"`,
+    values: [hashOf(token), purpose, userId, recipient?.address ?? null, recipient?.language ?? null, goodForMs],
+  });
+  // What stands behind the # reaches no proxy and no log.
+  return made && { token, path: `${purpose}#${token}`, ...made };
+}
+
+const unexpired = `select token_hash as hash, number, purpose, user_id as "userId", handle, refused,
+    case when address is not null then json_build_object('address', address, 'language', language) end as recipient,
+    purpose <> 'undo' and links.place <> sessions_from as outdated
+  from starling.links join ${live}.users on id = user_id where expires_at > now() and not ${isAway('users.id')}`;
+
+export async function findLink(session: Session, token: string): Promise<Link | undefined> {
+  return (await session.query<Link>({ text: `${unexpired} and token_hash = $1`, values: [hashOf(token)] }))[0];
+}
+
+export async function findOpenConfirmation(session: Session, userId: UserId): Promise<Link | undefined> {
+  const links = await session.query<Link>({ text: `${unexpired} and user_id = $1 and purpose = 'confirm'`, values: [userId] });
+  return links.find(({ outdated }) => !outdated);
+}
+
+/** Uses a link up. True for one caller alone. */
+export async function takeLink(session: Session, { hash }: Link): Promise<boolean> {
+  return (await session.query({ text: 'delete from starling.links where token_hash = $1 returning 1', values: [hash] })).length > 0;
+}
+
+/** `after`: only those that were made later than this one. */
+export async function dropLinks(session: Session, userId: UserId, purposes: readonly Purpose[], after?: Link): Promise<void> {
+  await session.query({
+    text: 'delete from starling.links where user_id = $1 and purpose = any($2) and number > $3',
+    values: [userId, purposes, after?.number ?? 0],
+  });
+}
+
+const hashOf = (token: string): string => createHash('sha256').update(token).digest('base64url');

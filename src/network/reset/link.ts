@@ -1,0 +1,17 @@
+import type { UserId } from '../../events/ids.ts';
+import type { GatewayServices } from '../../gateway/context.ts';
+import { limits } from '../../limits.ts';
+import { makeLink } from '../mail/links.ts';
+
+/**
+ * A link to pass on by hand. It opens the account, so the caller checks who may have it.
+ * Undefined for a user who is unknown, suspended or deleted.
+ */
+export async function makeResetLink(
+  { database, random }: Pick<GatewayServices, 'database' | 'random'>,
+  userId: UserId,
+  publicUrl: string,
+): Promise<{ url: string; expiresAt: number } | undefined> {
+  const link = await makeLink(database, random, { purpose: 'reset', userId, goodForMs: limits.operatorLinkMs });
+  return link && { url: `${publicUrl}/${link.path}`, expiresAt: link.expiresAt };
+}
