@@ -1,4 +1,6 @@
 import { cluster, machineRoom } from './machine-room/api.ts';
+import { about } from './about/api.ts';
+import { joining } from './joining/api.ts';
 import { accounts } from './accounts/api.ts';
 import { blocks } from './blocks/api.ts';
 import { follows } from './follows/api.ts';
@@ -6,6 +8,7 @@ import { node, typeOfNode } from './node-api.ts';
 import { posts } from './posts/api.ts';
 import { notifications } from './notifications/api.ts';
 import { reactions } from './reactions/api.ts';
+import { moderation } from './moderation/api.ts';
 import { reports } from './reports/api.ts';
 import { search, typeOfFound } from './search/api.ts';
 import { sessions } from './accounts/sessions-api.ts';
@@ -21,12 +24,15 @@ import { pins } from './pins/api.ts';
 
 /** One file for each concern, with all its queries, mutations, subscriptions and fields of types. A new concern is a file and a line here. */
 const resolvers: readonly Resolvers[] = [
+  about,
   accounts,
   blocks,
   cluster,
   follows,
+  joining,
   machineRoom,
   media,
+  moderation,
   node,
   notifications,
   pins,

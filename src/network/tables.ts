@@ -8,14 +8,17 @@ import { follows } from './follows/table.ts';
 import { notifications } from './notifications/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
 import { replies } from './threads/table.ts';
+import { moderationTables } from './moderation/tables.ts';
 import { reports } from './reports/table.ts';
 import { postWords, userWords } from './search/tables.ts';
+import { proofsOfSessions } from './accounts/proof.ts';
 import { users } from './accounts/table.ts';
 import type { Projection } from '../projections/projection.ts';
 import { live, tablesVersion } from './live-schema.ts';
 import type { NonEmpty } from '../events/event-log.ts';
 import { statisticsProjection } from '../projections/statistics/projection.ts';
 import { readMarksTable } from './notifications/read-marks.ts';
+import { joiningTables } from './joining/tables.ts';
 import { trackerTables } from './trackers/tables.ts';
 import { uploadsTable } from './media/uploads.ts';
 import { pins } from './pins/table.ts';
@@ -37,6 +40,7 @@ const tables = [
   pins,
   notifications,
   reports,
+  ...moderationTables,
   entries,
   endedRelations,
   accountChanges,
@@ -62,7 +66,9 @@ export const projectionNames = projections.map(({ name }) => name);
 /** What is kept beside the sessions, and not built from the log. */
 export const keptTables = [
   // A backup has those that `saved-tables.ts` names.
+  proofsOfSessions,
   readMarksTable,
+  joiningTables,
   trackerTables,
   uploadsTable,
 ];
