@@ -8,6 +8,8 @@ import { roles, settings } from './settings.ts';
 import { parseOutsideSources } from './outside-sources.ts';
 import type { OutsideSource } from './outside-sources.ts';
 import type { LogEngine, Role, Setting, SettingName } from './settings.ts';
+import { parseMailServer } from './network/mail/server.ts';
+import type { MailServer } from './network/mail/server.ts';
 import { parseStoreAddress } from './media/store/address.ts';
 import type { StoreAddress } from './media/store/address.ts';
 import {
@@ -72,6 +74,7 @@ export interface Config {
   readonly origins: readonly string[];
   /** The address where people reach the gateway, without a slash at its end. Undefined: the one that it listens on. */
   readonly publicUrl: string | undefined;
+  readonly mail: MailServer | undefined;
   /** How long an idle HTTP connection stays open. */
   readonly keepAliveMs: number;
   /** How long a gateway that stops goes on while it already counts as not ready. */
@@ -162,6 +165,7 @@ export function readConfig(
     trustedProxies: read('trustProxy', parseProxies) ?? [],
     origins: read('origins', parseOrigins) ?? [],
     publicUrl: read('publicUrl', parsePublicUrl),
+    mail: read('mail', parseMailServer),
     keepAliveMs: read('keepAlive', parseSeconds) ?? limits.keepAliveTimeoutMs,
     stopDelayMs: read('stopDelay', parseSeconds) ?? 0,
     sources: read('sources', parseOutsideSources) ?? [],

@@ -30,6 +30,19 @@ export const limits = {
   /** Trackers of one user that run: each costs a little with every message. */
   trackersPerUserMax: 100,
 
+  // ---- mail
+  /** Mails of one kind that can be asked for in an hour, for one account. */
+  mailsPerAccountMax: 3,
+  /** The same from one network, and confirmations to one mailbox: a school shares both. */
+  mailsPerAskerMax: 100,
+  /** How long a mail without a secret link is tried. */
+  mailKeptMs: 2 * 24 * 3_600_000,
+  /** How long links are good. Mails and commands say it in words. */
+  resetLinkMs: 3_600_000,
+  operatorLinkMs: 24 * 3_600_000,
+  confirmLinkMs: 24 * 3_600_000,
+  undoLinkMs: 7 * 24 * 3_600_000,
+
   // ---- pictures
   /** Pictures of a post. */
   mediaPerPostMax: 4,

@@ -51,6 +51,8 @@ export function createMetrics(options: { process?: boolean } = {}) {
     httpSeconds: histogram('starling_http_request_seconds', 'Time to answer an HTTP request', ['route', 'status']),
     graphqlErrors: counter('starling_graphql_errors_total', 'GraphQL errors by code', ['code']),
     logInAttempts: counter('starling_log_in_attempts_total', 'Log-ins by outcome', ['outcome']),
+    mails: counter('starling_mails_total', 'Attempts to send a mail by outcome, and mails that expired unsent', ['outcome']),
+    mailsWaiting: gauge('starling_mails_waiting', 'Mails in the queue that all gateways share'),
     mediaUploads: counter('starling_media_uploads_total', 'Uploads of pictures by outcome', ['outcome']),
     mediaSeconds: histogram('starling_media_seconds', 'Time from the last byte of an upload until its files are stored'),
     mediaWaiting: gauge('starling_media_waiting', 'Pictures that wait for the decoder or are in it'),

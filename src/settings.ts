@@ -87,6 +87,11 @@ export const settings = {
     placeholder: 'URL',
     says: 'where people reach the gateway, if a proxy stands before it: https://example.org',
   },
+  mail: {
+    environment: 'STARLING_MAIL',
+    placeholder: 'URL',
+    says: 'the server that sends mails: smtp://USER:PASSWORD@HOST:587?from=ADDRESS; needs --public-url (default: no mail)',
+  },
   keepAlive: {
     environment: 'STARLING_KEEP_ALIVE',
     flag: 'keep-alive',

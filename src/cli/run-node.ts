@@ -1,3 +1,4 @@
+import { ConfigError } from '../config.ts';
 import type { Config } from '../config.ts';
 import type { Role } from '../settings.ts';
 import type { Logger } from '../logger.ts';
@@ -18,6 +19,9 @@ export interface OwnNode {
 const loadNetwork = async () => (await import('../node/network.ts')).network;
 
 export async function runNode(config: Config, roles: readonly Role[], logger: Logger): Promise<OwnNode> {
+  // Otherwise whoever asks for a mail would choose the host of its link, by a header.
+  if (roles.includes('gateway') && config.mail && config.publicUrl === undefined)
+    throw new ConfigError('STARLING_MAIL: needs --public-url, the address that links in mails begin with');
   const { node, directory, stack } = await launchNode(loadNetwork, config, {
     roles,
     logger,

@@ -19,6 +19,9 @@ import type { Api, Resolvers } from '../gateway/graphql/schema.ts';
 import { trackers } from './trackers/api.ts';
 import { users } from './accounts/users-api.ts';
 import { readSchemaText } from './schema.ts';
+import { addresses } from './addresses/api.ts';
+import { mail } from './mail/api.ts';
+import { reset } from './reset/api.ts';
 import { media } from './media/api.ts';
 import { pins } from './pins/api.ts';
 
@@ -26,11 +29,13 @@ import { pins } from './pins/api.ts';
 const resolvers: readonly Resolvers[] = [
   about,
   accounts,
+  addresses,
   blocks,
   cluster,
   follows,
   joining,
   machineRoom,
+  mail,
   media,
   moderation,
   node,
@@ -39,6 +44,7 @@ const resolvers: readonly Resolvers[] = [
   posts,
   reactions,
   reports,
+  reset,
   search,
   sessions,
   statistics,

@@ -23,6 +23,7 @@ import type { TrackerStore } from './trackers/store.ts';
 import type { GatewayContext, GatewayServices } from '../gateway/context.ts';
 import type { Source, SourceName } from './trackers/message.ts';
 import type { ReadMarks } from './notifications/read-marks.ts';
+import type { Mail } from './mail/mail.ts';
 import type { MachineRoom } from './machine-room/machine-room.ts';
 import type { Pictures } from './media/pictures.ts';
 
@@ -32,6 +33,7 @@ export interface NetworkServices extends GatewayServices {
   readonly readModel: ReadModel;
   readonly timelinePages: Pick<TimelinePages, 'home' | 'public' | 'profiles' | 'mostFollowed'>;
   readonly liveFeed: LiveFeed;
+  readonly mail: Mail;
   readonly pictures: Pictures;
   readonly readMarks: ReadMarks;
   readonly trackers: TrackerStore;

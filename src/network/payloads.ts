@@ -41,6 +41,8 @@ const userErrorMessages = {
   'proof-needed': 'Confirm that it is you first, or log in again.',
   'wrong-credentials': 'Handle or password are wrong.',
   'media-not-found': 'You have no such picture, or it was not used for a day. Upload it again.',
+  'link-invalid': 'This link is used, too old or incomplete.',
+  'no-mail': 'This site sends no mail. Its moderators can give you a link for a new password.',
   'track-invalid': `A tracker has 1 to ${keywordsMax} keywords, each with a letter or digit and at most ${keywordLengthMax} characters.`,
   'source-not-allowed': 'The operator has configured no such source.',
   'too-many-trackers': `At most ${limits.trackersPerUserMax} of your trackers can run: stop another one first.`,

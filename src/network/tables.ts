@@ -20,6 +20,8 @@ import { statisticsProjection } from '../projections/statistics/projection.ts';
 import { readMarksTable } from './notifications/read-marks.ts';
 import { joiningTables } from './joining/tables.ts';
 import { trackerTables } from './trackers/tables.ts';
+import { addressesTable } from './addresses/table.ts';
+import { mailTables } from './mail/tables.ts';
 import { uploadsTable } from './media/uploads.ts';
 import { pins } from './pins/table.ts';
 
@@ -70,5 +72,7 @@ export const keptTables = [
   readMarksTable,
   joiningTables,
   trackerTables,
+  addressesTable,
+  mailTables,
   uploadsTable,
 ];

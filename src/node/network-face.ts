@@ -17,6 +17,7 @@ import { createReadModel } from '../network/read-model.ts';
 import { networkRoutes } from '../network/routes.ts';
 import type { NetworkServices } from '../network/context.ts';
 import { startTimelines } from '../network/timelines/start.ts';
+import { startMail } from '../network/mail/mail.ts';
 import { startPictures } from '../network/media/pictures.ts';
 import { startSweeper } from '../network/media/sweeper.ts';
 
@@ -41,6 +42,8 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     posts: machineRoom.posts,
   });
   stack.push('timelines', close);
+  const mail = startMail({ ...ports, about }, config);
+  stack.push('mail', () => mail.close());
   const pictures = await startPictures(ports, config);
   stack.push('pictures', () => pictures.close());
   const sweeper = startSweeper({ ...ports, pictures }, config);
@@ -51,6 +54,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     Loaders,
     readModel: shareReads(readModel),
     liveFeed,
+    mail,
     pictures,
     timelinePages,
     machineRoom,

@@ -1,4 +1,5 @@
 import { createSources } from '../network/trackers/sources/sources.ts';
+import { startMailCleanUp } from '../network/mail/clean-up.ts';
 import { eventTypes } from '../network/events.ts';
 import { decider } from '../network/commands.ts';
 import { startTrackerWorker } from '../network/trackers/worker.ts';
@@ -12,6 +13,8 @@ export const network: Application = {
   projections,
   keptTables,
   async startWorkers(ports, config, stack) {
+    const mails = startMailCleanUp(ports);
+    stack.push('clean-up of mails', () => mails.stop());
     const sourceOf = createSources(config.sources, ports);
     const trackers = startTrackerWorker({ ...ports, node: ports.nodeId, sourceOf, keepDays: config.keepDays });
     stack.push('trackers', () => trackers.stop());

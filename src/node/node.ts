@@ -64,6 +64,7 @@ export interface Node {
   readonly ready: () => Promise<Readiness>;
   /** Address of the gateway, if there is one. */
   readonly url: string | undefined;
+  readonly publicUrl: Config['publicUrl'];
   /** Where pictures are kept. */
   readonly media: Config['media'];
   readonly clock: Clock;
@@ -138,7 +139,7 @@ export async function startNode(application: Application, config: Config, option
   await showMetrics(config, { ...ports, roles, ready, logDirectory: embeddedLog && directory.inside(logFolder) }, stack);
   const gateway = loadingGateway && readSide && (await (await loadingGateway)(gatewayPorts(readSide), config, stack));
   logger.info({ node: id, roles, elapsedMs: clock.now() - startedAt }, 'node started');
-  return { ...node, url: gateway?.url, media: config.media };
+  return { ...node, url: gateway?.url, publicUrl: config.publicUrl, media: config.media };
 
   function readSidePorts() {
     const onApplied = meters.count.bind(meters, 'eventsProjected');

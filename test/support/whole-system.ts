@@ -27,7 +27,7 @@ export interface WholeSystem {
 export async function startWholeSystem({
   livedIn = false,
   ...settings
-}: { readonly operators?: string; readonly livedIn?: boolean } = {}): Promise<WholeSystem> {
+}: NonNullable<Parameters<typeof readConfig>[0]> & { readonly livedIn?: boolean } = {}): Promise<WholeSystem> {
   const folder = await makeTempDir('whole');
   const data = await (livedIn ? makeLivedInData : makeFreshData)(join(folder.path, 'data'));
   const config = readConfig({ ...settings, data, port: '0' }, {}, false);

@@ -10,6 +10,7 @@ const tables = [
   { name: 'starling.log_in_attempts', by: 'key', where: `window_start = ${Number.MAX_SAFE_INTEGER}` },
   { name: 'starling.invitations', by: 'code' },
   { name: 'starling.applications', by: 'handle' },
+  { name: 'starling.addresses', by: 'user_id' },
   { name: 'starling.read_marks', by: 'user_id' },
   { name: 'trackers.sources', by: 'type, name' },
   { name: 'trackers.trackers', by: 'number' },

@@ -27,7 +27,8 @@ export const linkJob = job(
   'reset-link',
   { handle: aHandle, publicUrl: optional(aText) },
   async (node, { handle, publicUrl = node.publicUrl ?? node.url }, context) => {
-    if (publicUrl === undefined) throw new JobFailed('URL_UNKNOWN', 'no gateway runs here: say with --public-url where people reach the site');
+    if (publicUrl === undefined)
+      throw new JobFailed('URL_UNKNOWN', 'no gateway runs here: say with --public-url where people reach the site');
     await waitUntilReadable(node, context);
     const { database } = readSideOf(node);
     const user = await findCredentials(database, handle);

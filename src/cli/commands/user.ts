@@ -12,6 +12,7 @@ import { aHandle, aNumber, aSwitch, aText, job, optional, readSideOf } from '../
 import { JobFailed } from '../control/protocol.ts';
 import type { JobName } from '../control/protocol.ts';
 import type { JobContext } from '../control/server.ts';
+import { link } from './user-link.ts';
 import { hint } from '../terminal/arguments.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { passwordNotes, passwordOption, readNewPassword } from '../terminal/new-password.ts';
@@ -173,7 +174,7 @@ export const deleteUserJob = changeJob('delete-user', { type: 'DeleteAccount', b
 export const group: CommandGroup = {
   name: 'user',
   summary: 'See who is there, open accounts, give passwords, suspend and delete.',
-  actions: { list, create, password: givePassword, suspend, restore, delete: remove },
+  actions: { list, create, password: givePassword, link, suspend, restore, delete: remove },
 };
 
 /** `says`: what is so afterwards. */

@@ -14,6 +14,7 @@ const jobs: Readonly<Record<JobName, () => Promise<Job<unknown>>>> = {
   'list-users': async () => (await import('../commands/user.ts')).listUsersJob,
   'create-user': async () => (await import('../commands/user.ts')).createUserJob,
   password: async () => (await import('../commands/user.ts')).passwordJob,
+  'reset-link': async () => (await import('../commands/user-link.ts')).linkJob,
   'suspend-user': async () => (await import('../commands/user.ts')).suspendJob,
   'restore-user': async () => (await import('../commands/user.ts')).restoreJob,
   'delete-user': async () => (await import('../commands/user.ts')).deleteUserJob,

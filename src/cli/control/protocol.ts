@@ -14,6 +14,7 @@ export const jobNames = [
   'list-users',
   'create-user',
   'password',
+  'reset-link',
   'suspend-user',
   'restore-user',
   'delete-user',

@@ -52,7 +52,10 @@ export async function lockAddress(session: Session, userId: UserId): Promise<voi
 export async function storeAddress(session: Session, userId: UserId, recipient: Recipient | null): Promise<void> {
   await session.query({ text: 'delete from starling.addresses where user_id = $1', values: [userId] });
   if (recipient === null) return;
-  await session.query({ text: 'insert into starling.addresses values ($1, $2, $3)', values: [userId, recipient.address, recipient.language] });
+  await session.query({
+    text: 'insert into starling.addresses values ($1, $2, $3)',
+    values: [userId, recipient.address, recipient.language],
+  });
 }
 
 export async function storeLanguage(session: Session, userId: UserId, language: Language): Promise<void> {

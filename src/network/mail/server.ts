@@ -12,7 +12,8 @@ export interface MailServer {
   readonly timeoutMs: number;
 }
 
-const form = 'must look like smtp://USER:PASSWORD@HOST:587?from=hello@example.org, or smtps://…; in a password write / ? # % as %2F %3F %23 %25';
+const form =
+  'must look like smtp://USER:PASSWORD@HOST:587?from=hello@example.org, or smtps://…; in a password write / ? # % as %2F %3F %23 %25';
 const [timeoutSeconds, timeoutSecondsMax] = [30, 600];
 
 /** @throws {Error} that repeats nothing of the text. */
@@ -29,7 +30,8 @@ export function parseMailServer(text: string): MailServer {
   const seconds = Number(timeout);
   if (!(seconds >= 1 && seconds <= timeoutSecondsMax)) throw new Error(`timeout must be 1 to ${timeoutSecondsMax} seconds`);
   const isImplicit = url.protocol === 'smtps:';
-  if (tls !== undefined && (isImplicit || !/^(?:true|false)$/.test(tls))) throw new Error('tls must be true or false, and is for smtp:// alone');
+  if (tls !== undefined && (isImplicit || !/^(?:true|false)$/.test(tls)))
+    throw new Error('tls must be true or false, and is for smtp:// alone');
 
   const host = url.hostname.toLowerCase().replace(/^\[|\]$/g, '');
   // Servers on the same machine mostly have a certificate that nobody vouches for.

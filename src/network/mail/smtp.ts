@@ -8,7 +8,12 @@ import type { MailServer } from './server.ts';
 export type Delivery = { readonly outcome: 'sent' } | { readonly outcome: 'refused' | 'rejected' | 'deferred'; readonly reason: string };
 
 /** Hands one mail to the server. A `reason` holds no address, so it may be logged. */
-export async function deliver(server: MailServer, { id, address, message }: QueuedMail, clock: Clock, signal: AbortSignal): Promise<Delivery> {
+export async function deliver(
+  server: MailServer,
+  { id, address, message }: QueuedMail,
+  clock: Clock,
+  signal: AbortSignal,
+): Promise<Delivery> {
   const { createTransport } = await import('nodemailer');
   const { host, port, tls, auth, from, timeoutMs } = server;
   const { senderName, language, ...content } = message;
