@@ -44,6 +44,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     ...node,
     ...readSide,
     readModel: {} as ReadModel,
+    mail: {} as NetworkServices['mail'],
     about: {} as NetworkServices['about'],
     Loaders,
     logId: log.id,

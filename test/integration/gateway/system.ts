@@ -102,6 +102,7 @@ export async function startSystem(
   const services: NetworkServices = {
     ...ports,
     database: counted,
+    mail: { on: false, toUsers: async () => undefined } as unknown as NetworkServices['mail'],
     about: createAbout({ log, clock: systemClock }),
     Loaders,
     logId: log.id,

@@ -132,6 +132,8 @@ const open = new Set(
     ' ',
   ),
 );
+for (const field of ['sendsMail', 'accountLink', 'confirmEmail', 'undoEmailChange', 'requestPasswordReset', 'resetPassword'])
+  open.add(field);
 
 test.each(['query', 'mutation', 'subscription'] as const)(
   `each %s of one's own is refused to nobody, and to who has logged out ${again}`,

@@ -1,0 +1,209 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { UserId } from '../../../src/events/ids.ts';
+import { makeResetLink } from '../../../src/network/reset/link.ts';
+import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
+import { startSmtpServer } from '../../support/smtp-server.ts';
+import type { SmtpServer } from '../../support/smtp-server.ts';
+import { eventually } from '../../support/wait-for.ts';
+import { readAll } from '../../support/whole-log.ts';
+import { startWholeSystem } from '../../support/whole-system.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+
+const password = 'correct horse battery';
+let smtp: SmtpServer;
+let system: WholeSystem;
+let url: string;
+let leaver: string;
+
+beforeAll(async () => {
+  smtp = await startSmtpServer();
+  system = await startWholeSystem({ livedIn: true, ...smtp.settings });
+  [url] = system.urls;
+});
+afterAll(async () => {
+  await system.stop();
+  await smtp.stop();
+});
+
+const sql = (text: string, ...values: unknown[]) => system.node.readSide!.database.query<Record<string, unknown>>({ text, values });
+
+/** The payload, with the code of its refusal or error as `outcome`. */
+async function act(name: string, input: Record<string, string>, { token = undefined as string | undefined, at = url, more = '' } = {}) {
+  const fields = Object.entries(input).map(([field, value]) => `${field}: ${JSON.stringify(value)}`);
+  const { data, errors } = await gqlAnswer(
+    at,
+    `mutation { ${name}(input: { ${fields.join()} }) { ${more} userErrors { code } } }`,
+    {},
+    token,
+  );
+  return { ...data?.[name], outcome: errors[0]?.extensions?.code ?? data[name].userErrors[0]?.code ?? 'done' };
+}
+const outcomeOf = async (...asked: Parameters<typeof act>): Promise<string> => (await act(...asked)).outcome;
+const forgot = (account: string, at = url) => outcomeOf('requestPasswordReset', { account }, { at });
+const reset = (token: string, chosen = 'a new password', at = url) => outcomeOf('resetPassword', { token, password: chosen }, { at });
+const emailOf = (token: string) => gql(url, '{ email { address refused } unconfirmedEmail { address refused } }', {}, token);
+const isSignedIn = async (token: string) => (await gqlAnswer(url, '{ viewer { id } }', {}, token)).errors.length === 0;
+const allIsSent = () => eventually(async () => (await sql('select from starling.mails')).length === 0, 'the queue is empty');
+
+async function person(name: string, address = `${name}@example.org`, language = 'en') {
+  const handle = `m_${name}`;
+  const { token, userId } = await register(url, handle, password);
+  await smtp.giveAddress(url, token, address, language);
+  const ports = { ...system.node, ...system.node.readSide! };
+  const link = async () => (await makeResetLink(ports, userId as UserId, ''))!.url.split('#')[1]!;
+  return { handle, token, userId, address, link };
+}
+
+test('the links of a deleted account are dead at once', async () => {
+  const { token, userId, link } = await person('leaver');
+  smtp.makeTrouble('later@example.org', ...Array<string>(20).fill('451 later'));
+  await act('changeEmail', { address: 'later@example.org' }, { token });
+  const made = await link();
+  await act('deleteAccount', { password }, { token });
+  expect(await reset(made)).toBe('link-invalid');
+  leaver = userId;
+});
+
+describe('a reset', () => {
+  test('is for the account of its link, ends its sessions and links, and is told in its language', async () => {
+    const [ada, other] = [await person('ada', 'ada@example.org', 'de-AT'), await register(url, 'm_other')];
+    const earlier = await ada.link();
+    expect(await forgot('@M_Ada')).toBe('done');
+    const { subject, links, token } = await smtp.next(ada.address);
+    expect([subject, links]).toEqual(['Ein neues Passwort für Starling', [`https://starling.example/reset#${token}`]]);
+    expect(JSON.stringify(await sql('select * from starling.links'))).not.toContain(token);
+    expect(await gql(url, `{ accountLink(token: "${token}") { handle } }`)).toEqual({ accountLink: { handle: 'm_ada' } });
+    expect(await reset(token, 'short')).toBe('password-too-short');
+
+    const back = await act('resetPassword', { token, password: 'a new password' }, { token: other.token, more: 'token user { handle }' });
+    expect(back.user.handle).toBe('m_ada');
+    expect(await Promise.all([ada, other, back].map((each) => isSignedIn(each.token)))).toEqual([false, true, true]);
+    expect((await smtp.next(ada.address)).subject).toBe('Dein Passwort bei Starling wurde geändert');
+    expect([await reset(token), await reset(earlier, 'a third password')]).toEqual(['link-invalid', 'link-invalid']);
+    expect(await outcomeOf('login', { handle: 'm_ada', password: 'a new password' })).toBe('done');
+  });
+
+  test('refuses links that are late, altered, or for something else', async () => {
+    const { token, userId, link } = await person('late');
+    const late = await link();
+    for (const name of ['confirmEmail', 'undoEmailChange']) expect(await outcomeOf(name, { token: late })).toBe('link-invalid');
+    await sql('update starling.links set expires_at = now() where user_id = $1', userId);
+    await act('changeEmail', { address: 'else@example.org' }, { token });
+    for (const wrong of [late, (await link()).slice(1), '', '\0', (await smtp.next('else@example.org')).token])
+      expect(await reset(wrong)).toBe('link-invalid');
+  });
+
+  test('changes the password once when two gateways get one link', async () => {
+    const { handle, link } = await person('twice');
+    const token = await link();
+    const outcomes = await Promise.all(system.urls.map((at, index) => reset(token, `password ${index}`, at)));
+    expect(outcomes.toSorted()).toEqual(['done', 'link-invalid']);
+    expect(await outcomeOf('login', { handle, password: `password ${outcomes.indexOf('done')}` })).toBe('done');
+  });
+
+  test('can be repeated after a crash that left its link, but not with another password', async () => {
+    const { userId, link } = await person('crash');
+    const token = await link();
+    const rows = JSON.stringify(await sql('select * from starling.links where user_id = $1', userId));
+    const leaveLink = () =>
+      sql('insert into starling.links overriding system value select * from json_populate_recordset(null::starling.links, $1)', rows);
+    await reset(token);
+    await leaveLink();
+    expect(await reset(token, 'another password')).toBe('link-invalid');
+    await leaveLink();
+    expect(await reset(token)).toBe('done');
+  });
+
+  test('is answered before anybody is looked up', async () => {
+    await system.node.readSide!.database.transaction({}, async (session) => {
+      await session.query({ text: 'lock starling.addresses' });
+      for (const account of ['m_ada', 'm_nobody', 'nobody@example.org']) expect(await forgot(account)).toBe('done');
+    });
+    await smtp.next('ada@example.org');
+  });
+
+  test('lists all accounts of a shared address, each three times an hour', async () => {
+    const address = 'family@example.org';
+    for (const name of ['one', 'two']) await person(name, address);
+    for (const account of ['FAMILY@Example.org', 'm_one', 'm_one', 'm_one', address]) expect(await forgot(account)).toBe('done');
+    const named = [];
+    while (named.length < 4) named.push((await smtp.next(address)).text.match(/m_\w+/g)!.join());
+    expect(named.toSorted()).toEqual(['m_one', 'm_one', 'm_one,m_two', 'm_two']);
+  });
+});
+
+describe('an address', () => {
+  test('needs a fresh proof, is one alone, and counts once it is confirmed', async () => {
+    const { token, userId, address, link } = await person('mover');
+    for (const wrong of ['a@example.org, b@example.org', 'a@example.org\r\nBcc: b@example.org'])
+      expect([await outcomeOf('changeEmail', { address: wrong }, { token }), await forgot(wrong)]).toEqual(Array(2).fill('BAD_USER_INPUT'));
+    await sql('update starling.sessions set created_at = created_at - 3600000 where user_id = $1', userId);
+    expect(await outcomeOf('changeEmail', { address: 'new@example.org' }, { token })).toBe('proof-needed');
+    expect(await outcomeOf('removeEmail', {}, { token })).toBe('proof-needed');
+    for (const next of ['typo@example.org', 'new@example.org']) await act('changeEmail', { address: next, password }, { token });
+    expect(await outcomeOf('changeEmail', { address: 'fourth@example.org', password }, { token })).toBe('RATE_LIMITED');
+    expect(await emailOf(token)).toMatchObject({ email: { address }, unconfirmedEmail: { address: 'new@example.org' } });
+
+    const earlier = await link();
+    expect(await outcomeOf('confirmEmail', { token: (await smtp.next('typo@example.org')).token })).toBe('link-invalid');
+    expect(await outcomeOf('confirmEmail', { token: (await smtp.next('new@example.org')).token })).toBe('done');
+    expect(await emailOf(token)).toMatchObject({ email: { address: 'new@example.org' }, unconfirmedEmail: null });
+    expect(await reset(earlier)).toBe('link-invalid');
+  });
+
+  test('comes back by its undo, whatever was changed since', async () => {
+    const { token, address } = await person('owner');
+    await smtp.giveAddress(url, token, 'second@example.org');
+    await act('removeEmail', {}, { token });
+    await act('changeEmail', { address: 'third@example.org' }, { token });
+    await act('changePassword', { oldPassword: password, newPassword: 'not the owner’s' }, { token });
+    expect(await outcomeOf('confirmEmail', { token: (await smtp.next('third@example.org')).token })).toBe('link-invalid');
+
+    const undo = { token: (await smtp.next(address)).token };
+    const { resetToken } = await act('undoEmailChange', undo, { more: 'resetToken' });
+    expect(await isSignedIn(token)).toBe(false);
+    for (const used of [undo, await smtp.next('second@example.org')])
+      expect(await outcomeOf('undoEmailChange', { token: used.token })).toBe('link-invalid');
+    const back = await act('resetPassword', { token: resetToken, password }, { more: 'token' });
+    expect((await emailOf(back.token)).email.address).toBe(address);
+  });
+
+  test('is in no event, and leaves with its account, as links and waiting mails do', async () => {
+    const log = JSON.stringify(await readAll(system.node.log));
+    expect(log).toContain('m_leaver');
+    expect(log).not.toMatch(/(?:leaver|owner|family|new)@example/);
+    for (const table of ['addresses', 'links', 'mails'])
+      await eventually(async () => (await sql(`select from starling.${table} where user_id = $1`, leaver)).length === 0, `no ${table}`);
+  });
+});
+
+describe('the mail server', () => {
+  test('refuses for good: the address is marked, until a mail arrives after a second try', async () => {
+    const { handle, token, address } = await person('full');
+    smtp.makeTrouble(address, '550 5.1.1 no such user', '451 4.7.1 come back later');
+    await forgot(handle);
+    await eventually(async () => (await emailOf(token)).email.refused, 'it is marked');
+    await forgot(handle);
+    await smtp.next(address);
+    await allIsSent();
+    expect([(await emailOf(token)).email.refused, smtp.unreadOf(address)]).toEqual([false, []]);
+    expect(await system.node.metrics.text()).toContain('starling_mails_total{outcome="refused"} 1');
+  });
+
+  test('is silent: the other gateway sends the rest, and the same message once its lease has ended', async () => {
+    const [slow, quick] = [await person('slow'), await person('quick')];
+    let answer!: () => void;
+    smtp.makeTrouble(slow.address, new Promise<void>((resolve) => (answer = resolve)));
+    await forgot(slow.handle);
+    const first = await smtp.next(slow.address);
+    await forgot(quick.handle, system.urls[1]);
+    await smtp.next(quick.address);
+    expect(smtp.unreadOf(slow.address)).toEqual([]);
+
+    await sql('update starling.mails set due_at = now() where user_id = $1', slow.userId);
+    await forgot(quick.handle, system.urls[1]);
+    expect((await smtp.next(slow.address)).parsed.messageId).toBe(first.parsed.messageId);
+    answer();
+    await allIsSent();
+  });
+});
