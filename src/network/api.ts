@@ -22,6 +22,9 @@ import type { Api, Resolvers } from '../gateway/graphql/schema.ts';
 import { trackers } from './trackers/api.ts';
 import { users } from './accounts/users-api.ts';
 import { readSchemaText } from './schema.ts';
+import { addresses } from './addresses/api.ts';
+import { mail } from './mail/api.ts';
+import { reset } from './reset/api.ts';
 import { media } from './media/api.ts';
 import { pins } from './pins/api.ts';
 
@@ -29,12 +32,14 @@ import { pins } from './pins/api.ts';
 const resolvers: readonly Resolvers[] = [
   about,
   accounts,
+  addresses,
   blocks,
   cluster,
   filters,
   follows,
   joining,
   machineRoom,
+  mail,
   media,
   moderation,
   node,
@@ -44,6 +49,7 @@ const resolvers: readonly Resolvers[] = [
   privacy,
   reactions,
   reports,
+  reset,
   search,
   sessions,
   statistics,

@@ -45,6 +45,8 @@ const userErrorMessages = {
   'media-not-found': 'You have no such picture, or it was not used for a day. Upload it again.',
   'word-invalid': `A muted word has a letter, digit or emoji, and at most ${limits.mutedWordLengthMax} characters.`,
   'word-is-expression': 'Regular expressions and wildcards do not work here. Mute each word or phrase by itself.',
+  'link-invalid': 'This link is used, too old or incomplete.',
+  'no-mail': 'This site sends no mail. Its moderators can give you a link for a new password.',
   'track-invalid': `A tracker has 1 to ${keywordsMax} keywords, each with a letter or digit and at most ${keywordLengthMax} characters.`,
   'source-not-allowed': 'The operator has configured no such source.',
   'too-many-trackers': `At most ${limits.trackersPerUserMax} of your trackers can run: stop another one first.`,
