@@ -13,10 +13,17 @@ import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import type { Payload } from '../payloads.ts';
 import { claimForPost } from '../media/api.ts';
 import type { MediaInput } from '../media/api.ts';
+import { addresseesOfAnswer } from '../threads/addressees.ts';
+import type { AnswerRule } from '../threads/events.ts';
+import { loadStanding } from '../threads/standing.ts';
+import type { UserId } from '../../events/ids.ts';
+import type { CreatePost } from './commands.ts';
 
 interface CreatePostInput {
   readonly text: string;
   readonly inReplyTo?: string | null;
+  readonly without?: readonly string[] | null;
+  readonly whoMayAnswer?: Uppercase<AnswerRule> | null;
   readonly contentWarning?: string | null;
   readonly sensitive?: boolean | null;
   readonly language?: string | null;
@@ -67,8 +74,9 @@ export const posts = {
       viewerOf(context);
       checkStorable(input.text, 'text');
       let details = detailsOf(input);
-      const inReplyTo = await findParent(input, context);
-      if (inReplyTo === null) return refused('post-not-found', 'input', 'inReplyTo');
+      const { inReplyTo, to, refusal } = await findTalk(input, context);
+      if (refusal && !inReplyTo) return refused(refusal, 'input', 'inReplyTo');
+      if (to?.length) details = { ...details, to };
       if (input.media?.length) {
         const media = await claimForPost(context, input.media);
         if (!media.every((picture) => picture !== undefined))
@@ -84,7 +92,9 @@ export const posts = {
         ...(details && { details }),
       } as const;
       const result = await sendCommand(context, command, input.commandId);
-      if (!result.accepted) return payloadOf(result, result.rejection === 'post-not-found' ? 'inReplyTo' : 'text');
+      if (!result.accepted && result.rejection === 'post-not-found')
+        return { commandId: result.commandId, ...refused(refusal ?? result.rejection, 'input', 'inReplyTo') };
+      if (!result.accepted) return payloadOf(result, 'text');
       return { ...payloadOf(result, 'text'), ...(result.postId ? { postId: result.postId } : {}) };
     },
 
@@ -110,13 +120,17 @@ export const posts = {
 };
 
 /** What the author adds to the text; undefined for a plain post. @throws BAD_USER_INPUT */
-function detailsOf({ contentWarning, sensitive, language, visibility }: CreatePostInput): PostDetails | undefined {
+function detailsOf({ contentWarning, sensitive, language, visibility, whoMayAnswer, inReplyTo }: CreatePostInput): PostDetails | undefined {
+  const answers = (whoMayAnswer?.toLowerCase() ?? 'everybody') as AnswerRule;
+  if (answers !== 'everybody' && typeof inReplyTo === 'string')
+    throw badUserInput('The first post of a thread says who may answer: leave that out of an answer.');
   const warning = typeof contentWarning === 'string' ? parseContentWarning(contentWarning) : undefined;
   const details: PostDetails = {
     ...(warning !== undefined && { contentWarning: warning }),
     ...((sensitive || warning !== undefined) && { sensitive: true }),
     ...(typeof language === 'string' && { language: parseLanguage(language) }),
     ...(visibility === 'UNLISTED' && { visibility: 'unlisted' }),
+    ...(answers !== 'everybody' && { answers }),
   };
   return Object.keys(details).length === 0 ? undefined : details;
 }
@@ -140,14 +154,21 @@ function parseLanguage(typed: string): string {
   throw badUserInput('A language is a tag of BCP 47, such as "en" or "pt-BR".');
 }
 
-/** The post that the new one answers; undefined when it answers none, null when there is no such post. */
-async function findParent({ inReplyTo, commandId }: CreatePostInput, context: Context) {
-  if (inReplyTo === null || inReplyTo === undefined) return undefined;
+/** Where a new post stands in the talk. With a `refusal` and a parent, only a command that is a repeated one is accepted. */
+interface Talk {
+  readonly inReplyTo?: CreatePost['inReplyTo'];
+  readonly to?: readonly UserId[];
+  readonly refusal?: 'post-not-found' | 'answers-closed';
+}
+
+async function findTalk({ inReplyTo, text, without, commandId }: CreatePostInput, context: Context): Promise<Talk> {
+  if (inReplyTo === null || inReplyTo === undefined) return {};
   const postId = parsePostId(inReplyTo);
-  if (postId === undefined) return null;
+  if (postId === undefined) return { refusal: 'post-not-found' };
+  // A repeated command gets the answer of the first time, also when the parent has gone or closed since. Only the actor knows whether it is one.
+  const ifRepeated = typeof commandId === 'string' ? { inReplyTo: { postId } } : {};
   const parent = await loadOrWait(context, context.loaders.posts, postId);
-  if (parent !== null) return { postId, authorId: parent.author.id };
-  // A repeated command gets the answer of the first time, also when the parent has been deleted since. Only the actor knows whether it is one.
-  const mayBeRepeated = commandId !== null && commandId !== undefined;
-  return mayBeRepeated ? { postId } : null;
+  if (parent === null) return { ...ifRepeated, refusal: 'post-not-found' };
+  const [{ mayAnswer }, to] = await Promise.all([loadStanding(postId, context), addresseesOfAnswer(parent, text, without ?? [], context)]);
+  return mayAnswer ? { inReplyTo: { postId, authorId: parent.author.id }, to } : { ...ifRepeated, refusal: 'answers-closed' };
 }

@@ -42,7 +42,7 @@ type Entry<Command extends { readonly type: string }> = CommandEntry<
 const createPost: Entry<CreatePost> = {
   type: 'CreatePost',
   format: 3,
-  newerFormat: ({ details }) => details && (details.media || !isBuilt(details) ? 6 : 4),
+  newerFormat: ({ details }) => details && (details.media || details.to || details.answers || !isBuilt(details) ? 6 : 4),
   parse(body) {
     const postId = parsed(body['postId'], parsePostId);
     const text = parsed(body['text'], storableText);
@@ -54,10 +54,11 @@ const createPost: Entry<CreatePost> = {
   },
   wish({ text, inReplyTo, details }) {
     const plain = [text, inReplyTo?.postId ?? null];
-    if (details === undefined) return plain;
+    // `to` was looked up, and may be another at the next try.
+    if (details === undefined || Object.keys(details).join() === 'to') return plain;
     const { contentWarning = null, sensitive = null, language = null, visibility = null } = details;
     const pictures = details.media?.map(({ id, description = null, focus }) => [id, description, focus?.x ?? null, focus?.y ?? null]) ?? [];
-    return [...plain, contentWarning, sensitive, language, visibility, ...pictures];
+    return [...plain, contentWarning, sensitive, language, visibility, ...pictures, ...(details.answers ? [details.answers] : [])];
   },
   topic: ({ postId }) => postId,
   decide({ postId, text, inReplyTo, details }, state) {
@@ -101,14 +102,15 @@ function parseParent(body: unknown): CreatePost['inReplyTo'] {
 
 function parseDetails(details: unknown): PostDetails | undefined {
   if (!areDetails(details) || !isBuilt(details)) return undefined;
-  const { contentWarning = '', language = '', media } = details;
+  const { contentWarning = '', language = '', media, to = [] } = details;
+  if (to.length > limits.addresseesMax || !to.every((id) => parseUserId(id))) return undefined;
   if (contentWarning.length > limits.postBytesMax || language.length > languageLengthMax) return undefined;
   return isStorable(contentWarning) && isStorable(language) && (!media || fitIntoPost(media)) ? details : undefined;
 }
 
 /** Events can say more than is carried out so far. To drop such a wish could make a closed post public. */
 function isBuilt(details: PostDetails): boolean {
-  return isOpen(details) && !(details.quote ?? details.poll ?? details.to ?? details.answers);
+  return isOpen(details) && !(details.quote ?? details.poll);
 }
 
 /** Why a text cannot be a post, or undefined when it can. The cheap questions come first, so that a megabyte costs no more than a line. */

@@ -27,7 +27,7 @@ export interface PostDetails {
   /** Ask `isPublic` or `isOpen`, so that a value which nobody thought of is closed. */
   readonly visibility?: 'unlisted' | 'followers';
   readonly media?: readonly Picture[];
-  // No command says the rest yet, nor `followers`. They are in the format so that clusters are upgraded once.
+  // No command says `quote`, `poll` or `followers` yet. They are in the format so that clusters are upgraded once.
   readonly quote?: { readonly postId: PostId; readonly authorId: UserId };
   /** `endsAt`: milliseconds since the epoch. */
   readonly poll?: { readonly options: readonly string[]; readonly endsAt: number; readonly multiple?: true; readonly hidesTotals?: true };
@@ -41,6 +41,11 @@ export interface PostDetails {
 export const isPublic = (details: PostDetails | undefined): boolean => details?.visibility === undefined;
 /** May everybody read it? Other posts are shown to nobody. */
 export const isOpen = (details: PostDetails | undefined): boolean => isPublic(details) || details?.visibility === 'unlisted';
+
+/** Who is told of an answer as a part of the talk: never its author, nor who is answered. */
+export function othersToldOf({ inReplyTo, details }: PostCreated, author: UserId): UserId[] {
+  return isOpen(details) && details?.to ? details.to.filter((user) => user !== author && user !== inReplyTo?.authorId) : [];
+}
 
 export type PostDeleted = { readonly type: 'PostDeleted'; readonly postId: PostId } & Operated;
 

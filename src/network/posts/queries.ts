@@ -5,9 +5,11 @@ import { placeText, positionOrNull } from '../../events/position.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { CountsOfPost, PostColumns, PostCountColumns, PostRow, UserColumns, UserCountColumns, UserRow } from '../rows.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import { isBlocked } from '../blocks/hidden.ts';
+import { isAway, isBlocked } from '../blocks/hidden.ts';
 import { postColumns, postCountColumns, postCounts, postRow, userColumns, userCountColumns, userCounts, userRow } from '../rows.ts';
 import { live } from '../live-schema.ts';
+import { isLimited } from '../moderation/limited.ts';
+import { isWithheld } from './withheld.ts';
 
 /** `viewer`: who looks, null for nobody. */
 export interface WantedPost {
@@ -15,7 +17,7 @@ export interface WantedPost {
   readonly viewer: UserId | null;
 }
 
-export function forNobody(ids: readonly PostId[]): WantedPost[] {
+function forNobody(ids: readonly PostId[]): WantedPost[] {
   return ids.map((id) => ({ id, viewer: null }));
 }
 
@@ -26,10 +28,18 @@ export interface PostsAsOf {
 
 /**
  * With their authors, in the order asked for, and with the position that they were read at. Null for what is not there, or hidden from its viewer by a
- * block.
+ * block or a limit.
  */
 export function findPosts(session: Session, logId: LogId, wanted: readonly WantedPost[]): Promise<PostsAsOf> {
-  return readPosts(session, logId, wanted, { name: 'posts', where: `where not ${isBlocked('wanted.viewer', 'post.author_id')}` });
+  return readPosts(session, logId, wanted, { name: 'posts', where: whereShown });
+}
+
+const whereShown = `where not ${isBlocked('wanted.viewer', 'post.author_id')} and not ${isWithheld('wanted.viewer', 'post.author_id')}`;
+
+/** For many viewers at once. Those of limited accounts are marked. */
+export function findPostsToPush(session: Session, logId: LogId, ids: readonly PostId[]): Promise<PostsAsOf> {
+  const [where, limited] = [`where not ${isAway('post.author_id')}`, isLimited('post.author_id')];
+  return readPosts(session, logId, forNobody(ids), { name: 'posts-to-push', where, limited });
 }
 
 /** Also those of authors who are suspended. */
@@ -41,22 +51,26 @@ async function readPosts(
   session: Session,
   logId: LogId,
   wanted: readonly WantedPost[],
-  { name, where }: { readonly name: string; readonly where: string },
+  { name, where, limited = 'false' }: { readonly name: string; readonly where: string; readonly limited?: string },
 ): Promise<PostsAsOf> {
-  const found = await session.query<{ read_at: string | null } & (({ number: string } & PostColumns) | { number: null })>({
+  const found = await session.query<{ read_at: string | null } & (({ number: string; limited: boolean } & PostColumns) | { number: null })>({
     name,
     text: `
       select always.read_at, rows.*
       from (select (select place from starling.checkpoints where projection = '${live}') as read_at) always
       left join (
-        select wanted.number, ${postColumns}
+        select wanted.number, ${limited} as limited, ${postColumns}
         from unnest($1::uuid[], $2::uuid[]) with ordinality as wanted (id, viewer, number)
         join ${live}.posts post on post.id = wanted.id join ${live}.users on users.id = post.author_id ${where}
       ) rows on true`,
     values: [plainArray(wanted.map(({ id }) => id)), plainArray(wanted.map(({ viewer }) => viewer))],
   });
   const posts = wanted.map((): PostRow | null => null);
-  for (const columns of found) if (columns.number !== null) posts[Number(columns.number) - 1] = postRow(logId, columns);
+  for (const columns of found) {
+    if (columns.number === null) continue;
+    const row = postRow(logId, columns);
+    posts[Number(columns.number) - 1] = columns.limited ? { ...row, limited: true } : row;
+  }
   return { position: positionOrNull(logId, found[0]?.read_at ?? null), posts };
 }
 

@@ -5,9 +5,12 @@ import type { PostRow } from '../rows.ts';
 import { findPosts as readPosts } from '../posts/queries.ts';
 import { hiddenFrom, showsNobodyHidden } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';
+import { isWithheld } from '../posts/withheld.ts';
 
 /** Posts of one thread that are looked at, the nearest to its start first: of a larger one the rest is left out. */
 const threadPostsMax = 20_000;
+
+const isShown = `${showsNobodyHidden('$1::uuid')} and not ${isWithheld('$1::uuid', 'posts.author_id')}`;
 
 /** Posts above one, at most `count`, the one that it answers last. What is above a deleted or hidden post is not found. */
 export async function readAncestors(
@@ -24,8 +27,8 @@ export async function readAncestors(
       above (id, number) as (
         select in_reply_to, 1 from ${live}.posts where id = $2
         union all
-        select posts.in_reply_to, number + 1 from above join ${live}.posts on posts.id = above.id where number < $3 and ${showsNobodyHidden('$1::uuid')})
-      select posts.id from above join ${live}.posts on posts.id = above.id where ${showsNobodyHidden('$1::uuid')} order by number desc`,
+        select posts.in_reply_to, number + 1 from above join ${live}.posts on posts.id = above.id where number < $3 and ${isShown})
+      select posts.id from above join ${live}.posts on posts.id = above.id where ${isShown} order by number desc`,
     values: [viewer, post, count],
   });
   return findPosts(session, logId, viewer, found);
@@ -43,8 +46,8 @@ export async function readThread(
   // Of the answers to one post, the first so many are enough: each stands in the thread itself, before the next one.
   const answers = (parent: string) => `
     select replies.post_id, replies.parent_id, replies.place from ${live}.replies join ${live}.posts on posts.id = replies.post_id
-    where replies.parent_id = ${parent} and ${showsNobodyHidden('$1::uuid')} order by replies.place limit $3`;
-  const found = await session.query<{ id: PostId; parent_id: PostId }>({
+    where replies.parent_id = ${parent} and ${isShown} order by replies.place limit $3`;
+  const found = await session.query<Link>({
     name: 'thread',
     text: `
       with recursive ${hiddenFrom('$1::uuid')},
@@ -55,12 +58,49 @@ export async function readThread(
       select id, parent_id from (select * from below limit ${threadPostsMax}) found order by place`,
     values: [viewer, post, skip + count],
   });
-  const answersTo = new Map<PostId, PostId[]>();
-  for (const { id, parent_id: parent } of found) answersTo.set(parent, [...(answersTo.get(parent) ?? []), id]);
-  return findPosts(session, logId, viewer, depthFirst(answersTo, post, skip + count).slice(skip));
+  return findPosts(session, logId, viewer, depthFirst(found, post, skip + count).slice(skip));
 }
 
-function depthFirst(answersTo: ReadonlyMap<PostId, readonly PostId[]>, start: PostId, count: number): { readonly id: PostId }[] {
+/** All that ever stood above a post, at most `count`, the one that it answers last. */
+export async function readIdsAbove(session: Session, post: PostId, count: number): Promise<PostId[]> {
+  const found = await session.query<{ id: PostId }>({
+    name: 'ids-above',
+    text: `
+      with recursive above (id, number) as (
+        select $1::uuid, 0
+        union all
+        select (select parent_id from ${live}.thread_links where post_id = above.id), number + 1 from above where id is not null and number < $2)
+      select id from above where id <> $1 order by number desc`,
+    values: [post, count],
+  });
+  return found.map(({ id }) => id);
+}
+
+/** All that ever stood below a post, depth first. The order is the same for every viewer. */
+export async function readIdsBelow(session: Session, post: PostId): Promise<PostId[]> {
+  const answers = (parent: string) => `
+    select post_id, parent_id, place from ${live}.thread_links where parent_id = ${parent} and post_id <> $1 order by place`;
+  const found = await session.query<Link>({
+    name: 'ids-below',
+    text: `
+      with recursive below (id, parent_id, place) as (
+        (${answers('$1')})
+        union all
+        select answers.* from below cross join lateral (${answers('below.id')}) answers)
+      select id, parent_id from (select * from below limit ${threadPostsMax}) found order by place`,
+    values: [post],
+  });
+  return depthFirst(found, post, threadPostsMax).map(({ id }) => id);
+}
+
+interface Link {
+  readonly id: PostId;
+  readonly parent_id: PostId;
+}
+
+function depthFirst(links: readonly Link[], start: PostId, count: number): { readonly id: PostId }[] {
+  const answersTo = new Map(links.map(({ parent_id: parent }): [PostId, PostId[]] => [parent, []]));
+  for (const { id, parent_id: parent } of links) answersTo.get(parent)!.push(id);
   const found: { readonly id: PostId }[] = [];
   const waiting = (answersTo.get(start) ?? []).toReversed();
   for (let id = waiting.pop(); id !== undefined && found.length < count; id = waiting.pop()) {

@@ -46,7 +46,7 @@ export const endedRelations = table({
   appendedByReplay: true,
 });
 
-/** Where accounts went or came back. Then what everybody sees may be another. */
+/** Where accounts went, came back or were limited. Then what everybody sees may be another. */
 export const accountChanges = table({
   name: 'account_changes',
   columns: {
@@ -57,6 +57,8 @@ export const accountChanges = table({
   addedBy: {
     AccountSuspended: (_, { user }) => ({ user_id: user }),
     AccountDeleted: (_, { user }) => ({ user_id: user }),
+    AccountLimited: (_, { user }) => ({ user_id: user }),
+    AccountUnlimited: (_, { user }) => ({ user_id: user }),
     AccountRestored: (_, { user }) => ({ user_id: user }),
   },
   appendedByReplay: true,

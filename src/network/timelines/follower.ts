@@ -53,7 +53,7 @@ export interface Happened {
   readonly time: number;
   /** Of a new post or repost. */
   readonly posted: Posted | undefined;
-  /** What the index has made of that, unless the author is away. */
+  /** What the index has made of that, unless the author is away or limited. */
   entry: Entry | undefined;
 }
 
@@ -76,10 +76,11 @@ interface Feed {
 const changesTimelines: ReadonlySet<EventType> = new Set([
   ...(['PostCreated', 'PostDeleted', 'PostReposted', 'RepostUndone', 'ProfileChanged'] as const),
   ...(['UserFollowed', 'UserUnfollowed', 'UserBlocked', 'UserUnblocked', 'UserMuted', 'UserUnmuted'] as const),
-  ...(['AccountSuspended', 'AccountRestored', 'AccountDeleted'] as const),
+  ...(['AccountSuspended', 'AccountRestored', 'AccountDeleted', 'AccountLimited', 'AccountUnlimited'] as const),
 ]);
 const endsSessions: ReadonlySet<EventType> = new Set(['PasswordChanged', 'SessionsEnded', 'AccountSuspended', 'AccountDeleted']);
-const matters: ReadonlySet<EventType> = new Set([...changesTimelines, ...endsSessions, 'PostLiked', 'PostUnliked']);
+const changesThreads: readonly EventType[] = ['AnswerRuleChanged', 'AnswerHidden', 'AnswerUnhidden'];
+const matters: ReadonlySet<EventType> = new Set([...changesTimelines, ...changesThreads, ...endsSessions, 'PostLiked', 'PostUnliked']);
 
 /** With so many commits waiting for the live feed, the log is read no further. */
 const unpushedCommitsMax = 1_000;
@@ -333,7 +334,7 @@ export class FollowedIndex {
       const entry = new Entry(index.withSharedAuthor(row), posted!.repost);
       index.add(entry);
       index.addPublic(entry);
-      if (!index.relations.isAway(row.author.id)) happened.entry = entry;
+      if (!index.relations.isAway(row.author.id) && !index.relations.limited.has(row.author.id)) happened.entry = entry;
     }
     index.shrinkTo(this.#ports.bytesMax);
     index.position = end;

@@ -4,11 +4,13 @@ import { placeText, positionOf, positionOrNull } from '../../events/position.ts'
 import type { Position } from '../../events/position.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import { hiddenFrom, isInHidden, isBlocked, showsNobodyHidden } from '../blocks/hidden.ts';
+import { hiddenFrom, isInHidden, isBlocked } from '../blocks/hidden.ts';
 import { homeEntries, homeWith } from './home.ts';
 import { entryRows } from '../rows.ts';
 import type { EntryColumns, PostRow } from '../rows.ts';
 import { live } from '../live-schema.ts';
+import { isWithheld } from '../posts/withheld.ts';
+import { isListedFor, isOpenTo } from './queries.ts';
 
 /** A post or a repost that stands in timelines no more. */
 export interface GoneEntry {
@@ -82,10 +84,11 @@ const ofUser: Timeline = {
   name: 'user-hand-over',
   entries: `
     select * from (
-      (select place, id as post_id, null::uuid as reposted_by from ${live}.posts where author_id = $4 and ${afterCursor})
+      (select place, id as post_id, null::uuid as reposted_by from ${live}.posts
+        where author_id = $4 and not ${isWithheld('$1::uuid', '$4::uuid')} and ${afterCursor})
       union all
       (select place, post_id, user_id from ${live}.reposts
-        where user_id = $4 and exists (select from ${live}.posts where posts.id = post_id and not ${isBlocked('$1::uuid', 'posts.author_id')})
+        where user_id = $4 and exists (select from ${live}.posts where posts.id = post_id and ${isOpenTo('$1::uuid')})
           and ${afterCursor})
     ) entries where not ${isBlocked('$1::uuid', '$4::uuid')} order by place limit $3`,
 };
@@ -93,7 +96,7 @@ const ofUser: Timeline = {
 const everybody: Timeline = {
   name: 'public-hand-over',
   with: hiddenFrom('$1::uuid'),
-  entries: `select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and ${showsNobodyHidden('$1::uuid')} and ${afterCursor}`,
+  entries: `select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and ${isListedFor('$1::uuid')} and ${afterCursor}`,
 };
 
 /** `$4` is the tag. */
@@ -102,7 +105,7 @@ const withHashtag: Timeline = {
   with: hiddenFrom('$1::uuid'),
   entries: `
     select place, post_id, null::uuid as reposted_by from ${live}.hashtags
-    where tag = $4 and exists (select from ${live}.posts where posts.id = post_id and ${showsNobodyHidden('$1::uuid')}) and ${afterCursor}`,
+    where tag = $4 and exists (select from ${live}.posts where posts.id = post_id and ${isListedFor('$1::uuid')}) and ${afterCursor}`,
 };
 
 export async function readHomeHandOver(

@@ -6,6 +6,7 @@ import type { PostRow } from '../rows.ts';
 import { hiddenFrom, isInHidden, isAway, showsNobodyUnwanted, showsNobodyHidden } from '../blocks/hidden.ts';
 import { entryRows } from '../rows.ts';
 import { live } from '../live-schema.ts';
+import { isWithheld } from '../posts/withheld.ts';
 
 // THE RULES OF THE HOME TIMELINE. Whether an entry shows depends on the entry, and on whom the viewer follows, mutes and blocks; never on other
 // entries. `entry.ts` says the same for memory and pushes, and a test holds the two against each other.
@@ -33,7 +34,7 @@ const postShows = (viewer: string): string => `
  * Entries (place, post_id, reposted_by) of each user in `from`. `condition`: on `place`; it may end with an order and a limit.
  */
 export function homeEntries(viewer: string, condition: string, from = 'present'): string {
-  const repostShows = `${showsNobodyHidden(viewer)} and not (
+  const repostShows = `${showsNobodyHidden(viewer)} and not ${isWithheld(viewer, 'posts.author_id')} and not (
     reacted_at - posts.created_at < ${freshMs} and posts.author_id in (select id from known) and ${postShows(viewer)})`;
   return `
     select newest.* from ${from} owner cross join lateral (

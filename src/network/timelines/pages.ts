@@ -32,7 +32,7 @@ import { live } from '../live-schema.ts';
 /** `own`: with what the viewer wrote and reposted. */
 export function homeIn(index: TimelineIndex, viewer: UserId, own: boolean, range: IndexedRange): IndexedPage | undefined {
   const view = viewOf(index, viewer);
-  const shows = (entry: Entry) => isThere(index, entry) && showsInHome(entry, view, index.namespace);
+  const shows = (entry: Entry) => isThere(index, entry, view) && showsInHome(entry, view, index.namespace);
   return mergePage(index.entries, ownersOfHome(index, viewer, own), shows, range);
 }
 
@@ -45,13 +45,13 @@ export function profileIn(
 ): IndexedPage | undefined {
   const view = viewOf(index, viewer);
   const isWanted = ({ row, repost }: Entry) => (repost === null ? replies || row.inReplyTo === null : reposts);
-  const shows = (entry: Entry) => isThere(index, entry) && isWanted(entry) && showsOnProfile([user, entry.row.author.id], view);
+  const shows = (entry: Entry) => isThere(index, entry, view) && isWanted(entry) && showsOnProfile([user, entry.row.author.id], view);
   return mergePage(index.entries, Int32Array.of(index.relations.numberOf(user)), shows, range);
 }
 
 export function publicIn(index: TimelineIndex, viewer: UserId | null, range: IndexedRange): IndexedPage | undefined {
   const view = viewOf(index, viewer);
-  const shows = (entry: Entry) => isThere(index, entry) && showsInPublic(entry, null, view, index.namespace);
+  const shows = (entry: Entry) => isThere(index, entry, signedOut) && showsInPublic(entry, null, view, index.namespace);
   return mergePage(index.publicEntries, Int32Array.of(everybody), shows, range);
 }
 
@@ -78,7 +78,9 @@ function ownersOfHome({ relations }: TimelineIndex, viewer: UserId, own: boolean
   return owners;
 }
 
-function isThere({ relations }: TimelineIndex, { ownerId, row }: Entry): boolean {
+/** A limited account is there for its followers alone, and in no public list. */
+function isThere({ relations }: TimelineIndex, { ownerId, row }: Entry, { owners }: Viewpoint): boolean {
+  if (relations.limited.size > 0 && relations.limited.has(row.author.id) && !owners.has(row.author.id)) return false;
   return !relations.isAway(ownerId) && !relations.isAway(row.author.id);
 }
 

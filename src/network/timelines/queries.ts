@@ -7,6 +7,9 @@ import type { PostRow } from '../rows.ts';
 import { hiddenFrom, isBlocked, showsNobodyHidden } from '../blocks/hidden.ts';
 import { entryRows } from '../rows.ts';
 import { live } from '../live-schema.ts';
+import { isLimited } from '../moderation/limited.ts';
+import { isWithheld } from '../posts/withheld.ts';
+import type { UserSql } from '../blocks/hidden.ts';
 
 // Lists of entries: (place, post_id, reposted_by). A post stands at its own place, a repost, like or bookmark at that of its event.
 
@@ -16,13 +19,19 @@ export interface ProfileFilter {
   readonly reposts: boolean;
 }
 
+/** SQL of a boolean over a row of `posts`: may it stand in a public list? */
+export const isListedFor = (viewer: string): string => `(${showsNobodyHidden(viewer)} and not ${isLimited('posts.author_id')})`;
+
+/** The same: may the viewer look it up? */
+export const isOpenTo = (viewer: UserSql): string => `not (${isBlocked(viewer, 'posts.author_id')} or ${isWithheld(viewer, 'posts.author_id')})`;
+
 /** `$3` is who looks; null when nobody is signed in. */
 const everybody: List = {
   name: 'public-timeline',
   schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
   entries: (condition) => `
-    select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and ${showsNobodyHidden('$3::uuid')} and ${condition}`,
+    select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and ${isListedFor('$3::uuid')} and ${condition}`,
 };
 
 export function readPublicTimeline(session: Session, logId: LogId, viewer: UserId | null, range: PageRange): Promise<Page<PostRow>> {
@@ -36,7 +45,7 @@ const withHashtag: List = {
   with: `${hiddenFrom('$3::uuid')},`,
   entries: (condition) => `
     select place, post_id, null::uuid as reposted_by from ${live}.hashtags
-    where tag = $4 and exists (select from ${live}.posts where posts.id = post_id and ${showsNobodyHidden('$3::uuid')}) and ${condition}`,
+    where tag = $4 and exists (select from ${live}.posts where posts.id = post_id and ${isListedFor('$3::uuid')}) and ${condition}`,
 };
 
 export function readHashtagTimeline(
@@ -55,7 +64,7 @@ const marked = (table: 'likes' | 'bookmarks'): List => ({
   schema: live,
   entries: (condition) => `
     select place, post_id, null::uuid as reposted_by from ${live}.${table}
-    where user_id = $3 and exists (select from ${live}.posts where posts.id = post_id and not ${isBlocked('$3', 'posts.author_id')})
+    where user_id = $3 and exists (select from ${live}.posts where posts.id = post_id and ${isOpenTo('$3')})
       and ${condition}`,
 });
 const markedLists = { likes: marked('likes'), bookmarks: marked('bookmarks') };
@@ -76,9 +85,9 @@ const profile = ({ replies, reposts }: ProfileFilter): List => ({
   schema: live,
   entries(condition) {
     const own = `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-      where author_id = owner.id ${replies ? '' : 'and in_reply_to is null'} and ${condition}`;
+      where author_id = owner.id and not ${isWithheld('$4::uuid', 'owner.id')} ${replies ? '' : 'and in_reply_to is null'} and ${condition}`;
     const reposted = `select place, post_id, user_id from ${live}.reposts
-      where user_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and not ${isBlocked('$4::uuid', 'posts.author_id')})
+      where user_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${isOpenTo('$4::uuid')})
         and ${condition}`;
     const all = reposts ? `(${own}) union all (${reposted})` : own;
     return `select * from (${all}) entries where not ${isBlocked('$4::uuid', 'owner.id')} and ${condition}`;
@@ -103,7 +112,7 @@ const answers: List = {
   schema: live,
   entries: (condition) => `
     select place, post_id, null::uuid as reposted_by from ${live}.replies
-    where parent_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and not ${isBlocked('$4::uuid', 'posts.author_id')})
+    where parent_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${isOpenTo('$4::uuid')})
       and ${condition}`,
 };
 

@@ -28,6 +28,8 @@ async function loadRelations(session: Session, { relations }: TimelineIndex): Pr
     for (const row of rows) relations.addBlock(row.blocker, row.blocked);
   for await (const rows of batches<{ muter: UserId; muted: UserId }>(session, `select muter, muted from ${live}.mutes`))
     for (const row of rows) relations.addMute(row.muter, row.muted);
+  for await (const rows of batches<{ user_id: UserId }>(session, `select user_id from ${live}.limitations`))
+    for (const row of rows) relations.limited.add(row.user_id);
   const follows = `select follower, string_agg(uuid_send(followee), '') as followees from ${live}.follows group by follower`;
   for await (const rows of batches<{ follower: UserId; followees: Buffer }>(session, follows))
     for (const row of rows) relations.addFollowees(row.follower, row.followees);

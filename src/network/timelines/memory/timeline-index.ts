@@ -245,6 +245,7 @@ class Relations {
   readonly blockedBy = new SetsByKey<UserId, UserId>();
   readonly muted = new SetsByKey<UserId, UserId>();
   readonly #mutedBy = new SetsByKey<UserId, UserId>();
+  readonly limited = new Set<UserId>();
   /** Suspended or deleted. */
   readonly #away = new Set<UserId>();
   readonly #deleted = new Set<UserId>();
@@ -298,6 +299,8 @@ class Relations {
     else if (event.type === 'UserUnmuted') this.#unmute(user, event.mutedId);
     else if (event.type === 'AccountSuspended') this.addAbsence(user, 'suspended');
     else if (event.type === 'AccountRestored') this.#away.delete(user);
+    else if (event.type === 'AccountLimited') this.limited.add(user);
+    else if (event.type === 'AccountUnlimited') this.limited.delete(user);
     else if (event.type === 'AccountDeleted') this.#leave(user);
   }
 

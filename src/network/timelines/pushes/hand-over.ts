@@ -181,7 +181,8 @@ async function readSnapshot(
   const snapshotOf = (found: HandOver, owners: Iterable<UserId>, more: readonly FeedItem[] = []): Snapshot => {
     const { position } = found;
     const posts = position === null ? [] : found.entries.map((row) => postOf(row, position));
-    return { position, view: viewOf(viewerId, owners, found), missed: inOrder([...posts, ...more]) };
+    const view = { ...viewOf(viewerId, owners, found), ...(timeline.kind === 'user' && { followees: new Set(found.followees) }) };
+    return { position, view, missed: inOrder([...posts, ...more]) };
   };
   switch (timeline.kind) {
     case 'home': {

@@ -15,6 +15,8 @@ import type { Recording } from './hand-over.ts';
 import { NotificationEntry, removalsOf } from './items.ts';
 import { Audiences, feedEventOf, shows, takenBackBy } from './who-gets-a-push.ts';
 import type { FeedEvent, Timeline } from './who-gets-a-push.ts';
+import type { PostId } from '../../posts/events.ts';
+import { ThreadWatchers } from '../../threads/watchers.ts';
 
 // The subscriptions of one gateway. For each batch of the follower:
 //
@@ -42,6 +44,7 @@ export class LiveFeed {
   /** All open subscriptions. They join the audiences once they have got what they missed. */
   readonly #streams = new Set<LiveStream<FeedItem>>();
   readonly #audiences = new Audiences();
+  readonly #threads = new ThreadWatchers();
   readonly #handOvers: HandOvers;
   readonly #recordings = new Set<Recording>();
   #streamsWithCounts = 0;
@@ -90,6 +93,26 @@ export class LiveFeed {
   /** What others do that concerns the viewer. */
   notifications(viewerId: UserId, since: Position | undefined): LiveStream<NotificationEntry> {
     return this.#subscribe('notifications', { kind: 'notifications', viewerId }, since, false);
+  }
+
+  /** What changes in a thread from now on. */
+  async threadChanges(viewerId: UserId | null, threadId: PostId): Promise<LiveStream<FeedItem>> {
+    await this.started;
+    // What came before the feed began is never pushed, so it must be there to be read.
+    await this.#follower.waitForReadModel(this.#position);
+    if (this.#damage !== undefined) throw this.#damage;
+    const { subscribers } = this.#ports.metrics;
+    const stream = new LiveStream<FeedItem>({
+      onEnd: () => {
+        this.#streams.delete(stream);
+        this.#threads.leave(stream, threadId, viewerId);
+        subscribers.dec({ field: 'threadChanges' });
+      },
+    });
+    this.#streams.add(stream);
+    subscribers.inc({ field: 'threadChanges' });
+    this.#threads.join(stream, threadId, viewerId, this.#position);
+    return stream;
   }
 
   /** What subscribers have been handed, or are handed now. */
@@ -147,6 +170,7 @@ export class LiveFeed {
     const taken = takenBackBy(events);
     if (events.length > 0) {
       const wanted = events.flatMap(({ items }) => items.filter((item) => this.#audiences.want(item)));
+      await this.#pushToThreads(events);
       await this.#takeEntries(wanted, happened, taken);
       await this.#load(wanted);
       await this.#loadRemovals(events);
@@ -176,6 +200,16 @@ export class LiveFeed {
           const pause = slice.step();
           if (pause !== undefined) await pause;
         }
+      }
+    }
+  }
+
+  async #pushToThreads(events: readonly FeedEvent[]): Promise<void> {
+    const slice = new TimeSlice(this.#ports.clock);
+    for (const [item, streams] of await this.#threads.pushesOf(events, this.#ports.readModel)) {
+      for (const stream of streams) {
+        stream.push(item);
+        await slice.step();
       }
     }
   }

@@ -44,10 +44,10 @@ function notificationsOf(event: DomainEvent, userId: UserId, position: Position,
   }
 }
 
-/** Who is answered or mentioned, each once. */
-function addresseesOf({ text, inReplyTo }: PostCreated, namespace: string): UserId[] {
+/** Who is answered, mentioned or in the talk, each once. */
+function addresseesOf({ text, inReplyTo, details }: PostCreated, namespace: string): UserId[] {
   const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
-  return [...new Set([...(inReplyTo ? [inReplyTo.authorId] : []), ...mentioned])];
+  return [...new Set([...(inReplyTo ? [inReplyTo.authorId] : []), ...mentioned, ...(details?.to ?? [])])];
 }
 
 /** What a subscription shows. `viewerId` is null when nobody is signed in. */
@@ -65,6 +65,8 @@ type FeedStream = LiveStream<FeedItem>;
 /** All owners are known, so that each finds its subscriptions. */
 export interface AudienceView extends Viewpoint {
   readonly owners: ReadonlySet<UserId>;
+  /** Of the viewer of a profile. In a home they are the owners. */
+  readonly followees?: ReadonlySet<UserId>;
 }
 
 /** All subscriptions of one timeline. They show the same entries, however many subscriptions there are. */
@@ -82,6 +84,7 @@ interface OpenAudience extends Audience {
 
 interface OpenView extends AudienceView {
   readonly owners: Set<UserId>;
+  readonly followees?: Set<UserId>;
   readonly blocked: Set<UserId>;
   readonly blockedBy: Set<UserId>;
   readonly muted: Set<UserId>;
@@ -94,9 +97,14 @@ export function shows(
   namespace: string,
 ): boolean {
   if (!entry) return !loaded;
+  if (entry.row.limited && !showsLimited(entry.row.author.id, timeline, view)) return false;
   if (timeline.kind === 'user') return showsOnProfile([ownerId, entry.row.author.id], view);
   if (timeline.kind === 'public') return showsInPublic(entry, timeline.tag, view, namespace);
   return showsInHome(entry, view, namespace);
+}
+
+function showsLimited(author: UserId, { kind }: Timeline, { viewerId, owners, followees }: AudienceView): boolean {
+  return kind !== 'public' && (author === viewerId || (followees ?? owners).has(author));
 }
 
 /** Does an entry that waits for its subscriber still show, after how the viewer stands to others has changed? */
@@ -162,8 +170,8 @@ export class Audiences {
     const key = keyOf(timeline);
     let audience = this.#byTimeline.get(key);
     if (audience === undefined) {
-      const { viewerId, blocked, blockedBy, muted } = view;
-      const sets = { blocked: new Set(blocked), blockedBy: new Set(blockedBy), muted: new Set(muted) };
+      const { viewerId, blocked, blockedBy, muted, followees } = view;
+      const sets = { blocked: new Set(blocked), blockedBy: new Set(blockedBy), muted: new Set(muted), ...(followees && { followees: new Set(followees) }) };
       audience = { timeline, view: { viewerId, owners: new Set(), ...sets }, streams: new Map() };
       this.#byTimeline.set(key, audience);
       if (viewerId !== null) this.#byViewer.add(viewerId, audience);
@@ -194,8 +202,10 @@ export class Audiences {
     if (to === undefined) return [];
     for (const audience of this.#byViewer.get(from)) {
       const { timeline, view } = audience;
-      const mayFollow = isHome(timeline) && !view.blocked.has(to) && !view.blockedBy.has(to);
-      if (event.type === 'UserFollowed' && mayFollow) this.#addOwner(audience, to);
+      const follows = event.type === 'UserFollowed' && !view.blocked.has(to) && !view.blockedBy.has(to);
+      if (follows) view.followees?.add(to);
+      if (follows && isHome(timeline)) this.#addOwner(audience, to);
+      if (event.type === 'UserUnfollowed') view.followees?.delete(to);
       if (event.type === 'UserUnfollowed' && isHome(timeline)) this.#removeOwner(audience, to);
       if (event.type === 'UserBlocked') this.#block(audience, view.blocked, to);
       if (event.type === 'UserUnblocked') view.blocked.delete(to);
@@ -216,6 +226,7 @@ export class Audiences {
   /** A block also ends the follow. */
   #block(audience: OpenAudience, blocks: Set<UserId>, otherId: UserId): void {
     blocks.add(otherId);
+    audience.view.followees?.delete(otherId);
     if (isHome(audience.timeline)) this.#removeOwner(audience, otherId);
   }
 
@@ -271,6 +282,6 @@ export function otherUserOf(event: DomainEvent): UserId | undefined {
   return event.type === 'UserMuted' || event.type === 'UserUnmuted' ? event.mutedId : undefined;
 }
 
-function changesAccount({ type }: DomainEvent): boolean {
-  return type === 'AccountSuspended' || type === 'AccountDeleted' || type === 'AccountRestored';
+export function changesAccount({ type }: DomainEvent): boolean {
+  return type === 'AccountSuspended' || type === 'AccountDeleted' || type === 'AccountRestored' || type === 'AccountLimited' || type === 'AccountUnlimited';
 }

@@ -1,0 +1,111 @@
+import { comparePositions } from '../../events/position.ts';
+import type { Connection } from '../../gateway/connections.ts';
+import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { hiddenFrom, showsNobodyHidden } from '../blocks/hidden.ts';
+import type { Context } from '../context.ts';
+import { live } from '../live-schema.ts';
+import type { PostId } from '../posts/events.ts';
+import { isWithheld } from '../posts/withheld.ts';
+import { postColumns, postRow } from '../rows.ts';
+import type { PostColumns, PostRow } from '../rows.ts';
+
+// A page in the order of its talk. Posts that hang together make one group, which stands where the newest of them does. Entries and cursors stay as they are.
+
+type PostEdge = Connection<PostRow>['edges'][number];
+
+export interface GroupedPost {
+  readonly node: PostRow;
+  /** Null for a post that was brought along. */
+  readonly edge: PostEdge | null;
+  startsGroup: boolean;
+  /** Posts right above it that are left out, the nearest first. */
+  readonly foldedIds: PostId[];
+}
+
+/** Posts above an answer that it brings along. Those with which its author led up to it do not count. */
+const broughtMax = 2;
+
+/** Posts above an answer that are looked at. */
+const aboveMax = 25;
+
+export async function groupPage({ edges }: Connection<PostRow>, context: Context): Promise<GroupedPost[]> {
+  const posts = new Map<PostId, GroupedPost>();
+  const add = (node: PostRow, edge: PostEdge | null) => {
+    if (!posts.has(node.id)) posts.set(node.id, { node, edge, startsGroup: false, foldedIds: [] });
+  };
+  for (const edge of edges) add(edge.node, edge);
+  const loose = edges.map(({ node }) => node).filter(({ inReplyTo }) => inReplyTo !== null && !posts.has(inReplyTo));
+  const parents = new Map<PostId, PostId | null>();
+  for (const found of loose.length === 0 ? [] : await readAbove(loose, context)) {
+    parents.set(found.id, found.parent_id);
+    if (found.post_id === null) continue;
+    const row = postRow(context.services.logId, found);
+    context.loaders.posts.prime(row.id, row);
+    if (found.steps <= broughtMax) add(row, null);
+  }
+  // So `inReplyTo` needs no statement of its own.
+  for (const { node } of edges) if (node.inReplyTo && posts.has(node.inReplyTo)) context.loaders.posts.prime(node.inReplyTo, posts.get(node.inReplyTo)!.node);
+  return inOrder(posts, parents);
+}
+
+/** `posts`: the newest entry first. `parents`: of posts that may lie between them. */
+function inOrder(posts: ReadonlyMap<PostId, GroupedPost>, parents: ReadonlyMap<PostId, PostId | null>): GroupedPost[] {
+  const above = new Map<GroupedPost, GroupedPost>();
+  const below = new Map<GroupedPost, GroupedPost[]>();
+  const topOf = (post: GroupedPost): GroupedPost => (above.has(post) ? topOf(above.get(post)!) : post);
+  for (const post of posts.values()) {
+    let id = post.node.inReplyTo;
+    for (; id !== null && !posts.has(id) && parents.has(id) && post.foldedIds.length < aboveMax; id = parents.get(id)!) post.foldedIds.push(id);
+    const parent = id === null ? undefined : posts.get(id);
+    // Imported posts may answer each other in a circle.
+    if (parent === undefined || topOf(parent) === post) continue;
+    above.set(post, parent);
+    below.set(parent, [...(below.get(parent) ?? []), post]);
+  }
+  const ordered: GroupedPost[] = [];
+  const walk = (post: GroupedPost) => {
+    ordered.push(post);
+    for (const answer of below.get(post)?.toSorted(authorFirst) ?? []) walk(answer);
+  };
+  for (const post of posts.values()) {
+    const top = topOf(post);
+    if (top.startsGroup) continue;
+    top.startsGroup = true;
+    walk(top);
+  }
+  return ordered;
+}
+
+/** How an author goes on stands before what others answer, and the older before the newer. */
+function authorFirst({ node: a }: GroupedPost, { node: b }: GroupedPost): number {
+  return Number(b.author.id === b.parentAuthorId) - Number(a.author.id === a.parentAuthorId) || comparePositions(a.position, b.position);
+}
+
+type Above = { readonly id: PostId; readonly parent_id: PostId | null; readonly steps: number } & (PostColumns | { readonly post_id: null });
+
+/** Up to the first post that the viewer is not shown. One more row than is brought along is read whole: it is `inReplyTo` of the topmost. */
+const aboveSql = `
+  with recursive ${hiddenFrom('$1::uuid')},
+  above (id, parent_id, author_id, steps, number) as (
+    select null::uuid, *, 0 from unnest($2::uuid[], $3::uuid[], $4::int[])
+    union all
+    select next.*, case when steps = 0 and next.author_id = above.author_id then 0 else steps + 1 end, number + 1
+    from above cross join lateral (
+      select id, in_reply_to, author_id from ${live}.posts
+      where id = above.parent_id and ${showsNobodyHidden('$1::uuid')} and not ${isWithheld('$1::uuid', 'posts.author_id')}
+        and not exists (select from ${live}.hidden_answers where post_id = posts.id and hides) limit 1) next
+    where number < ${aboveMax} and above.parent_id is not null)
+  select above.id, parent_id, steps, whole.* from above left join lateral (
+    select ${postColumns} from ${live}.posts post join ${live}.users on users.id = post.author_id
+    where post.id = above.id and steps <= ${broughtMax + 1} limit 1) whole on true
+  where number > 0`;
+
+function readAbove(answers: readonly PostRow[], { services, viewerId }: Context) {
+  const columns = [
+    answers.map(({ inReplyTo }) => inReplyTo),
+    answers.map(({ author }) => author.id),
+    // What is reposted stands for itself, and brings nothing along.
+    answers.map(({ entry }) => (entry ? broughtMax : 0)),
+  ];
+  return services.database.query<Above>({ name: 'above-answers', text: aboveSql, values: [viewerId, ...columns.map((each) => plainArray(each))] });
+}
