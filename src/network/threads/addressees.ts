@@ -45,7 +45,7 @@ export async function addresseesOfAnswer(parent: PostRow, text: string, without:
   const others = await othersInTalk(parent, context);
   if (others.length === 0 || text.length > limits.postBytesMax) return [];
   // While a cluster is upgraded, answers go on as they did before.
-  if (cluster.nodes().some(({ generations }) => generations.events < postEvents.PostCreated.generation)) return [];
+  if (cluster.nodes().some(({ understands }) => understands.events < postEvents.PostCreated.generation)) return [];
   const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
   return others.filter((user) => !mentioned.includes(user) && !without.includes(user));
 }

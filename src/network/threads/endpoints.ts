@@ -26,10 +26,10 @@ export function threadEndpoints(tweets: Tweets): Endpoint[] {
     {
       method: 'GET',
       path: '/answers/:tweet_id',
-      says: 'The answers below a tweet, each behind what it answers. One that is deleted, or not shown to you, has no text and no author.',
+      says: 'The answers below a tweet, each behind what it answers. One that is deleted, or not shown to you, has no "answer".',
       signedIn: false,
       isList: true,
-      answers: { ...tweets.example, in_reply_to: '0196a1…', deleted: false, hidden: false },
+      answers: { tweet_id: '0196a2…', in_reply_to: '0196a1…', deleted: false, hidden: false, answer: tweets.example },
       async run({ graphql, path, page }) {
         const { post } = await graphql(
           `query ($id: ID!, $first: Int!, $after: ID) {
@@ -40,7 +40,7 @@ export function threadEndpoints(tweets: Tweets): Endpoint[] {
         const lines = (post.linesBelow as GraphqlData[]).slice(0, page.first);
         const entries = lines.map(({ id, parentId, deleted, hidden, post: answer }) => ({
           tweet_id: id,
-          ...(answer && tweets.of(answer)),
+          ...(answer && { answer: tweets.of(answer) }),
           in_reply_to: parentId,
           deleted,
           hidden,
