@@ -9,6 +9,8 @@ export const limits = {
   postBytesMax: 8 * 1024,
   /** Posts that a user may pin. */
   pinsMax: 5,
+  /** People who are told of an answer because they are in the talk, besides those whom it answers or mentions. */
+  addresseesMax: 20,
   /** Graphemes of a display name. */
   nameGraphemesMax: 50,
   /** Bytes of a display name as UTF-8: 50 graphemes of many combining marks must not become a page. */

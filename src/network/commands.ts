@@ -2,6 +2,7 @@ import { account, refusalOf } from './accounts/commands.ts';
 import { blocks } from './blocks/commands.ts';
 import { follows } from './follows/commands.ts';
 import { posts } from './posts/commands.ts';
+import { threads } from './threads/commands.ts';
 import { reactions } from './reactions/commands.ts';
 import { reports } from './reports/commands.ts';
 import type { ActorState } from '../actors/decider.ts';
@@ -15,6 +16,7 @@ const concerns = [
   account,
   follows,
   posts,
+  threads,
   blocks,
   reactions,
   reports,

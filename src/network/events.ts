@@ -3,6 +3,7 @@ import { accountEvents } from './accounts/events.ts';
 import { blockEvents } from './blocks/events.ts';
 import { followEvents } from './follows/events.ts';
 import { postEvents } from './posts/events.ts';
+import { threadEvents } from './threads/events.ts';
 import { reactionEvents } from './reactions/events.ts';
 import { moderationEvents } from './moderation/events.ts';
 import { reportEvents } from './reports/events.ts';
@@ -17,6 +18,7 @@ const userEvents = {
   ...followEvents,
   ...blockEvents,
   ...postEvents,
+  ...threadEvents,
   ...reactionEvents,
   ...reportEvents,
   ...moderationEvents,

@@ -18,6 +18,7 @@ const rejectionMessages = {
   'post-not-found': 'There is no such post.',
   'not-the-author': 'Only its author can delete a post.',
   'post-empty': 'A post needs some text.',
+  'not-your-thread': 'Only who began a thread can say who may answer.',
   'post-too-long': `A post has at most ${limits.postGraphemesMax} characters, and ${limits.postBytesMax} bytes.`,
   'cannot-pin-others': 'Only its author can pin a post.',
   'too-many-pins': `At most ${limits.pinsMax} posts can be pinned: unpin another one first.`,
@@ -28,6 +29,8 @@ const rejectionMessages = {
 const userErrorMessages = {
   ...rejectionMessages,
   blocked: 'One of the two blocks the other.',
+  'answers-closed': 'Who began this thread has limited who may answer.',
+  'cannot-hide-answer': 'You can hide answers below your own posts, and show again those that you have hidden.',
   'handle-invalid': `A handle has 1 to ${limits.handleLengthMax} of the letters a to z, digits and underscores.`,
   'registration-closed': 'New accounts cannot be opened at the moment.',
   'invitation-needed': 'You need an invitation to join.',

@@ -4,7 +4,7 @@ import { findGoneEntries, readHomeChangesHandOver, readHomeHandOver, readPublicH
 import { readHomeTimeline } from './timelines/home.ts';
 import { countNotifications, findNotifications, readNotifications } from './notifications/queries.ts';
 import { findMarks, findReposts } from './reactions/queries.ts';
-import { findMentions, findPostCounts, findPostIdAt, findPosts, findPostsOfAll, forNobody } from './posts/queries.ts';
+import { findMentions, findPostCounts, findPostIdAt, findPosts, findPostsOfAll, findPostsToPush } from './posts/queries.ts';
 import { findRelations, readUserLists } from './follows/queries.ts';
 import { searchHashtags, searchPosts } from './search/queries.ts';
 import { searchUsers } from './search/search-users.ts';
@@ -14,7 +14,7 @@ import { findCredentials, findUserByHandle, findUsersById } from './accounts/que
 import { findRunsById, readRuns, readTotals } from '../projections/statistics/queries.ts';
 import { projections } from './tables.ts';
 import { positionsOf } from '../projections/runner/checkpoints.ts';
-import type { PostId } from './posts/events.ts';
+import { findThreadIds } from './threads/standing.ts';
 import type { WantedPost } from './posts/queries.ts';
 
 // The queries that several subjects share. Rows are plain and immutable; times are milliseconds since the epoch.
@@ -31,7 +31,7 @@ export function createReadModel(database: Database, logId: LogId) {
     credentials: findCredentials.bind(null, database),
     postsById: async (wanted: readonly WantedPost[]) => (await findPosts(database, logId, wanted)).posts,
     postIdAt: findPostIdAt.bind(null, database),
-    postsAsOf: (ids: readonly PostId[]) => findPosts(database, logId, forNobody(ids)),
+    postsAsOf: findPostsToPush.bind(null, database, logId),
     postsOfAllAsOf: findPostsOfAll.bind(null, database, logId),
     countsOfPosts: findPostCounts.bind(null, database),
     repostsAsOf: findReposts.bind(null, database, logId),
@@ -48,6 +48,7 @@ export function createReadModel(database: Database, logId: LogId) {
     goneEntries: findGoneEntries.bind(null, database, logId),
     countNotifications: countNotifications.bind(null, database),
     ancestors: readAncestors.bind(null, database, logId),
+    threadIds: findThreadIds.bind(null, database),
     thread: readThread.bind(null, database, logId),
     searchPosts: searchPosts.bind(null, database, logId),
     searchUsers: searchUsers.bind(null, database, logId),

@@ -33,6 +33,8 @@ export interface PostRow extends PostCounts {
   readonly language: string | null;
   readonly unlisted: boolean;
   readonly media?: readonly Picture[];
+  /** Its author is limited. Only rows that are read for pushes say so. */
+  readonly limited?: true;
   /** Where it stands in the list that was read, if that is not the place of the post itself: it was reposted, liked or bookmarked there. */
   readonly entry?: { readonly position: Position; readonly repostedBy: UserId | null };
 }

@@ -7,7 +7,7 @@ import { hashtags, mentions, pictureUses, posts } from './posts/tables.ts';
 import { follows } from './follows/table.ts';
 import { notifications } from './notifications/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
-import { replies } from './threads/table.ts';
+import { replies, threadTables } from './threads/table.ts';
 import { moderationTables } from './moderation/tables.ts';
 import { reports } from './reports/table.ts';
 import { postWords, userWords } from './search/tables.ts';
@@ -32,6 +32,7 @@ const tables = [
   posts,
   pictureUses,
   replies,
+  ...threadTables,
   hashtags,
   mentions,
   likes,

@@ -32,6 +32,8 @@ export function createNotifiedCheck(
   const gone = new Set<UserId | PostId | null>();
   const deleted = new Set<UserId>();
   const unsure = new Set<string>();
+  const threads = new Map<PostId | null, PostId | null>();
+  const threadOf = (post: PostId | null) => threads.get(post) ?? post;
 
   function note(event: DomainEvent, actor: UserId, place: string): void {
     const tell = (recipient: UserId, postId: PostId | null) => {
@@ -44,12 +46,16 @@ export function createNotifiedCheck(
     if (event.type === 'PostLiked' || event.type === 'PostReposted') tell(event.authorId, event.postId);
     if (event.type === 'PostCreated' && isOpen(event.details)) {
       if (event.inReplyTo) tell(event.inReplyTo.authorId, event.postId);
+      for (const other of event.details?.to ?? []) tell(other, event.postId);
+      if (event.inReplyTo) threads.set(event.postId, threadOf(event.inReplyTo.postId));
       for (const handle of entitiesOf(event.text).handles) tell(userIdOf(handle as Handle, namespace), event.postId);
     }
   }
 
   function excuse(event: DomainEvent, user: UserId): void {
     if (event.type === 'PostDeleted') gone.add(event.postId);
+    if (event.type === 'AnswerHidden') gone.add(event.postId);
+    if (event.type === 'ThreadLeft') unsure.add(`${user} left ${event.postId}`);
     if (event.type === 'AccountSuspended' || event.type === 'AccountDeleted') gone.add(user);
     if (event.type === 'AccountRestored') gone.delete(user);
     if (event.type === 'AccountDeleted') deleted.add(user);
@@ -79,7 +85,10 @@ export function createNotifiedCheck(
       const position = positionOf(logId, place);
       const isExpected = comparePositions(position, from) > 0 && comparePositions(position, to) <= 0;
       const isGone = gone.has(each.actor) || gone.has(each.postId) || deleted.has(userId);
-      const isUnsure = unsure.has(`${each.actor} ${userId}`) || unsure.has(`${each.actor} ${each.postId}`);
+      const isUnsure =
+        unsure.has(`${each.actor} ${userId}`) ||
+        unsure.has(`${each.actor} ${each.postId}`) ||
+        unsure.has(`${userId} left ${threadOf(each.postId)}`);
       if (isExpected && !isGone && !isUnsure && !seen.has(place)) findings.found('pushesLost', `${name}: notification at ${place}`);
     }
   }

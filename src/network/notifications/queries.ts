@@ -11,9 +11,10 @@ import type { UserSql } from '../blocks/hidden.ts';
 import { userColumns, userRow } from '../rows.ts';
 import type { UserColumns, UserRow } from '../rows.ts';
 import { live } from '../live-schema.ts';
+import { isHushed } from '../threads/rules.ts';
 import { Edge } from '../../gateway/connections.ts';
 
-export type NotificationKind = 'FOLLOW' | 'MENTION' | 'REPLY' | 'REPOST' | 'LIKE';
+export type NotificationKind = 'FOLLOW' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE';
 
 export interface NotificationRow {
   readonly recipient: UserId;
@@ -43,14 +44,16 @@ export interface NotificationsAsOf {
 const events = (recipient: string, hides: (other: UserSql) => string, condition: string): string => `
   select * from (
     (select place, kind, actor, case kind when 'FOLLOW' then null else about end as post_id, notified_at from ${live}.notifications
-      where recipient = ${recipient} and not undone and not ${hides('notifications.actor')} and ${condition})
+      where recipient = ${recipient} and not undone and not ${hides('notifications.actor')}
+        and not ${isHushed(recipient, 'notifications.kind', 'notifications.about', 'notifications.place')} and ${condition})
     union all
     (select mentions.place, 'MENTION', posts.author_id, posts.id, posts.created_at
       from (select place, post_id from ${live}.mentions
         where handle = (select handle from ${live}.users where id = ${recipient})
           -- Not in one's own post; and an answer that also mentions its receiver is an answer.
           and exists (select from ${live}.posts where posts.id = post_id and author_id <> ${recipient}
-            and parent_author_id is distinct from ${recipient} and not ${hides('posts.author_id')})
+            and parent_author_id is distinct from ${recipient} and not ${hides('posts.author_id')}
+            and not ${isHushed(recipient, "'MENTION'", 'posts.id', 'posts.place')})
           and ${condition}) mentions
       join ${live}.posts on posts.id = mentions.post_id)
   ) events where ${condition}`;

@@ -1,6 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
 import { table } from '../../projections/tables/table.ts';
-import { isOpen } from '../posts/events.ts';
+import { isOpen, othersToldOf } from '../posts/events.ts';
 import { wasDeleted } from '../accounts/absences.ts';
 
 const notified = (recipient: UserId, kind: string, actor: UserId, about: string) => ({ recipient, kind, actor, about });
@@ -31,10 +31,13 @@ export const notifications = table({
       authorId === user ? [] : { ...notified(authorId, 'LIKE', user, postId), notified_at: time, undone: false },
     PostReposted: ({ postId, authorId }, { user, time }) =>
       authorId === user ? [] : { ...notified(authorId, 'REPOST', user, postId), notified_at: time, undone: false },
-    PostCreated: ({ postId, inReplyTo, details }, { user, time }) =>
-      inReplyTo === undefined || inReplyTo.authorId === user || !isOpen(details)
-        ? []
-        : { ...notified(inReplyTo.authorId, 'REPLY', user, postId), notified_at: time, undone: false },
+    PostCreated(event, { user, time }) {
+      const { postId, inReplyTo, details } = event;
+      if (inReplyTo === undefined || !isOpen(details)) return [];
+      const tell = (recipient: UserId, kind: string) => ({ ...notified(recipient, kind, user, postId), notified_at: time, undone: false });
+      const others = othersToldOf(event, user).map((other) => tell(other, 'CONVERSATION'));
+      return inReplyTo.authorId === user ? others : [tell(inReplyTo.authorId, 'REPLY'), ...others];
+    },
   },
   // A like that stands in the log after the end of its post tells nobody.
   unless: `${wasDeleted('new.recipient')}

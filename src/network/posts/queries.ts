@@ -53,9 +53,10 @@ async function readPosts(
   wanted: readonly WantedPost[],
   { name, where, limited = 'false' }: { readonly name: string; readonly where: string; readonly limited?: string },
 ): Promise<PostsAsOf> {
-  const found = await session.query<{ read_at: string | null } & (({ number: string; limited: boolean } & PostColumns) | { number: null })>({
-    name,
-    text: `
+  const found = await session.query<{ read_at: string | null } & (({ number: string; limited: boolean } & PostColumns) | { number: null })>(
+    {
+      name,
+      text: `
       select always.read_at, rows.*
       from (select (select place from starling.checkpoints where projection = '${live}') as read_at) always
       left join (
@@ -63,8 +64,9 @@ async function readPosts(
         from unnest($1::uuid[], $2::uuid[]) with ordinality as wanted (id, viewer, number)
         join ${live}.posts post on post.id = wanted.id join ${live}.users on users.id = post.author_id ${where}
       ) rows on true`,
-    values: [plainArray(wanted.map(({ id }) => id)), plainArray(wanted.map(({ viewer }) => viewer))],
-  });
+      values: [plainArray(wanted.map(({ id }) => id)), plainArray(wanted.map(({ viewer }) => viewer))],
+    },
+  );
   const posts = wanted.map((): PostRow | null => null);
   for (const columns of found) {
     if (columns.number === null) continue;

@@ -4,6 +4,7 @@ import type { Call, Endpoint, GraphqlData, Input } from './endpoint.ts';
 import { findUser, ownHandle } from './people.ts';
 import { mediaExample, mediaFields } from './pictures.ts';
 import { trackerEndpoints } from './tracker-endpoints.ts';
+import { talkInput, talkOf, threadEndpoints } from '../threads/endpoints.ts';
 
 // THE REST FACE. Every endpoint asks the same questions as a GraphQL client, so both have the same rules, errors and limits.
 
@@ -143,13 +144,21 @@ export const endpoints: readonly Endpoint[] = [
     input: {
       tweet: { says: '1 to 500 characters, unless there are "media_ids".', required: true, unless: 'media_ids', example: 'Hello, sky' },
       media_ids: { says: `Up to ${limits.mediaPerPostMax} ids that POST /media gave.`, isList: true, example: mediaExample.id },
+      ...talkInput,
     },
     answers: tweetExample,
     async run(call) {
       await ownHandle(call, call.path['user_id']!);
       const { createPost } = await call.graphql(
         `mutation ($input: CreatePostInput!) { createPost(input: $input) { post { ${tweetFields} } userErrors { code message } } }`,
-        { input: { text: call.input['tweet'] ?? '', media: call.lists['media_ids']?.map((id) => ({ id })), commandId: call.commandId } },
+        {
+          input: {
+            text: call.input['tweet'] ?? '',
+            media: call.lists['media_ids']?.map((id) => ({ id })),
+            ...talkOf(call),
+            commandId: call.commandId,
+          },
+        },
       );
       return tweetOf(createPost.post);
     },
@@ -188,6 +197,7 @@ export const endpoints: readonly Endpoint[] = [
       return pageOf(homeTimeline, tweetOf);
     },
   },
+  ...threadEndpoints({ fields: tweetFields, example: tweetExample, of: tweetOf }),
   ...trackerEndpoints,
 ];
 

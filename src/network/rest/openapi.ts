@@ -4,6 +4,7 @@ import { endpoints } from './endpoints.ts';
 import { mediaExample, upload } from './pictures.ts';
 
 /** A name in the path, as `findUser` reads it. */
+const tweetInPath: Input = { says: 'The id of a tweet.', required: true, example: '0196a2…' };
 const inPath: Input = { says: 'The id or the handle of a user.', required: true, example: 'ada' };
 
 const errorSchema = {
@@ -79,7 +80,7 @@ function operationOf(endpoint: Endpoint): object {
   const { method, path, says, signedIn, isList, answers } = endpoint;
   const inputs = Object.entries(endpoint.input ?? {});
   const row = schemaOf(answers);
-  const names = [...path.matchAll(/:(\w+)/g)].map(([, name]) => parameter(name!, inPath, 'path'));
+  const names = [...path.matchAll(/:(\w+)/g)].map(([, name]) => parameter(name!, name === 'tweet_id' ? tweetInPath : inPath, 'path'));
   const ofBody = method === 'POST' ? inputs : inputs.filter(([, { secret }]) => secret);
   const ofQuery = method === 'POST' ? [] : inputs.filter(([, { secret }]) => !secret);
   return {
@@ -129,7 +130,7 @@ function bodyOf(inputs: readonly (readonly [string, Input])[]): object {
 }
 
 /** Fields of answers, wherever they stand. */
-const mayBeAbsent = new Set(['avatar_url', 'header_url']);
+const mayBeAbsent = new Set(['answer', 'avatar_url', 'header_url']);
 const mayBeNull = new Set(['description', 'focus']);
 
 function schemaOf(example: Example[string], name = ''): object {

@@ -74,7 +74,8 @@ export const threads = {
   },
 
   ThreadLine: {
-    post: ({ id, deleted, unwanted }: ThreadLine, _: unknown, { loaders }: Context) => (deleted || unwanted ? null : loaders.posts.load(id)),
+    post: ({ id, deleted, unwanted }: ThreadLine, _: unknown, { loaders }: Context) =>
+      deleted || unwanted ? null : loaders.posts.load(id),
   },
 
   ThreadChange: {

@@ -75,6 +75,7 @@ function change(method: 'POST' | 'DELETE', name: string, mutation: string, says:
 }
 
 function ruleOf({ input: { who_may_answer: typed } }: Call): string | undefined {
-  if (typed !== undefined && parseAnswerRule(typed) === undefined) throw new Refusal(400, 'BAD_USER_INPUT', `"who_may_answer" is ${rules}.`);
+  if (typed !== undefined && parseAnswerRule(typed) === undefined)
+    throw new Refusal(400, 'BAD_USER_INPUT', `"who_may_answer" is ${rules}.`);
   return typed?.toUpperCase();
 }

@@ -44,7 +44,8 @@ export async function groupPage({ edges }: Connection<PostRow>, context: Context
     if (found.steps <= broughtMax) add(row, null);
   }
   // So `inReplyTo` needs no statement of its own.
-  for (const { node } of edges) if (node.inReplyTo && posts.has(node.inReplyTo)) context.loaders.posts.prime(node.inReplyTo, posts.get(node.inReplyTo)!.node);
+  for (const { node } of edges)
+    if (node.inReplyTo && posts.has(node.inReplyTo)) context.loaders.posts.prime(node.inReplyTo, posts.get(node.inReplyTo)!.node);
   return inOrder(posts, parents);
 }
 
@@ -55,7 +56,8 @@ function inOrder(posts: ReadonlyMap<PostId, GroupedPost>, parents: ReadonlyMap<P
   const topOf = (post: GroupedPost): GroupedPost => (above.has(post) ? topOf(above.get(post)!) : post);
   for (const post of posts.values()) {
     let id = post.node.inReplyTo;
-    for (; id !== null && !posts.has(id) && parents.has(id) && post.foldedIds.length < aboveMax; id = parents.get(id)!) post.foldedIds.push(id);
+    for (; id !== null && !posts.has(id) && parents.has(id) && post.foldedIds.length < aboveMax; id = parents.get(id)!)
+      post.foldedIds.push(id);
     const parent = id === null ? undefined : posts.get(id);
     // Imported posts may answer each other in a circle.
     if (parent === undefined || topOf(parent) === post) continue;
@@ -81,7 +83,10 @@ function authorFirst({ node: a }: GroupedPost, { node: b }: GroupedPost): number
   return Number(b.author.id === b.parentAuthorId) - Number(a.author.id === a.parentAuthorId) || comparePositions(a.position, b.position);
 }
 
-type Above = { readonly id: PostId; readonly parent_id: PostId | null; readonly steps: number } & (PostColumns | { readonly post_id: null });
+type Above = { readonly id: PostId; readonly parent_id: PostId | null; readonly steps: number } & (
+  | PostColumns
+  | { readonly post_id: null }
+);
 
 /** Up to the first post that the viewer is not shown. One more row than is brought along is read whole: it is `inReplyTo` of the topmost. */
 const aboveSql = `
@@ -107,5 +112,9 @@ function readAbove(answers: readonly PostRow[], { services, viewerId }: Context)
     // What is reposted stands for itself, and brings nothing along.
     answers.map(({ entry }) => (entry ? broughtMax : 0)),
   ];
-  return services.database.query<Above>({ name: 'above-answers', text: aboveSql, values: [viewerId, ...columns.map((each) => plainArray(each))] });
+  return services.database.query<Above>({
+    name: 'above-answers',
+    text: aboveSql,
+    values: [viewerId, ...columns.map((each) => plainArray(each))],
+  });
 }

@@ -8,7 +8,8 @@ export const threadOf = (post: string): string =>
   `coalesce((select link.thread_id from ${live}.thread_links link where link.post_id = ${post}), ${post})`;
 
 /** Who began the thread of a post; null once its first post is gone. */
-export const starterOf = (post: string): string => `(select opening.author_id from ${live}.posts opening where opening.id = ${threadOf(post)})`;
+export const starterOf = (post: string): string =>
+  `(select opening.author_id from ${live}.posts opening where opening.id = ${threadOf(post)})`;
 
 /** Over a row `said` of `answer_rules`: may the user answer? `isFollowed`: by who began the thread. */
 export const ruleAdmits = (user: UserSql, isFollowed: string): string => `(said.rule = 'everybody' or said.starter = ${user}

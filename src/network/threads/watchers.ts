@@ -52,7 +52,8 @@ export class ThreadWatchers {
     if (event.type === 'AnswerRuleChanged') return this.#by.get(event.postId);
     if (changesAccount(event)) return this.#all;
     // Who is muted must not notice it.
-    if (event.type === 'UserBlocked' || event.type === 'UserUnblocked') return new Set([...this.#by.get(user), ...this.#by.get(event.blockedId)]);
+    if (event.type === 'UserBlocked' || event.type === 'UserUnblocked')
+      return new Set([...this.#by.get(user), ...this.#by.get(event.blockedId)]);
     return otherUserOf(event) === undefined ? new Set() : this.#by.get(user);
   }
 }

@@ -23,7 +23,8 @@ export interface ProfileFilter {
 export const isListedFor = (viewer: string): string => `(${showsNobodyHidden(viewer)} and not ${isLimited('posts.author_id')})`;
 
 /** The same: may the viewer look it up? */
-export const isOpenTo = (viewer: UserSql): string => `not (${isBlocked(viewer, 'posts.author_id')} or ${isWithheld(viewer, 'posts.author_id')})`;
+export const isOpenTo = (viewer: UserSql): string =>
+  `not (${isBlocked(viewer, 'posts.author_id')} or ${isWithheld(viewer, 'posts.author_id')})`;
 
 /** `$3` is who looks; null when nobody is signed in. */
 const everybody: List = {

@@ -67,8 +67,12 @@ export function addSql(table: Table, columns: readonly string[], counts: readonl
     const count = counts.find(({ target, column: other }) => target === table.name && other === column);
     return count === undefined ? '0' : `(select count(*) from schema.${count.table} where ${count.by} = new.id)`;
   });
+  const batch = unnestSql(table, columns);
+  const rows = table.completedBy
+    ? `(with batch (${columns.join(', ')}) as (select * from ${batch}) select * from (${table.completedBy}) completed)`
+    : batch;
   return `insert into schema.${table.name} (${[...columns, ...counted].join(', ')})
-    select ${[...columns.map((column) => valueSql(table, column)), ...amounts].join(', ')} from ${unnestSql(table, columns)} as new (${columns.join(', ')})
+    select ${[...columns.map((column) => valueSql(table, column)), ...amounts].join(', ')} from ${rows} as new (${columns.join(', ')})
     ${table.unless === undefined ? '' : `where not (${table.unless})`}`;
 }
 

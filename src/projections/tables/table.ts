@@ -26,6 +26,8 @@ export interface Table<Columns extends ColumnTypes = ColumnTypes, Whole = Row, P
   readonly addedBy: ByEvent<Whole | readonly Whole[]>;
   /** SQL of a condition under which a row is left out; `new` is the row, and `schema.` stands before names of tables. */
   readonly unless?: string;
+  /** For columns that follow from older rows: a query that gives the new rows, from those in `batch`. Not with `appendedByReplay`. */
+  readonly completedBy?: string;
   /** Removes the rows with these values, if they are older than the event. */
   readonly removedBy?: ByEvent<Part | readonly Part[]>;
   /** Then no row is removed: this column, null at first, gets the place of the first event that would have removed it. */

@@ -128,7 +128,7 @@ test(`any query and mutation, as anybody ${again}`, async () => {
 
 /** What anybody may ask for. All the rest is somebody's own. */
 const open = new Set(
-  'node viewer user post postByUrl publicTimeline search hashtagTimeline statistics cluster registrationOpen register login userTimeline throughput'.split(
+  'node viewer user post postByUrl publicTimeline search hashtagTimeline statistics cluster registrationOpen register login userTimeline throughput threadChanges'.split(
     ' ',
   ),
 );

@@ -125,6 +125,7 @@ function createPost(state: State, author: UserId, event: Extract<UserEvent, { ty
   if (details?.visibility !== 'unlisted') for (const { key } of entitiesOf(text).hashtags) add(state.rows.hashtags, postId, key, place);
   const answered = inReplyTo?.authorId;
   if (answered !== undefined) tell(state, answered, { kind: 'REPLY', actor: author, postId, place });
+  for (const user of details?.to ?? []) tell(state, user, { kind: 'CONVERSATION', actor: author, postId, place });
   // An answer that also mentions its receiver is an answer.
   const mentioned = state.network.posts.get(postId)?.mentioned.filter((user) => user !== answered) ?? [];
   for (const user of mentioned) tell(state, user, { kind: 'MENTION', actor: author, postId, place });

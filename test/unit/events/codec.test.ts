@@ -86,6 +86,26 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PostBookmarked",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
     recordedOf({ type: 'PostBookmarked', postId }),
   ],
+  AnswerRuleChanged: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["AnswerRuleChanged",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab","nobody"]]]`,
+    recordedOf({ type: 'AnswerRuleChanged', postId, rule: 'nobody' }),
+  ],
+  AnswerHidden: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["AnswerHidden",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
+    recordedOf({ type: 'AnswerHidden', postId }),
+  ],
+  AnswerUnhidden: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["AnswerUnhidden",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
+    recordedOf({ type: 'AnswerUnhidden', postId }),
+  ],
+  ThreadLeft: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ThreadLeft",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
+    recordedOf({ type: 'ThreadLeft', postId }),
+  ],
+  ThreadRejoined: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ThreadRejoined",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
+    recordedOf({ type: 'ThreadRejoined', postId }),
+  ],
   BookmarkRemoved: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["BookmarkRemoved",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
     recordedOf({ type: 'BookmarkRemoved', postId }),
@@ -372,6 +392,11 @@ describe('the codec', () => {
       PostUnliked: [],
       PostReposted: [],
       RepostUndone: [],
+      AnswerRuleChanged: [],
+      AnswerHidden: [],
+      AnswerUnhidden: [],
+      ThreadLeft: [],
+      ThreadRejoined: [],
       PostBookmarked: [],
       BookmarkRemoved: [],
       PostPinned: [],

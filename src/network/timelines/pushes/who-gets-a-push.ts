@@ -171,7 +171,12 @@ export class Audiences {
     let audience = this.#byTimeline.get(key);
     if (audience === undefined) {
       const { viewerId, blocked, blockedBy, muted, followees } = view;
-      const sets = { blocked: new Set(blocked), blockedBy: new Set(blockedBy), muted: new Set(muted), ...(followees && { followees: new Set(followees) }) };
+      const sets = {
+        blocked: new Set(blocked),
+        blockedBy: new Set(blockedBy),
+        muted: new Set(muted),
+        ...(followees && { followees: new Set(followees) }),
+      };
       audience = { timeline, view: { viewerId, owners: new Set(), ...sets }, streams: new Map() };
       this.#byTimeline.set(key, audience);
       if (viewerId !== null) this.#byViewer.add(viewerId, audience);
@@ -283,5 +288,11 @@ export function otherUserOf(event: DomainEvent): UserId | undefined {
 }
 
 export function changesAccount({ type }: DomainEvent): boolean {
-  return type === 'AccountSuspended' || type === 'AccountDeleted' || type === 'AccountRestored' || type === 'AccountLimited' || type === 'AccountUnlimited';
+  return (
+    type === 'AccountSuspended' ||
+    type === 'AccountDeleted' ||
+    type === 'AccountRestored' ||
+    type === 'AccountLimited' ||
+    type === 'AccountUnlimited'
+  );
 }
