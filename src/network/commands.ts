@@ -5,6 +5,7 @@ import { privacy } from './privacy/commands.ts';
 import { heedingRates, rates } from './rates/commands.ts';
 import { follows } from './follows/commands.ts';
 import { posts } from './posts/commands.ts';
+import { threads } from './threads/commands.ts';
 import { reactions } from './reactions/commands.ts';
 import { reports } from './reports/commands.ts';
 import type { ActorState } from '../actors/decider.ts';
@@ -18,6 +19,7 @@ const concerns = [
   account,
   follows,
   posts,
+  threads,
   blocks,
   filters,
   privacy,

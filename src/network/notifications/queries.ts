@@ -11,12 +11,13 @@ import type { UserSql } from '../blocks/hidden.ts';
 import { userColumns, userRow } from '../rows.ts';
 import type { UserColumns, UserRow } from '../rows.ts';
 import { live } from '../live-schema.ts';
+import { isHushed } from '../threads/rules.ts';
 import { Edge } from '../../gateway/connections.ts';
 import { hasMutedWord } from '../filters/queries.ts';
 import { isLimited } from '../moderation/limited.ts';
 import { hasChosen } from '../privacy/table.ts';
 
-export type NotificationKind = 'FOLLOW' | 'MENTION' | 'REPLY' | 'REPOST' | 'LIKE';
+export type NotificationKind = 'FOLLOW' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE';
 
 export interface NotificationRow {
   readonly recipient: UserId;
@@ -61,7 +62,7 @@ const events = (list: NotificationList, recipient: UserSql, hides: (other: UserS
       where recipient = ${recipient} and not undone and not ${hides('notifications.actor')}
         and ${belongs(list, recipient, 'notifications.actor')} ${list === 'MENTIONS' ? `and ${isWritten}` : ''}
         and not (${isWritten} and ${hasMutedWord(recipient, 'notifications.about')})
-        and ${condition})
+        and not ${isHushed(recipient, 'notifications.kind', 'notifications.about', 'notifications.place')} and ${condition})
     union all
     (select mentions.place, 'MENTION', posts.author_id, posts.id, posts.created_at
       from (select place, post_id from ${live}.mentions
@@ -69,7 +70,8 @@ const events = (list: NotificationList, recipient: UserSql, hides: (other: UserS
           -- Not in one's own post; and an answer that also mentions its receiver is an answer.
           and exists (select from ${live}.posts where posts.id = post_id and author_id <> ${recipient}
             and parent_author_id is distinct from ${recipient} and not ${hides('posts.author_id')}
-            and ${belongs(list, recipient, 'posts.author_id')} and not ${hasMutedWord(recipient, 'posts.id')})
+            and ${belongs(list, recipient, 'posts.author_id')} and not ${hasMutedWord(recipient, 'posts.id')}
+            and not ${isHushed(recipient, "'MENTION'", 'posts.id', 'posts.place')})
           and ${condition}) mentions
       join ${live}.posts on posts.id = mentions.post_id)
   ) events where ${condition}`;

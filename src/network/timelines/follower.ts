@@ -55,7 +55,7 @@ export interface Happened {
   readonly time: number;
   /** Of a new post or repost. */
   readonly posted: Posted | undefined;
-  /** What the index has made of that, unless the author is away. */
+  /** What the index has made of that, unless the author is away or limited. */
   entry: Entry | undefined;
 }
 
@@ -79,10 +79,11 @@ const changesTimelines: ReadonlySet<EventType> = new Set([
   ...(['WordMuted', 'WordUnmuted'] as const),
   ...(['PostCreated', 'PostDeleted', 'PostReposted', 'RepostUndone', 'ProfileChanged'] as const),
   ...(['UserFollowed', 'UserUnfollowed', 'UserBlocked', 'UserUnblocked', 'UserMuted', 'UserUnmuted'] as const),
-  ...(['AccountSuspended', 'AccountRestored', 'AccountDeleted'] as const),
+  ...(['AccountSuspended', 'AccountRestored', 'AccountDeleted', 'AccountLimited', 'AccountUnlimited'] as const),
 ]);
 const endsSessions: ReadonlySet<EventType> = new Set(['PasswordChanged', 'SessionsEnded', 'AccountSuspended', 'AccountDeleted']);
-const matters: ReadonlySet<EventType> = new Set([...changesTimelines, ...endsSessions, 'PostLiked', 'PostUnliked']);
+const changesThreads: readonly EventType[] = ['AnswerRuleChanged', 'AnswerHidden', 'AnswerUnhidden'];
+const matters: ReadonlySet<EventType> = new Set([...changesTimelines, ...changesThreads, ...endsSessions, 'PostLiked', 'PostUnliked']);
 
 /** With so many commits waiting for the live feed, the log is read no further. */
 const unpushedCommitsMax = 1_000;
@@ -338,7 +339,7 @@ export class FollowedIndex {
       const entry = new Entry(index.withSharedAuthor(row), posted!.repost);
       index.add(entry);
       index.addPublic(entry);
-      if (!index.relations.isAway(row.author.id)) happened.entry = entry;
+      if (!index.relations.isAway(row.author.id) && !index.relations.limited.has(row.author.id)) happened.entry = entry;
     }
     index.shrinkTo(this.#ports.bytesMax);
     index.position = end;
