@@ -8,19 +8,21 @@ import { eventually } from './wait-for.ts';
 
 const names = ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable'];
 
-/** A Chromium on PATH, if there is one. */
-export async function findBrowser(): Promise<string | undefined> {
-  for (const folder of (process.env['PATH'] ?? '').split(delimiter)) {
-    for (const name of names) {
-      const path = join(folder, name);
-      if (
-        await access(path, constants.X_OK).then(
-          () => true,
-          () => false,
-        )
-      )
-        return path;
-    }
+/** Debian's. What it puts on PATH is a script that would leave the browser behind when killed. */
+const headlessShell = '/usr/lib/chromium/chromium-headless-shell';
+
+/**
+ * A Chromium, if there is one. The headless shell comes first: it draws no toolbars, so a window costs a quarter.
+ * `full`: one on PATH, for what only a whole browser does, such as notifications.
+ */
+export async function findBrowser({ full = false } = {}): Promise<string | undefined> {
+  const onPath = (process.env['PATH'] ?? '').split(delimiter).flatMap((folder) => names.map((name) => join(folder, name)));
+  for (const path of full ? onPath : [headlessShell, ...onPath]) {
+    const runs = await access(path, constants.X_OK).then(
+      () => true,
+      () => false,
+    );
+    if (runs) return path;
   }
   return undefined;
 }

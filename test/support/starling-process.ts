@@ -129,8 +129,8 @@ export function launchStarling(args: readonly string[], env: Readonly<Record<str
 }
 
 /** The settings of whoever runs the tests must not reach what they start. */
-function neutralEnvironment(): NodeJS.ProcessEnv {
-  const ours = /^(STARLING_|DATABASE_URL$|NATS_|EVENTSTOREDB_URL$|PG[A-Z]+$|FORCE_COLOR$)/;
+export function neutralEnvironment(): NodeJS.ProcessEnv {
+  const ours = /^(STARLING_|DATABASE_URL$|NATS_|EVENTSTOREDB_URL$|PG[A-Z]+$|FORCE_COLOR$|NODE_EXTRA_CA_CERTS$)/;
   const kept = Object.entries(process.env).filter(([name]) => !ours.test(name) || /^STARLING_(NATS_SERVER|POSTGRES_BIN)$/.test(name));
   return { ...Object.fromEntries(kept), NO_COLOR: '1' };
 }

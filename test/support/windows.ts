@@ -20,9 +20,9 @@ export interface Windows {
   close(): Promise<void>;
 }
 
-/** A headless browser whose windows share nothing: no session, no storage. */
-export async function openWindows(): Promise<Windows> {
-  const path = await findBrowser();
+/** A headless browser whose windows share nothing: no session, no storage. `full`: see `findBrowser`. */
+export async function openWindows({ full = false } = {}): Promise<Windows> {
+  const path = await findBrowser({ full });
   const browser = await chromium.launch({ executablePath: path!, args: ['--no-sandbox', '--disable-dev-shm-usage'] });
   return {
     async open(options) {
