@@ -1,6 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import type { Config } from '../config.ts';
 import type { GatewayServices } from '../gateway/context.ts';
+import { createAbout } from '../network/about/about.ts';
+import { sweepJoining } from '../network/joining/tables.ts';
 import { MachineRoom } from '../network/machine-room/machine-room.ts';
 import { createReadMarks } from '../network/notifications/read-marks.ts';
 import { Loaders, shareReads } from '../network/context.ts';
@@ -15,6 +17,7 @@ import { createReadModel } from '../network/read-model.ts';
 import { networkRoutes } from '../network/routes.ts';
 import type { NetworkServices } from '../network/context.ts';
 import { startTimelines } from '../network/timelines/start.ts';
+import { startMail } from '../network/mail/mail.ts';
 import { startPictures } from '../network/media/pictures.ts';
 import { startSweeper } from '../network/media/sweeper.ts';
 
@@ -26,6 +29,8 @@ export const networkFace: Face = { api: networkApi, isSessionEnded: isEnded, sta
 async function start(machine: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedFace> {
   const { database, logId, metrics, sessions, throughput } = machine;
   const readModel = createReadModel(database, logId);
+  const about = createAbout(ports);
+  stack.push('sweeper of applications', sweepJoining(ports));
   const machineRoom = startMachineRoom(ports, stack);
   const bytesMax = config.timelineMemoryMb * 1024 ** 2;
   const { timelinePages, liveFeed, close } = startTimelines({
@@ -37,15 +42,19 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     posts: machineRoom.posts,
   });
   stack.push('timelines', close);
+  const mail = startMail({ ...ports, about }, config);
+  stack.push('mail', () => mail.close());
   const pictures = await startPictures(ports, config);
   stack.push('pictures', () => pictures.close());
   const sweeper = startSweeper({ ...ports, pictures }, config);
   stack.push('sweeper of pictures', () => sweeper.stop());
   const services: NetworkServices = {
     ...machine,
+    about,
     Loaders,
     readModel: shareReads(readModel),
     liveFeed,
+    mail,
     pictures,
     timelinePages,
     machineRoom,
