@@ -8,13 +8,12 @@ import { findMentions, findPostCounts, findPostIdAt, findPosts, findPostsOfAll, 
 import { findRelations, readUserLists } from './follows/queries.ts';
 import { searchHashtags, searchPosts } from './search/queries.ts';
 import { searchUsers } from './search/search-users.ts';
-import { readAncestors, readThread } from './threads/queries.ts';
+import { findThreadIds, readAncestors, readThread } from './threads/queries.ts';
 import { readHashtagTimeline, readMarkedPosts, readPublicTimeline, readReplies, readUserTimelines } from './timelines/queries.ts';
 import { findCredentials, findUserByHandle, findUsersById } from './accounts/queries.ts';
 import { findRunsById, readRuns, readTotals } from '../projections/statistics/queries.ts';
 import { projections } from './tables.ts';
 import { positionsOf } from '../projections/runner/checkpoints.ts';
-import { findThreadIds } from './threads/standing.ts';
 import type { WantedPost } from './posts/queries.ts';
 
 // The queries that several subjects share. Rows are plain and immutable; times are milliseconds since the epoch.

@@ -6,6 +6,8 @@ import { findPosts as readPosts } from '../posts/queries.ts';
 import { hiddenFrom, showsNobodyHidden } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';
 import { isWithheld } from '../posts/withheld.ts';
+import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { threadOf } from './rules.ts';
 
 /** Posts of one thread that are looked at, the nearest to its start first: of a larger one the rest is left out. */
 const threadPostsMax = 20_000;
@@ -91,6 +93,12 @@ export async function readIdsBelow(session: Session, post: PostId): Promise<Post
     values: [post],
   });
   return depthFirst(found, post, threadPostsMax).map(({ id }) => id);
+}
+
+/** In the order of `posts`. */
+export async function findThreadIds(session: Session, posts: readonly PostId[]): Promise<PostId[]> {
+  const text = `select ${threadOf('wanted.id')} as id from unnest($1::uuid[]) with ordinality as wanted (id, number) order by number`;
+  return (await session.query<{ id: PostId }>({ name: 'thread-ids', text, values: [plainArray(posts)] })).map(({ id }) => id);
 }
 
 interface Link {

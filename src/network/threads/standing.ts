@@ -64,12 +64,6 @@ export const loadLine = loaderOfPosts<ThreadLine>(
   order by wanted.number`,
 );
 
-/** In the order of `posts`. */
-export async function findThreadIds(session: Session, posts: readonly PostId[]): Promise<PostId[]> {
-  const text = `select ${threadOf('wanted.id')} as id from ${wanted} order by number`;
-  return (await session.query<{ id: PostId }>({ name: 'thread-ids', text, values: [plainArray(posts)] })).map(({ id }) => id);
-}
-
 /** The newest answers of `author` that the viewer may hide, and has not hidden. */
 export async function findAnswersToHide(session: Session, viewer: UserId, author: UserId, count: number): Promise<PostId[]> {
   const found = await session.query<{ id: PostId }>({
