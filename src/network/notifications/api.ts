@@ -7,6 +7,8 @@ import type { PageArguments, Since } from '../../gateway/connections.ts';
 import type { AtLeast, Context } from '../context.ts';
 import { waitForAtLeast } from '../context.ts';
 import { viewerOf } from '../../gateway/context.ts';
+import { badUserInput } from '../../gateway/errors.ts';
+import { limits } from '../../limits.ts';
 
 /** More unread notifications are not counted. */
 const unreadMax = 100;
@@ -17,12 +19,12 @@ interface Only {
 
 export const notifications = {
   Query: {
-    async notifications(_: unknown, args: Only & PageArguments & AtLeast, context: Context) {
+    async notifications(_: unknown, args: { exceptGroups?: string[] | null } & Only & PageArguments & AtLeast, context: Context) {
       const { readModel, logId } = context.services;
       const viewerId = viewerOf(context);
       const range = pageRange(args, 'notifications', logId);
       await waitForAtLeast(context, ['network'], args.atLeast);
-      const page = await readModel.notifications(viewerId, range, args.only ?? 'ALL');
+      const page = await readModel.notifications(viewerId, range, args.only ?? 'ALL', checkGroups(args.exceptGroups ?? []));
       return connectionOf(page, logId, notificationEdge);
     },
 
@@ -53,10 +55,16 @@ export const notifications = {
   Notification: {
     id: ({ recipient, position }: NotificationRow) => `${numberOf(position)}-${recipient}`,
     post: ({ postId }: NotificationRow, _: unknown, { loaders }: Context) => (postId === null ? null : loaders.posts.load(postId)),
+    group: ({ kind, postId }: NotificationRow) => (kind === 'LIKE' || kind === 'REPOST' ? `${kind}-${postId}` : null),
     isNew: async ({ position }: NotificationRow, { since }: Pick<Since, 'since'>, context: Context) =>
       comparePositions(position, startOf({ since: since ?? null }, 'notifications', context.services) ?? (await readMarkOf(context))) > 0,
   },
 };
+
+function checkGroups(groups: readonly string[]): readonly string[] {
+  if (groups.length <= limits.pageSizeMax && groups.every((group) => /^(?:LIKE|REPOST)-[\da-f-]{36}$/.test(group))) return groups;
+  throw badUserInput(`"exceptGroups" takes up to ${limits.pageSizeMax} values of Notification.group.`);
+}
 
 function readMarkOf(context: Context): Promise<Position> {
   const { readMarks, logId } = context.services;

@@ -4,7 +4,7 @@ import { placeText, positionOf, positionOrNull } from '../../events/position.ts'
 import type { Position } from '../../events/position.ts';
 import { readPage } from '../../projections/pages.ts';
 import type { List, Page, PageRange, Rows } from '../../projections/pages.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray, textArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { doesFollow, hiddenFrom, isInHidden, isAway, isHidden } from '../blocks/hidden.ts';
 import type { UserSql } from '../blocks/hidden.ts';
@@ -56,11 +56,12 @@ const isWritten = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;
  * What others did that concerns the recipient, and where the recipient is mentioned. `recipient`: SQL of a user's id. `hides`: SQL of a boolean, for SQL of
  * another user's.
  */
-const events = (list: NotificationList, recipient: UserSql, hides: (other: UserSql) => string, condition: string): string => `
+const events = (list: NotificationList, recipient: UserSql, hides: (other: UserSql) => string, condition: string, exceptGroups?: string): string => `
   select * from (
     (select place, kind, actor, case kind when 'FOLLOW' then null else about end as post_id, notified_at from ${live}.notifications
       where recipient = ${recipient} and not undone and not ${hides('notifications.actor')}
         and ${belongs(list, recipient, 'notifications.actor')} ${list === 'MENTIONS' ? `and ${isWritten}` : ''}
+        ${exceptGroups ? `and kind || '-' || about <> all(${exceptGroups}::text[])` : ''}
         and not (${isWritten} and ${hasMutedWord(recipient, 'notifications.about')})
         and not ${isHushed(recipient, 'notifications.kind', 'notifications.about', 'notifications.place')} and ${condition})
     union all
@@ -77,11 +78,11 @@ const events = (list: NotificationList, recipient: UserSql, hides: (other: UserS
   ) events where ${condition}`;
 
 /** Of the recipient `$3`. */
-const listOf = (list: NotificationList): List => ({
+const listOf = (list: NotificationList, exceptGroups?: '$4'): List => ({
   name: `notifications ${list}`,
   schema: live,
   with: `${hiddenFrom('$3')},`,
-  entries: (condition) => events(list, '$3', (other) => `(${isInHidden(other)} or ${isAway(other)})`, condition),
+  entries: (condition) => events(list, '$3', (other) => `(${isInHidden(other)} or ${isAway(other)})`, condition, exceptGroups),
 });
 
 interface Columns extends UserColumns {
@@ -113,8 +114,9 @@ export function readNotifications(
   recipient: UserId,
   range: PageRange,
   list: NotificationList = 'ALL',
+  exceptGroups: readonly string[] = [],
 ): Promise<Page<NotificationRow>> {
-  return readPage(session, logId, listOf(list), rows, range, [recipient]);
+  return readPage(session, logId, listOf(list, '$4'), rows, range, [recipient, textArray(exceptGroups)]);
 }
 
 /** What the lists of some recipients have at some positions. */

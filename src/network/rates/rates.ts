@@ -29,12 +29,11 @@ interface Charge {
   readonly to?: UserId;
 }
 
-/** What an account may do, for `max` of it. */
-const allowed: Record<RateName, (max: number) => string> = {
-  posts: (max) => `post or repost ${max} times`,
-  mentions: (max) => `mention or answer ${max} people`,
-  unanswered: (max) => `write to somebody who neither follows nor answers it ${max} times`,
-  follows: (max) => `follow ${max} people`,
+const refusals: Record<RateName, (max: number) => string> = {
+  posts: (max) => `Your account may post or repost ${max} times an hour.`,
+  mentions: (max) => `Your account may mention or answer ${max} people an hour.`,
+  unanswered: (max) => `Your account may write ${max} times an hour to somebody who neither follows nor answers you.`,
+  follows: (max) => `Your account may follow ${max} people an hour.`,
 };
 
 const thisMachine = /^(?:(?:::ffff:)?127\.|::1$)/;
@@ -65,7 +64,7 @@ export function startRates(ports: ReportPorts, { rates, publicUrl }: Settings): 
       if (retryAfterMs > 0) {
         const result = await send(Object.assign({ overRate: true }, command));
         if (result.accepted || result.rejection !== 'too-fast') return result;
-        const may = `${isNew ? 'A new' : 'An'} account may ${allowed[longest.rate](perHour[longest.rate][isNew ? 1 : 0])} in an hour.`;
+        const may = refusals[longest.rate](perHour[longest.rate][isNew ? 1 : 0]);
         throw apiError('RATE_LIMITED', `${may} Try again in ${Math.ceil(retryAfterMs / 60_000)} min.`, { retryAfterMs });
       }
     }
@@ -99,7 +98,6 @@ export function startRates(ports: ReportPorts, { rates, publicUrl }: Settings): 
 
 const pairOf = (from: UserId, to: UserId): string => `${from} ${to}`;
 
-/** Those who are told of an answer because they are in the thread do not count: the writer has not brought them in. */
 function chargesOf(command: Command, user: UserId, namespace: string): Charge[] {
   const charge = (rate: RateName, amount = 1) => ({ rate, key: `${rate} ${user}`, amount });
   if (command.type !== 'CreatePost') return [charge(command.type === 'FollowUser' ? 'follows' : 'posts')];
@@ -108,7 +106,8 @@ function chargesOf(command: Command, user: UserId, namespace: string): Charge[] 
   const told = new Set(handles.map((handle) => userIdOf(handle as Handle, namespace)));
   if (command.inReplyTo?.authorId) told.add(command.inReplyTo.authorId);
   told.delete(user);
-  if (told.size === 0) return [charge('posts')];
-  const each = [...told].map((to): Charge => ({ rate: 'unanswered', key: pairOf(user, to), amount: 1, to }));
-  return [charge('posts'), charge('mentions', told.size), ...each];
+  // The others in a talk do not count. But who answers only their own posts would reach them again and again with one mention.
+  const listeners = (command.inReplyTo?.authorId === user && command.details?.to) || [];
+  const each = [...new Set([...told, ...listeners])].map((to): Charge => ({ rate: 'unanswered', key: pairOf(user, to), amount: 1, to }));
+  return [charge('posts'), ...(told.size > 0 ? [charge('mentions', told.size)] : []), ...each];
 }

@@ -23,12 +23,12 @@ const [gatherMs, countsMax] = [50, 1_000];
 /** Gateways tell each other what they have counted. A lost report lets somebody do a little more. */
 export function startReports({ transport, space, clock, random, logger }: ReportPorts, tally: Tally) {
   const subject = `starling.${space}.rates`;
-  const from = newCommandId(random);
+  const sender = newCommandId(random);
   const untold: Counted[] = [];
   let cancel: (() => void) | undefined;
 
   const hearing = transport.subscribe(subject, ({ type, format, body }) => {
-    if (type !== kind.type || format !== kind.format || !isRecord(body) || body['from'] === from || !Array.isArray(body['counts'])) return;
+    if (type !== kind.type || format !== kind.format || !isRecord(body) || body['sender'] === sender || !Array.isArray(body['counts'])) return;
     for (const [key, amount] of body['counts'].filter(isCounted)) tally.add(key, amount);
   });
   hearing.catch((error: unknown) => logger.warn({ err: error }, 'no reports of other gateways come: this one counts rates by itself'));
@@ -36,7 +36,7 @@ export function startReports({ transport, space, clock, random, logger }: Report
   function send(): void {
     cancel?.();
     cancel = undefined;
-    if (untold.length > 0) transport.publish(subject, { ...kind, body: { from, counts: untold.splice(0) } });
+    if (untold.length > 0) transport.publish(subject, { ...kind, body: { sender, counts: untold.splice(0) } });
   }
 
   return {

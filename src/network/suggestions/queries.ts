@@ -43,17 +43,16 @@ const sources = {
     select id, -number as score, '{}'::text[] as through
     from unnest($4::text[]) with ordinality as chosen (handle, number) join ${live}.users on users.handle = chosen.handle`,
 
-  // People count, not posts: to write much, or to answer oneself, brings nothing.
+  // People count, not posts: to write much, or to answer oneself, brings nothing. Nor does an answer or a mention that nobody likes: it may be an insult.
   POPULAR: `
     with newest as materialized (
-      select author_id, parent_author_id, like_count + repost_count as marks from ${live}.posts where not unlisted order by place desc limit ${postsMax})
-    select * from (
+      select id as post_id, author_id, parent_author_id, like_count + repost_count as marks from ${live}.posts where not unlisted order by place desc limit ${postsMax})
       select id, points + ln(1 + ${followersOf('found.id')}) as score, '{}'::text[] as through from (
         select id, sum(points) as points from (
-          select author_id as id, max(marks) as points from newest group by 1
+          select author_id as id, max(marks) as points from newest
+          where marks > 0 or (select post_id from ${live}.post_patterns where post_id = newest.post_id) is null group by 1
           union all select parent_author_id, 2 * count(distinct author_id) from newest where parent_author_id <> author_id group by 1
-        ) counted group by id order by points desc, id limit ${candidatesMax}) found
-    ) scored where score > 0`,
+        ) counted group by id order by points desc, id limit ${candidatesMax}) found`,
 };
 
 const hasTold = (actor: string, recipient: string, kinds: string) =>

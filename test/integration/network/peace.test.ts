@@ -184,7 +184,7 @@ describe('rates', () => {
     expect(answers.filter(({ errors }) => errors.length === 0)).toHaveLength(29);
     const elsewhere = async () => (await spammer.attempt('createPost', 'text: "buy"', system.urls[1])).errors[0];
     expect((await eventually(elsewhere, 'the other gateway refuses', 10_000, 50)).message).toMatch(
-      /^A new account may post or repost 30 times/,
+      /^Your account may post or repost 30 times/,
     );
     expect((await spammer.read('viewer { postCount }')).postCount).toBeLessThan(35);
     expect(await spammer.does('createPost', 'text: "buy" commandId: "first"')).toBe(first);

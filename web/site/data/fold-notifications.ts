@@ -1,23 +1,27 @@
 import type { Notification, Person } from './types.ts';
 
-/** Several people did the same with the same post, or followed. */
-export interface News {
-  readonly key: string;
-  readonly kind: Notification['kind'];
-  readonly at: string;
-  readonly postId: string | null;
-  readonly actors: readonly Person[];
+/** A line: the newest of several who did the same with the same post, or followed. */
+export interface News extends Notification {
+  readonly actors: Person[];
 }
 
-/** Folds neighbours alone, so that nothing moves. What people wrote stays apart. */
-export function foldNotifications(notifications: readonly Notification[]): News[] {
-  const news: (News & { actors: Person[] })[] = [];
-  for (const { id, kind, createdAt, actor, post } of notifications) {
-    const last = news.at(-1);
-    const isWritten = kind === 'REPLY' || kind === 'MENTION';
-    if (last && !isWritten && last.kind === kind && last.postId === (post?.id ?? null)) {
-      if (!last.actors.some(({ handle }) => handle === actor.handle)) last.actors.push(actor);
-    } else news.push({ key: id, kind, at: createdAt, postId: post?.id ?? null, actors: [actor] });
-  }
-  return news;
+/** Likes of one post make one line, whatever stands between them; so do reposts. Follows fold with their neighbours. What people wrote stays apart. */
+export function foldNotifications(pages: readonly (readonly Notification[])[]): News[][] {
+  const groups = new Map<string, News>();
+  const seen = new Set<string>();
+  return pages.map((page) => {
+    const lines: News[] = [];
+    for (const each of page) {
+      // Pushed, and read too.
+      if (seen.has(each.id)) continue;
+      seen.add(each.id);
+      const last = lines.at(-1);
+      const goesOn = each.kind === 'FOLLOW' && last?.kind === 'FOLLOW' && last.isNew === each.isNew;
+      let line = each.group ? groups.get(each.group) : goesOn ? last : undefined;
+      if (!line) lines.push((line = { ...each, actors: [] }));
+      if (each.group) groups.set(each.group, line);
+      line.actors.push(each.actor);
+    }
+    return lines;
+  });
 }

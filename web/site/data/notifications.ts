@@ -1,10 +1,8 @@
-import { batch, effect } from '@preact/signals';
+import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import { ask } from '../../base/api.ts';
 import { subscribe } from '../../base/live.ts';
 import { mutations, queries, subscriptions } from './documents.ts';
 import { send } from './mutate.ts';
-import { createPaged } from './paged.ts';
-import type { Paged } from './paged.ts';
 import { keepPerson } from './people.ts';
 import { keepPost, takeAnswer } from './posts.ts';
 import type { Notification } from './types.ts';
@@ -15,90 +13,77 @@ export interface NotificationEdge {
   readonly node: Notification;
 }
 
-let list: Paged<NotificationEdge> | undefined;
+/** What the viewer was pushed on this page, the oldest first. */
+export const arrived = signal<readonly NotificationEdge[]>([]);
 
-/** The viewer's, newest first. */
-export function notifications(): Paged<NotificationEdge> {
-  list ??= createPaged<NotificationEdge>(queries.notifications, {}, keep);
-  return list;
+/** How often more was missed than the server pushes again: then lists are read anew. */
+export const gaps = signal(0);
+
+/** Did somebody write something? */
+export function isWritten({ kind }: Pick<Notification, 'kind'>): boolean {
+  return kind !== 'FOLLOW' && kind !== 'LIKE' && kind !== 'REPOST';
 }
 
-function keep(edge: NotificationEdge): NotificationEdge {
+export function keepNotification(edge: NotificationEdge): NotificationEdge {
   keepPerson(edge.node.actor);
   if (edge.node.post) keepPost(edge.node.post);
   return edge;
 }
 
-let handle: string | undefined;
-let following = { stop: () => {}, renew: () => {} };
+const handle = computed(() => viewer.value?.handle);
 
 // As long as somebody is signed in, the badge counts by itself.
 effect(() => {
-  const now = viewer.value?.handle;
-  if (now === handle) return;
-  handle = now;
-  following.stop();
-  list = undefined;
-  if (now !== undefined) following = follow(notifications());
+  arrived.value = [];
+  return handle.value === undefined ? undefined : untracked(follow);
 });
 
 // Nobody is told of a like that was taken back: as long as the badge counts something, it is counted again.
 const recountMs = 30_000;
 setInterval(() => unread.peek() > 0 && document.visibilityState === 'visible' && void recount(), recountMs);
 
-async function recount(): Promise<void> {
+export async function recount(): Promise<void> {
   const counted = unread.peek();
   const { unreadNotifications } = await ask<{ unreadNotifications: number }>(queries.unread).catch(() => ({ unreadNotifications: counted }));
   // Meanwhile there may be a new one, or all were read.
   if (unread.peek() === counted) unread.value = unreadNotifications;
 }
 
-/** Reads the list again, without what was taken back. */
-export function renewNotifications(): void {
-  if (notifications().state.peek() !== 'loading') following.renew();
-}
-
-function follow({ pages, begin, more, startAgain }: Paged<NotificationEdge>): typeof following {
+/** Returns what ends it. */
+function follow(): () => void {
   let isOver = false;
   let unsubscribe = () => {};
-  let place: { readonly after: string } | undefined;
-  const run = () => {
-    if (isOver) return;
+  async function run(): Promise<void> {
     unsubscribe();
+    // A connection that comes late, or again, goes on from here.
+    const now = await ask<{ page: { pageInfo: { position: string } } }>(queries.notificationsBegin).catch(() => undefined);
+    if (isOver) return;
+    let place: Record<string, unknown> = { since: now?.page.pageInfo.position };
     unsubscribe = subscribe<{ edge: NotificationEdge }>({
       query: subscriptions.notifications,
-      variables: () => place ?? { since: begin() },
-      onNext: ({ edge }) =>
+      variables: () => place,
+      onNext: ({ edge: { cursor, node } }) =>
         batch(() => {
-          place = { after: edge.cursor };
-          const [first = [], ...older] = pages.peek();
+          place = { after: cursor };
           unread.value += 1;
-          pages.value = [[keep(edge), ...first], ...older];
-          if (edge.node.kind === 'REPLY' && edge.node.post?.inReplyTo) takeAnswer(edge.node.post);
+          arrived.value = [...arrived.peek(), keepNotification({ cursor, node: { ...node, isNew: true } })];
+          if (isWritten(node) && node.post?.inReplyTo) takeAnswer(node.post);
         }),
       onRefused: ({ code }) => {
-        if (code.startsWith('CURSOR')) renew();
+        if (code.startsWith('CURSOR')) void run().then(recount).then(() => (gaps.value += 1));
       },
     });
-  };
-  const renew = () => {
+  }
+  void run();
+  return () => {
+    isOver = true;
     unsubscribe();
-    place = undefined;
-    void startAgain().then(run);
-  };
-  void more().then(run);
-  return {
-    renew,
-    stop() {
-      isOver = true;
-      unsubscribe();
-    },
   };
 }
 
-/** All up to this cursor were seen. */
-export function markRead(upTo: string | undefined): void {
-  if (upTo === undefined || unread.peek() === 0) return;
+/** This one and all older ones were seen. */
+export function markRead(newest: NotificationEdge | undefined): void {
+  if (newest === undefined) return;
   unread.value = 0;
-  void send(mutations.markNotificationsRead, { upTo }).catch(() => undefined);
+  if (newest.node.isNew) void send(mutations.markNotificationsRead, { upTo: newest.cursor }).then(recount, () => undefined);
 }

@@ -1,23 +1,32 @@
-import { computed } from '@preact/signals';
-import { useEffect, useMemo } from 'preact/hooks';
+import { signal } from '@preact/signals';
+import { useEffect, useState } from 'preact/hooks';
 import { to } from '../../base/address.ts';
+import { ask } from '../../base/api.ts';
+import type { ApiError } from '../../base/api.ts';
 import { rich, t } from '../../base/texts.ts';
+import { Dialog } from '../../parts/dialog.tsx';
+import { Flying } from '../../parts/flying.tsx';
 import { Icon } from '../../parts/icon.tsx';
 import { Time } from '../../parts/time.tsx';
-import { foldNotifications } from '../data/fold-notifications.ts';
+import { say } from '../../parts/toast.tsx';
 import type { News } from '../data/fold-notifications.ts';
-import { keep } from '../data/kept.ts';
-import { markRead, notifications, renewNotifications } from '../data/notifications.ts';
+import { createNews, fullLine } from '../data/news.ts';
+import type { Tab } from '../data/news.ts';
+import { gaps, isWritten, markRead } from '../data/notifications.ts';
 import { isHidden } from '../data/people.ts';
 import { pathOfPost, postOf } from '../data/posts.ts';
 import { Face } from '../pictures/face.tsx';
 import { Head } from '../head.tsx';
 import { Names } from '../lists/names.tsx';
 import { PagedList } from '../lists/paged-list.tsx';
+import { useKept } from '../lists/use-kept.ts';
+import { change, changedAt, choices, loadChoices } from '../peace/choices.ts';
+import { openingQuery } from '../peace/documents.ts';
+import { Peace } from '../peace/peace.tsx';
 import { gistOf } from '../post/post-text.tsx';
 import { PostRow } from '../post/post.tsx';
 import { Excerpt } from '../post/rich-text.tsx';
-import { leadsTo, place } from '../router.ts';
+import { leadsTo } from '../router.ts';
 import { Empty } from './empty.tsx';
 import './notifications.css';
 
@@ -27,34 +36,109 @@ const did = {
   REPOST: { icon: 'repost', text: '{names} reposted your post::{count}' },
 } as const;
 
+const tabs = { ALL: t('All::notifications'), MENTIONS: t('Mentions'), STRANGERS: t('Strangers') };
+
+const whatComes = {
+  ALL: t('Who follows you, answers or likes what you write stands here.'),
+  MENTIONS: t('What people write to you stands here.'),
+  STRANGERS: t('What comes from people you do not follow waits silently in a tab of its own. They are not told.'),
+};
+
+/** From so many strangers with something new to say, the page offers to keep them apart. */
+const crowd = 3;
+
+/** Going back finds it as it was left. New is what was unread when it began. */
+function beginVisit() {
+  const since = signal<string | null | undefined>(undefined);
+  void Promise.all([ask<{ since: string }>(openingQuery), loadChoices()]).then(
+    ([opening]) => (since.value = opening.since),
+    // The list says what is wrong, and tries again.
+    () => (since.value = null),
+  );
+  return { since, chosen: signal<Tab>('ALL') };
+}
+
 export function Notifications() {
-  const list = notifications();
-  const pages = useMemo(() => computed(() => list.pages.value.map((page) => foldNotifications(page.map(({ node }) => node)))), [list]);
-  const newest = list.pages.value.find((page) => page.length > 0)?.[0]?.cursor;
-  useEffect(() => markRead(newest), [newest]);
-  // Going back finds the list as it was left.
-  const visit = place.value.key;
-  useEffect(() => keep(`notifications ${visit}`, renewNotifications), [visit]);
+  const { since, chosen } = useKept('notifications', beginVisit);
+  const [isChoosing, setChoosing] = useState(false);
+  const offered: Tab[] = choices.value?.privacy.strangersApart ? ['ALL', 'MENTIONS', 'STRANGERS'] : ['ALL', 'MENTIONS'];
+  const tab = offered.includes(chosen.value) ? chosen.value : 'ALL';
   return (
     <>
-      <Head title={t('Notifications')} />
-      <PagedList
-        label={t('Notifications')}
-        list={{ ...list, pages }}
-        keyOf={({ key }) => key}
-        show={(news) => <NewsRow key={news.key} news={news} />}
-        empty={<Empty title={t('Nothing yet')} text={t('Who follows you, answers or likes what you write stands here.')} />}
-      />
+      <Head title={t('Notifications')}>
+        <button class="button small news-peace" type="button" onClick={() => setChoosing(true)}>
+          <Icon name="mute" />
+          {t('Too much?')}
+        </button>
+      </Head>
+      <div class="tabs" role="group" aria-label={t('Notifications')}>
+        {offered.map((name) => (
+          <button key={name} type="button" aria-pressed={tab === name} onClick={() => (chosen.value = name)}>
+            {tabs[name]}
+          </button>
+        ))}
+      </div>
+      {since.value === undefined ? (
+        <div class="list-end">
+          <Flying />
+        </div>
+      ) : (
+        <Lines key={tab} tab={tab} since={since.value} />
+      )}
+      {isChoosing && (
+        <Dialog title={t('Peace and quiet')} onClose={() => setChoosing(false)}>
+          <Peace />
+        </Dialog>
+      )}
     </>
   );
 }
 
+function Lines({ tab, since }: { readonly tab: Tab; readonly since: string | null }) {
+  const list = useKept(`news ${tab} ${changedAt.value} ${gaps.value}`, () => createNews(tab, since));
+  const newest = list.newest.value;
+  // There is one mark for all, and the other tabs leave some out.
+  useEffect(() => (tab === 'ALL' ? markRead(newest) : undefined), [newest]);
+  const show = (news: News) => (
+    <div key={news.id} class={news.isNew && tab !== 'STRANGERS' ? 'news-line new' : 'news-line'}>
+      {news.isNew && tab !== 'STRANGERS' && <span class="unseen">{t('New::notification')}</span>}
+      {isWritten(news) ? news.post && <PostRow id={news.post.id} /> : <NewsRow news={news} />}
+    </div>
+  );
+  return (
+    <>
+      {choices.value?.privacy.strangersApart === false && <Offer lines={list.pages.value[0] ?? []} />}
+      <PagedList label={t('Notifications')} list={list} keyOf={({ id }) => `${tab} ${id}`} show={show} empty={<Empty title={t('Nothing yet')} text={whatComes[tab]} />} />
+    </>
+  );
+}
+
+/** Who is set upon should not have to search the settings. */
+function Offer({ lines }: { readonly lines: readonly News[] }) {
+  const strangers = new Set(lines.flatMap((news) => (news.isNew && isWritten(news) && !news.actor.viewerFollows ? news.actor.id : [])));
+  if (strangers.size < crowd) return null;
+  const keepApart = async () => {
+    await change('privacy', { strangersApart: true });
+    document.querySelector<HTMLElement>('.news-peace')?.focus();
+    say(whatComes.STRANGERS);
+  };
+  return (
+    <div class="news-offer">
+      <p>{t('Several people whom you do not follow are writing to you. You do not have to read it.')}</p>
+      <button class="button main" type="button" onClick={() => void keepApart().catch(({ message }: ApiError) => say(message))}>
+        {t('Keep strangers apart')}
+      </button>
+    </div>
+  );
+}
+
 function NewsRow({ news }: { readonly news: News }) {
-  const { kind, at, postId } = news;
+  const kind = news.kind as keyof typeof did;
   const actors = news.actors.filter(({ handle }) => !isHidden(handle));
-  const post = postId === null ? null : postOf(postId).value;
-  if (kind === 'REPLY' || kind === 'MENTION') return postId === null ? null : <PostRow id={postId} />;
+  const post = news.post && postOf(news.post.id).value;
   if (actors.length === 0) return null;
+  const all = post && news.actors.length >= fullLine ? post[kind === 'LIKE' ? 'likeCount' : 'repostCount'] : 0;
+  const count = Math.max(actors.length, all);
   const { icon, text } = did[kind];
   const path = post ? pathOfPost(post) : `/@${actors[0]!.handle}`;
   return (
@@ -67,17 +151,17 @@ function NewsRow({ news }: { readonly news: News }) {
               <Face handle={handle} size="s" />
             </a>
           ))}
-          <Time at={at} />
+          <Time at={news.createdAt} />
         </p>
         <p>
           <a href={to(path)}>
             {rich(text, {
               names: (
                 <b>
-                  <Names of={actors} />
+                  {count > 2 ? rich('{name} and {count} others', { name: <bdi>{actors[0]!.name}</bdi>, count: count - 1 }) : <Names of={actors} />}
                 </b>
               ),
-              count: actors.length,
+              count,
             })}
           </a>
         </p>

@@ -1,0 +1,90 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { ApiError } from '../../base/api.ts';
+import { t } from '../../base/texts.ts';
+import { Flying } from '../../parts/flying.tsx';
+import { Form } from '../../parts/form.tsx';
+import { Icon } from '../../parts/icon.tsx';
+import { say } from '../../parts/toast.tsx';
+import { change, choices, loadChoices } from './choices.ts';
+import type { Choices } from './choices.ts';
+import { HowLong, secondsOf } from './how-long.tsx';
+import { mutedUntil } from './until.ts';
+import './peace.css';
+
+export function PeaceSection() {
+  return (
+    <section>
+      <h2>{t('Peace and quiet')}</h2>
+      <Peace />
+    </section>
+  );
+}
+
+/** What one can do to be left in peace: in the settings, and right above the notifications. */
+export function Peace() {
+  const [problem, setProblem] = useState('');
+  useEffect(() => void loadChoices().catch(({ message }: ApiError) => setProblem(message)), []);
+  if (!choices.value) return problem === '' ? <Flying /> : <p role="alert">{problem}</p>;
+  return (
+    <div class="peace">
+      <Choice name="strangersApart" label={t('Keep strangers apart')} hint={t('What comes from people you do not follow waits silently in a tab of its own. They are not told.')} />
+      <Choice name="notSuggested" label={t('Do not suggest me to others')} />
+      <MutedWords words={choices.value.mutedWords} />
+    </div>
+  );
+}
+
+const complain = ({ message }: ApiError) => say(message);
+
+function Choice({ name, label, hint }: { readonly name: keyof Choices['privacy']; readonly label: string; readonly hint?: string }) {
+  const [wished, setWished] = useState<boolean>();
+  const choose = async (isOn: boolean) => {
+    setWished(isOn);
+    await change('privacy', { [name]: isOn }).catch(complain);
+    setWished(undefined);
+  };
+  return (
+    <label class="check">
+      <input type="checkbox" checked={wished ?? choices.value?.privacy[name]} onChange={(event) => void choose(event.currentTarget.checked)} />
+      <span>
+        {label}
+        {hint && <small>{hint}</small>}
+      </span>
+    </label>
+  );
+}
+
+function MutedWords({ words }: { readonly words: Choices['mutedWords'] }) {
+  const heading = useRef<HTMLHeadingElement>(null);
+  const unmute = (word: string) => change('unmuteWord', { word }).then(() => heading.current?.focus({ preventScroll: true }), complain);
+  return (
+    <>
+      <h3 ref={heading} tabIndex={-1}>
+        {t('Muted words')}
+      </h3>
+      <small>{t('Posts with them leave your timelines, notifications and searches. Whole words count; capitals do not matter.')}</small>
+      <Form submit={t('Mute')} kind="" onSubmit={(entered) => change('muteWord', { word: entered['word'], seconds: secondsOf(entered) })}>
+        <div class="peace-word">
+          <label class="field">
+            <span>{t('Word or phrase')}</span>
+            <input class="input" name="word" dir="auto" autocomplete="off" autocapitalize="none" required />
+          </label>
+          <HowLong />
+        </div>
+      </Form>
+      <ul aria-live="polite">
+        {words.map(({ word, until }) => (
+          <li key={word}>
+            <span>
+              <bdi translate={false}>{word}</bdi>
+              <small>{until === null ? t('For good') : mutedUntil(until)}</small>
+            </span>
+            <button class="round-button" type="button" aria-label={t('{action} {name}', { action: t('Unmute'), name: word })} onClick={() => void unmute(word)}>
+              <Icon name="close" />
+            </button>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
