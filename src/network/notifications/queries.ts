@@ -56,7 +56,13 @@ const isWritten = `kind not in ('FOLLOW', 'LIKE', 'REPOST')`;
  * What others did that concerns the recipient, and where the recipient is mentioned. `recipient`: SQL of a user's id. `hides`: SQL of a boolean, for SQL of
  * another user's.
  */
-const events = (list: NotificationList, recipient: UserSql, hides: (other: UserSql) => string, condition: string, exceptGroups?: string): string => `
+const events = (
+  list: NotificationList,
+  recipient: UserSql,
+  hides: (other: UserSql) => string,
+  condition: string,
+  exceptGroups?: string,
+): string => `
   select * from (
     (select place, kind, actor, case kind when 'FOLLOW' then null else about end as post_id, notified_at from ${live}.notifications
       where recipient = ${recipient} and not undone and not ${hides('notifications.actor')}

@@ -28,7 +28,8 @@ export function startReports({ transport, space, clock, random, logger }: Report
   let cancel: (() => void) | undefined;
 
   const hearing = transport.subscribe(subject, ({ type, format, body }) => {
-    if (type !== kind.type || format !== kind.format || !isRecord(body) || body['sender'] === sender || !Array.isArray(body['counts'])) return;
+    if (type !== kind.type || format !== kind.format || !isRecord(body) || body['sender'] === sender || !Array.isArray(body['counts']))
+      return;
     for (const [key, amount] of body['counts'].filter(isCounted)) tally.add(key, amount);
   });
   hearing.catch((error: unknown) => logger.warn({ err: error }, 'no reports of other gateways come: this one counts rates by itself'));

@@ -1,5 +1,4 @@
 import { pageRange } from '../../gateway/connections.ts';
-import { viewerOf } from '../../gateway/context.ts';
 import { waitForAtLeast } from '../context.ts';
 import type { AtLeast, Context } from '../context.ts';
 import { findSuggestions } from './queries.ts';
@@ -9,10 +8,9 @@ export const suggestions = {
   Query: {
     async suggestions(_: unknown, args: { first: number | null } & AtLeast, context: Context) {
       const { database, logId, clock, suggested = [] } = context.services;
-      const viewerId = viewerOf(context);
       const { count } = pageRange(args, 'suggestions', logId);
       await waitForAtLeast(context, ['network'], args.atLeast);
-      return findSuggestions(database, viewerId, { count, chosen: suggested, now: clock.now() });
+      return findSuggestions(database, context.viewerId, { count, chosen: suggested, now: clock.now() });
     },
   },
 

@@ -8,7 +8,7 @@ import { hasChosen } from '../privacy/table.ts';
 import { userColumns, userRow } from '../rows.ts';
 import type { UserColumns, UserRow } from '../rows.ts';
 
-// Each source looks at a bounded number of rows, however large the network is. In all SQL `$1` is the viewer.
+// Each source looks at a bounded number of rows, however large the network is. In all SQL `$1` is the viewer, or null.
 
 export interface Suggestion {
   readonly user: UserRow;
@@ -79,7 +79,7 @@ const never = [
 /** `chosen`: by the operators. `now`: milliseconds since the epoch. */
 export async function findSuggestions(
   session: Session,
-  viewer: UserId,
+  viewer: UserId | null,
   { count, chosen, now }: { readonly count: number; readonly chosen: readonly Handle[]; readonly now: number },
 ): Promise<Suggestion[]> {
   const found = new Map<UserId, Suggestion>();

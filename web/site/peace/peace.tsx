@@ -27,7 +27,11 @@ export function Peace() {
   if (!choices.value) return problem === '' ? <Flying /> : <p role="alert">{problem}</p>;
   return (
     <div class="peace">
-      <Choice name="strangersApart" label={t('Keep strangers apart')} hint={t('What comes from people you do not follow waits silently in a tab of its own. They are not told.')} />
+      <Choice
+        name="strangersApart"
+        label={t('Keep strangers apart')}
+        hint={t('What comes from people you do not follow waits silently in a tab of its own. They are not told.')}
+      />
       <Choice name="notSuggested" label={t('Do not suggest me to others')} />
       <MutedWords words={choices.value.mutedWords} />
     </div>
@@ -45,7 +49,11 @@ function Choice({ name, label, hint }: { readonly name: keyof Choices['privacy']
   };
   return (
     <label class="check">
-      <input type="checkbox" checked={wished ?? choices.value?.privacy[name]} onChange={(event) => void choose(event.currentTarget.checked)} />
+      <input
+        type="checkbox"
+        checked={wished ?? choices.value?.privacy[name]}
+        onChange={(event) => void choose(event.currentTarget.checked)}
+      />
       <span>
         {label}
         {hint && <small>{hint}</small>}
@@ -79,7 +87,12 @@ function MutedWords({ words }: { readonly words: Choices['mutedWords'] }) {
               <bdi translate={false}>{word}</bdi>
               <small>{until === null ? t('For good') : mutedUntil(until)}</small>
             </span>
-            <button class="round-button" type="button" aria-label={t('{action} {name}', { action: t('Unmute'), name: word })} onClick={() => void unmute(word)}>
+            <button
+              class="round-button"
+              type="button"
+              aria-label={t('{action} {name}', { action: t('Unmute'), name: word })}
+              onClick={() => void unmute(word)}
+            >
               <Icon name="close" />
             </button>
           </li>

@@ -44,7 +44,6 @@ export function useSuggestions(): readonly Suggestion[] {
     if (!asked || asked.of !== me) suggested.value = [];
     else if (asked.place === key || (Date.now() - asked.at < freshMs && !hasFollowedNearby.peek())) return;
     const asking = (asked = { of: me, at: Date.now(), place: key });
-    if (me === undefined) return;
     void ask<{ suggestions: Suggestion[] }>(suggestionsQuery).then(
       ({ suggestions }) => {
         if (asked !== asking) return;

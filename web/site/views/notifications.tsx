@@ -108,7 +108,13 @@ function Lines({ tab, since }: { readonly tab: Tab; readonly since: string | nul
   return (
     <>
       {choices.value?.privacy.strangersApart === false && <Offer lines={list.pages.value[0] ?? []} />}
-      <PagedList label={t('Notifications')} list={list} keyOf={({ id }) => `${tab} ${id}`} show={show} empty={<Empty title={t('Nothing yet')} text={whatComes[tab]} />} />
+      <PagedList
+        label={t('Notifications')}
+        list={list}
+        keyOf={({ id }) => `${tab} ${id}`}
+        show={show}
+        empty={<Empty title={t('Nothing yet')} text={whatComes[tab]} />}
+      />
     </>
   );
 }
@@ -158,7 +164,11 @@ function NewsRow({ news }: { readonly news: News }) {
             {rich(text, {
               names: (
                 <b>
-                  {count > 2 ? rich('{name} and {count} others', { name: <bdi>{actors[0]!.name}</bdi>, count: count - 1 }) : <Names of={actors} />}
+                  {count > 2 ? (
+                    rich('{name} and {count} others', { name: <bdi>{actors[0]!.name}</bdi>, count: count - 1 })
+                  ) : (
+                    <Names of={actors} />
+                  )}
                 </b>
               ),
               count,

@@ -1,0 +1,118 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { findBrowser } from '../support/browser.ts';
+import { gql, register } from '../support/graphql-client.ts';
+import { startWholeSystem } from '../support/whole-system.ts';
+import type { WholeSystem } from '../support/whole-system.ts';
+import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import type { Window, Windows } from '../support/windows.ts';
+
+describe.skipIf((await findBrowser()) === undefined)('being left in peace, in a browser (skipped without Chromium)', () => {
+  let system: WholeSystem;
+  let windows: Windows;
+  let url: string;
+  let crowd: string[];
+
+  const join = async (handle: string) => (await register(url, handle)).token;
+  const act = (token: string, name: string, input: string) => gql(url, `mutation { ${name}(input: { ${input} }) { position } }`, {}, token);
+  const post = async (token: string, text: string, more = ''): Promise<{ id: string; url: string }> =>
+    (await gql(url, `mutation { createPost(input: { text: "${text}" ${more} }) { post { id url } } }`, {}, token)).createPost.post;
+  const press = (window: Window, name: string) => window.getByRole('button', { name, exact: true }).press('Enter');
+
+  async function open(token: string, width: number): Promise<Window> {
+    await system.caughtUp();
+    const window = await windows.open({ viewport: { width, height: 800 } });
+    await window.addInitScript(`localStorage['starling:/:token'] ??= '"${token}"'`);
+    await window.goto(url);
+    return window;
+  }
+
+  beforeAll(async () => {
+    [system, windows] = await Promise.all([startWholeSystem({ livedIn: true }), openWindows()]);
+    [url] = system.urls;
+    crowd = await Promise.all(Array.from({ length: 22 }, (_, number) => join(`crow${number}`)));
+  });
+  afterAll(async () => {
+    await windows?.close();
+    await system?.stop();
+  });
+
+  test('insulted by ten accounts, one has a quiet page after two presses', async () => {
+    const [wren, robin] = await Promise.all([join('wren'), join('robin')]);
+    await act(wren, 'follow', 'handle: "robin"');
+    const song = await post(wren, 'My first song');
+    const insult = () =>
+      Promise.all(crowd.slice(0, 10).map((token, at) => post(token, '@wren you dodo', at % 2 ? `inReplyTo: "${song.id}"` : '')));
+    await insult();
+    const window = await open(wren, 390);
+    await window.getByRole('link', { name: 'Notifications 10 unread' }).click();
+    await window.getByText('you dodo').nth(9).waitFor();
+    expect(await objectionsOfAxe(window)).toEqual([]);
+    await press(window, 'Keep strangers apart');
+    await window.getByText('Nothing yet').waitFor();
+
+    await insult();
+    await post(robin, '@wren I love it');
+    await window.getByText('I love it').waitFor();
+    expect(await window.getByText('dodo').count()).toBe(0);
+    await press(window, 'Strangers');
+    await window.getByText('you dodo').nth(19).waitFor();
+
+    await press(window, 'Too much?');
+    await window.getByLabel('Word or phrase').fill('/do+do/');
+    await press(window, 'Mute');
+    await window.getByText('Regular expressions and wildcards do not work here.').waitFor();
+    await window.getByLabel('Word or phrase').fill('DODO');
+    await window.getByLabel('Duration').selectOption({ label: '1 week' });
+    await press(window, 'Mute');
+    await window.getByText('Muted until').waitFor();
+    expect(await objectionsOfAxe(window)).toEqual([]);
+    await window.keyboard.press('Escape');
+    await window.getByText('Nothing yet').waitFor();
+
+    await window.goto(song.url);
+    await window.getByText('Has a word that you have muted').nth(9).waitFor();
+    expect(await window.content()).not.toContain('you dodo');
+    await window.getByRole('button', { name: 'Show', exact: true }).first().click();
+    await window.getByText('you dodo').waitFor();
+    expect(window.complaints).toEqual([]);
+  });
+
+  test('likes in one line, new ones marked, mentions alone, whom to follow, and a mute for a day', async () => {
+    const [lark, finch] = await Promise.all([join('lark'), join('finch'), join('swift')]);
+    await act(lark, 'follow', 'handle: "finch"');
+    await act(finch, 'follow', 'handle: "swift"');
+    await act(finch, 'follow', 'handle: "lark"');
+    const { id } = await post(lark, 'Dawn');
+    for (const [at, token] of crowd.entries()) {
+      await act(token, 'like', `id: "${id}"`);
+      if (at === 15) await post(finch, '@lark good morning');
+    }
+    const window = await open(lark, 1280);
+    const [lines, marked] = [window.getByRole('feed').getByRole('article'), window.locator('.news-line.new')];
+    await window.getByRole('complementary').getByRole('article').filter({ hasText: '@swift' }).getByText('Followed by finch').waitFor();
+    const markedRead = window.waitForResponse((response) => response.request().postData()?.includes('markNotificationsRead') === true);
+    await window.getByRole('link', { name: 'Notifications 24 unread' }).click();
+    await markedRead;
+    await window.getByText('finch followed you').waitFor();
+    await window.getByText('crow21 and 21 others liked your post').waitFor();
+    expect([await lines.count(), await marked.count()]).toEqual([3, 3]);
+    await press(window, 'Mentions');
+    await marked.getByText('good morning').waitFor();
+    expect(await lines.count()).toBe(1);
+
+    await window.reload();
+    await window.getByText('finch followed you').waitFor();
+    await post(finch, '@lark and good night');
+    await marked.getByText('good night').waitFor();
+    expect(await marked.count()).toBe(1);
+
+    await marked.getByRole('button', { name: 'More' }).click();
+    await window.getByRole('menuitem', { name: 'Mute for a time' }).click();
+    await press(window, 'Mute');
+    await window.getByText('good night').waitFor({ state: 'detached' });
+    await window.getByRole('link', { name: 'Settings' }).click();
+    await window.getByText('Muted', { exact: true }).click();
+    await window.getByText('Muted until').waitFor();
+    expect(window.complaints).toEqual([]);
+  });
+});
