@@ -1,29 +1,38 @@
-import { closeRegistration, openRegistration } from '../../gateway/sessions/operator-locks.ts';
+import { setWay, ways } from '../../network/joining/ways.ts';
 import { existingSystem, systemSettings } from '../command.ts';
 import type { CommandContext } from '../command.ts';
-import { aSwitch, job, readSideOf } from '../control/job.ts';
+import { aSwitch, job, oneOf, optional, readSideOf } from '../control/job.ts';
 import { UsageError } from '../terminal/arguments.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 
 export const spec: CommandSpec = {
   name: 'registration',
-  summary: 'Open or close registration, for all gateways. While it is closed, nobody can open a new account.',
-  positionals: [{ name: 'STATE', says: 'open or close' }],
+  summary: 'Say who may open an account, for all gateways: everybody, the invited, also those whom moderators approve, or nobody.',
+  positionals: [{ name: 'STATE', says: 'open, invited, approval or close' }],
   ...systemSettings,
   notes: [
     'People who have an account can still log in. It is kept in PostgreSQL and in backups: with a new database, registration is open.',
   ],
 };
 
+/** A running Starling of an older version knows only the argument `open`. */
+const states = new Map([
+  ['open', { wish: { open: true }, says: 'Registration is open.' }],
+  ['invited', { wish: { way: 'INVITED' }, says: 'Registration needs an invitation: "starling invitation create" makes one.' }],
+  ['approval', { wish: { way: 'APPROVAL' }, says: 'Registration needs approval: moderators give it on the site, at /settings/joining.' }],
+  ['close', { wish: { open: false }, says: 'Registration is closed.' }],
+]);
+
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
-  const [state] = given.positionals;
-  if (state !== 'open' && state !== 'close') throw new UsageError(`registration can be told to open or to close, not "${state}"`);
-  await context.doJob(registrationJob, { open: state === 'open' }, await existingSystem(given));
-  context.terminal.print(state === 'open' ? 'Registration is open.' : 'Registration is closed.');
+  const [typed = ''] = given.positionals;
+  const state = states.get(typed === 'closed' ? 'close' : typed);
+  if (state === undefined) throw new UsageError(`registration takes open, invited, approval or close, not "${typed}"`);
+  await context.doJob(registrationJob, state.wish, await existingSystem(given));
+  context.terminal.print(state.says);
   return 0;
 }
 
-export const registrationJob = job('registration', { open: aSwitch }, async (node, { open }) => {
-  await (open ? openRegistration : closeRegistration)(readSideOf(node).database);
+export const registrationJob = job('registration', { open: aSwitch, way: optional(oneOf(ways)) }, async (node, { open, way }) => {
+  await setWay(readSideOf(node).database, way ?? (open ? 'OPEN' : 'CLOSED'));
   return {};
 });

@@ -11,6 +11,7 @@ import { listApplications, markApproved, markRefused, removeApplication } from '
 import { createInvitation, endInvitation, isInvited, linkOf, listInvitations } from './invitations.ts';
 import type { Invitation, WantedInvitation } from './invitations.ts';
 import { openAccount } from './join.ts';
+import { tellOfApproval } from './mails.ts';
 import { register } from './register.ts';
 import { readWay, setWay } from './ways.ts';
 import type { Way } from './ways.ts';
@@ -67,8 +68,10 @@ export const joining = {
       const joined = services.operators.reserve(userId)
         ? { refusal: refused('handle-taken') }
         : await openAccount(context, userId, application.command, id);
-      await removeApplication(services, id);
-      return 'refusal' in joined ? joined.refusal : done;
+      const isFirst = await removeApplication(services, id);
+      if ('refusal' in joined) return joined.refusal;
+      if (isFirst) await tellOfApproval(services, userId, application);
+      return done;
     },
 
     async refuseApplication(_: unknown, { id }: { id: string }, context: Context): Promise<Payload> {

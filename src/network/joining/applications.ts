@@ -3,7 +3,7 @@ import { newEventId } from '../../events/ids.ts';
 import type { Handle } from '../../events/ids.ts';
 import type { GatewayServices } from '../../gateway/context.ts';
 import { limits } from '../../limits.ts';
-import type { Language } from '../../texts/text.ts';
+import type { Recipient } from '../mail/recipient.ts';
 
 // A handle is never given again, so spam would burn good names. An application is therefore a row that holds its handle for a while, and no event.
 //
@@ -14,14 +14,9 @@ export interface Applicant {
   readonly handle: Handle;
   readonly name: string;
   readonly reason: string;
-  readonly mailbox: Mailbox | null;
+  /** It is not confirmed. */
+  readonly mailbox: Recipient | null;
   readonly command: RegisterUser;
-}
-
-/** It is not confirmed. */
-export interface Mailbox {
-  readonly address: string;
-  readonly language: Language;
 }
 
 /** Times are milliseconds since the epoch. */

@@ -13,8 +13,9 @@ import { live } from '../live-schema.ts';
 import { payloadOf, refused } from '../payloads.ts';
 import type { Payload } from '../payloads.ts';
 import { apply, findApplication, removeApplication } from './applications.ts';
-import type { Application, Mailbox } from './applications.ts';
+import type { Applicant, Application } from './applications.ts';
 import { isInvited, takePlace } from './invitations.ts';
+import { tellOfApplication } from './mails.ts';
 import { readWay } from './ways.ts';
 
 export interface Newcomer {
@@ -22,7 +23,7 @@ export interface Newcomer {
   readonly name: string;
   readonly invitation?: string | null | undefined;
   readonly reason?: string | null | undefined;
-  readonly mailbox?: Mailbox | null;
+  readonly mailbox?: Applicant['mailbox'];
   readonly commandId?: string | null | undefined;
   /** Not called for whom the door is shut, since hashing a password is dear. */
   command(): Promise<RegisterUser>;
@@ -68,8 +69,7 @@ export async function join(context: Context, newcomer: Newcomer): Promise<Joined
   const command = await newcomer.command();
   const isHeld = application !== undefined && application.state !== 'refused';
   if (isHeld && !((await newcomer.hasSent?.(application)) ?? isDeepStrictEqual(application.command, command))) return handleTaken();
-  if (mustApply)
-    return isHeld || (await apply(services, { handle, name, reason, mailbox, command })) ? no('application-pending') : handleTaken();
+  if (mustApply) return isHeld ? no('application-pending') : askToJoin(services, { handle, name, reason, mailbox, command });
 
   if (code && !(await takePlace(services, code, userId)) && way !== 'OPEN') return invitationInvalid();
   const joined = await openAccount(context, userId, command, commandId);
@@ -85,6 +85,12 @@ export async function openAccount(
 ): Promise<Joined> {
   const result = await sendCommand(context, command, commandId, userId);
   return result.accepted ? { userId, result } : { refusal: payloadOf(result, 'handle') };
+}
+
+async function askToJoin(services: NetworkServices, applicant: Applicant): Promise<Joined> {
+  if (!(await apply(services, applicant))) return handleTaken();
+  await tellOfApplication(services, applicant);
+  return no('application-pending');
 }
 
 /** Also to somebody who is suspended or has left. */

@@ -6,9 +6,11 @@ import { signIn } from '../accounts/sessions-api.ts';
 import type { SessionPayload } from '../accounts/sessions-api.ts';
 import { waitForPosition } from '../context.ts';
 import type { Context } from '../context.ts';
+import { parseRecipient } from '../mail/recipient.ts';
 import { checkStorable, payloadOf, refused } from '../payloads.ts';
 import { isPasswordOf } from './applicants.ts';
 import { join } from './join.ts';
+import { greet } from './mails.ts';
 
 interface RegisterInput {
   readonly handle: string;
@@ -16,6 +18,8 @@ interface RegisterInput {
   readonly name?: string | null;
   readonly invitation?: string | null;
   readonly reason?: string | null;
+  readonly email?: string | null;
+  readonly language?: string | null;
   readonly commandId?: string | null;
 }
 
@@ -29,12 +33,14 @@ export async function register(_: unknown, { input }: { input: RegisterInput }, 
   if (handle === undefined) return refused('handle-invalid', 'input', 'handle');
   if (!isLongEnough(password)) return refused('password-too-short', 'input', 'password');
   const name = typedName ?? handle;
+  const mailbox = input.email && services.mail.on ? parseRecipient(input.email, input.language) : null;
 
   const joined = await join(context, {
     handle,
     name,
     invitation,
     reason,
+    mailbox,
     commandId,
     command: async () => ({ type: 'RegisterUser', handle, name, passwordHash: await services.passwords.hash(password) }),
     async hasSent(application) {
@@ -54,5 +60,6 @@ export async function register(_: unknown, { input }: { input: RegisterInput }, 
     if (credentials.suspended) return refused('account-suspended');
     place = credentials.sessionsFrom;
   }
+  await greet(services, userId, { handle, mailbox });
   return { ...payloadOf(result, 'handle'), ...signIn(context, userId, place) };
 }

@@ -5,6 +5,8 @@ import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandle
 import { statusOf } from '../../gateway/errors.ts';
 import type { AnswerOperation } from '../../gateway/http/graphql-route.ts';
 import { publicUrlOf } from '../../gateway/http/asker.ts';
+import type { About, AboutSite } from '../about/about.ts';
+import { aboutPage, frontPage, privacyPage } from '../about/pages.ts';
 import { html } from './html.ts';
 import { createSitePage } from './site-page.ts';
 import type { PageContent } from './site-page.ts';
@@ -45,13 +47,6 @@ const places = [
   'authorize',
 ];
 
-const front: PageContent = {
-  title: 'Starling',
-  description: 'A small network of people who write to each other.',
-  body: html`<h1>Starling</h1>
-    <p>This page needs JavaScript. What people write can be read without it: their pages are at <code>/@name</code>.</p>`,
-};
-
 const nothing: PageContent = {
   title: 'Nothing here',
   unlisted: true,
@@ -62,6 +57,7 @@ const nothing: PageContent = {
 export interface SiteOptions {
   /** As the build made it. Without one, `/` leads to the page for queries. */
   readonly folder: string | undefined;
+  readonly about: Pick<AboutSite, 'read'>;
   readonly ask: AnswerOperation;
   readonly admit: onRequestHookHandler;
   /** As `--public-url` gives it. */
@@ -74,7 +70,7 @@ export interface SiteOptions {
  *
  * Each address gives the same page with the same scripts. Those of people and posts also say in plain HTML what they are about.
  */
-export async function addSiteRoutes(app: FastifyInstance, { folder = '', ask, admit, publicUrl, mediaUrl }: SiteOptions): Promise<void> {
+export async function addSiteRoutes(app: FastifyInstance, { folder = '', about, ask, admit, publicUrl, mediaUrl }: SiteOptions): Promise<void> {
   const policy = policyOf(mediaUrl ?? publicUrl);
   const hasSite = existsSync(join(folder, 'index.html'));
   // Crawlers that run scripts need `/graphql`, as the pages do.
@@ -83,7 +79,7 @@ export async function addSiteRoutes(app: FastifyInstance, { folder = '', ask, ad
     // Links to queries go on working. Relative, so that they do below a path of a proxy too.
     const { search } = new URL(request.url, 'http://localhost');
     const isQuery = new URLSearchParams(search).has('query');
-    return isQuery || !hasSite ? reply.redirect(`./graphiql${search}`) : send(request, reply, 200, front);
+    return isQuery || !hasSite ? reply.redirect(`./graphiql${search}`) : send(request, reply, 200, frontPage);
   });
   if (!hasSite) return;
 
@@ -108,10 +104,12 @@ export async function addSiteRoutes(app: FastifyInstance, { folder = '', ask, ad
     const text = readFileSync(join(folder, page), 'utf8');
     app.get(`/${name}`, (_, reply) => sendPage(reply, 200, text, policy));
   }
-  const show = (request: FastifyRequest, reply: FastifyReply) => send(request, reply, 200, front);
+  const show = (request: FastifyRequest, reply: FastifyReply) => send(request, reply, 200, frontPage);
   await app.register(async (site) => {
     site.addHook('onRequest', leaveSlashOut);
     for (const place of places) site.get(`/${place}`, show).get(`/${place}/:part`, show);
+    site.get('/about', (request, reply) => send(request, reply, 200, aboutPage));
+    site.get('/privacy', (request, reply) => send(request, reply, 200, privacyPage));
     for (const list of ['followers', 'following']) site.get(`/@:handle/${list}`, show);
     site.get('/@:handle', { onRequest: admit }, (request, reply) => answer(request, reply, profileView, { ...parametersOf(request) }));
     site.get('/@:handle/:number', { onRequest: admit }, (request, reply) => answer(request, reply, postView, { url: pathOf(request) }));
@@ -121,7 +119,7 @@ export async function addSiteRoutes(app: FastifyInstance, { folder = '', ask, ad
 
     // Programs are told in JSON.
     site.get('/*', (request, reply) =>
-      request.headers.accept?.includes('text/html') ? send(request, reply, 404, nothing) : reply.callNotFound(),
+      request.headers.accept?.includes('text/html') ? send(request, reply, 404, () => nothing) : reply.callNotFound(),
     );
   });
 
@@ -131,13 +129,14 @@ export async function addSiteRoutes(app: FastifyInstance, { folder = '', ask, ad
     const asked = { socket, headers: { ...headers, authorization: undefined } };
     const { data, errors } = await ask({ query: view.query, variables }, asked);
     // The scripts try again, and say what is wrong.
-    if (errors?.[0]) return send(request, reply, statusOf(errors[0].extensions?.['code']), { ...nothing, title: 'Starling' });
+    if (errors?.[0]) return send(request, reply, statusOf(errors[0].extensions?.['code']), ({ name }) => ({ ...nothing, title: name }));
     const content = view.show(data as never);
-    return send(request, reply, content === null ? 404 : 200, content ?? nothing);
+    return send(request, reply, content === null ? 404 : 200, () => content ?? nothing);
   }
 
-  function send(request: FastifyRequest, reply: FastifyReply, status: number, content: PageContent): FastifyReply {
-    return sendPage(reply, status, makePage(pathOf(request), content, publicUrlOf(request.raw, publicUrl)), policy);
+  async function send(request: FastifyRequest, reply: FastifyReply, status: number, contentOf: (site: About) => PageContent): Promise<FastifyReply> {
+    const site = await about.read();
+    return sendPage(reply, status, makePage(pathOf(request), contentOf(site), publicUrlOf(request.raw, publicUrl), site), policy);
   }
 }
 

@@ -1,3 +1,6 @@
+import { translatorOf } from '../../texts/catalogue.ts';
+import { directionOf } from '../../texts/text.ts';
+import type { About } from '../about/about.ts';
 import { html } from './html.ts';
 import type { Content, Html } from './html.ts';
 
@@ -26,25 +29,31 @@ export interface PreviewImage {
 }
 
 /** Makes pages out of the site's own `index.html`, whose scripts take over where there are any. */
-export function createSitePage(index: string): (path: string, content: PageContent, publicUrl: string) => string {
+export function createSitePage(index: string): (path: string, content: PageContent, publicUrl: string, site: About) => string {
   const title = /<title>[^<]*<\/title>/;
-  return (path, content, publicUrl) => {
+  return (path, content, publicUrl, site) => {
     // Addresses in the page are relative to the root of the site, which may stand below a path of a proxy.
     const depth = path.split('/').length - 2;
     // Without a base, those in the page as it stands, such as the icon, would move with each place that the scripts go to.
     const base = html`<base href="${'../'.repeat(depth) || './'}" />`.markup;
-    const unscripted = html`<noscript><main class="plain">${content.body}</main></noscript>`.markup;
+    const unscripted = html`<noscript><main class="plain">${content.body}${footerOf(site)}</main></noscript>`.markup;
     const image = content.image ?? { url: `${publicUrl}/preview.png`, description: 'A flock of starlings at dusk' };
     return index
-      .replace(title, () => headOf(content, image).markup)
+      .replace('<html lang="en"', `<html lang="${site.language}" dir="${directionOf(site.language)}"`)
+      .replace(title, () => headOf(content, image, site).markup)
       .replace('<head>', (head) => head + base)
       .replace('<body>', (body) => body + unscripted);
   };
 }
 
-function headOf({ title, description, url, kind, unlisted }: PageContent, image: PreviewImage): Html {
+function footerOf({ name, language }: About): Html {
+  const t = translatorOf(language);
+  return html`<footer><a href="./about">${t('About {site}', { site: name })}</a> · <a href="./privacy">${t('Privacy')}</a></footer>`;
+}
+
+function headOf({ title, description, url, kind, unlisted }: PageContent, image: PreviewImage, site: About): Html {
   const properties: [string, Content][] = [
-    ['og:site_name', 'Starling'],
+    ['og:site_name', site.name],
     ['og:title', title],
     ['og:description', description],
     ['og:url', url],
@@ -58,6 +67,7 @@ function headOf({ title, description, url, kind, unlisted }: PageContent, image:
     ${description && html`<meta name="description" content="${description}" />`} ${url && html`<link rel="canonical" href="${url}" />`}
     ${unlisted && html`<meta name="robots" content="noindex" />`}
     ${properties.map(([name, value]) => value && html`<meta property="${name}" content="${value}" />`)}
+    <meta name="site-description" content="${site.description}" />
     <meta name="twitter:card" content="${image.isLarge ? 'summary_large_image' : 'summary'}" />
     <noscript><link rel="stylesheet" href="./plain.css" /></noscript>`;
 }

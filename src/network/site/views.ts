@@ -144,7 +144,7 @@ const timeOf = (createdAt: string): string => `${createdAt.slice(0, 16).replace(
 
 const previewMax = 200;
 
-function shortened(text: string): string {
+export function shortened(text: string): string {
   const plain = text.replaceAll(/\s+/g, ' ').trim();
   return plain.length <= previewMax ? plain : `${plain.slice(0, previewMax).replace(/\s?\S*$/, '')} …`;
 }

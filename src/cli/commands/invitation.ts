@@ -1,0 +1,70 @@
+import { limits } from '../../limits.ts';
+import { createInvitation, endInvitation, linkOf, listInvitations } from '../../network/joining/invitations.ts';
+import { readWay } from '../../network/joining/ways.ts';
+import type { Node } from '../../node/node.ts';
+import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
+import type { CommandGroup, CommandModule } from '../command.ts';
+import { aNumber, aText, job, optional, readSideOf } from '../control/job.ts';
+import { JobFailed } from '../control/protocol.ts';
+import { minuteOf, onOneLine } from '../terminal/users-text.ts';
+import { wholeNumber } from '../terminal/whole-number.ts';
+
+const create: CommandModule = {
+  spec: {
+    ...systemSettings,
+    settings: [...systemSettings.settings, 'publicUrl'],
+    name: 'invitation create',
+    summary: 'Print a link by which people join.',
+    options: {
+      uses: { placeholder: 'NUMBER', says: 'how many people (default 1)' },
+      days: { placeholder: 'NUMBER', says: 'how long it lasts (default 7)' },
+      note: { placeholder: 'TEXT', says: 'whom it is for' },
+      ...jsonOption,
+    },
+  },
+  async run(given, context) {
+    const uses = wholeNumber(given, 'uses', 1, 1, limits.invitationUsesMax);
+    const days = wholeNumber(given, 'days', 7, 1, limits.invitationDaysMax);
+    const place = await moderated(given);
+    const { isClosed, ...made } = await context.doJob(createJob, { uses, days, note: given.text['note'], publicUrl: place.config.publicUrl }, place);
+    if (isClosed) context.terminal.say('Registration is closed: the link works after "starling registration invited".');
+    return answer(given, context, made, made.url);
+  },
+};
+
+export const createJob = job(
+  'create-invitation',
+  { uses: aNumber(1, 1, limits.invitationUsesMax), days: aNumber(7, 1, limits.invitationDaysMax), note: optional(aText), publicUrl: optional(aText) },
+  async (node, { uses, days, note = '', publicUrl = node.publicUrl ?? node.url }) => {
+    if (publicUrl === undefined) throw new JobFailed('URL_UNKNOWN', 'no gateway runs here: say with --public-url where people reach the site');
+    const ports = portsOf(node);
+    const made = await createInvitation(ports, { uses, days, note: onOneLine(note) });
+    return { code: made.code, url: linkOf(made, publicUrl), isClosed: (await readWay(ports.database)) === 'CLOSED' };
+  },
+);
+
+const list: CommandModule = {
+  spec: { ...systemSettings, name: 'invitation list', summary: 'List the invitations that have not ended.', options: jsonOption },
+  async run(given, context) {
+    const found = await context.doJob(listJob, {}, await moderated(given));
+    const lines = found.invitations.map((each) => `${each.code}  until ${minuteOf(each.expiresAt)} UTC  ${each.used} of ${each.uses} used  ${onOneLine(each.note)}`);
+    const invitations = found.invitations.map((each) => ({ ...each, expiresAt: new Date(each.expiresAt).toISOString() }));
+    return answer(given, context, { invitations }, lines.join('\n') || 'There are no invitations.');
+  },
+};
+
+export const listJob = job('list-invitations', {}, async (node) => ({ invitations: await listInvitations(portsOf(node)) }));
+
+const end: CommandModule = {
+  spec: { ...systemSettings, name: 'invitation end', summary: 'End an invitation. Who has joined by it stays.', positionals: [{ name: 'CODE', says: 'or the whole link' }] },
+  run: async (given, context) => answer(given, context, await context.doJob(endJob, { code: given.positionals[0] }, await moderated(given)), 'The invitation has ended.'),
+};
+
+export const endJob = job('end-invitation', { code: aText }, async (node, { code }) => {
+  if (await endInvitation(portsOf(node), code)) return {};
+  throw new JobFailed('INVITATION_NOT_FOUND', 'there is no such invitation: "starling invitation list" shows them');
+});
+
+export const group: CommandGroup = { name: 'invitation', summary: 'Make, list and end links by which people join.', actions: { create, list, end } };
+
+const portsOf = (node: Node) => ({ clock: node.clock, random: node.random, database: readSideOf(node).database });

@@ -1,0 +1,45 @@
+import { findAddress } from '../addresses/table.ts';
+import { html } from '../site/html.ts';
+import { linkedText } from '../site/linked-text.ts';
+import { pageOf } from './pages.ts';
+import { activityStreams } from './part.ts';
+import type { ExportedFile, Source } from './part.ts';
+import { imageOf, imageTagOf } from './pictures.ts';
+
+/** Nothing in it opens the account. What is private stands apart, since `actor.json` is handed to other networks. */
+export async function* account(source: Source): AsyncGenerator<ExportedFile> {
+  const { user, publicUrl, database } = source;
+  const id = `${publicUrl}/@${user.handle}`;
+  yield jsonFile('actor.json', {
+    '@context': activityStreams,
+    type: 'Person',
+    id,
+    url: id,
+    preferredUsername: user.handle,
+    name: user.name,
+    summary: html`<p>${linkedText(user.bio, publicUrl)}</p>`.markup,
+    published: new Date(user.createdAt).toISOString(),
+    icon: imageOf(source, user.avatar),
+    image: imageOf(source, user.header),
+    followers: `${id}/followers`,
+    following: `${id}/following`,
+    outbox: 'outbox.json',
+    likes: 'likes.json',
+    bookmarks: 'bookmarks.json',
+    featured: 'featured.json',
+  });
+  yield jsonFile('private.json', { email: (await findAddress(database, user.id))?.address ?? null });
+}
+
+/** `titles`: by the names of files. */
+export function firstPage(source: Source, titles: ReadonlyMap<string, string>): ExportedFile {
+  const { user, publicUrl, t } = source;
+  const body = html`${imageTagOf(source, user.header)}
+    <div class="face">${imageTagOf(source, user.avatar)}</div>
+    <p dir="auto">${linkedText(user.bio, publicUrl)}</p>
+    <ul>${[...titles].map(([name, title]) => html`<li><a href="${name}">${title}</a></li>`)}</ul>
+    <p>${t('The JSON and CSV files in this folder are for other networks.')}</p>`;
+  return { name: 'index.html', content: pageOf(source, user.name, body) };
+}
+
+const jsonFile = (name: string, value: object): ExportedFile => ({ name, content: `${JSON.stringify(value, null, 2)}\n` });

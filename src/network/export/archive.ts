@@ -1,0 +1,36 @@
+import type { Readable } from 'node:stream';
+import { translatorOf } from '../../texts/catalogue.ts';
+import { account, firstPage } from './account.ts';
+import { style } from './pages.ts';
+import type { ExportedFile, Part, Source } from './part.ts';
+import { people } from './people.ts';
+import { pictures } from './pictures.ts';
+import { marks, posts } from './posts.ts';
+import { zipOf } from './zip.ts';
+
+/** What an export holds. A subject that keeps something of a person adds its part here. */
+const parts: readonly Part[] = [
+  // The others name their files.
+  pictures,
+  posts,
+  marks,
+  people,
+  account,
+];
+
+/** All of one person as a ZIP, laid out as Mastodon's archives are. */
+export function archiveOf(wanted: Omit<Source, 't' | 'pictures'>): Readable {
+  return zipOf(filesOf({ ...wanted, t: translatorOf(wanted.language), pictures: new Map() }));
+}
+
+async function* filesOf(source: Source): AsyncGenerator<ExportedFile> {
+  const titles = new Map<string, string>();
+  for (const part of parts) {
+    for await (const file of part(source)) {
+      if (file.title !== undefined) titles.set(file.name, file.title);
+      yield file;
+    }
+  }
+  yield firstPage(source, titles);
+  yield style;
+}

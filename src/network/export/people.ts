@@ -1,0 +1,41 @@
+import { isAway } from '../blocks/hidden.ts';
+import { live } from '../live-schema.ts';
+import { html } from '../site/html.ts';
+import { pagesOf } from './pages.ts';
+import { batchesOf, linesOf } from './part.ts';
+import type { ExportedFile, Source } from './part.ts';
+
+interface Person {
+  readonly handle: string;
+  readonly name: string;
+}
+
+/** The tables hold handles alone, so nothing in them needs quotes, or could be a formula. */
+export async function* people(source: Source): AsyncGenerator<ExportedFile> {
+  const { t, publicUrl, user } = source;
+  const list = (table: string, own: string, other: string) => () =>
+    batchesOf<Person>(
+      source,
+      `select tie.place, users.handle, users.name from ${live}.${table} tie join ${live}.users on users.id = tie.${other}
+        where tie.${own} = $1 and not ${isAway('users.id')}`,
+    );
+  const following = list('follows', 'follower', 'followee');
+  const followers = list('follows', 'followee', 'follower');
+  const blocked = list('blocks', 'blocker', 'blocked');
+  const muted = list('mutes', 'muter', 'muted');
+
+  const show = ({ handle, name }: Person) => html`<bdi>${name}</bdi> <a href="${publicUrl}/@${handle}"><bdi>@${handle}</bdi></a>`;
+  yield* pagesOf(source, 'following', t('People you follow'), following(), show);
+  yield* pagesOf(source, 'followers', t('Followers'), followers(), show);
+  yield* pagesOf(source, 'blocked', t('Blocked'), blocked(), show);
+  yield* pagesOf(source, 'muted', t('Muted'), muted(), show);
+
+  // Names and columns as Mastodon's import knows them.
+  const { host } = new URL(publicUrl);
+  const line = (rest: string) => (person: Person) => `${person.handle}@${host}${rest}`;
+  yield { name: 'following_accounts.csv', content: linesOf(following(), line(',true,false,'), 'Account address,Show boosts,Notify on new posts,Languages') };
+  yield { name: 'blocked_accounts.csv', content: linesOf(blocked(), line('')) };
+  yield { name: 'muted_accounts.csv', content: linesOf(muted(), line(',true'), 'Account address,Hide notifications') };
+  // For `starling import --follows`.
+  yield { name: 'follows.csv', content: linesOf(following(), ({ handle }) => `${user.handle},${handle}`, 'follower,followee') };
+}

@@ -1,0 +1,110 @@
+import { numberOf, positionOf } from '../../events/position.ts';
+import { textParts } from '../../words/text-parts.ts';
+import { isBlocked } from '../blocks/hidden.ts';
+import { live } from '../live-schema.ts';
+import type { Picture } from '../media/picture.ts';
+import { html } from '../site/html.ts';
+import type { Content } from '../site/html.ts';
+import { hrefOf, linkedText } from '../site/linked-text.ts';
+import { pagesOf } from './pages.ts';
+import { batchesOf, collectionOf, linesOf } from './part.ts';
+import type { ExportedFile, Source } from './part.ts';
+import { imageOf, imageTagOf } from './pictures.ts';
+
+/** Something that the user did. `other_…`: the post that it answers or marks, if the user may see that. */
+interface Entry {
+  readonly place: string;
+  readonly time: number;
+  readonly other_handle: string | null;
+  readonly other_place: string | null;
+}
+
+interface Post extends Entry {
+  readonly text: string;
+  readonly content_warning: string | null;
+  readonly sensitive: boolean;
+  readonly language: string | null;
+  readonly unlisted: boolean;
+  readonly media: Picture[] | null;
+}
+
+const other = `(${live}.posts other join ${live}.users author on author.id = other.author_id and not ${isBlocked('$1', 'author.id')})`;
+const otherColumns = 'author.handle as other_handle, other.place as other_place';
+
+const ownPosts = `select post.place, post.created_at::float8 as time, ${otherColumns},
+    post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.media::json
+  from ${live}.posts post left join ${other} on other.id = post.in_reply_to where post.author_id = $1`;
+
+const marked = (table: string, time = 'mark.reacted_at') => `select mark.place, ${time}::float8 as time, ${otherColumns}
+  from ${live}.${table} mark join ${other} on other.id = mark.post_id where mark.user_id = $1`;
+
+const everybody = 'https://www.w3.org/ns/activitystreams#Public';
+
+export async function* posts(source: Source): AsyncGenerator<ExportedFile> {
+  const dates = datesOf(source);
+  yield* pagesOf(source, 'posts', source.t('Posts'), batchesOf<Post>(source, ownPosts), (post) => shown(source, post, dates));
+  async function* activities(): AsyncGenerator<(Post | Entry)[]> {
+    yield* batchesOf<Post>(source, ownPosts);
+    yield* batchesOf<Entry>(source, marked('reposts'));
+  }
+  yield collectionOf('outbox.json', activities(), (entry) => activityOf(source, entry));
+}
+
+/** Only the addresses: what others wrote is theirs to delete. */
+export async function* marks(source: Source): AsyncGenerator<ExportedFile> {
+  const { t } = source;
+  const dates = datesOf(source);
+  const read = (...list: Parameters<typeof marked>) => batchesOf<Entry>(source, marked(...list));
+  const link = (entry: Entry) => otherUrlOf(source, entry)!;
+  const show = (entry: Entry) => html`<a href="${link(entry)}"><bdi>@${entry.other_handle}</bdi> · ${dates.format(entry.time)}</a>`;
+  for (const [table, title] of Object.entries({ reposts: t('Reposts'), likes: t('Likes'), bookmarks: t('Bookmarks') }))
+    yield* pagesOf(source, table, title, read(table), show);
+  yield collectionOf('likes.json', read('likes'), link);
+  yield collectionOf('bookmarks.json', read('bookmarks'), link);
+  yield collectionOf('featured.json', read('pins', 'other.created_at'), link);
+  yield { name: 'bookmarks.csv', content: linesOf(read('bookmarks'), link) };
+}
+
+function shown(source: Source, post: Post, dates: Intl.DateTimeFormat): Content {
+  const answered = otherUrlOf(source, post);
+  return [
+    html`<a href="${urlOf(source, source.user.handle, post.place)}">${dates.format(post.time)}</a>`,
+    answered && html` · <a href="${answered}">${source.t('An answer to @{handle}', { handle: post.other_handle! })}</a>`,
+    post.content_warning && html`<p dir="auto"><strong>${post.content_warning}</strong></p>`,
+    html`<p dir="auto">${linkedText(post.text, source.publicUrl)}</p>`,
+    post.media?.map((picture) => imageTagOf(source, picture)),
+  ];
+}
+
+function activityOf(source: Source, entry: Post | Entry): object {
+  const { publicUrl, user } = source;
+  const actor = `${publicUrl}/@${user.handle}`;
+  const id = urlOf(source, user.handle, entry.place);
+  const followers = `${actor}/followers`;
+  const audience = 'unlisted' in entry && entry.unlisted ? { to: [followers], cc: [everybody] } : { to: [everybody], cc: [followers] };
+  const sent = { published: new Date(entry.time).toISOString(), ...audience };
+  const activity = { id: `${id}#activity`, actor, ...sent };
+  if (!('text' in entry)) return { type: 'Announce', ...activity, object: otherUrlOf(source, entry) };
+  const content = html`<p>${linkedText(entry.text, publicUrl)}</p>`.markup;
+  const object = {
+    type: 'Note',
+    id,
+    url: id,
+    attributedTo: actor,
+    ...sent,
+    inReplyTo: otherUrlOf(source, entry),
+    summary: entry.content_warning,
+    sensitive: entry.sensitive,
+    content,
+    ...(entry.language !== null && { contentMap: { [entry.language]: content } }),
+    attachment: entry.media?.flatMap((picture) => imageOf(source, picture) ?? []) ?? [],
+    tag: textParts(entry.text).flatMap((part) =>
+      part.type === 'mention' || part.type === 'hashtag' ? { type: part.type === 'mention' ? 'Mention' : 'Hashtag', name: part.text, href: hrefOf(part, publicUrl) } : [],
+    ),
+  };
+  return { type: 'Create', ...activity, object };
+}
+
+const urlOf = ({ publicUrl, logId }: Source, handle: string, place: string) => `${publicUrl}/@${handle}/${numberOf(positionOf(logId, place))}`;
+const otherUrlOf = (source: Source, entry: Entry) => entry.other_place && urlOf(source, entry.other_handle!, entry.other_place);
+const datesOf = ({ language }: Source) => new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'long', timeZone: 'UTC' });

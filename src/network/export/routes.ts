@@ -1,0 +1,45 @@
+import { finished } from 'node:stream';
+import type { FastifyPluginAsync } from 'fastify';
+import type { UserId } from '../../events/ids.ts';
+import { apiError, statusOf } from '../../gateway/errors.ts';
+import { publicUrlOf } from '../../gateway/http/asker.ts';
+import { findSession } from '../../gateway/sessions/sessions-postgres.ts';
+import { limits } from '../../limits.ts';
+import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
+import { languageOfTag } from '../../texts/text.ts';
+import { waitForLogTail } from '../context.ts';
+import type { NetworkServices } from '../context.ts';
+import { findOwner } from './owner.ts';
+
+/** `GET /export`, with a token: the viewer's data as a ZIP. `?language=de` says the language of its pages. */
+export function exportRoutes(services: NetworkServices): FastifyPluginAsync {
+  const { sessions, database, logId, maskError } = services;
+  const running = new Set<UserId>();
+  return async (app) => {
+    app.get<{ Querystring: { language?: string | string[] } }>('/export', { exposeHeadRoute: false }, async ({ raw, headers, query }, reply) => {
+      const session = await findSession(sessions, headers.authorization);
+      if (session === null) throw apiError('UNAUTHENTICATED');
+      if (running.has(session.userId) || running.size >= limits.exportsAtOnceMax) throw apiError('RATE_LIMITED', 'Another export is under way. Try again when it is done.');
+      running.add(session.userId);
+      finished(reply.raw, () => running.delete(session.userId));
+
+      await waitForLogTail(services);
+      const [user, about, { archiveOf }] = await Promise.all([findOwner(database, session.userId), services.about.read(), import('./archive.ts')]);
+      if (user === undefined) throw apiError('UNAUTHENTICATED');
+      const language = languageOfTag(String(query.language)) ?? about.language;
+      const publicUrl = publicUrlOf(raw, services.publicUrl);
+      return reply
+        .headers({ 'content-disposition': `attachment; filename="${user.handle}.zip"`, 'cache-control': 'no-store' })
+        .type('application/zip')
+        .send(archiveOf({ user, database, logId, store: services.pictures.storage?.store, publicUrl, siteName: about.name, language }));
+    });
+
+    app.setErrorHandler((error: Error, _, reply) => {
+      const told = error instanceof MediaStoreUnavailable ? apiError('OVERLOADED', 'The export broke off. Try again.') : error;
+      const { message, extensions } = maskError(told);
+      const code = extensions?.['code'];
+      reply.removeHeader('content-disposition').type('application/json');
+      return reply.code(code === 'NOT_CAUGHT_UP' ? 503 : statusOf(code)).send({ error: { code, message } });
+    });
+  };
+}

@@ -1,0 +1,43 @@
+import type { UserId } from '../../events/ids.ts';
+import { proposeAddress } from '../addresses/confirm.ts';
+import type { NetworkServices } from '../context.ts';
+import { staffOf } from '../moderation/roles.ts';
+import { listApplications } from './applications.ts';
+import type { Applicant } from './applications.ts';
+
+/** Asks to confirm the address that a newcomer gave. */
+export function greet(services: NetworkServices, id: UserId, { handle, mailbox }: Pick<Applicant, 'handle' | 'mailbox'>): Promise<void> {
+  return beside(services, async () => mailbox && proposeAddress(services, { id, handle }, mailbox));
+}
+
+export async function tellOfApproval(services: NetworkServices, id: UserId, applicant: Applicant): Promise<void> {
+  const { handle, mailbox } = applicant;
+  if (mailbox === null) return;
+  await beside(services, () =>
+    services.mail.toAddress(mailbox, (t, site) => ({
+      subject: t('Welcome to {site}', { site }),
+      text: [t('Your request was approved. You can log in as {handle} now.', { handle })],
+      path: 'login',
+    })),
+  );
+  await greet(services, id, applicant);
+}
+
+/** Only of the first that waits, so that a flood of applications is no flood of mails. */
+export function tellOfApplication(services: NetworkServices, { handle }: Applicant): Promise<void> {
+  return beside(services, async () => {
+    const [oldest] = await listApplications(services, 1);
+    if (oldest?.handle !== handle) return;
+    const staff = await staffOf(services);
+    await services.mail.toUsers(staff, (t, site) => ({
+      subject: t('Somebody would like to join {site}', { site }),
+      text: [t('Requests wait for a week. You get no further mail until all are decided.')],
+      path: 'settings/joining',
+    }));
+  });
+}
+
+/** What was done is done, also when nobody can be told. */
+async function beside({ logger }: NetworkServices, tell: () => Promise<unknown>): Promise<void> {
+  await tell().catch((error: Error) => logger.warn({ error: error.message }, 'a mail about joining was not sent'));
+}
