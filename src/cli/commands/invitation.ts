@@ -26,7 +26,11 @@ const create: CommandModule = {
     const uses = wholeNumber(given, 'uses', 1, 1, limits.invitationUsesMax);
     const days = wholeNumber(given, 'days', 7, 1, limits.invitationDaysMax);
     const place = await moderated(given);
-    const { isClosed, ...made } = await context.doJob(createJob, { uses, days, note: given.text['note'], publicUrl: place.config.publicUrl }, place);
+    const { isClosed, ...made } = await context.doJob(
+      createJob,
+      { uses, days, note: given.text['note'], publicUrl: place.config.publicUrl },
+      place,
+    );
     if (isClosed) context.terminal.say('Registration is closed: the link works after "starling registration invited".');
     return answer(given, context, made, made.url);
   },
@@ -34,9 +38,15 @@ const create: CommandModule = {
 
 export const createJob = job(
   'create-invitation',
-  { uses: aNumber(1, 1, limits.invitationUsesMax), days: aNumber(7, 1, limits.invitationDaysMax), note: optional(aText), publicUrl: optional(aText) },
+  {
+    uses: aNumber(1, 1, limits.invitationUsesMax),
+    days: aNumber(7, 1, limits.invitationDaysMax),
+    note: optional(aText),
+    publicUrl: optional(aText),
+  },
   async (node, { uses, days, note = '', publicUrl = node.publicUrl ?? node.url }) => {
-    if (publicUrl === undefined) throw new JobFailed('URL_UNKNOWN', 'no gateway runs here: say with --public-url where people reach the site');
+    if (publicUrl === undefined)
+      throw new JobFailed('URL_UNKNOWN', 'no gateway runs here: say with --public-url where people reach the site');
     const ports = portsOf(node);
     const made = await createInvitation(ports, { uses, days, note: onOneLine(note) });
     return { code: made.code, url: linkOf(made, publicUrl), isClosed: (await readWay(ports.database)) === 'CLOSED' };
@@ -47,7 +57,9 @@ const list: CommandModule = {
   spec: { ...systemSettings, name: 'invitation list', summary: 'List the invitations that have not ended.', options: jsonOption },
   async run(given, context) {
     const found = await context.doJob(listJob, {}, await moderated(given));
-    const lines = found.invitations.map((each) => `${each.code}  until ${minuteOf(each.expiresAt)} UTC  ${each.used} of ${each.uses} used  ${onOneLine(each.note)}`);
+    const lines = found.invitations.map(
+      (each) => `${each.code}  until ${minuteOf(each.expiresAt)} UTC  ${each.used} of ${each.uses} used  ${onOneLine(each.note)}`,
+    );
     const invitations = found.invitations.map((each) => ({ ...each, expiresAt: new Date(each.expiresAt).toISOString() }));
     return answer(given, context, { invitations }, lines.join('\n') || 'There are no invitations.');
   },
@@ -56,8 +68,19 @@ const list: CommandModule = {
 export const listJob = job('list-invitations', {}, async (node) => ({ invitations: await listInvitations(portsOf(node)) }));
 
 const end: CommandModule = {
-  spec: { ...systemSettings, name: 'invitation end', summary: 'End an invitation. Who has joined by it stays.', positionals: [{ name: 'CODE', says: 'or the whole link' }] },
-  run: async (given, context) => answer(given, context, await context.doJob(endJob, { code: given.positionals[0] }, await moderated(given)), 'The invitation has ended.'),
+  spec: {
+    ...systemSettings,
+    name: 'invitation end',
+    summary: 'End an invitation. Who has joined by it stays.',
+    positionals: [{ name: 'CODE', says: 'or the whole link' }],
+  },
+  run: async (given, context) =>
+    answer(
+      given,
+      context,
+      await context.doJob(endJob, { code: given.positionals[0] }, await moderated(given)),
+      'The invitation has ended.',
+    ),
 };
 
 export const endJob = job('end-invitation', { code: aText }, async (node, { code }) => {
@@ -65,6 +88,10 @@ export const endJob = job('end-invitation', { code: aText }, async (node, { code
   throw new JobFailed('INVITATION_NOT_FOUND', 'there is no such invitation: "starling invitation list" shows them');
 });
 
-export const group: CommandGroup = { name: 'invitation', summary: 'Make, list and end links by which people join.', actions: { create, list, end } };
+export const group: CommandGroup = {
+  name: 'invitation',
+  summary: 'Make, list and end links by which people join.',
+  actions: { create, list, end },
+};
 
 const portsOf = (node: Node) => ({ clock: node.clock, random: node.random, database: readSideOf(node).database });

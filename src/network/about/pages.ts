@@ -29,7 +29,17 @@ export function aboutPage(about: About): PageContent {
     ...frontPage(about),
     title,
     body: html`<h1>${title}</h1>
-      ${paragraph(about.description)} ${rules.length > 0 && section(t('Rules'), html`<ol>${rules}</ol>`)} ${contactOf(about)}`,
+      ${paragraph(about.description)}
+      ${
+        rules.length > 0 &&
+        section(
+          t('Rules'),
+          html`<ol>
+            ${rules}
+          </ol>`,
+        )
+      }
+      ${contactOf(about)}`,
   };
 }
 
@@ -45,7 +55,9 @@ export function privacyPage(about: About): PageContent {
 
 function contactOf({ contact, language }: About): Content {
   const mailto = mailtoOf(contact);
-  return contact && section(translatorOf(language)('Contact'), mailto ? html`<p><a href="${mailto}">${contact}</a></p>` : paragraph(contact));
+  return (
+    contact && section(translatorOf(language)('Contact'), mailto ? html`<p><a href="${mailto}">${contact}</a></p>` : paragraph(contact))
+  );
 }
 
 const section = (title: string, body: Content): Content => [html`<h2>${title}</h2>`, body];

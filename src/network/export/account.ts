@@ -37,7 +37,9 @@ export function firstPage(source: Source, titles: ReadonlyMap<string, string>): 
   const body = html`${imageTagOf(source, user.header)}
     <div class="face">${imageTagOf(source, user.avatar)}</div>
     <p dir="auto">${linkedText(user.bio, publicUrl)}</p>
-    <ul>${[...titles].map(([name, title]) => html`<li><a href="${name}">${title}</a></li>`)}</ul>
+    <ul>
+      ${[...titles].map(([name, title]) => html`<li><a href="${name}">${title}</a></li>`)}
+    </ul>
     <p>${t('The JSON and CSV files in this folder are for other networks.')}</p>`;
   return { name: 'index.html', content: pageOf(source, user.name, body) };
 }

@@ -14,7 +14,9 @@ export function pageOf({ language, user, siteName }: Source, title: string, body
         <link rel="stylesheet" href="style.css" />
       </head>
       <body>
-        <nav><a href="index.html"><bdi>@${user.handle}</bdi></a> · <bdi>${siteName}</bdi></nav>
+        <nav>
+          <a href="index.html"><bdi>@${user.handle}</bdi></a> · <bdi>${siteName}</bdi>
+        </nav>
         <main>
           <h1><bdi>${title}</bdi></h1>
           ${body}
@@ -24,12 +26,21 @@ export function pageOf({ language, user, siteName }: Source, title: string, body
 }
 
 /** A page for each batch, so that a browser opens any number of rows: `posts.html`, `posts-2.html` and so on. None for an empty list. */
-export async function* pagesOf<Row>(source: Source, stem: string, title: string, batches: AsyncIterator<Row[]>, show: (row: Row) => Content): AsyncGenerator<ExportedFile> {
+export async function* pagesOf<Row>(
+  source: Source,
+  stem: string,
+  title: string,
+  batches: AsyncIterator<Row[]>,
+  show: (row: Row) => Content,
+): AsyncGenerator<ExportedFile> {
   let batch = await batches.next();
   for (let number = 1; !batch.done; number++) {
     const entries = batch.value.map((row) => html`<article>${show(row)}</article>`);
     batch = await batches.next();
-    const content = pageOf(source, title, [entries, !batch.done && html`<p><a href="${stem}-${number + 1}.html">${source.t('Older entries')}</a></p>`]);
+    const content = pageOf(source, title, [
+      entries,
+      !batch.done && html`<p><a href="${stem}-${number + 1}.html">${source.t('Older entries')}</a></p>`,
+    ]);
     yield number === 1 ? { name: `${stem}.html`, title, content } : { name: `${stem}-${number}.html`, content };
   }
 }

@@ -39,7 +39,7 @@ export const batchSize = 500;
  */
 export async function* batchesOf<Row extends object>({ database, user }: Source, select: string): AsyncGenerator<Row[]> {
   const text = `select * from (${select}) found where place < $2 order by place desc limit ${batchSize}`;
-  for (let before = String(2n ** 63n - 1n); ; ) {
+  for (let before = String(2n ** 63n - 1n); ;) {
     const rows = await database.query<Row & { place: string }>({ text, values: [user.id, before] });
     if (rows.length > 0) yield rows;
     if (rows.length < batchSize) return;
@@ -55,7 +55,14 @@ export async function* linesOf<Row>(batches: AsyncIterable<Row[]>, lineOf: (row:
 
 export const activityStreams = [
   'https://www.w3.org/ns/activitystreams',
-  { sensitive: 'as:sensitive', Hashtag: 'as:Hashtag', toot: 'http://joinmastodon.org/ns#', blurhash: 'toot:blurhash', focalPoint: { '@container': '@list', '@id': 'toot:focalPoint' }, featured: { '@id': 'toot:featured', '@type': '@id' } },
+  {
+    sensitive: 'as:sensitive',
+    Hashtag: 'as:Hashtag',
+    toot: 'http://joinmastodon.org/ns#',
+    blurhash: 'toot:blurhash',
+    focalPoint: { '@container': '@list', '@id': 'toot:focalPoint' },
+    featured: { '@id': 'toot:featured', '@type': '@id' },
+  },
 ];
 
 /** An `OrderedCollection` of ActivityStreams. */

@@ -33,7 +33,10 @@ export async function* people(source: Source): AsyncGenerator<ExportedFile> {
   // Names and columns as Mastodon's import knows them.
   const { host } = new URL(publicUrl);
   const line = (rest: string) => (person: Person) => `${person.handle}@${host}${rest}`;
-  yield { name: 'following_accounts.csv', content: linesOf(following(), line(',true,false,'), 'Account address,Show boosts,Notify on new posts,Languages') };
+  yield {
+    name: 'following_accounts.csv',
+    content: linesOf(following(), line(',true,false,'), 'Account address,Show boosts,Notify on new posts,Languages'),
+  };
   yield { name: 'blocked_accounts.csv', content: linesOf(blocked(), line('')) };
   yield { name: 'muted_accounts.csv', content: linesOf(muted(), line(',true'), 'Account address,Hide notifications') };
   // For `starling import --follows`.

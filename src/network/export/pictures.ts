@@ -33,5 +33,7 @@ export function imageOf(source: Source, picture: Picture | null | undefined): ob
 /** In a page. */
 export function imageTagOf(source: Source, picture: Picture | null | undefined): Content {
   const file = picture && source.pictures.get(picture.id);
-  return file && html`<img src="${file.path}" width="${picture.width}" height="${picture.height}" alt="${picture.description}" loading="lazy" />`;
+  return (
+    file && html`<img src="${file.path}" width="${picture.width}" height="${picture.height}" alt="${picture.description}" loading="lazy" />`
+  );
 }

@@ -99,12 +99,15 @@ function activityOf(source: Source, entry: Post | Entry): object {
     ...(entry.language !== null && { contentMap: { [entry.language]: content } }),
     attachment: entry.media?.flatMap((picture) => imageOf(source, picture) ?? []) ?? [],
     tag: textParts(entry.text).flatMap((part) =>
-      part.type === 'mention' || part.type === 'hashtag' ? { type: part.type === 'mention' ? 'Mention' : 'Hashtag', name: part.text, href: hrefOf(part, publicUrl) } : [],
+      part.type === 'mention' || part.type === 'hashtag'
+        ? { type: part.type === 'mention' ? 'Mention' : 'Hashtag', name: part.text, href: hrefOf(part, publicUrl) }
+        : [],
     ),
   };
   return { type: 'Create', ...activity, object };
 }
 
-const urlOf = ({ publicUrl, logId }: Source, handle: string, place: string) => `${publicUrl}/@${handle}/${numberOf(positionOf(logId, place))}`;
+const urlOf = ({ publicUrl, logId }: Source, handle: string, place: string) =>
+  `${publicUrl}/@${handle}/${numberOf(positionOf(logId, place))}`;
 const otherUrlOf = (source: Source, entry: Entry) => entry.other_place && urlOf(source, entry.other_handle!, entry.other_place);
 const datesOf = ({ language }: Source) => new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'long', timeZone: 'UTC' });

@@ -16,23 +16,32 @@ export function exportRoutes(services: NetworkServices): FastifyPluginAsync {
   const { sessions, database, logId, maskError } = services;
   const running = new Set<UserId>();
   return async (app) => {
-    app.get<{ Querystring: { language?: string | string[] } }>('/export', { exposeHeadRoute: false }, async ({ raw, headers, query }, reply) => {
-      const session = await findSession(sessions, headers.authorization);
-      if (session === null) throw apiError('UNAUTHENTICATED');
-      if (running.has(session.userId) || running.size >= limits.exportsAtOnceMax) throw apiError('RATE_LIMITED', 'Another export is under way. Try again when it is done.');
-      running.add(session.userId);
-      finished(reply.raw, () => running.delete(session.userId));
+    app.get<{ Querystring: { language?: string | string[] } }>(
+      '/export',
+      { exposeHeadRoute: false },
+      async ({ raw, headers, query }, reply) => {
+        const session = await findSession(sessions, headers.authorization);
+        if (session === null) throw apiError('UNAUTHENTICATED');
+        if (running.has(session.userId) || running.size >= limits.exportsAtOnceMax)
+          throw apiError('RATE_LIMITED', 'Another export is under way. Try again when it is done.');
+        running.add(session.userId);
+        finished(reply.raw, () => running.delete(session.userId));
 
-      await waitForLogTail(services);
-      const [user, about, { archiveOf }] = await Promise.all([findOwner(database, session.userId), services.about.read(), import('./archive.ts')]);
-      if (user === undefined) throw apiError('UNAUTHENTICATED');
-      const language = languageOfTag(String(query.language)) ?? about.language;
-      const publicUrl = publicUrlOf(raw, services.publicUrl);
-      return reply
-        .headers({ 'content-disposition': `attachment; filename="${user.handle}.zip"`, 'cache-control': 'no-store' })
-        .type('application/zip')
-        .send(archiveOf({ user, database, logId, store: services.pictures.storage?.store, publicUrl, siteName: about.name, language }));
-    });
+        await waitForLogTail(services);
+        const [user, about, { archiveOf }] = await Promise.all([
+          findOwner(database, session.userId),
+          services.about.read(),
+          import('./archive.ts'),
+        ]);
+        if (user === undefined) throw apiError('UNAUTHENTICATED');
+        const language = languageOfTag(String(query.language)) ?? about.language;
+        const publicUrl = publicUrlOf(raw, services.publicUrl);
+        return reply
+          .headers({ 'content-disposition': `attachment; filename="${user.handle}.zip"`, 'cache-control': 'no-store' })
+          .type('application/zip')
+          .send(archiveOf({ user, database, logId, store: services.pictures.storage?.store, publicUrl, siteName: about.name, language }));
+      },
+    );
 
     app.setErrorHandler((error: Error, _, reply) => {
       const told = error instanceof MediaStoreUnavailable ? apiError('OVERLOADED', 'The export broke off. Try again.') : error;

@@ -46,7 +46,9 @@ export function listInvitations({ database, clock }: Ports): Promise<Invitation[
 
 /** False when there is none. */
 export async function endInvitation({ database }: Ports, code: string): Promise<boolean> {
-  return (await database.query({ text: 'delete from starling.invitations where code = $1 returning 1', values: [codeOf(code)] })).length > 0;
+  return (
+    (await database.query({ text: 'delete from starling.invitations where code = $1 returning 1', values: [codeOf(code)] })).length > 0
+  );
 }
 
 /** Would it let this user in, or anybody? */

@@ -23,6 +23,8 @@ export interface Newcomer {
   readonly name: string;
   readonly invitation?: string | null | undefined;
   readonly reason?: string | null | undefined;
+  /** Somebody whom the operator trusts has let this person in, whatever the way of joining is. */
+  readonly admitted?: boolean | undefined;
   readonly mailbox?: Applicant['mailbox'];
   readonly commandId?: string | null | undefined;
   /** Not called for whom the door is shut, since hashing a password is dear. */
@@ -47,7 +49,10 @@ export async function join(context: Context, newcomer: Newcomer): Promise<Joined
   // Before it can cost a place of an invitation.
   parseChosenId(commandId);
   const userId = userIdOf(handle, services.namespace);
-  const [way, application] = await Promise.all([readWay(services.database), findApplication(services, handle)]);
+  const [way, application] = await Promise.all([
+    newcomer.admitted ? 'OPEN' : readWay(services.database),
+    findApplication(services, handle),
+  ]);
   const code = invitation && way !== 'CLOSED' && (await isInvited(services, invitation, userId)) ? invitation : undefined;
   // An invitation has a count of its own, and a whole school may stand behind one address.
   const countAttempt = async () => code ?? allowAttempt(await services.attempts.register(context.asker.address));

@@ -6,7 +6,9 @@ import type { Content } from './html.ts';
 /** What somebody wrote, with its links and line breaks. `root`: of the site, without a slash at its end. */
 export function linkedText(text: string, root: string): Content {
   return textParts(text).map((part) =>
-    part.type === 'text' ? part.text.split('\n').map((line, index) => [index > 0 && html`<br />`, line]) : html`<a href="${hrefOf(part, root)}">${part.text}</a>`,
+    part.type === 'text'
+      ? part.text.split('\n').map((line, index) => [index > 0 && html`<br />`, line])
+      : html`<a href="${hrefOf(part, root)}">${part.text}</a>`,
   );
 }
 

@@ -44,7 +44,7 @@ const places = [
   'undo',
   'recover',
   'provider',
-  'authorize',
+  'link',
 ];
 
 const nothing: PageContent = {
@@ -70,7 +70,10 @@ export interface SiteOptions {
  *
  * Each address gives the same page with the same scripts. Those of people and posts also say in plain HTML what they are about.
  */
-export async function addSiteRoutes(app: FastifyInstance, { folder = '', about, ask, admit, publicUrl, mediaUrl }: SiteOptions): Promise<void> {
+export async function addSiteRoutes(
+  app: FastifyInstance,
+  { folder = '', about, ask, admit, publicUrl, mediaUrl }: SiteOptions,
+): Promise<void> {
   const policy = policyOf(mediaUrl ?? publicUrl);
   const hasSite = existsSync(join(folder, 'index.html'));
   // Crawlers that run scripts need `/graphql`, as the pages do.
@@ -134,7 +137,12 @@ export async function addSiteRoutes(app: FastifyInstance, { folder = '', about, 
     return send(request, reply, content === null ? 404 : 200, () => content ?? nothing);
   }
 
-  async function send(request: FastifyRequest, reply: FastifyReply, status: number, contentOf: (site: About) => PageContent): Promise<FastifyReply> {
+  async function send(
+    request: FastifyRequest,
+    reply: FastifyReply,
+    status: number,
+    contentOf: (site: About) => PageContent,
+  ): Promise<FastifyReply> {
     const site = await about.read();
     return sendPage(reply, status, makePage(pathOf(request), contentOf(site), publicUrlOf(request.raw, publicUrl), site), policy);
   }

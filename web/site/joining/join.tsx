@@ -1,0 +1,166 @@
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { limits } from '../../../src/limits.ts';
+import { handleMeantBy } from '../../../src/words/handles.ts';
+import { to } from '../../base/address.ts';
+import { ApiError, token } from '../../base/api.ts';
+import { language, t } from '../../base/texts.ts';
+import { Avatar } from '../../parts/avatar.tsx';
+import { Form } from '../../parts/form.tsx';
+import { PasswordField } from '../../parts/password-field.tsx';
+import { Contact, Rules } from '../about/about.tsx';
+import type { About } from '../about/about.tsx';
+import { Asked } from '../about/asked.tsx';
+import { SiteLinks } from '../about/links.tsx';
+import { site } from '../about/site.ts';
+import { mutations } from '../data/documents.ts';
+import { mutate } from '../data/mutate.ts';
+import { useTitle } from '../head.tsx';
+import { enter, place } from '../router.ts';
+import { DemoPeople } from '../views/demo-people.tsx';
+import { whoMayJoin } from './ways.ts';
+import '../views/enter.css';
+import './joining.css';
+
+const query = 'query ($code: String!) { about { rules contact joining } invitationValid(code: $code) sendsMail }';
+
+interface Door {
+  readonly about: Pick<About, 'rules' | 'contact' | 'joining'>;
+  readonly invitationValid: boolean;
+  readonly sendsMail: boolean;
+}
+
+interface DoorProps extends Door {
+  readonly handle: string;
+  readonly onHandle: (handle: string) => void;
+}
+
+/** Of the invitation. Who looks around before joining still has it. */
+let code = '';
+
+export function Join() {
+  const [handle, setHandle] = useState('');
+  useTitle(t('Join'));
+  code = location.hash.slice(1) || code;
+  return (
+    <div class="enter joining">
+      <div>
+        <Avatar handle={handleMeantBy(handle) ?? ''} size="l" />
+        <h1>{t('Join {site}', { site: site.name })}</h1>
+        <Asked<Door> key={place.value.key} query={query} variables={{ code }}>
+          {(door) => <WayIn {...door} handle={handle} onHandle={setHandle} />}
+        </Asked>
+        <p>
+          {t('You have an account?')} <a href={to('/login')}>{t('Log in')}</a>
+        </p>
+        <div class="site-links">
+          <SiteLinks />
+        </div>
+      </div>
+      <DemoPeople />
+    </div>
+  );
+}
+
+/** Says how one gets in, before anything is filled in. */
+function WayIn(door: DoorProps) {
+  const { about, invitationValid: isInvited } = door;
+  const [hasApplied, setApplied] = useState(false);
+  const way = isInvited ? 'OPEN' : about.joining;
+  if (hasApplied) return <Applied />;
+  return (
+    <>
+      {isInvited && <div class="joining-note">{t('You are invited.')}</div>}
+      {way !== 'OPEN' && (
+        <div class="joining-note">
+          <p>{whoMayJoin[way]}</p>
+          {code !== '' && way !== 'CLOSED' && <p>{t('This invitation has ended or is used up. Ask for a new one.')}</p>}
+        </div>
+      )}
+      {way === 'CLOSED' || way === 'INVITED' ? (
+        <Contact contact={about.contact} />
+      ) : (
+        <>
+          <Rules rules={about.rules} />
+          <SignUp {...door} mustApply={way === 'APPROVAL'} onApplied={() => setApplied(true)} />
+        </>
+      )}
+    </>
+  );
+}
+
+function SignUp({
+  handle,
+  onHandle,
+  invitationValid,
+  sendsMail,
+  mustApply,
+  onApplied,
+}: DoorProps & { readonly mustApply: boolean; readonly onApplied: () => void }) {
+  const id = useId();
+  const first = useFocus<HTMLInputElement>();
+  const submit = async ({ password, name, email, reason }: Readonly<Record<string, string>>) => {
+    const input = { handle, password, name, reason, ...(email && { email, language }), ...(invitationValid && { invitation: code }) };
+    try {
+      token.value = (await mutate<{ token: string }>(mutations.register, input)).token;
+    } catch (error) {
+      if (error instanceof ApiError && error.code === 'application-pending') return onApplied();
+      throw error;
+    }
+    enter();
+  };
+  return (
+    <Form submit={mustApply ? t('Ask to join') : t('Join')} onSubmit={submit}>
+      <label class="field">
+        <span>{t('Handle')}</span>
+        <input
+          ref={first}
+          class="input"
+          name="username"
+          dir="ltr"
+          autocomplete="username"
+          autocapitalize="none"
+          spellcheck={false}
+          required
+          aria-describedby={id}
+          value={handle}
+          onInput={(event) => onHandle(event.currentTarget.value)}
+        />
+        <small id={id}>{t('Letters, digits and _. It is yours for good, and chooses your bird.')}</small>
+      </label>
+      <label class="field">
+        <span>{t('Name')}</span>
+        <input class="input" name="name" autocomplete="name" placeholder={handle} />
+      </label>
+      <PasswordField isNew hint={t('At least 8 characters.')} />
+      {sendsMail && (
+        <label class="field">
+          <span>{t('E-mail address (optional)')}</span>
+          <input class="input" name="email" type="email" dir="ltr" autocomplete="email" />
+          <small>{t('It stays private, and is your way back into the account.')}</small>
+        </label>
+      )}
+      {mustApply && (
+        <label class="field">
+          <span>{t('Why would you like to join?')}</span>
+          <textarea class="input" name="reason" dir="auto" rows={3} required maxLength={limits.siteTextLengthMax} />
+        </label>
+      )}
+    </Form>
+  );
+}
+
+function Applied() {
+  return (
+    <div class="joining-note" role="status" tabIndex={-1} ref={useFocus<HTMLDivElement>()}>
+      <p>{t('Your request is waiting for approval. You can log in once it is approved.')}</p>
+      <p>{t('Your handle is kept for you for a week.')}</p>
+    </div>
+  );
+}
+
+/** For what comes later than its page. */
+function useFocus<Focused extends HTMLElement>() {
+  const element = useRef<Focused>(null);
+  useLayoutEffect(() => element.current?.focus({ preventScroll: true }), []);
+  return element;
+}
