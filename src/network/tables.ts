@@ -7,7 +7,7 @@ import { hashtags, mentions, pictureUses, posts } from './posts/tables.ts';
 import { follows } from './follows/table.ts';
 import { notifications } from './notifications/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
-import { replies } from './threads/table.ts';
+import { replies, threadTables } from './threads/table.ts';
 import { moderationTables } from './moderation/tables.ts';
 import { reports } from './reports/table.ts';
 import { postWords, userWords } from './search/tables.ts';
@@ -20,6 +20,8 @@ import { statisticsProjection } from '../projections/statistics/projection.ts';
 import { readMarksTable } from './notifications/read-marks.ts';
 import { joiningTables } from './joining/tables.ts';
 import { trackerTables } from './trackers/tables.ts';
+import { addressesTable } from './addresses/table.ts';
+import { mailTables } from './mail/tables.ts';
 import { uploadsTable } from './media/uploads.ts';
 import { pins } from './pins/table.ts';
 
@@ -32,6 +34,7 @@ const tables = [
   posts,
   pictureUses,
   replies,
+  ...threadTables,
   hashtags,
   mentions,
   likes,
@@ -70,5 +73,7 @@ export const keptTables = [
   readMarksTable,
   joiningTables,
   trackerTables,
+  addressesTable,
+  mailTables,
   uploadsTable,
 ];
