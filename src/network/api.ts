@@ -3,6 +3,9 @@ import { about } from './about/api.ts';
 import { joining } from './joining/api.ts';
 import { accounts } from './accounts/api.ts';
 import { blocks } from './blocks/api.ts';
+import { filters } from './filters/api.ts';
+import { privacy } from './privacy/api.ts';
+import { suggestions } from './suggestions/api.ts';
 import { follows } from './follows/api.ts';
 import { node, typeOfNode } from './node-api.ts';
 import { posts } from './posts/api.ts';
@@ -32,6 +35,7 @@ const resolvers: readonly Resolvers[] = [
   addresses,
   blocks,
   cluster,
+  filters,
   follows,
   joining,
   machineRoom,
@@ -42,12 +46,14 @@ const resolvers: readonly Resolvers[] = [
   notifications,
   pins,
   posts,
+  privacy,
   reactions,
   reports,
   reset,
   search,
   sessions,
   statistics,
+  suggestions,
   threads,
   timelines,
   trackers,
