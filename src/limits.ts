@@ -197,6 +197,8 @@ export const limits = {
   siteTextLengthMax: 500,
   sitePrivacyLengthMax: 20_000,
   siteRulesMax: 30,
+  /** Exports that one gateway sends at the same time, each to another user. */
+  exportsAtOnceMax: 32,
   /** Entries that a resuming subscription may have missed: beyond it, CURSOR_TOO_OLD. */
   resumeEntriesMax: 1_000,
   /** Bytes that may wait for one WebSocket before its client is too slow. */

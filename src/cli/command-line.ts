@@ -27,7 +27,11 @@ export const commands: Readonly<Record<string, { readonly summary: string; load(
     summary: 'list and close what users have reported',
     load: async () => (await import('./commands/report.ts')).group,
   },
-  registration: { summary: 'open or close registration', load: () => import('./commands/registration.ts') },
+  registration: { summary: 'say who may open an account', load: () => import('./commands/registration.ts') },
+  invitation: {
+    summary: 'make, list and end links by which people join',
+    load: async () => (await import('./commands/invitation.ts')).group,
+  },
   unlock: { summary: 'lift all locks on log-ins', load: () => import('./commands/unlock.ts') },
   load: { summary: 'drive a running system as many people would, and measure', load: () => import('./commands/load.ts') },
   track: { summary: 'follow a stream of messages and show those with some words', load: () => import('./track/track.ts') },

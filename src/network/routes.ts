@@ -1,5 +1,6 @@
 import type { Routes } from '../gateway/http/server.ts';
 import type { NetworkServices } from './context.ts';
+import { exportRoutes } from './export/routes.ts';
 import { addRestRoutes } from './rest/routes.ts';
 import { readSchemaText } from './schema.ts';
 import { addSiteRoutes } from './site/routes.ts';
@@ -11,8 +12,9 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
   return async (app, { answerOperation, admit, ready }) => {
     app.get('/graphql/schema.graphql', (_, reply) => reply.type('text/plain; charset=utf-8').send(readSchemaText()));
     addGraphiqlRoutes(app);
+    await app.register(exportRoutes(services));
     await addRestRoutes(app, { services, answerOperation, admit, ready });
     await app.register(mediaRoutes(services));
-    await addSiteRoutes(app, { folder: site, ask: answerOperation, admit, publicUrl: services.publicUrl, mediaUrl });
+    await addSiteRoutes(app, { folder: site, about: services.about, ask: answerOperation, admit, publicUrl: services.publicUrl, mediaUrl });
   };
 }

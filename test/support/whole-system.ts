@@ -36,6 +36,7 @@ export async function startWholeSystem({
   const stack = createShutdownStack(silentLogger);
   const cluster = {
     nodes: () => node.membership.members(),
+    understands: (generation: number) => generation <= node.membership.understood().events,
     transport: node.transport.name,
     eventLog: config.logEngine,
     projections: () => readProjectionStatuses(readSide.database, node.log, projections),

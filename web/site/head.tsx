@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { t } from '../base/texts.ts';
 import { Icon } from '../parts/icon.tsx';
+import { site } from './about/site.ts';
 import { unread } from './data/viewer.ts';
 import { goBack } from './router.ts';
 
@@ -30,6 +31,6 @@ export function Head({ title, hasBack = false, children }: HeadProps) {
 export function useTitle(title: string): void {
   const count = unread.value;
   useEffect(() => {
-    document.title = `${count > 0 ? `(${count}) ` : ''}${title === '' ? '' : `${title} · `}Starling`;
-  }, [title, count]);
+    document.title = `${count > 0 ? `(${count}) ` : ''}${title === '' ? '' : `${title} · `}${site.name}`;
+  }, [title, count, site.name]);
 }

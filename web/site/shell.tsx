@@ -5,6 +5,7 @@ import { Icon } from '../parts/icon.tsx';
 import type { IconName } from '../parts/icon.tsx';
 import { LanguageButton } from '../parts/language-picker.tsx';
 import { Toasts } from '../parts/toast.tsx';
+import { site } from './about/site.ts';
 import { Connection } from './connection.tsx';
 import { unread, viewer } from './data/viewer.ts';
 import { Face } from './pictures/face.tsx';
@@ -41,9 +42,11 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
 
 export function Brand() {
   return (
-    <a class="brand" href={to('/')} aria-label={t('{site}, home', { site: 'Starling' })}>
+    <a class="brand" href={to('/')} aria-label={t('{site}, home', { site: site.name })}>
       <img src={new URL('icon.svg', new URL(to('/'), location.origin)).href} alt="" width="36" height="36" />
-      <span translate={false}>Starling</span>
+      <span translate={false} dir="auto">
+        {site.name}
+      </span>
     </a>
   );
 }

@@ -19,6 +19,7 @@ import { passwordNotes, passwordOption, readNewPassword } from '../terminal/new-
 import { askOnTerminal, isAskedByPerson } from '../terminal/questions.ts';
 import { jsonDocument, minuteOf, onOneLine } from '../terminal/users-text.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
+import { exportUser } from './user-export.ts';
 
 /** Users that one call shows. */
 const countDefault = 100;
@@ -174,7 +175,7 @@ export const deleteUserJob = changeJob('delete-user', { type: 'DeleteAccount', b
 export const group: CommandGroup = {
   name: 'user',
   summary: 'See who is there, open accounts, give passwords, suspend and delete.',
-  actions: { list, create, password: givePassword, link, suspend, restore, delete: remove },
+  actions: { list, create, password: givePassword, link, suspend, restore, export: exportUser, delete: remove },
 };
 
 /** `says`: what is so afterwards. */

@@ -81,7 +81,7 @@ export const joiningTexts = {
     ar: 'طلبك بانتظار الموافقة. يمكنك تسجيل الدخول بعد قبوله.',
   },
   'Your handle is kept for you for a week.': {
-    de: 'Dein Benutzername bleibt eine Woche für dich reserviert.',
+    de: 'Dein Nutzername bleibt eine Woche für dich reserviert.',
     es: 'Tu nombre de usuario queda reservado una semana.',
     fr: 'Ton identifiant t’est réservé pendant une semaine.',
     ja: 'ユーザー名は1週間確保されます。',

@@ -5,6 +5,7 @@ import { to } from '../../base/address.ts';
 import { ask } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
 import { Murmuration } from '../../parts/murmuration.tsx';
+import { SiteLinks } from '../about/links.tsx';
 import { queries } from '../data/documents.ts';
 import { notifications } from '../data/notifications.ts';
 import { isHidden, personOf } from '../data/people.ts';
@@ -79,6 +80,7 @@ export function Nearby() {
       </div>
       <PeopleNearby />
       <footer>
+        <SiteLinks />
         <a href={to('/graphiql')}>API</a>
         {mayWatch && <a href={to('/machine-room')}>{t('Machine room')}</a>}
       </footer>

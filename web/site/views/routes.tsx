@@ -18,7 +18,9 @@ const PeopleOf = lazy(async () => (await import('./people-of.tsx')).PeopleOf);
 const open: Routes = {
   '/': () => (viewer.value ? <Home /> : <Welcome />),
   '/everyone': Everyone,
-  '/join': () => <Enter isNew />,
+  '/join': lazy(async () => (await import('../joining/join.tsx')).Join),
+  '/about': lazy(async () => (await import('../about/about.tsx')).AboutPage),
+  '/privacy': lazy(async () => (await import('../about/about.tsx')).PrivacyPage),
   '/search': lazy(async () => (await import('./search.tsx')).Search),
   '/login': () => <Enter isNew={false} />,
 };
@@ -27,6 +29,8 @@ const open: Routes = {
 const own: Routes = {
   '/notifications': lazy(async () => (await import('./notifications.tsx')).Notifications),
   '/bookmarks': () => <Saved name="bookmarked" title={t('Bookmarks')} />,
+  '/settings/site': lazy(async () => (await import('../about/edit.tsx')).EditSite),
+  '/settings/joining': lazy(async () => (await import('../joining/manage.tsx')).ManageJoining),
   '/likes': () => <Saved name="liked" title={t('Likes')} />,
   '/settings': lazy(async () => (await import('./settings.tsx')).Settings),
 };

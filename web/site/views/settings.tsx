@@ -4,6 +4,8 @@ import { Form } from '../../parts/form.tsx';
 import { LanguagePicker } from '../../parts/language-picker.tsx';
 import { PasswordField } from '../../parts/password-field.tsx';
 import { say } from '../../parts/toast.tsx';
+import { SiteSettings } from '../about/settings.tsx';
+import { ExportData } from '../export/export.tsx';
 import { mutations, queries } from '../data/documents.ts';
 import { mutate } from '../data/mutate.ts';
 import { viewer } from '../data/viewer.ts';
@@ -27,12 +29,14 @@ export function Settings() {
       <Head title={t('Settings')} />
       <div class="settings">
         <OwnProfile />
+        <SiteSettings />
         <Appearance />
         <Language />
         <Password onChanged={() => setChanges(changes + 1)} />
         <Sessions key={changes} />
         <MutedAndBlocked />
         <Shortcuts />
+        <ExportData />
         <DeleteAccount />
       </div>
     </>

@@ -1,6 +1,8 @@
 import { to } from '../../base/address.ts';
 import { t } from '../../base/texts.ts';
 import { Murmuration } from '../../parts/murmuration.tsx';
+import { SiteLinks } from '../about/links.tsx';
+import { identity } from '../about/site.ts';
 import { queries, subscriptions } from '../data/documents.ts';
 import { timelineOf } from '../data/timeline.ts';
 import { useTitle } from '../head.tsx';
@@ -12,17 +14,21 @@ import './welcome.css';
 /** The first thing that a stranger sees: the sky, and what is said under it. */
 export function Welcome() {
   const timeline = timelineOf('everyone', { query: queries.everyone, live: subscriptions.everyone });
+  const { name, description } = identity.value;
   useTitle('');
   return (
     <>
       <section class="sky">
         <Murmuration beat={timeline.waiting.value.length} />
         <div>
-          <h1>{t('Many small voices, one moving sky.')}</h1>
-          <p>{t('Say something short. Follow a few who fly well.')}</p>
+          <h1 dir="auto">{name === 'Starling' ? t('Many small voices, one moving sky.') : name}</h1>
+          <p dir="auto">{description || t('Say something short. Follow a few who fly well.')}</p>
           <a class="button main" href={to('/join')}>
             {t('Join the flock')}
           </a>
+          <div class="site-links">
+            <SiteLinks />
+          </div>
         </div>
       </section>
       <DemoPeople />

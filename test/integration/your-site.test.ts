@@ -1,0 +1,268 @@
+import { execFileSync } from 'node:child_process';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
+import type { JobName } from '../../src/cli/control/protocol.ts';
+import { limits } from '../../src/limits.ts';
+import { batchSize } from '../../src/network/export/part.ts';
+import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
+import { tokenOf } from '../support/lived-in/log-in.ts';
+import { download, postPictures, upload } from '../support/pictures.ts';
+import { startSmtpServer } from '../support/smtp-server.ts';
+import type { SmtpServer } from '../support/smtp-server.ts';
+import { makeTempDir } from '../support/temp-dir.ts';
+import type { TempDir } from '../support/temp-dir.ts';
+import { eventually } from '../support/wait-for.ts';
+import { startWholeSystem } from '../support/whole-system.ts';
+import type { WholeSystem } from '../support/whole-system.ts';
+
+const password = 'correct horse battery';
+const hostile = `"><script>alert(1)</script> $& &amp;`;
+let system: WholeSystem;
+let smtp: SmtpServer;
+let folder: TempDir;
+let [url, otherUrl, ada, ben] = ['', '', '', ''];
+
+beforeAll(async () => {
+  [smtp, folder] = await Promise.all([startSmtpServer(), makeTempDir('your-site')]);
+  system = await startWholeSystem({ livedIn: true, operators: 'ada,boss', ...smtp.settings });
+  [url, otherUrl] = system.urls;
+  await system.caughtUp();
+  [ada, ben] = await Promise.all([tokenOf(url, 'ada'), tokenOf(url, 'ben')]);
+});
+afterAll(async () => {
+  await system?.stop();
+  await smtp?.stop();
+  await folder?.remove();
+});
+
+/** The code of the error or the refusal, or "ok". */
+async function outcome(call: string, token?: string, at = url): Promise<string> {
+  const { data, errors } = await gqlAnswer(at, `mutation { result: ${call} { userErrors { code } } }`, {}, token);
+  return errors[0]?.extensions?.code ?? data.result.userErrors[0]?.code ?? 'ok';
+}
+const inputOf = (fields: object) =>
+  `input: { ${Object.entries(fields)
+    .map(([name, value]) => `${name}: ${JSON.stringify(value)}`)
+    .join(' ')} }`;
+const signUp = (handle: string, more = {}, at = url) => outcome(`register(${inputOf({ handle, password, ...more })})`, undefined, at);
+const logIn = (handle: string, more = {}) => outcome(`login(${inputOf({ handle, password, ...more })})`);
+const sql = (text: string) => system.node.readSide!.database.query({ text });
+const run = (job: JobName, given: Record<string, unknown>) =>
+  system.runJob({ job, arguments: given }, { signal: new AbortController().signal, report: () => undefined });
+
+describe('what a site says of itself', () => {
+  const texts = {
+    name: 'Reeds',
+    description: hostile,
+    rules: ['Be kind', ' ', 'No ads'],
+    contact: '',
+    privacy: 'a\r\nb',
+    language: 'de',
+    version: 0,
+  };
+  const save = (more: object, token = ada, at = url) => outcome(`describeSite(${inputOf({ ...texts, ...more })})`, token, at);
+  const read = async (at: string) => (await gql(at, '{ about { name description rules privacy version } }')).about;
+
+  test('is refused to others, with unfit text, and while an older node runs', async () => {
+    expect(await save({}, ben)).toBe('FORBIDDEN');
+    const unfit = [
+      { name: '\u200B' },
+      { name: 'a\r\nBcc: b' },
+      { name: 'x'.repeat(61) },
+      { contact: '\u202Ea' },
+      { privacy: '\0' },
+      { language: 'constructor' },
+      { rules: [...'x'.repeat(31)] },
+    ];
+    for (const more of unfit) expect(await save(more), JSON.stringify(more)).toBe('BAD_USER_INPUT');
+    const { membership } = system.node;
+    const older = { ...membership.understood(), events: 3 };
+    const understood = vi.spyOn(membership, 'understood').mockReturnValue(older);
+    expect(await save({}).finally(() => understood.mockRestore())).toBe('OVERLOADED');
+    expect(await read(otherUrl)).toMatchObject({ name: 'Starling', rules: [], version: 0 });
+  });
+
+  test('reaches the other gateway, may be sent twice, and is not overwritten unseen', async () => {
+    expect([await save({}), await save({})]).toEqual(['ok', 'ok']);
+    await eventually(async () => (await read(otherUrl)).version === 1, 'the other gateway knows it');
+    expect(await read(otherUrl)).toEqual({
+      name: 'Reeds',
+      description: hostile,
+      rules: ['Be kind', 'No ads'],
+      privacy: 'a\nb',
+      version: 1,
+    });
+    const both = await Promise.all(system.urls.map((at) => save({ version: 1, contact: at }, ada, at)));
+    expect(both.toSorted()).toEqual(['ok', 'site-changed']);
+  });
+});
+
+async function choose(way: string): Promise<void> {
+  expect(await outcome(`setJoining(way: ${way})`, ada)).toBe('ok');
+  onTestFinished(async () => void (await run('registration', { open: true })));
+  expect(await gql(otherUrl, '{ registrationOpen about { joining } }')).toEqual({ registrationOpen: false, about: { joining: way } });
+}
+const invite = async (uses: number) => ({ invitation: ((await run('create-invitation', { uses })) as { url: string }).url });
+const waiting = async () => (await gql(url, '{ applications { id handle reason refusedAt } }', {}, ada)).applications;
+
+describe('joining', () => {
+  test('is in the hands of staff alone', async () => {
+    for (const call of [
+      'setJoining(way: CLOSED)',
+      'createInvitation(input: {})',
+      'endInvitation(code: "a")',
+      'approveApplication(id: "a")',
+      'refuseApplication(id: "a")',
+    ])
+      expect(await outcome(call, ben), call).toBe('FORBIDDEN');
+    for (const query of ['{ invitations { code } }', '{ applications { id } }'])
+      expect((await gqlAnswer(url, query, {}, ben)).errors[0]?.extensions?.code).toBe('FORBIDDEN');
+    for (const input of ['uses: 0', 'days: 366'])
+      expect(await outcome(`createInvitation(input: { ${input} })`, ada)).toBe('BAD_USER_INPUT');
+  });
+
+  test('of fifty at once, thirty get in by a link for thirty, also from an address that is at its limit', async () => {
+    await signUp('early');
+    await sql(`update starling.log_in_attempts set count = ${limits.registrationsPerAddressMax}`);
+    expect(await signUp('late')).toBe('RATE_LIMITED');
+    await choose('INVITED');
+    const link = await invite(30);
+    const all = await Promise.all(Array.from({ length: 50 }, (_, number) => signUp(`pupil${number}`, link, system.urls[number % 2])));
+    await run('unlock', {});
+    expect(all.toSorted()).toEqual([...Array(20).fill('invitation-invalid'), ...Array(30).fill('ok')]);
+    expect(await run('list-users', { prefix: 'pupil' })).toMatchObject({ total: 30 });
+    expect(await signUp('late')).toBe('invitation-needed');
+  });
+
+  test('mistakes and repetitions cost no place, and an invitation ends', async () => {
+    await choose('INVITED');
+    const [one, withdrawn, old] = [await invite(1), await invite(5), await invite(5)];
+    expect([await signUp('ben', one), await signUp('boss', one)]).toEqual(['handle-taken', 'handle-taken']);
+    const typed = { invitation: `${one.invitation.toUpperCase()}.`, commandId: 'once' };
+    expect([await signUp('guest', typed), await signUp('guest', typed)]).toEqual(['ok', 'ok']);
+    await run('end-invitation', { code: withdrawn.invitation });
+    for (const link of [one, withdrawn, { invitation: `\0${hostile}` }]) expect(await signUp('next', link)).toBe('invitation-invalid');
+    await choose('CLOSED');
+    expect(await signUp('next', old)).toBe('registration-closed');
+    await choose('INVITED');
+    await sql('update starling.invitations set expires_at = expires_at - 7 * 86400000');
+    expect(await signUp('next', old)).toBe('invitation-invalid');
+  });
+
+  test('an application holds its handle outside the log, until it is approved', async () => {
+    await smtp.giveAddress(url, ada, 'ada@example.org');
+    await choose('APPROVAL');
+    const before = await system.node.log.tail();
+    const asked = { reason: hostile, email: 'wren@example.org', language: 'de' };
+    expect(await signUp('wren')).toBe('reason-needed');
+    expect([await signUp('wren', asked), await signUp('wren', asked), await logIn('wren')]).toEqual(Array(3).fill('application-pending'));
+    expect(await signUp('wren', { ...(await invite(1)), password: 'somebody else' })).toBe('handle-taken');
+    expect(await logIn('wren', { password: 'somebody else' })).toBe('wrong-credentials');
+    expect(await system.node.log.tail()).toEqual(before);
+    expect((await smtp.next('ada@example.org')).links).toEqual(['https://starling.example/settings/joining']);
+
+    const [{ id, reason }] = await waiting();
+    expect(reason).toBe(hostile);
+    expect(await Promise.all(system.urls.map((at) => outcome(`approveApplication(id: "${id}")`, ada, at)))).toContain('ok');
+    expect(await outcome(`refuseApplication(id: "${id}")`, ada)).toBe('application-not-found');
+    await system.caughtUp();
+    expect(await logIn('wren')).toBe('ok');
+    const mails = [await smtp.next(asked.email), await smtp.next(asked.email)];
+    expect(mails.map(({ links }) => new URL(links[0]!).pathname).toSorted()).toEqual(['/confirm', '/login']);
+    expect(await sql('select from starling.applications')).toEqual([]);
+  });
+
+  test('a refusal frees the handle and is remembered, and a week frees it too', async () => {
+    await choose('APPROVAL');
+    await signUp('crow', { reason: 'spam' });
+    const [{ id }] = await waiting();
+    await outcome(`refuseApplication(id: "${id}")`, ada);
+    expect(await logIn('crow')).toBe('application-refused');
+    expect(await signUp('crow', { reason: 'again', password: 'somebody else' })).toBe('application-pending');
+    expect(await outcome(`approveApplication(id: "${id}")`, ada)).toBe('application-not-found');
+    expect(await waiting()).toMatchObject([{ reason: 'again', refusedAt: expect.any(String) }]);
+    await sql(`update starling.applications set expires_at = expires_at - ${limits.applicationMs}`);
+    expect(await signUp('crow', await invite(1))).toBe('ok');
+  });
+
+  test('REST has the same door', async () => {
+    await choose('APPROVAL');
+    const post = (more: object) =>
+      fetch(`${url}/rest/user`, { method: 'POST', body: new URLSearchParams({ name: 'rook', password, ...more }) });
+    expect((await post({})).status).toBe(403);
+    expect(await (await post({ reason: 'Birds' })).text()).toContain('application-pending');
+    expect((await post(await invite(1))).ok).toBe(true);
+    expect(await waiting()).toEqual([]);
+  });
+});
+
+function unpack(name: string) {
+  const path = join(folder.path, name);
+  execFileSync('unzip', ['-q', `${path}.zip`, '-d', path]);
+  return { path, read: (file: string) => readFile(join(path, file), 'utf8') };
+}
+
+describe('an export', () => {
+  test('has what one wrote and marked, and the import reads it back', async () => {
+    const { token } = await register(url, 'mover');
+    const write = async (input: object, as = token) =>
+      (await gql(url, `mutation { createPost(${inputOf(input)}) { post { id url } } }`, {}, as)).createPost.post;
+    const first = await write({ text: `${hostile}\n\n@ben #Vögel https://example.org/?a=1&b=2`, contentWarning: hostile, language: 'de' });
+    const picture = await upload(url, token);
+    await postPictures(url, token, [{ id: picture.id, description: hostile }], { inReplyTo: first.id, visibility: 'UNLISTED' });
+    const [regretted, others] = [await write({ text: 'regretted' }), await write({ text: 'of Ben' }, ben)];
+    const marks = ['like', 'bookmark', 'repost'].map((mark) => `${mark}(input: { id: "${others.id}" })`);
+    for (const call of [
+      ...marks,
+      `deletePost(input: { id: "${regretted.id}" })`,
+      'follow(input: { handle: "ben" })',
+      'block(input: { handle: "cleo" })',
+      'mute(input: { handle: "ada" })',
+    ])
+      expect(await outcome(call, token), call).toBe('ok');
+    await smtp.giveAddress(url, token, 'mover@example.org');
+
+    expect((await download(`${url}/export`)).status).toBe(401);
+    const fetchZip = () => download(`${otherUrl}/export?language=ar`, { headers: { authorization: `Bearer ${token}` } });
+    expect((await Promise.all([fetchZip(), fetchZip()])).map(({ status }) => status)).toEqual(expect.arrayContaining([200, 429]));
+    await writeFile(join(folder.path, 'mover.zip'), (await fetchZip()).bytes);
+    const { path, read } = unpack('mover');
+    expect(await read('index.html')).toMatch(/dir="rtl"[^]*href="posts.html"/);
+    expect(await read('posts.html')).toContain(`src="media_attachments/${picture.id}.`);
+    expect((await read('posts.html')) + (await read('likes.html'))).not.toMatch(/<script|regretted|of Ben/);
+    expect(await read('following_accounts.csv')).toBe(
+      'Account address,Show boosts,Notify on new posts,Languages\nben@starling.example,true,false,\n',
+    );
+    expect(await read('blocked_accounts.csv')).toBe('cleo@starling.example\n');
+    expect(await read('muted_accounts.csv')).toContain('\nada@starling.example,true\n');
+    expect(await read('bookmarks.csv')).toBe(`${others.url}\n`);
+    expect(JSON.parse(await read('likes.json'))).toMatchObject({ totalItems: 1, orderedItems: [others.url] });
+    expect(JSON.parse(await read('outbox.json')).orderedItems.at(-1)).toMatchObject({ type: 'Announce', object: others.url });
+    expect(JSON.parse(await read('private.json'))).toMatchObject({ email: 'mover@example.org' });
+
+    const imported = await run('import', { posts: join(path, 'outbox.json'), follows: join(path, 'follows.csv'), author: 'moved' });
+    expect(imported).toMatchObject({ posts: 2, pictures: 1, follows: 1 });
+    await system.caughtUp();
+    const posts =
+      '{ posts(replies: true, reposts: false) { edges { node { text createdAt contentWarning language visibility inReplyTo { text } media { description width } } } } }';
+    const { before, after } = await gql(url, `{ before: user(handle: "mover") ${posts} after: user(handle: "moved") ${posts} }`);
+    expect(after.posts.edges).toHaveLength(2);
+    expect(after).toEqual(before);
+  });
+
+  test('by an operator has all pages, also of the suspended, and replaces no file', async () => {
+    const [posts, file] = [join(folder.path, 'posts.txt'), join(folder.path, 'busy.zip')];
+    await writeFile(posts, Array.from({ length: batchSize + 1 }, (_, number) => `Post ${number}\n`).join(''));
+    await run('import', { posts, author: 'busy' });
+    await run('suspend-user', { handle: 'busy' });
+    await run('export-user', { handle: 'busy', file });
+    await expect(run('export-user', { handle: 'ben', file })).rejects.toThrow('exists already');
+    const { read } = unpack('busy');
+    expect(JSON.parse(await read('outbox.json')).orderedItems).toHaveLength(batchSize + 1);
+    expect(await read('posts.html')).toContain('href="posts-2.html"');
+    expect((await read('posts-2.html')).match(/<article/g)).toHaveLength(1);
+    await run('delete-user', { handle: 'busy' });
+    await expect(run('export-user', { handle: 'busy', file })).rejects.toThrow('there is no user');
+  });
+});
