@@ -48,3 +48,11 @@ export async function findCredentials(session: Session, handle: Handle): Promise
     ? { userId: found.id, passwordHash: found.password_hash, sessionsFrom: found.sessions_from, suspended: found.suspended }
     : null;
 }
+
+export async function findRecoveryCode(session: Session, userId: UserId) {
+  const [found] = await session.query<{ codeHash: string; madeAt: number }>({
+    text: `select code_hash as "codeHash", made_at::float8 as "madeAt" from ${live}.recovery_codes where user_id = $1`,
+    values: [userId],
+  });
+  return found;
+}

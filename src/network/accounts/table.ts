@@ -65,3 +65,14 @@ export const users = table({
 function withoutSessions({ user, place }: EventAbout) {
   return { id: user, sessions_from: place, kept_session: null };
 }
+
+/** For tables whose rows go by their user. */
+export const rowsOfUser = (_: unknown, { user }: EventAbout) => ({ user_id: user });
+
+export const recoveryCodes = table({
+  name: 'recovery_codes',
+  columns: { user_id: 'uuid not null', place: 'bigint not null', made_at: 'bigint not null', code_hash: 'text not null' },
+  key: ['user_id'],
+  addedBy: { RecoveryCodeMade: ({ codeHash }, { user, time }) => ({ user_id: user, made_at: time, code_hash: codeHash }) },
+  removedBy: { RecoveryCodeMade: rowsOfUser, RecoveryCodeUsed: rowsOfUser, AccountDeleted: rowsOfUser },
+});

@@ -1,0 +1,25 @@
+import { limits } from '../../limits.ts';
+import { parseName } from '../accounts/names.ts';
+
+type Claims = Readonly<Record<string, unknown>>;
+
+/** Handles that may suit, the best first: `maría.jo@uni` gives `maria_jo`, `maria_jo2` and so on. None where no Latin letter or digit is known. */
+export function handlesFor(claims: Claims): string[] {
+  const stem = ['preferred_username', 'nickname', 'email', 'name'].map((claim) => stemOf(claims[claim])).find(Boolean);
+  return stem ? ['', ...'23456789'].map((ending) => stem.slice(0, limits.handleLengthMax - ending.length) + ending) : [];
+}
+
+/** Undefined for a name that nobody could choose here. */
+export function nameFor({ name }: Claims): string | undefined {
+  try {
+    return typeof name === 'string' ? parseName(name) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function stemOf(claim: unknown): string | undefined {
+  if (typeof claim !== 'string') return undefined;
+  const plain = claim.split('@')[0]!.normalize('NFKD').replaceAll(/\p{M}/gu, '').toLowerCase().replaceAll('ß', 'ss');
+  return plain.match(/[a-z\d]+/g)?.join('_');
+}
