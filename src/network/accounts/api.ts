@@ -6,6 +6,7 @@ import { checkStorable, payloadOf, refused } from '../payloads.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import type { Payload } from '../payloads.ts';
 import { confirmPassword } from './check-password.ts';
+import { demandProof } from './proof.ts';
 import { isLongEnough } from '../../gateway/sessions/passwords.ts';
 import type { SessionPayload } from './sessions-api.ts';
 import { claimPicture } from '../media/api.ts';
@@ -13,7 +14,7 @@ import { faces, facesOf } from './events.ts';
 import type { Faces } from './events.ts';
 
 interface ChangePasswordInput {
-  readonly oldPassword: string;
+  readonly oldPassword?: string | null;
   readonly newPassword: string;
   readonly commandId?: string | null;
 }
@@ -27,7 +28,7 @@ interface UpdateProfileInput {
 }
 
 interface DeleteAccountInput {
-  readonly password: string;
+  readonly password?: string | null;
   readonly commandId?: string | null;
 }
 
@@ -43,9 +44,10 @@ export const accounts = {
       const isRepeatable = typeof input.commandId === 'string';
       checkStorable(input.newPassword, 'newPassword');
       if (!isLongEnough(input.newPassword)) return refused('password-too-short', 'input', 'newPassword');
+      const refusal = await demandProof(context, input.oldPassword, 'oldPassword');
       // A client whose answer was lost sends an old password that is old by now.
-      if (!(await confirmPassword(context, input.oldPassword)) && !(isRepeatable && (await confirmPassword(context, input.newPassword))))
-        return refused('wrong-credentials', 'input', 'oldPassword');
+      if (refusal && !(isRepeatable && input.oldPassword != null && (await confirmPassword(context, input.newPassword))))
+        return refusal;
 
       const passwordHash = await services.passwords.hash(input.newPassword);
       const keptSession = session!.sessionId;
@@ -61,7 +63,8 @@ export const accounts = {
 
     async deleteAccount(_: unknown, { input }: { input: DeleteAccountInput }, context: Context): Promise<Payload> {
       const viewerId = viewerOf(context);
-      if (!(await confirmPassword(context, input.password))) return refused('wrong-credentials', 'input', 'password');
+      const refusal = await demandProof(context, input.password);
+if (refusal) return refusal;
       const result = await sendCommand(context, { type: 'DeleteAccount' }, input.commandId);
       if (result.accepted) await context.services.sessions.endAll(viewerId, result.position);
       return payloadOf(result, 'password');

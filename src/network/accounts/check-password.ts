@@ -40,7 +40,8 @@ export async function confirmPassword({ services, session, loaders }: Context, p
   return (await attempt(services, [session.userId, session.sessionId], check)) !== null;
 }
 
-async function attempt(
+/** Runs `check` as an attempt to log in. @throws RATE_LIMITED */
+export async function attempt(
   { attempts, metrics }: NetworkServices,
   counted: Counted,
   check: () => Promise<Credentials | null>,

@@ -18,14 +18,16 @@ export interface AccountState {
   standing: 'active' | 'suspended' | 'deleted';
 }
 
-export type RegisterUser = { readonly type: 'RegisterUser'; readonly handle: Handle; readonly name: string; readonly passwordHash: string };
+export type RegisterUser = { readonly type: 'RegisterUser'; readonly handle: Handle; readonly name: string; readonly passwordHash: string;
+/** At the identity provider. In the same commit, since it may be the only way in. */
+readonly identity?: string };
 
 /** What is absent stays as it is. */
 export type UpdateProfile = { readonly type: 'UpdateProfile'; readonly name?: string; readonly bio?: string };
 /** The same with pictures, which older nodes would pass over. */
 export type ChangeFaces = { readonly type: 'ChangeFaces'; readonly faces: Faces } & Omit<UpdateProfile, 'type'>;
 
-/** That the user knows the old password was checked by the gateway. */
+/** The gateway has demanded a proof. */
 export type ChangePassword = {
   readonly type: 'ChangePassword';
   readonly passwordHash: string;
@@ -33,7 +35,7 @@ export type ChangePassword = {
   readonly keptSession?: string;
 } & Operated;
 export type EndSessions = { readonly type: 'EndSessions' };
-/** That the user knows the password was checked by the gateway. */
+/** The gateway has demanded a proof. */
 export type DeleteAccount = { readonly type: 'DeleteAccount' } & Operated;
 export type SuspendAccount = { readonly type: 'SuspendAccount' } & Required<Operated>;
 export type RestoreAccount = { readonly type: 'RestoreAccount' } & Required<Operated>;
@@ -44,21 +46,24 @@ type Entry<Command extends { readonly type: string }> = CommandEntry<Command, Ac
 const registerUser: Entry<RegisterUser> = {
   type: 'RegisterUser',
   format: 3,
+  newerFormat: ({ identity }) => (identity === undefined ? undefined : 6),
   parse(body) {
     const handle = parsed(body['handle'], parseHandle);
     const name = parsed(body['name'], storableText);
-    const passwordHash = parsed(body['passwordHash'], storableText);
+    const passwordHash = parsed(body['passwordHash'], parsePasswordHash);
+const identity = parsed(body['identity'], parseDigest);
     if (!handle || name === undefined || !passwordHash) return undefined;
-    if (name.length > nameLengthMax || passwordHash.length > passwordHashLengthMax) return undefined;
-    return { type: 'RegisterUser', handle, name, passwordHash };
+    if (name.length > nameLengthMax || typeof identity !== typeof body['identity']) return undefined;
+    return { type: 'RegisterUser', handle, name, passwordHash, ...(identity && { identity }) };
   },
   // A handle taken in the stream of another user could be taken twice.
   ownerOf: ({ handle }, namespace) => userIdOf(handle, namespace),
   wish: ({ handle, name }) => [handle, name],
   topic: () => undefined,
-  decide({ handle, name, passwordHash }, state) {
+  decide({ handle, name, passwordHash, identity }, state) {
     if (state.registered) return reject('handle-taken');
-    return accept({ type: 'UserRegistered', handle, name, passwordHash });
+    const registered = { type: 'UserRegistered', handle, name, passwordHash } as const;
+return identity === undefined ? accept(registered) : accept(registered, { type: 'IdentityLinked', identity });
   },
 };
 
@@ -97,16 +102,18 @@ const changeFaces: Entry<ChangeFaces> = {
 };
 
 /** SHA-256 in base64url. */
-const parseSessionId = (text: string): string | undefined => (/^[\w-]{43}$/.test(text) ? text : undefined);
+export const parseDigest = (text: string): string | undefined => (/^[\w-]{43}$/.test(text) ? text : undefined);
+
+export const parsePasswordHash = (text: string): string | undefined => (text.length <= passwordHashLengthMax ? storableText(text) : undefined);
 
 const changePassword: Entry<ChangePassword> = {
   type: 'ChangePassword',
   format: 4,
   newerFormat: (command) => (command.keptSession === undefined ? formatOfOperators(command) : 5),
   parse(body) {
-    const passwordHash = parsed(body['passwordHash'], storableText);
-    const keptSession = parsed(body['keptSession'], parseSessionId);
-    if (!passwordHash || passwordHash.length > passwordHashLengthMax || typeof keptSession !== typeof body['keptSession']) return undefined;
+    const passwordHash = parsed(body['passwordHash'], parsePasswordHash);
+    const keptSession = parsed(body['keptSession'], parseDigest);
+    if (!passwordHash || typeof keptSession !== typeof body['keptSession']) return undefined;
     return { type: 'ChangePassword', passwordHash, ...(keptSession !== undefined && { keptSession }), ...parseOperated(body) };
   },
   wish: () => [],

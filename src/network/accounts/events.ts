@@ -29,6 +29,9 @@ export type AccountSuspended = { readonly type: 'AccountSuspended' };
 /** For good. The handle is never given again. */
 export type AccountDeleted = { readonly type: 'AccountDeleted' } & Operated;
 export type AccountRestored = { readonly type: 'AccountRestored' };
+/** It replaces the one before. */
+export type RecoveryCodeMade = { readonly type: 'RecoveryCodeMade'; readonly codeHash: string };
+export type RecoveryCodeUsed = { readonly type: 'RecoveryCodeUsed' };
 
 export const accountEvents = {
   UserRegistered: defineEvent<UserRegistered, [Handle, string, string]>({
@@ -78,6 +81,16 @@ export const accountEvents = {
     // Version 1 did not say whose doing it was.
     upcasters: { 1: (fields) => fields },
   }),
+
+  RecoveryCodeMade: defineEvent<RecoveryCodeMade, [string]>({
+    version: 1,
+    generation: 4,
+    personal: ['codeHash'],
+    toFields: (event) => [event.codeHash],
+    fits: (fields) => fields.length === 1 && isText(fields[0]),
+    fromFields: ([codeHash]) => ({ type: 'RecoveryCodeMade', codeHash }),
+  }),
+  RecoveryCodeUsed: bareEvent<RecoveryCodeUsed>('RecoveryCodeUsed', 4),
 
   SessionsEnded: bareEvent<SessionsEnded>('SessionsEnded', 3),
   AccountSuspended: bareEvent<AccountSuspended>('AccountSuspended', 3),

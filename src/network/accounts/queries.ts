@@ -37,12 +37,12 @@ export async function findUserByHandle(session: Session, handle: Handle): Promis
 }
 
 /** What a log-in needs to know; null for who is not there, or is deleted. */
-export async function findCredentials(session: Session, handle: Handle): Promise<Credentials | null> {
+export async function findCredentials(session: Session, who: Handle | UserId, by: 'handle' | 'id' = 'handle'): Promise<Credentials | null> {
   const [found] = await session.query<{ id: UserId; password_hash: string; sessions_from: string; suspended: boolean }>({
-    name: 'credentials',
+    name: `credentials-by-${by}`,
     text: `select id, password_hash, sessions_from, state is not null as suspended
-      from ${live}.users left join ${live}.absences on user_id = id where handle = $1 and coalesce(state, 'suspended') = 'suspended'`,
-    values: [handle],
+      from ${live}.users left join ${live}.absences on user_id = id where ${by} = $1 and coalesce(state, 'suspended') = 'suspended'`,
+    values: [who],
   });
   return found
     ? { userId: found.id, passwordHash: found.password_hash, sessionsFrom: found.sessions_from, suspended: found.suspended }

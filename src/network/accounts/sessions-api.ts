@@ -9,6 +9,7 @@ import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import type { Payload } from '../payloads.ts';
 import { checkPassword } from './check-password.ts';
 import { whyNotLoggedIn } from '../joining/applicants.ts';
+import type { Credentials } from './queries.ts';
 import { deviceOf } from '../../gateway/sessions/device.ts';
 import type { OwnSession } from '../../gateway/sessions/sessions.ts';
 
@@ -20,6 +21,8 @@ interface LoginInput {
 /** `userId` and `session`: absent where signing in was refused. */
 export interface SessionPayload extends Payload {
   readonly userId?: UserId;
+  /** Who has shown a way in, and is suspended. */
+  readonly suspendedId?: UserId;
   readonly session?: Promise<{ readonly token: string | null; readonly expiresAt: number }>;
 }
 
@@ -36,9 +39,7 @@ export const sessions = {
       const { services } = context;
       const credentials = await checkPassword(context, input.handle, input.password, () => catchUpForAMoment(services));
       if (credentials === null) return refused(await whyNotLoggedIn(context, input.handle, input.password));
-      if (credentials.suspended) return refused('account-suspended');
-      const position: Position = (await services.readModel.position('network')) ?? startOfLog(services.logId);
-      return { position, userErrors: [], ...signIn(context, credentials.userId, credentials.sessionsFrom) };
+      return letIn(context, credentials);
     },
 
     async logout(_: unknown, __: unknown, { session, services }: Context): Promise<Payload> {
@@ -78,6 +79,14 @@ export const sessions = {
     },
   },
 };
+
+/** Where every way of logging in ends. */
+export async function letIn(context: Context, credentials: Credentials): Promise<SessionPayload> {
+const { services } = context;
+      if (credentials.suspended) return { ...refused('account-suspended'), suspendedId: credentials.userId };
+      const position: Position = (await services.readModel.position('network')) ?? startOfLog(services.logId);
+      return { position, userErrors: [], ...signIn(context, credentials.userId, credentials.sessionsFrom) };
+}
 
 /**
  * `place`: where the log stood when the password was known to be right. If it has been changed since, or the account suspended, the session has ended

@@ -1,7 +1,18 @@
+import { userIdOf } from '../../events/ids.ts';
+import type { Handle } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
 import { parseName } from '../accounts/names.ts';
+import type { NetworkServices } from '../context.ts';
+import { live } from '../live-schema.ts';
 
 type Claims = Readonly<Record<string, unknown>>;
+
+/** One that was never given. */
+export async function proposeHandle({ database, operators, namespace }: NetworkServices, claims: Claims): Promise<Handle | undefined> {
+  const handles = handlesFor(claims) as Handle[];
+  const given = await database.query<{ handle: Handle }>({ text: `select handle from ${live}.users where handle = any($1)`, values: [handles] });
+  return handles.find((handle) => !given.some((user) => user.handle === handle) && !operators.reserve(userIdOf(handle, namespace)));
+}
 
 /** Handles that may suit, the best first: `maría.jo@uni` gives `maria_jo`, `maria_jo2` and so on. None where no Latin letter or digit is known. */
 export function handlesFor(claims: Claims): string[] {

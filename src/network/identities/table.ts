@@ -23,3 +23,9 @@ export async function findOwner(session: Session, identity: string): Promise<Use
 export async function isLinked(session: Session, userId: UserId): Promise<boolean> {
   return (await session.query({ text: `select from ${live}.identities where user_id = $1`, values: [userId] })).length > 0;
 }
+
+/** Of the last application that was sent with this identity. */
+export async function findApplicationState(session: Session, identity: string, now: number): Promise<string | undefined> {
+  const text = `select state from starling.applications where command->>'identity' = $1 and expires_at > $2 order by created_at desc limit 1`;
+  return (await session.query<{ state: string }>({ text, values: [identity, now] }))[0]?.state;
+}
