@@ -4,6 +4,8 @@ import type { Handle } from './events/ids.ts';
 import { limits } from './limits.ts';
 import type { LogLevel } from './logger.ts';
 import { completeDatabaseAddress } from './projections/postgres/address.ts';
+import { parseProviderAddress } from './network/identities/address.ts';
+import type { ProviderAddress } from './network/identities/address.ts';
 import { roles, settings } from './settings.ts';
 import { parseOutsideSources } from './outside-sources.ts';
 import type { OutsideSource } from './outside-sources.ts';
@@ -68,6 +70,8 @@ export interface Config {
   readonly label: string;
   /** Addresses and networks of the reverse proxies whose X-Forwarded-For is believed. */
   readonly trustedProxies: readonly string[];
+  /** The identity provider. Has a secret, so it is never shown. */
+  readonly oidc: ProviderAddress | undefined;
   /** Web pages of other origins that may use the gateway; `*` for all. */
   readonly origins: readonly string[];
   /** The address where people reach the gateway, without a slash at its end. Undefined: the one that it listens on. */
@@ -160,6 +164,7 @@ export function readConfig(
     operators: read('operators', parseHandles) ?? [],
     label: read('label', parseLabel) ?? 'run',
     trustedProxies: read('trustProxy', parseProxies) ?? [],
+    oidc: read('oidc', parseProviderAddress),
     origins: read('origins', parseOrigins) ?? [],
     publicUrl: read('publicUrl', parsePublicUrl),
     keepAliveMs: read('keepAlive', parseSeconds) ?? limits.keepAliveTimeoutMs,

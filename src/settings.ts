@@ -75,6 +75,11 @@ export const settings = {
     placeholder: 'LIST',
     says: 'reverse proxies whose X-Forwarded-For is believed: addresses and networks such as 127.0.0.1,10.0.0.0/8 (default: none, and limits on log-ins then count a proxy as one client)',
   },
+  oidc: {
+    environment: 'STARLING_OIDC',
+    placeholder: 'URL',
+    says: 'an OpenID provider to log in by: https://CLIENT:SECRET@ISSUER?name=NAME; with &join=always its people can join whatever the way of joining is',
+  },
   origins: {
     environment: 'STARLING_ORIGINS',
     flag: 'origins',

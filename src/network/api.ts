@@ -2,6 +2,9 @@ import { cluster, machineRoom } from './machine-room/api.ts';
 import { about } from './about/api.ts';
 import { joining } from './joining/api.ts';
 import { accounts } from './accounts/api.ts';
+import { waysIn } from './accounts/ways-in-api.ts';
+import { passkeys } from './passkeys/api.ts';
+import { identities } from './identities/api.ts';
 import { blocks } from './blocks/api.ts';
 import { follows } from './follows/api.ts';
 import { node, typeOfNode } from './node-api.ts';
@@ -41,6 +44,9 @@ const resolvers: readonly Resolvers[] = [
   reports,
   search,
   sessions,
+  waysIn,
+  passkeys,
+  identities,
   statistics,
   threads,
   timelines,

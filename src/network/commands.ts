@@ -1,4 +1,7 @@
 import { account, refusalOf } from './accounts/commands.ts';
+import { waysIn } from './accounts/ways-in.ts';
+import { passkeys } from './passkeys/commands.ts';
+import { identities } from './identities/commands.ts';
 import { blocks } from './blocks/commands.ts';
 import { follows } from './follows/commands.ts';
 import { posts } from './posts/commands.ts';
@@ -13,6 +16,9 @@ import { pins } from './pins/commands.ts';
 const concerns = [
   // Snapshots keep sets in this order, so a new concern goes to the end.
   account,
+  waysIn,
+  passkeys,
+  identities,
   follows,
   posts,
   blocks,

@@ -19,6 +19,7 @@ import { limits } from '../limits.ts';
 import type { ProjectionName } from '../projections/projection.ts';
 import { apiError } from '../gateway/errors.ts';
 import type { LiveFeed } from './timelines/pushes/live-feed.ts';
+import type { IdentityProvider } from './identities/provider.ts';
 import type { TrackerStore } from './trackers/store.ts';
 import type { GatewayContext, GatewayServices } from '../gateway/context.ts';
 import type { Source, SourceName } from './trackers/message.ts';
@@ -35,6 +36,7 @@ export interface NetworkServices extends GatewayServices {
   readonly pictures: Pictures;
   readonly readMarks: ReadMarks;
   readonly trackers: TrackerStore;
+  readonly provider?: IdentityProvider | undefined;
   /** Undefined for a source that the operator has not allowed. */
   readonly trackerSources: (name: SourceName) => Source | undefined;
   readonly machineRoom: MachineRoom;

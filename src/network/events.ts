@@ -1,5 +1,7 @@
 import { aboutEvents } from './about/events.ts';
 import { accountEvents } from './accounts/events.ts';
+import { passkeyEvents } from './passkeys/events.ts';
+import { identityEvents } from './identities/events.ts';
 import { blockEvents } from './blocks/events.ts';
 import { followEvents } from './follows/events.ts';
 import { postEvents } from './posts/events.ts';
@@ -14,6 +16,8 @@ import { pinEvents } from './pins/events.ts';
 
 const userEvents = {
   ...accountEvents,
+  ...passkeyEvents,
+  ...identityEvents,
   ...followEvents,
   ...blockEvents,
   ...postEvents,

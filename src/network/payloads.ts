@@ -10,6 +10,9 @@ import type { CommandResult } from '../gateway/context.ts';
 /** What the actors may refuse. A rejection without a sentence does not compile. */
 const rejectionMessages = {
   'handle-taken': 'This handle is taken.',
+  'last-way-in': 'This is your last way in. Add another one first.',
+  'wrong-recovery-code': 'Handle or code are wrong, or the code was used.',
+  'too-many-passkeys': 'You have too many passkeys. Remove one first.',
   'account-suspended': 'This account is suspended.',
   'cannot-follow-self': 'Nobody can follow themselves.',
   'cannot-block-self': 'Nobody can block themselves.',
@@ -38,6 +41,10 @@ const userErrorMessages = {
   'application-not-found': 'This request has ended, or somebody else has decided it.',
   'site-changed': 'Another operator has changed the site meanwhile. Look at it before you save again.',
   'password-too-short': `A password has at least ${limits.passwordLengthMin} characters.`,
+  'login-expired': 'This log-in is too old, or was used already. Begin again.',
+  'no-provider': 'The operator has configured no identity provider.',
+  'provider-refused': 'The provider has not confirmed that it is you. Try again.',
+  'identity-taken': 'This identity belongs to another account here. Unlink it there first.',
   'proof-needed': 'Confirm that it is you first, or log in again.',
   'wrong-credentials': 'Handle or password are wrong.',
   'media-not-found': 'You have no such picture, or it was not used for a day. Upload it again.',

@@ -12,7 +12,10 @@ import { moderationTables } from './moderation/tables.ts';
 import { reports } from './reports/table.ts';
 import { postWords, userWords } from './search/tables.ts';
 import { proofsOfSessions } from './accounts/proof.ts';
-import { users } from './accounts/table.ts';
+import { challengesTable } from './accounts/challenges.ts';
+import { passkeys } from './passkeys/table.ts';
+import { identities } from './identities/table.ts';
+import { recoveryCodes, users } from './accounts/table.ts';
 import type { Projection } from '../projections/projection.ts';
 import { live, tablesVersion } from './live-schema.ts';
 import type { NonEmpty } from '../events/event-log.ts';
@@ -25,6 +28,9 @@ import { pins } from './pins/table.ts';
 
 const tables = [
   users,
+  recoveryCodes,
+  passkeys,
+  identities,
   absences,
   blocks,
   mutes,
@@ -67,6 +73,7 @@ export const projectionNames = projections.map(({ name }) => name);
 export const keptTables = [
   // A backup has those that `saved-tables.ts` names.
   proofsOfSessions,
+  challengesTable,
   readMarksTable,
   joiningTables,
   trackerTables,

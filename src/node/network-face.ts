@@ -8,6 +8,7 @@ import { createReadMarks } from '../network/notifications/read-marks.ts';
 import { Loaders, shareReads } from '../network/context.ts';
 import { subscribeActivity } from '../meters/activity-reports.ts';
 import { createSources } from '../network/trackers/sources/sources.ts';
+import { createProvider } from '../network/identities/provider.ts';
 import { createTrackerStore } from '../network/trackers/store.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import { isEnded } from '../network/accounts/ended-sessions.ts';
@@ -56,6 +57,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     machineRoom,
     readMarks: createReadMarks(database),
     trackers: createTrackerStore(database),
+    provider: config.oidc && createProvider(config.oidc, config.origins, ports.logger),
     trackerSources: createSources(config.sources, ports),
   };
   // A rate would miss the first event of a series that does not begin with 0.

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { readConfig } from '../../config.ts';
+import { noPassword } from '../../network/accounts/ways-in.ts';
 import { hashPassword } from '../../gateway/sessions/passwords.ts';
 import { limits } from '../../limits.ts';
 import type { Node } from '../../node/node.ts';
@@ -84,9 +85,6 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     terminal.print('Nobody can log in as the new users yet: "starling user password HANDLE" gives one of them a password.');
   return 0;
 }
-
-/** Stands in place of a hash. No password has this one, so nobody can log in. */
-const noPassword = '!';
 
 /** Nodes that run an import. A second one would only fill the mailboxes. */
 const importing = new WeakSet<Node>();

@@ -64,7 +64,8 @@ function welcome(terminal: Terminal, { id, roles, url }: Node, seconds: number, 
   const lines = [
     ready,
     '',
-    `  Site       ${url}/`,
+    // Passkeys work under a name alone.
+    `  Site       ${url.replace('//127.0.0.1:', '//localhost:')}/`,
     `  GraphiQL   ${url}/graphiql`,
     `  GraphQL    ${url}/graphql  (HTTP and WebSocket)`,
     `  Health     ${url}/healthz  and ${url}/readyz`,

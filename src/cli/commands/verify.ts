@@ -18,6 +18,7 @@ import { verifySystem } from '../verify/verify-system.ts';
 import type { VerifyOptions } from '../verify/verify-system.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
+import { warningsOfPasskeys } from '../../network/passkeys/table.ts';
 import { JobFailed } from '../control/protocol.ts';
 
 export const spec: CommandSpec = {
@@ -34,7 +35,7 @@ export const spec: CommandSpec = {
     media: { says: 'read all pictures too, and name the files that are missing, damaged or known to nobody' },
     json: { says: 'as JSON, for programs' },
   },
-  settings: ['data', 'log', 'space', 'logLevel'],
+  settings: ['data', 'log', 'space', 'publicUrl', 'logLevel'],
   environment: [...serverSettings, 'media'],
   notes: [
     'It changes nothing, and Starling may run meanwhile. Run it after a crash, a restore, a move or an upgrade. Exit code: 0 sound, 1 something was found.',
@@ -63,6 +64,8 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     display.finish();
     if (given.switches.has('json')) terminal.print(JSON.stringify(report, null, 2));
     else for (const line of table(report, terminal)) terminal.print(line);
+    if (config.publicUrl !== undefined && system.database && 'read models' in report.looked)
+      for (const warning of await warningsOfPasskeys(system.database, config.publicUrl)) logger.warn({}, warning);
     return report.sound ? 0 : 1;
   } catch (cause) {
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;

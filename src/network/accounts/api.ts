@@ -46,8 +46,7 @@ export const accounts = {
       if (!isLongEnough(input.newPassword)) return refused('password-too-short', 'input', 'newPassword');
       const refusal = await demandProof(context, input.oldPassword, 'oldPassword');
       // A client whose answer was lost sends an old password that is old by now.
-      if (refusal && !(isRepeatable && input.oldPassword != null && (await confirmPassword(context, input.newPassword))))
-        return refusal;
+      if (refusal && !(isRepeatable && input.oldPassword != null && (await confirmPassword(context, input.newPassword)))) return refusal;
 
       const passwordHash = await services.passwords.hash(input.newPassword);
       const keptSession = session!.sessionId;
@@ -64,7 +63,7 @@ export const accounts = {
     async deleteAccount(_: unknown, { input }: { input: DeleteAccountInput }, context: Context): Promise<Payload> {
       const viewerId = viewerOf(context);
       const refusal = await demandProof(context, input.password);
-if (refusal) return refusal;
+      if (refusal) return refusal;
       const result = await sendCommand(context, { type: 'DeleteAccount' }, input.commandId);
       if (result.accepted) await context.services.sessions.endAll(viewerId, result.position);
       return payloadOf(result, 'password');

@@ -18,9 +18,14 @@ export interface AccountState {
   standing: 'active' | 'suspended' | 'deleted';
 }
 
-export type RegisterUser = { readonly type: 'RegisterUser'; readonly handle: Handle; readonly name: string; readonly passwordHash: string;
-/** At the identity provider. In the same commit, since it may be the only way in. */
-readonly identity?: string };
+export type RegisterUser = {
+  readonly type: 'RegisterUser';
+  readonly handle: Handle;
+  readonly name: string;
+  readonly passwordHash: string;
+  /** At the identity provider. In the same commit, since it may be the only way in. */
+  readonly identity?: string;
+};
 
 /** What is absent stays as it is. */
 export type UpdateProfile = { readonly type: 'UpdateProfile'; readonly name?: string; readonly bio?: string };
@@ -51,7 +56,7 @@ const registerUser: Entry<RegisterUser> = {
     const handle = parsed(body['handle'], parseHandle);
     const name = parsed(body['name'], storableText);
     const passwordHash = parsed(body['passwordHash'], parsePasswordHash);
-const identity = parsed(body['identity'], parseDigest);
+    const identity = parsed(body['identity'], parseDigest);
     if (!handle || name === undefined || !passwordHash) return undefined;
     if (name.length > nameLengthMax || typeof identity !== typeof body['identity']) return undefined;
     return { type: 'RegisterUser', handle, name, passwordHash, ...(identity && { identity }) };
@@ -63,7 +68,7 @@ const identity = parsed(body['identity'], parseDigest);
   decide({ handle, name, passwordHash, identity }, state) {
     if (state.registered) return reject('handle-taken');
     const registered = { type: 'UserRegistered', handle, name, passwordHash } as const;
-return identity === undefined ? accept(registered) : accept(registered, { type: 'IdentityLinked', identity });
+    return identity === undefined ? accept(registered) : accept(registered, { type: 'IdentityLinked', identity });
   },
 };
 
@@ -104,7 +109,8 @@ const changeFaces: Entry<ChangeFaces> = {
 /** SHA-256 in base64url. */
 export const parseDigest = (text: string): string | undefined => (/^[\w-]{43}$/.test(text) ? text : undefined);
 
-export const parsePasswordHash = (text: string): string | undefined => (text.length <= passwordHashLengthMax ? storableText(text) : undefined);
+export const parsePasswordHash = (text: string): string | undefined =>
+  text.length <= passwordHashLengthMax ? storableText(text) : undefined;
 
 const changePassword: Entry<ChangePassword> = {
   type: 'ChangePassword',

@@ -82,10 +82,10 @@ export const sessions = {
 
 /** Where every way of logging in ends. */
 export async function letIn(context: Context, credentials: Credentials): Promise<SessionPayload> {
-const { services } = context;
-      if (credentials.suspended) return { ...refused('account-suspended'), suspendedId: credentials.userId };
-      const position: Position = (await services.readModel.position('network')) ?? startOfLog(services.logId);
-      return { position, userErrors: [], ...signIn(context, credentials.userId, credentials.sessionsFrom) };
+  const { services } = context;
+  if (credentials.suspended) return { ...refused('account-suspended'), suspendedId: credentials.userId };
+  const position: Position = (await services.readModel.position('network')) ?? startOfLog(services.logId);
+  return { position, userErrors: [], ...signIn(context, credentials.userId, credentials.sessionsFrom) };
 }
 
 /**

@@ -59,7 +59,11 @@ export const identities = {
       const application = await findApplicationState(services.database, identity, services.clock.now());
       const claims = await person.claims();
       const [ticket, handle] = await Promise.all([newcomers.make(context, { identity }), proposeHandle(services, claims)]);
-      return { newcomer: { ticket, handle, name: nameFor(claims), admitted: services.provider!.admitsAll, application }, logoutUrl, userErrors: [] };
+      return {
+        newcomer: { ticket, handle, name: nameFor(claims), admitted: services.provider!.admitsAll, application },
+        logoutUrl,
+        userErrors: [],
+      };
     },
 
     async joinByProvider(_: unknown, { input }: { input: JoinInput }, context: Context) {

@@ -10,7 +10,10 @@ type Claims = Readonly<Record<string, unknown>>;
 /** One that was never given. */
 export async function proposeHandle({ database, operators, namespace }: NetworkServices, claims: Claims): Promise<Handle | undefined> {
   const handles = handlesFor(claims) as Handle[];
-  const given = await database.query<{ handle: Handle }>({ text: `select handle from ${live}.users where handle = any($1)`, values: [handles] });
+  const given = await database.query<{ handle: Handle }>({
+    text: `select handle from ${live}.users where handle = any($1)`,
+    values: [handles],
+  });
   return handles.find((handle) => !given.some((user) => user.handle === handle) && !operators.reserve(userIdOf(handle, namespace)));
 }
 

@@ -31,7 +31,9 @@ export function createProvider(address: ProviderAddress, origins: readonly strin
   function away(cause: unknown): never {
     discovered = undefined;
     logger.warn({ error: reasonOf(cause) }, 'the identity provider cannot be used: bring it back, or correct STARLING_OIDC');
-    throw apiError('OVERLOADED', 'The identity provider cannot be reached. Try again later, or take another way in.', { retryAfterMs: 5_000 });
+    throw apiError('OVERLOADED', 'The identity provider cannot be reached. Try again later, or take another way in.', {
+      retryAfterMs: 5_000,
+    });
   }
 
   async function connect() {
@@ -72,7 +74,10 @@ export function createProvider(address: ProviderAddress, origins: readonly strin
       return {
         identity: hash('sha256', JSON.stringify([claims.iss, claims.sub]), 'base64url'),
         logoutUrl: configuration.serverMetadata().end_session_endpoint && client.buildEndSessionUrl(configuration).href,
-        claims: async () => ({ ...claims, ...(await client.fetchUserInfo(configuration, tokens.access_token, claims.sub).catch(() => ({}))) }),
+        claims: async () => ({
+          ...claims,
+          ...(await client.fetchUserInfo(configuration, tokens.access_token, claims.sub).catch(() => ({}))),
+        }),
       };
     },
   };

@@ -44,7 +44,10 @@ export const passkeys = {
       if (own.length >= limits.passkeysMax) return refused('too-many-passkeys');
       const viewer = await context.loaders.users.load(userId);
       if (viewer === null) return refused('user-not-found');
-      return { options: creationOptions(context.asker.publicUrl, await creations.make(context, { sessionId }), viewer, own), userErrors: [] };
+      return {
+        options: creationOptions(context.asker.publicUrl, await creations.make(context, { sessionId }), viewer, own),
+        userErrors: [],
+      };
     },
 
     async addPasskey(_: unknown, { input }: Answered, context: Context) {

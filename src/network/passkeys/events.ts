@@ -21,7 +21,14 @@ export const passkeyEvents = {
     personal: ['credentialId', 'publicKey', 'name'],
     toFields: (event) => [event.keyId, event.credentialId, event.publicKey, event.domain, event.name],
     fits: ([keyId, ...texts]) => isId(keyId) && texts.length === 4 && texts.every(isText),
-    fromFields: ([keyId, credentialId, publicKey, domain, name]) => ({ type: 'PasskeyAdded', keyId, credentialId, publicKey, domain, name }),
+    fromFields: ([keyId, credentialId, publicKey, domain, name]) => ({
+      type: 'PasskeyAdded',
+      keyId,
+      credentialId,
+      publicKey,
+      domain,
+      name,
+    }),
   }),
   PasskeyRemoved: eventAbout<PasskeyRemoved>('PasskeyRemoved', 'keyId', 4),
 };

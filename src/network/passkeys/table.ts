@@ -49,5 +49,7 @@ export async function warningsOfPasskeys(session: Session, publicUrl: string): P
     text: `select domain, count(*) from ${live}.passkeys where domain <> $1 group by domain order by count desc, domain limit 10`,
     values: [hostname],
   });
-  return others.map(({ domain, count }) => `Passkeys made for ${domain} (${count}) do not work at ${hostname}: their owners need another way in.`);
+  return others.map(
+    ({ domain, count }) => `Passkeys made for ${domain} (${count}) do not work at ${hostname}: their owners need another way in.`,
+  );
 }

@@ -67,7 +67,12 @@ export async function verifyCreation(site: string, answer: Answer): Promise<Omit
     const { registrationInfo } = await verifyRegistrationResponse({ ...expected(site, answer), supportedAlgorithmIDs: algorithms });
     if (registrationInfo === undefined) return undefined;
     const { id, publicKey } = registrationInfo.credential;
-    return { keyId: hash('sha256', id, 'base64url'), credentialId: id, publicKey: Buffer.from(publicKey).toString('base64url'), domain: domainOf(site) };
+    return {
+      keyId: hash('sha256', id, 'base64url'),
+      credentialId: id,
+      publicKey: Buffer.from(publicKey).toString('base64url'),
+      domain: domainOf(site),
+    };
   } catch {
     return undefined;
   }

@@ -144,6 +144,30 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PasswordChanged",1,"$argon2id$new"]]]`,
     recordedOf({ type: 'PasswordChanged', passwordHash: '$argon2id$new' }),
   ],
+  RecoveryCodeMade: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["RecoveryCodeMade",1,"hash"]]]`,
+    recordedOf({ type: 'RecoveryCodeMade', codeHash: 'hash' }),
+  ],
+  RecoveryCodeUsed: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["RecoveryCodeUsed",1]]]`,
+    recordedOf({ type: 'RecoveryCodeUsed' }),
+  ],
+  PasskeyAdded: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PasskeyAdded",1,"hash","id","key","example.org","Phone"]]]`,
+    recordedOf({ type: 'PasskeyAdded', keyId: 'hash', credentialId: 'id', publicKey: 'key', domain: 'example.org', name: 'Phone' }),
+  ],
+  PasskeyRemoved: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PasskeyRemoved",1,"hash"]]]`,
+    recordedOf({ type: 'PasskeyRemoved', keyId: 'hash' }),
+  ],
+  IdentityLinked: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["IdentityLinked",1,"hash"]]]`,
+    recordedOf({ type: 'IdentityLinked', identity: 'hash' }),
+  ],
+  IdentityUnlinked: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["IdentityUnlinked",1]]]`,
+    recordedOf({ type: 'IdentityUnlinked' }),
+  ],
   SessionsEnded: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["SessionsEnded",1]]]`,
     recordedOf({ type: 'SessionsEnded' }),
@@ -356,6 +380,12 @@ describe('the codec', () => {
       ReportClosed: [],
       PasswordChanged: ['passwordHash'],
       SessionsEnded: [],
+      RecoveryCodeMade: ['codeHash'],
+      RecoveryCodeUsed: [],
+      PasskeyAdded: ['credentialId', 'publicKey', 'name'],
+      PasskeyRemoved: [],
+      IdentityLinked: ['identity'],
+      IdentityUnlinked: [],
       AccountSuspended: [],
       AccountRestored: [],
       AccountDeleted: [],
