@@ -6,7 +6,7 @@ import { challengesOf, newSecret } from '../accounts/challenges.ts';
 import { parseName, readHandle } from '../accounts/names.ts';
 import { demandProof, noteProof } from '../accounts/proof.ts';
 import { findCredentials } from '../accounts/queries.ts';
-import { letIn, sessions, signIn } from '../accounts/sessions-api.ts';
+import { letIn, signIn } from '../accounts/sessions-api.ts';
 import type { WaysIn } from '../accounts/ways-in-api.ts';
 import { noPassword } from '../accounts/ways-in.ts';
 import { waitForLogTail } from '../context.ts';
@@ -42,7 +42,6 @@ const newcomers = challengesOf<{ identity: string }>('newcomer');
 export const identities = {
   Query: { identityProvider: (_: unknown, __: unknown, { services }: Context) => services.provider?.name },
   WaysIn: { provider: ({ userId }: WaysIn, _: unknown, { services }: Context) => isLinked(services.database, userId) },
-  ProviderSessionPayload: sessions.SessionPayload,
 
   Mutation: {
     beginProviderLogin: (_: unknown, args: Begin, context: Context) => begin('login', args, context),

@@ -1,0 +1,28 @@
+import { ask } from '../../base/api.ts';
+import { t } from '../../base/texts.ts';
+import { call } from './data.ts';
+import { newCode } from './new-code.ts';
+import { Secret } from './parts.tsx';
+
+/** After signing up, unless mail is a way back. `always`: in place of one that is used up. */
+export async function offerRecoveryCode({ always = false } = {}): Promise<void> {
+  try {
+    if (always || !(await ask<{ sendsMail: boolean }>('{ sendsMail }')).sendsMail)
+      newCode.value = (await call<{ code: string }>('makeRecoveryCode')).code;
+  } catch {
+    // The account is there all the same, and the settings can make a code.
+  }
+}
+
+export function CodeCard({ code, onSaved }: { readonly code: string; readonly onSaved: () => void }) {
+  return (
+    <section class="card code-card" aria-label={t('Your recovery code')}>
+      <h2>{t('Your recovery code')}</h2>
+      <p>{t('It lets you in when your password and passkeys are lost. Write it down: it is not shown again.')}</p>
+      <Secret text={code} />
+      <button class="button main" type="button" onClick={onSaved}>
+        {t('I have written it down')}
+      </button>
+    </section>
+  );
+}
