@@ -5,6 +5,7 @@ import { identities } from './identities/commands.ts';
 import { blocks } from './blocks/commands.ts';
 import { follows } from './follows/commands.ts';
 import { posts } from './posts/commands.ts';
+import { threads } from './threads/commands.ts';
 import { reactions } from './reactions/commands.ts';
 import { reports } from './reports/commands.ts';
 import type { ActorState } from '../actors/decider.ts';
@@ -21,6 +22,7 @@ const concerns = [
   identities,
   follows,
   posts,
+  threads,
   blocks,
   reactions,
   reports,
