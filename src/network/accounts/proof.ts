@@ -1,19 +1,11 @@
 import { viewerOf } from '../../gateway/context.ts';
 import { limits } from '../../limits.ts';
-import type { KeptTables } from '../../projections/migrate.ts';
 import type { Context } from '../context.ts';
 import { refused } from '../payloads.ts';
 import type { Payload } from '../payloads.ts';
 import { confirmPassword } from './check-password.ts';
 
 // A token alone must not be enough to take an account over. So what changes the ways in needs a fresh proof, of whatever kind.
-
-export const proofsOfSessions: KeptTables = {
-  name: 'proofs of sessions',
-  schema: 'starling',
-  // Milliseconds since the epoch; null while the log-in is the last proof.
-  sql: 'alter table starling.sessions add column if not exists proved_at bigint',
-};
 
 /**
  * The refusal, unless the password is right or, without one, the session has a fresh proof. `field`: where the input has the password.

@@ -1,3 +1,4 @@
+import type { KeptTables } from '../../projections/migrate.ts';
 import { table } from '../../projections/tables/table.ts';
 import type { EventAbout } from '../../projections/tables/table.ts';
 
@@ -76,3 +77,11 @@ export const recoveryCodes = table({
   addedBy: { RecoveryCodeMade: ({ codeHash }, { user, time }) => ({ user_id: user, made_at: time, code_hash: codeHash }) },
   removedBy: { RecoveryCodeMade: rowsOfUser, RecoveryCodeUsed: rowsOfUser, AccountDeleted: rowsOfUser },
 });
+
+export const proofsOfSessions: KeptTables = {
+  name: 'proofs of sessions',
+  schema: 'starling',
+  // Milliseconds since the epoch; null while the log-in is the last proof.
+  sql: 'alter table starling.sessions add column if not exists proved_at bigint',
+};
+

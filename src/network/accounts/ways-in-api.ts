@@ -11,6 +11,7 @@ import { checkStorable, payloadOf, refused } from '../payloads.ts';
 import { challengesOf } from './challenges.ts';
 import { attempt } from './check-password.ts';
 import { readHandle } from './names.ts';
+import { tellOfNewWayIn } from './new-way-in.ts';
 import { demandProof, noteProof } from './proof.ts';
 import { findCredentials, findRecoveryCode } from './queries.ts';
 import { letIn, signIn } from './sessions-api.ts';
@@ -65,7 +66,9 @@ export const waysIn = {
       if (refusal) return refusal;
       const code = newCode(context);
       const result = await sendCommand(context, { type: 'MakeRecoveryCode', codeHash: hashOfCode(viewerOf(context), code) }, null);
-      return result.accepted ? { code, userErrors: [] } : refused(result.rejection);
+      if (!result.accepted) return refused(result.rejection);
+await tellOfNewWayIn(context);
+return { code, userErrors: [] };
     },
 
     async recoverAccount(_: unknown, { input }: { input: RecoverInput }, context: Context): Promise<SessionPayload> {

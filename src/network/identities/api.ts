@@ -4,6 +4,7 @@ import { badUserInput } from '../../gateway/errors.ts';
 import { parseUrl } from '../../words/parse-url.ts';
 import { challengesOf, newSecret } from '../accounts/challenges.ts';
 import { parseName, readHandle } from '../accounts/names.ts';
+import { tellOfNewWayIn } from '../accounts/new-way-in.ts';
 import { demandProof, noteProof } from '../accounts/proof.ts';
 import { findCredentials } from '../accounts/queries.ts';
 import { letIn, signIn } from '../accounts/sessions-api.ts';
@@ -90,7 +91,9 @@ export const identities = {
       const person = await finish('link', args, context);
       if ('userErrors' in person) return person;
       if (person.owner) return person.owner === context.viewerId ? { userErrors: [] } : refused('identity-taken');
-      return payloadOf(await sendCommand(context, { type: 'LinkIdentity', identity: person.identity }, null), 'answer');
+      const result = await sendCommand(context, { type: 'LinkIdentity', identity: person.identity }, null);
+if (result.accepted) await tellOfNewWayIn(context);
+return payloadOf(result, 'answer');
     },
 
     async unlinkProvider(_: unknown, __: unknown, context: Context) {

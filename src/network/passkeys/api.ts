@@ -5,6 +5,7 @@ import { limits } from '../../limits.ts';
 import { challengesOf } from '../accounts/challenges.ts';
 import { parseDigest } from '../accounts/commands.ts';
 import { parseName } from '../accounts/names.ts';
+import { tellOfNewWayIn } from '../accounts/new-way-in.ts';
 import { demandProof, noteProof } from '../accounts/proof.ts';
 import { findCredentials } from '../accounts/queries.ts';
 import { letIn } from '../accounts/sessions-api.ts';
@@ -58,7 +59,10 @@ export const passkeys = {
       if ((await creations.take(context, answer.challenge))?.sessionId !== session!.sessionId) return wrongPasskey;
       const key = await verifyCreation(asker.publicUrl, answer);
       const command = key && addPasskey.parse({ ...key, name });
-      return command ? payloadOf(await sendCommand(context, command, null), 'credential') : wrongPasskey;
+      if (command === undefined) return wrongPasskey;
+const result = await sendCommand(context, command, null);
+if (result.accepted) await tellOfNewWayIn(context);
+return payloadOf(result, 'credential');
     },
 
     async removePasskey(_: unknown, { input }: { input: { id: string } }, context: Context) {

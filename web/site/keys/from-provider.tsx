@@ -2,7 +2,7 @@ import { useEffect, useId, useState } from 'preact/hooks';
 import { to } from '../../base/address.ts';
 import { ask, token } from '../../base/api.ts';
 import type { ApiError } from '../../base/api.ts';
-import { t } from '../../base/texts.ts';
+import { t, translated } from '../../base/texts.ts';
 import { Flying } from '../../parts/flying.tsx';
 import { Form } from '../../parts/form.tsx';
 import { say } from '../../parts/toast.tsx';
@@ -101,7 +101,7 @@ function Join({ trip, newcomer, about }: Arrival) {
               <textarea class="input" name="reason" dir="auto" rows={3} required />
             </label>
           )}
-          RULES
+          <ol>{about.rules.map((rule) => <li key={rule}>{rule}</li>)}</ol>
         </Form>
       )}
       <p>
@@ -113,7 +113,7 @@ function Join({ trip, newcomer, about }: Arrival) {
 
 function hindranceOf(way: string, application: string | null): string | undefined {
   if (way === 'CLOSED') return t('New accounts cannot be opened at the moment.');
-  if (way === 'INVITED') return t('NEEDED');
+  if (way === 'INVITED') return translated('You need an invitation to join.');
   if (way === 'OPEN' || application === null) return undefined;
-  return application === 'refused' ? t('REFUSED') : t('PENDING');
+  return application === 'refused' ? translated('Your request to join was declined.') : translated('Your request is waiting for approval. You can log in once it is approved.');
 }
