@@ -6,6 +6,9 @@ import { waysIn } from './accounts/ways-in-api.ts';
 import { passkeys } from './passkeys/api.ts';
 import { identities } from './identities/api.ts';
 import { blocks } from './blocks/api.ts';
+import { filters } from './filters/api.ts';
+import { privacy } from './privacy/api.ts';
+import { suggestions } from './suggestions/api.ts';
 import { follows } from './follows/api.ts';
 import { node, typeOfNode } from './node-api.ts';
 import { posts } from './posts/api.ts';
@@ -35,6 +38,7 @@ const resolvers: readonly Resolvers[] = [
   addresses,
   blocks,
   cluster,
+  filters,
   follows,
   joining,
   machineRoom,
@@ -45,6 +49,7 @@ const resolvers: readonly Resolvers[] = [
   notifications,
   pins,
   posts,
+  privacy,
   reactions,
   reports,
   reset,
@@ -54,6 +59,7 @@ const resolvers: readonly Resolvers[] = [
   passkeys,
   identities,
   statistics,
+  suggestions,
   threads,
   timelines,
   trackers,

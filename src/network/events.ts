@@ -3,6 +3,8 @@ import { accountEvents } from './accounts/events.ts';
 import { passkeyEvents } from './passkeys/events.ts';
 import { identityEvents } from './identities/events.ts';
 import { blockEvents } from './blocks/events.ts';
+import { filterEvents } from './filters/events.ts';
+import { privacyEvents } from './privacy/events.ts';
 import { followEvents } from './follows/events.ts';
 import { postEvents } from './posts/events.ts';
 import { threadEvents } from './threads/events.ts';
@@ -21,6 +23,8 @@ const userEvents = {
   ...identityEvents,
   ...followEvents,
   ...blockEvents,
+  ...filterEvents,
+  ...privacyEvents,
   ...postEvents,
   ...threadEvents,
   ...reactionEvents,

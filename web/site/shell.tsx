@@ -12,6 +12,7 @@ import { Nearby } from './lists/nearby.tsx';
 import { ReportDialog } from './post/report.tsx';
 import { write, WritingDialog } from './post/writing.tsx';
 import { place } from './router.ts';
+import { NewRecoveryCode } from './keys/lazy.tsx';
 import { SessionEnded } from './session-ended.tsx';
 import './shell.css';
 
@@ -26,6 +27,7 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
       <div class={`shell ${me ? 'signed-in' : 'signed-out'}`}>
         {me ? <Rail handle={me.handle} /> : <TopBar />}
         <main id="main" tabIndex={-1}>
+          <NewRecoveryCode />
           {children}
         </main>
         {me && <Nearby />}

@@ -7,7 +7,11 @@ export async function tellOfNewWayIn(context: Context): Promise<void> {
   await mail
     .toUsers([viewerOf(context)], (t) => ({
       subject: t('There is a new way into your account'),
-      text: [t('A passkey, a recovery code or a provider was added. If that was not you, change your password, then remove or replace it in the settings.')],
+      text: [
+        t(
+          'A passkey, a recovery code or a provider was added. If that was not you, change your password, then remove or replace it in the settings.',
+        ),
+      ],
       path: 'settings',
     }))
     // The change is made, and its answer must not get lost.

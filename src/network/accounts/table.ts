@@ -84,4 +84,3 @@ export const proofsOfSessions: KeptTables = {
   // Milliseconds since the epoch; null while the log-in is the last proof.
   sql: 'alter table starling.sessions add column if not exists proved_at bigint',
 };
-

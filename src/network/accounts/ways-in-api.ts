@@ -67,8 +67,8 @@ export const waysIn = {
       const code = newCode(context);
       const result = await sendCommand(context, { type: 'MakeRecoveryCode', codeHash: hashOfCode(viewerOf(context), code) }, null);
       if (!result.accepted) return refused(result.rejection);
-await tellOfNewWayIn(context);
-return { code, userErrors: [] };
+      await tellOfNewWayIn(context);
+      return { code, userErrors: [] };
     },
 
     async recoverAccount(_: unknown, { input }: { input: RecoverInput }, context: Context): Promise<SessionPayload> {

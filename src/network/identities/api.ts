@@ -92,8 +92,8 @@ export const identities = {
       if ('userErrors' in person) return person;
       if (person.owner) return person.owner === context.viewerId ? { userErrors: [] } : refused('identity-taken');
       const result = await sendCommand(context, { type: 'LinkIdentity', identity: person.identity }, null);
-if (result.accepted) await tellOfNewWayIn(context);
-return payloadOf(result, 'answer');
+      if (result.accepted) await tellOfNewWayIn(context);
+      return payloadOf(result, 'answer');
     },
 
     async unlinkProvider(_: unknown, __: unknown, context: Context) {

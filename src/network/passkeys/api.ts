@@ -60,9 +60,9 @@ export const passkeys = {
       const key = await verifyCreation(asker.publicUrl, answer);
       const command = key && addPasskey.parse({ ...key, name });
       if (command === undefined) return wrongPasskey;
-const result = await sendCommand(context, command, null);
-if (result.accepted) await tellOfNewWayIn(context);
-return payloadOf(result, 'credential');
+      const result = await sendCommand(context, command, null);
+      if (result.accepted) await tellOfNewWayIn(context);
+      return payloadOf(result, 'credential');
     },
 
     async removePasskey(_: unknown, { input }: { input: { id: string } }, context: Context) {

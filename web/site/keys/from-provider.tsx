@@ -52,10 +52,15 @@ async function finish(trip: Trip | null): Promise<Arrival | undefined> {
   if (trip.purpose !== 'Login') {
     await call(trip.purpose === 'Link' ? 'linkProvider' : 'proveByProvider', input);
     go(trip.from, { replace: true });
-    say(trip.purpose === 'Link' ? t('You can log in with {provider}.', { provider: name }) : t('It is you. Now make your change once more.'));
+    say(
+      trip.purpose === 'Link' ? t('You can log in with {provider}.', { provider: name }) : t('It is you. Now make your change once more.'),
+    );
     return undefined;
   }
-  const { newcomer, logoutUrl, ...session } = await call<{ token: string; logoutUrl: string | null; newcomer: Newcomer | null }>('loginByProvider', input);
+  const { newcomer, logoutUrl, ...session } = await call<{ token: string; logoutUrl: string | null; newcomer: Newcomer | null }>(
+    'loginByProvider',
+    input,
+  );
   providerLogout.value = logoutUrl === null ? null : { name, url: logoutUrl };
   if (newcomer) return { trip, newcomer, ...(await ask<Pick<Arrival, 'about'>>('{ about { joining rules } }')) };
   comeIn(trip, session);
@@ -88,7 +93,16 @@ function Join({ trip, newcomer, about }: Arrival) {
         <Form submit={t('Join')} onSubmit={join}>
           <label class="field">
             <span>{t('Handle')}</span>
-            <input class="input" name="handle" dir="ltr" defaultValue={newcomer.handle ?? ''} autocapitalize="none" spellcheck={false} required aria-describedby={id} />
+            <input
+              class="input"
+              name="handle"
+              dir="ltr"
+              defaultValue={newcomer.handle ?? ''}
+              autocapitalize="none"
+              spellcheck={false}
+              required
+              aria-describedby={id}
+            />
             <small id={id}>{t('Letters, digits and _. It is yours for good, and chooses your bird.')}</small>
           </label>
           <label class="field">
@@ -101,7 +115,11 @@ function Join({ trip, newcomer, about }: Arrival) {
               <textarea class="input" name="reason" dir="auto" rows={3} required />
             </label>
           )}
-          <ol>{about.rules.map((rule) => <li key={rule}>{rule}</li>)}</ol>
+          <ol>
+            {about.rules.map((rule) => (
+              <li key={rule}>{rule}</li>
+            ))}
+          </ol>
         </Form>
       )}
       <p>
@@ -115,5 +133,7 @@ function hindranceOf(way: string, application: string | null): string | undefine
   if (way === 'CLOSED') return t('New accounts cannot be opened at the moment.');
   if (way === 'INVITED') return translated('You need an invitation to join.');
   if (way === 'OPEN' || application === null) return undefined;
-  return application === 'refused' ? translated('Your request to join was declined.') : translated('Your request is waiting for approval. You can log in once it is approved.');
+  return application === 'refused'
+    ? translated('Your request to join was declined.')
+    : translated('Your request is waiting for approval. You can log in once it is approved.');
 }

@@ -5,6 +5,5 @@ import { newCode } from './new-code.ts';
 
 export const OtherWays = lazy(async () => (await import('./ways.tsx')).OtherWays, { isQuiet: true });
 
-
 const CodeCard = lazy(async () => (await import('./recovery-code.tsx')).CodeCard, { isQuiet: true });
 export const NewRecoveryCode = () => newCode.value !== null && <CodeCard code={newCode.value} onSaved={() => (newCode.value = null)} />;

@@ -29,10 +29,15 @@ async function askForProof(): Promise<boolean> {
         </Form>
       )}
       {byPasskey && (
-        <Action text={t('Use a passkey')} run={async () => call('proveByPasskey', { credential: await sign('beginPasskeyProof') }).then(done)} />
+        <Action
+          text={t('Use a passkey')}
+          run={async () => call('proveByPasskey', { credential: await sign('beginPasskeyProof') }).then(done)}
+        />
       )}
       {linked && <Action text={t('Continue with {provider}', { provider: linked })} run={() => goToProvider('Proof')} />}
-      {!ways.password && !byPasskey && !linked && <p>{t('None of your ways in works here. Try another device, or ask those who run this place.')}</p>}
+      {!ways.password && !byPasskey && !linked && (
+        <p>{t('None of your ways in works here. Try another device, or ask those who run this place.')}</p>
+      )}
     </>
   ));
 }

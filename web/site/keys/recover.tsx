@@ -14,7 +14,16 @@ export function Recover() {
       <Form submit={t('Log in')} onSubmit={recover}>
         <label class="field">
           <span>{t('Handle')}</span>
-          <input class="input" name="handle" dir="ltr" autofocus autocomplete="username" autocapitalize="none" spellcheck={false} required />
+          <input
+            class="input"
+            name="handle"
+            dir="ltr"
+            autofocus
+            autocomplete="username"
+            autocapitalize="none"
+            spellcheck={false}
+            required
+          />
         </label>
         <label class="field">
           <span>{t('Recovery code')}</span>

@@ -17,6 +17,9 @@ const PeopleOf = lazy(async () => (await import('./people-of.tsx')).PeopleOf);
 
 const open: Routes = {
   '/': () => (viewer.value ? <Home /> : <Welcome />),
+  '/recover': lazy(async () => (await import('../keys/recover.tsx')).Recover),
+  '/link': lazy(async () => (await import('../keys/login-link.tsx')).LoginLink),
+  '/provider': lazy(async () => (await import('../keys/from-provider.tsx')).FromProvider),
   '/everyone': Everyone,
   '/join': () => <Enter isNew />,
   '/search': lazy(async () => (await import('./search.tsx')).Search),

@@ -10,6 +10,7 @@ import { mutations, queries } from '../data/documents.ts';
 import { send } from '../data/mutate.ts';
 import { hasWritten, throwAllAway } from '../data/outbox.ts';
 import { logOut, logOutEverywhere, viewer } from '../data/viewer.ts';
+import { offerProviderLogout } from '../keys/provider.tsx';
 import { go } from '../router.ts';
 
 interface Session {
@@ -69,6 +70,7 @@ function LogOut({ isElsewhere }: { readonly isElsewhere: boolean }) {
       else logOut();
       throwAllAway(handle);
       go('/');
+      offerProviderLogout();
       if (everywhere) say(t('You are logged out everywhere.'));
     } catch (error) {
       say((error as ApiError).message);
