@@ -11,6 +11,8 @@ export interface StarlingSettings {
   /** Address of an existing PostgreSQL, instead of the embedded one. */
   readonly database?: string;
   readonly origins?: string;
+  /** An OpenID provider, as `STARLING_OIDC`. */
+  readonly oidc?: string;
   readonly publicUrl?: string;
   readonly trustProxy?: string;
 }

@@ -4,13 +4,10 @@ import type { Handle } from './events/ids.ts';
 import { limits } from './limits.ts';
 import type { LogLevel } from './logger.ts';
 import { completeDatabaseAddress } from './projections/postgres/address.ts';
-<<<<<<< HEAD
 import { parseProviderAddress } from './network/identities/address.ts';
 import type { ProviderAddress } from './network/identities/address.ts';
-=======
 import { parseRates } from './rate-settings.ts';
 import type { RateSettings } from './rate-settings.ts';
->>>>>>> main
 import { roles, settings } from './settings.ts';
 import { parseOutsideSources } from './outside-sources.ts';
 import type { OutsideSource } from './outside-sources.ts';

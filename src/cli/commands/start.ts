@@ -35,11 +35,7 @@ export const spec: CommandSpec = {
     'space',
     'databaseConnections',
   ],
-<<<<<<< HEAD
-  environment: [...serverSettings, 'oidc', 'sources', 'media'],
-=======
-  environment: [...serverSettings, 'sources', 'mail', 'media'],
->>>>>>> main
+  environment: [...serverSettings, 'oidc', 'sources', 'mail', 'media'],
   notes: [
     'Ctrl-C or SIGTERM: finish what runs, then stop. A second one, a second later, does not wait.',
     'npm start does the same, with a larger young generation for Node. One data directory belongs to one process at a time.',
