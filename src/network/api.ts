@@ -2,6 +2,9 @@ import { cluster, machineRoom } from './machine-room/api.ts';
 import { about } from './about/api.ts';
 import { joining } from './joining/api.ts';
 import { accounts } from './accounts/api.ts';
+import { waysIn } from './accounts/ways-in-api.ts';
+import { passkeys } from './passkeys/api.ts';
+import { identities } from './identities/api.ts';
 import { blocks } from './blocks/api.ts';
 import { filters } from './filters/api.ts';
 import { privacy } from './privacy/api.ts';
@@ -52,6 +55,9 @@ const resolvers: readonly Resolvers[] = [
   reset,
   search,
   sessions,
+  waysIn,
+  passkeys,
+  identities,
   statistics,
   suggestions,
   threads,

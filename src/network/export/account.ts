@@ -1,4 +1,5 @@
 import { findAddress } from '../addresses/table.ts';
+import { findMutedWords } from '../filters/queries.ts';
 import { html } from '../site/html.ts';
 import { linkedText } from '../site/linked-text.ts';
 import { pageOf } from './pages.ts';
@@ -28,7 +29,10 @@ export async function* account(source: Source): AsyncGenerator<ExportedFile> {
     bookmarks: 'bookmarks.json',
     featured: 'featured.json',
   });
-  yield jsonFile('private.json', { email: (await findAddress(database, user.id))?.address ?? null });
+  yield jsonFile('private.json', {
+    email: (await findAddress(database, user.id))?.address ?? null,
+    mutedWords: (await findMutedWords(database, user.id)).map(({ word }) => word),
+  });
 }
 
 /** `titles`: by the names of files. */

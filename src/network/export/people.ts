@@ -26,7 +26,7 @@ export async function* people(source: Source): AsyncGenerator<ExportedFile> {
 
   const show = ({ handle, name }: Person) => html`<bdi>${name}</bdi> <a href="${publicUrl}/@${handle}"><bdi>@${handle}</bdi></a>`;
   yield* pagesOf(source, 'following', t('People you follow'), following(), show);
-  yield* pagesOf(source, 'followers', t('Followers'), followers(), show);
+  yield* pagesOf(source, 'followers', t('People who follow you'), followers(), show);
   yield* pagesOf(source, 'blocked', t('Blocked'), blocked(), show);
   yield* pagesOf(source, 'muted', t('Muted'), muted(), show);
 

@@ -36,10 +36,21 @@ export function exportRoutes(services: NetworkServices): FastifyPluginAsync {
         if (user === undefined) throw apiError('UNAUTHENTICATED');
         const language = languageOfTag(String(query.language)) ?? about.language;
         const publicUrl = publicUrlOf(raw, services.publicUrl);
+        const archive = archiveOf({
+          user,
+          database,
+          logId,
+          store: services.pictures.storage?.store,
+          publicUrl,
+          siteName: about.name,
+          language,
+        });
+        // Once the answer has begun, the client only sees it break off.
+        archive.once('error', (error) => services.logger.warn({ err: error }, 'an export broke off'));
         return reply
           .headers({ 'content-disposition': `attachment; filename="${user.handle}.zip"`, 'cache-control': 'no-store' })
           .type('application/zip')
-          .send(archiveOf({ user, database, logId, store: services.pictures.storage?.store, publicUrl, siteName: about.name, language }));
+          .send(archive);
       },
     );
 

@@ -1,4 +1,4 @@
-import { closedKey, openRegistration } from '../../gateway/sessions/operator-locks.ts';
+import { closedKey, closeRegistration, openRegistration } from '../../gateway/sessions/operator-locks.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 
 // The way of joining is the row by which earlier versions know that registration is closed. Its count says who gets in all the same.
@@ -17,10 +17,5 @@ export async function readWay(database: Database): Promise<Way> {
 }
 
 export async function setWay(database: Database, way: Way): Promise<void> {
-  if (way === 'OPEN') return openRegistration(database);
-  await database.query({
-    text: `insert into starling.log_in_attempts (key, window_start, count) values ($1, $2, $3)
-      on conflict (key) do update set count = excluded.count`,
-    values: [closedKey, Number.MAX_SAFE_INTEGER, guarded.indexOf(way)],
-  });
+  await (way === 'OPEN' ? openRegistration(database) : closeRegistration(database, guarded.indexOf(way)));
 }

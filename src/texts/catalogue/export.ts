@@ -45,6 +45,13 @@ export const exportTexts = {
     ja: 'フォロー中の人',
     ar: 'من تتابعهم',
   },
+  'People who follow you': {
+    de: 'Leute, die dir folgen',
+    es: 'Personas que te siguen',
+    fr: 'Personnes qui te suivent',
+    ja: 'フォロワー',
+    ar: 'من يتابعونك',
+  },
   'An answer to @{handle}': {
     de: 'Eine Antwort an @{handle}',
     es: 'Una respuesta a @{handle}',

@@ -160,6 +160,13 @@ export const joiningTexts = {
   'Whom it is for': { de: 'Für wen', es: 'Para quién es', fr: 'Pour qui', ja: '招待する相手', ar: 'لمن الدعوة' },
   'How many people': { de: 'Wie viele Personen', es: 'Cuántas personas', fr: 'Combien de personnes', ja: '人数', ar: 'عدد الأشخاص' },
   'How many days': { de: 'Wie viele Tage', es: 'Cuántos días', fr: 'Combien de jours', ja: '有効日数', ar: 'عدد الأيام' },
+  '"{field}" is a number from 1 to {max}.': {
+    de: '„{field}“ ist eine Zahl von 1 bis {max}.',
+    es: '«{field}» es un número de 1 a {max}.',
+    fr: '« {field} » est un nombre de 1 à {max}.',
+    ja: '「{field}」は1から{max}までの数です。',
+    ar: '«{field}» عدد من 1 إلى {max}.',
+  },
   'Make a link': { de: 'Link erstellen', es: 'Crear un enlace', fr: 'Créer un lien', ja: 'リンクを作成', ar: 'إنشاء رابط' },
   'Used: {used} of {uses} · Ends: {time}': {
     de: 'Genutzt: {used} von {uses} · Endet: {time}',

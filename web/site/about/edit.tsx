@@ -1,5 +1,4 @@
 import { useId, useState } from 'preact/hooks';
-import { limits } from '../../../src/limits.ts';
 import { languageNames } from '../../../src/texts/text.ts';
 import { ApiError, ask } from '../../base/api.ts';
 import { language, t } from '../../base/texts.ts';
@@ -60,7 +59,7 @@ function Editor({ about }: { readonly about: About }) {
             dir="auto"
             autocomplete="off"
             required
-            maxLength={limits.siteNameLengthMax}
+
             defaultValue={about.name}
           />
         </label>
@@ -69,7 +68,7 @@ function Editor({ about }: { readonly about: About }) {
           label={t('What the site is for')}
           hint={t('Shown on the front page and in previews of links.')}
           rows={3}
-          maxLength={limits.siteTextLengthMax}
+
           defaultValue={about.description}
         />
         <Field
@@ -83,7 +82,7 @@ function Editor({ about }: { readonly about: About }) {
           name="contact"
           label={t('Contact')}
           hint={t('An e-mail address or a link. Everybody can see it.')}
-          maxLength={limits.siteTextLengthMax}
+
           defaultValue={about.contact}
         />
         <Field
@@ -91,7 +90,7 @@ function Editor({ about }: { readonly about: About }) {
           label={t('Privacy')}
           hint={t('Say who is responsible, where the server stands and how long backups are kept.')}
           rows={6}
-          maxLength={limits.sitePrivacyLengthMax}
+
           defaultValue={about.privacy}
         />
         <label class="field">
@@ -123,7 +122,6 @@ interface FieldProps {
   readonly label: string;
   readonly hint: string;
   readonly defaultValue: string;
-  readonly maxLength?: number;
   /** Without them it is one line. */
   readonly rows?: number;
 }

@@ -1,5 +1,4 @@
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { limits } from '../../../src/limits.ts';
 import { handleMeantBy } from '../../../src/words/handles.ts';
 import { to } from '../../base/address.ts';
 import { ApiError, token } from '../../base/api.ts';
@@ -15,6 +14,8 @@ import { site } from '../about/site.ts';
 import { mutations } from '../data/documents.ts';
 import { mutate } from '../data/mutate.ts';
 import { useTitle } from '../head.tsx';
+import { offerRecoveryCode } from '../keys/recovery-code.tsx';
+import { ProviderButton } from '../keys/ways.tsx';
 import { enter, place } from '../router.ts';
 import { DemoPeople } from '../views/demo-people.tsx';
 import { whoMayJoin } from './ways.ts';
@@ -84,6 +85,7 @@ function WayIn(door: DoorProps) {
           <SignUp {...door} mustApply={way === 'APPROVAL'} onApplied={() => setApplied(true)} />
         </>
       )}
+      <ProviderButton invitation={isInvited ? code : undefined} />
     </>
   );
 }
@@ -107,6 +109,8 @@ function SignUp({
       throw error;
     }
     enter();
+    // Without an address it is the only way back.
+    if (!email) await offerRecoveryCode({ always: true });
   };
   return (
     <Form submit={mustApply ? t('Ask to join') : t('Join')} onSubmit={submit}>
@@ -142,7 +146,7 @@ function SignUp({
       {mustApply && (
         <label class="field">
           <span>{t('Why would you like to join?')}</span>
-          <textarea class="input" name="reason" dir="auto" rows={3} required maxLength={limits.siteTextLengthMax} />
+          <textarea class="input" name="reason" dir="auto" rows={3} required />
         </label>
       )}
     </Form>

@@ -1,5 +1,4 @@
 import { useState } from 'preact/hooks';
-import { limits } from '../../../src/limits.ts';
 import { t } from '../../base/texts.ts';
 import { Form } from '../../parts/form.tsx';
 import { fullTime, Time } from '../../parts/time.tsx';
@@ -165,16 +164,16 @@ function NewInvitation({ onChange }: Changing) {
     <Form submit={t('Make a link')} kind="" onSubmit={create}>
       <label class="field">
         <span>{t('Whom it is for')}</span>
-        <input class="input" name="note" dir="auto" autocomplete="off" maxLength={limits.siteNameLengthMax} />
+        <input class="input" name="note" dir="auto" autocomplete="off" />
       </label>
       <div class="joining-numbers">
         <label class="field">
           <span>{t('How many people')}</span>
-          <input class="input" name="uses" type="number" required min={1} max={limits.invitationUsesMax} defaultValue="1" />
+          <input class="input" name="uses" type="number" required min={1} defaultValue="1" />
         </label>
         <label class="field">
           <span>{t('How many days')}</span>
-          <input class="input" name="days" type="number" required min={1} max={limits.invitationDaysMax} defaultValue="7" />
+          <input class="input" name="days" type="number" required min={1} defaultValue="7" />
         </label>
       </div>
     </Form>

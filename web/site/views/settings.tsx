@@ -1,13 +1,10 @@
 import { useState } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
-import { Form } from '../../parts/form.tsx';
 import { LanguagePicker } from '../../parts/language-picker.tsx';
-import { PasswordField } from '../../parts/password-field.tsx';
-import { say } from '../../parts/toast.tsx';
 import { SiteSettings } from '../about/settings.tsx';
 import { ExportData } from '../export/export.tsx';
-import { mutations, queries } from '../data/documents.ts';
-import { mutate } from '../data/mutate.ts';
+import { queries } from '../data/documents.ts';
+import { WaysIn } from '../keys/settings.tsx';
 import { viewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
 import { Face } from '../pictures/face.tsx';
@@ -32,7 +29,7 @@ export function Settings() {
         <SiteSettings />
         <Appearance />
         <Language />
-        <Password onChanged={() => setChanges(changes + 1)} />
+        <WaysIn onChanged={() => setChanges(changes + 1)} />
         <Sessions key={changes} />
         <MutedAndBlocked />
         <Shortcuts />
@@ -58,23 +55,6 @@ function OwnProfile() {
         </button>
       </div>
       {isEditing && <EditProfile profile={profile} onClose={() => setEditing(false)} />}
-    </section>
-  );
-}
-
-function Password({ onChanged }: { readonly onChanged: () => void }) {
-  const change = async (entered: object) => {
-    await mutate(mutations.changePassword, entered);
-    onChanged();
-    say(t('Your password is changed. All other sessions have ended.'));
-  };
-  return (
-    <section>
-      <h2>{t('Password')}</h2>
-      <Form submit={t('Change password')} kind="" onSubmit={change}>
-        <PasswordField name="oldPassword" label={t('Old password')} />
-        <PasswordField name="newPassword" label={t('New password')} isNew hint={t('At least 8 characters. All other sessions end.')} />
-      </Form>
     </section>
   );
 }
