@@ -1,0 +1,158 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { findBrowser } from '../support/browser.ts';
+import { makeCertificates } from '../support/certificates.ts';
+import { gql, register } from '../support/graphql-client.ts';
+import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { startPathProxy } from '../support/path-proxy.ts';
+import { startSmtpServer } from '../support/smtp-server.ts';
+import type { SmtpServer } from '../support/smtp-server.ts';
+import { endOrphans, runScripted, runStarling, startStarling } from '../support/starling-process.ts';
+import type { StarlingProcess } from '../support/starling-process.ts';
+import { makeTempDir } from '../support/temp-dir.ts';
+import type { TempDir } from '../support/temp-dir.ts';
+import { eventually } from '../support/wait-for.ts';
+import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import type { Window, Windows } from '../support/windows.ts';
+
+const chromium = await findBrowser();
+let directory: TempDir;
+let proxy: Awaited<ReturnType<typeof startPathProxy>>;
+let smtp: SmtpServer;
+let starling: StarlingProcess;
+let env: Record<string, string>;
+
+const inside = (name: string) => join(directory.path, name);
+
+async function start(name: string): Promise<void> {
+  starling = await startStarling({ dataDirectory: inside(name), env, args: ['--public-url', proxy.url, '--log-level', 'debug'] });
+  proxy.forwardTo(starling.url);
+}
+
+// As a provider has it: STARTTLS, and a password.
+beforeAll(async () => {
+  [directory, proxy] = await Promise.all([makeTempDir('site-mail'), startPathProxy('/sky')]);
+  const [{ ca, server }] = await Promise.all([makeCertificates(directory.path), makeLivedInData(inside('data'))]);
+  smtp = await startSmtpServer({
+    cert: await readFile(server.cert),
+    key: await readFile(server.key),
+    onAuth: ({ password }, _, answer) => answer(password === 'hush/hush' ? null : new Error('wrong'), { user: 'sky' }),
+  });
+  env = { STARLING_MAIL: `smtp://sky:hush%2Fhush@localhost:${smtp.port}?from=hello@starling.example&tls=true`, NODE_EXTRA_CA_CERTS: ca };
+  await start('data');
+});
+afterAll(async () => {
+  await starling?.stop();
+  await Promise.all([proxy.close(), smtp.stop(), endOrphans(directory.path)]);
+  await directory.remove();
+});
+
+describe.skipIf(chromium === undefined)('the way back, below a path of a proxy (skipped without Chromium)', () => {
+  let windows: Windows;
+  beforeAll(async () => void (windows = await openWindows()));
+  afterAll(() => windows.close());
+
+  async function open(url: string, width: number, locale = 'en'): Promise<Window> {
+    const window = await windows.open({ viewport: { width, height: 800 }, locale });
+    onTestFinished(async () => {
+      await window.context().close();
+      expect(window.complaints).toEqual([]);
+    });
+    await window.goto(url);
+    return window;
+  }
+  const press = (window: Window, name: string) => window.getByRole('button', { name, exact: true }).press('Enter');
+
+  /** The field has the focus by itself. */
+  async function type(window: Window, field: string, text: string): Promise<void> {
+    await window.locator(`[name=${field}]:focus`).fill(text);
+    await window.keyboard.press('Enter');
+  }
+
+  async function sees(window: Window, text: string): Promise<void> {
+    await window.locator('main').getByText(text, { exact: true }).waitFor();
+    expect(await objectionsOfAxe(window)).toEqual([]);
+    expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
+    await window.screenshot({ path: `/tmp/mail-own/s${Date.now()}.png` }); // SHOT
+  }
+
+  test('somebody new adds an address, forgets the password, comes back, and undoes a change', async () => {
+    const address = 'wren@example.org';
+    await register(starling.url, 'new_wren', 'soon forgotten');
+    const phone = await open(`${proxy.url}/login`, 390);
+    await phone.locator('[name=username]').fill('new_wren');
+    await phone.locator('[name=password]').fill('soon forgotten');
+    await phone.keyboard.press('Enter');
+    await sees(phone, 'Add an address');
+    await press(phone, 'Add an address');
+    await type(phone, 'address', address);
+    const confirmation = await smtp.next(address);
+    expect(confirmation.secure).toBe(true);
+    await phone.goto(confirmation.links[0]!);
+    await sees(phone, 'Confirm your address');
+    await press(phone, 'Confirm');
+    await phone.getByText('Your address is confirmed').waitFor();
+
+    const desk = await open(`${proxy.url}/login`, 1280, 'ar');
+    await desk.getByRole('link', { name: 'هل نسيت كلمة المرور؟' }).press('Enter');
+    await sees(desk, 'أرسل لي رابطًا');
+    await type(desk, 'account', address);
+    await sees(desk, 'تفقّد بريدك');
+    const link = (await smtp.next(address)).links[0]!;
+    // Opening it, as a scanner does, uses nothing up.
+    await phone.goto(link);
+    await sees(phone, 'Choose a new password');
+    await desk.goto(link);
+    await type(desk, 'password', 'remembered now');
+    await desk.locator('.home-composer').waitFor();
+    expect((await smtp.next(address)).subject).toBe('Your password on Starling was changed');
+    await phone.reload();
+    await sees(phone, 'Get a new link');
+
+    await desk.locator('a[href$="/settings"]:visible').first().press('Enter');
+    await press(desk, 'غيّر العنوان');
+    await type(desk, 'address', 'other@example.org');
+    await sees(desk, 'لم يُؤكَّد بعد');
+    await act('confirmEmail', `token: "${(await smtp.next('other@example.org')).token}"`);
+    const undo = await smtp.next(address);
+    expect(undo.subject).toContain('تغيّر عنوان بريدك');
+    await desk.goto(undo.links[0]!);
+    await sees(desk, 'تراجع عن التغيير');
+    await press(desk, 'تراجع عن التغيير');
+    await type(desk, 'password', 'mine alone again');
+    await desk.locator('.home-composer').waitFor();
+    await smtp.next(address);
+  });
+});
+
+/** The code of its refusal. */
+async function act(name: string, input: string): Promise<string | undefined> {
+  return (await gql(starling.url, `mutation { ${name}(input: { ${input} }) { userErrors { code } } }`))[name].userErrors[0]?.code;
+}
+
+test('a backup brings addresses back, but no link and no waiting mail; log lines have none of them', async () => {
+  const address = 'kept@example.org';
+  const { token } = await register(starling.url, 'new_kept');
+  await smtp.giveAddress(starling.url, token, address);
+  smtp.makeTrouble(address, ...Array<string>(50).fill('451 4.3.0 later'));
+  await act('requestPasswordReset', 'account: "new_kept"');
+  await eventually(() => starling.output().includes('RCPT TO with 451 4.3.0'), 'the operator is warned');
+  const [page, secret] = (await runScripted(['user', 'link', 'new_kept', '--data', inside('data')])).results.trim().split('#');
+  expect(page).toBe(`${proxy.url}/reset`);
+  expect(await runStarling(['backup', inside('backup'), '--data', inside('data')])).toMatchObject({ exitCode: 0 });
+  const reset = () => act('resetPassword', `token: "${secret}", password: "a new password"`);
+  expect(await reset()).toBeUndefined();
+  await Promise.all([starling.stop(), runStarling(['restore', inside('backup'), '--data', inside('restored')])]);
+  expect(starling.output()).not.toMatch(new RegExp(`@example|hush|${secret}`));
+
+  await start('restored');
+  expect(await reset()).toBe('link-invalid');
+  expect(await gql(starling.url, '{ email { address } }', {}, token)).toEqual({ email: { address } });
+  expect(await (await fetch(`${starling.url}/metrics`)).text()).toContain('starling_mails_waiting 0');
+});
+
+test('mail needs the public address', async () => {
+  const { exitCode, output } = await runStarling(['start', '--data', inside('none'), '--port', '0'], { env });
+  expect([exitCode, output]).toEqual([2, expect.stringContaining('STARLING_MAIL: needs --public-url')]);
+});

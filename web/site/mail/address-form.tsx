@@ -1,0 +1,32 @@
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { language, t } from '../../base/texts.ts';
+import { Form } from '../../parts/form.tsx';
+import { say } from '../../parts/toast.tsx';
+import { send } from '../data/mutate.ts';
+import { withProof } from '../keys/proof.tsx';
+import { mutations } from './documents.ts';
+import './mail.css';
+
+/** Shows when somebody has asked for it, so it takes the focus. */
+export function AddressForm({ onSent }: { readonly onSent: () => void }) {
+  const field = useRef<HTMLInputElement>(null);
+  useLayoutEffect(() => field.current!.focus(), []);
+  const submit = async ({ address = '' }: Readonly<Record<string, string>>) => {
+    if (await propose(address)) onSent();
+  };
+  return (
+    <Form submit={t('Send me a link')} onSubmit={submit}>
+      <label class="field">
+        <span>{t('E-mail address')}</span>
+        <input class="input" ref={field} autofocus name="address" dir="ltr" inputMode="email" autocomplete="email" autocapitalize="none" spellcheck={false} required />
+      </label>
+    </Form>
+  );
+}
+
+/** False if the viewer gave no proof. */
+export async function propose(address: string): Promise<boolean> {
+  const sent = await withProof(() => send(mutations.change, { input: { address, language } }));
+  if (sent) say(t('Open the link that is on its way to {address}.', { address }));
+  return sent !== undefined;
+}
