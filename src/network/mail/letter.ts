@@ -1,4 +1,5 @@
 import { translatorOf } from '../../texts/catalogue.ts';
+import { directionOf } from '../../texts/text.ts';
 import type { Language } from '../../texts/text.ts';
 
 /** What a mail says. A path is relative to the site, and becomes a link. */
@@ -38,7 +39,7 @@ export function compose(write: WriteLetter, language: Language, site: { readonly
     language,
     subject: oneLine(subject),
     text: `${parts.map(plain).join('\n\n')}\n`,
-    html: `<div lang="${language}" dir="${language === 'ar' ? 'rtl' : 'ltr'}">\n${paragraphs.join('\n')}\n</div>\n`,
+    html: `<div lang="${language}" dir="${directionOf(language)}">\n${paragraphs.join('\n')}\n</div>\n`,
   };
   return { message, goodForMs };
 }

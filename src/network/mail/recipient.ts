@@ -1,5 +1,5 @@
 import { badUserInput } from '../../gateway/errors.ts';
-import { languageNames } from '../../texts/text.ts';
+import { languageOfTag } from '../../texts/text.ts';
 import type { Language } from '../../texts/text.ts';
 import { readAddress } from './address.ts';
 
@@ -17,6 +17,5 @@ export function parseRecipient(typed: string, language?: string | null): Recipie
 
 /** German for `de-AT`, and English for a language without texts. */
 export function nearestLanguage(tag?: string | null): Language {
-  const language = tag?.split('-', 1)[0]?.toLowerCase() ?? '';
-  return Object.hasOwn(languageNames, language) ? (language as Language) : 'en';
+  return languageOfTag(tag ?? '') ?? 'en';
 }

@@ -58,8 +58,11 @@ function Reset({ handle, redeem }: StepProps) {
     const { token } = await redeem<{ token: string }>(mutations.reset, { password });
     if (session.peek() !== null) logOut();
     session.value = token;
-    go('/', { replace: true });
-    say(t('Your password is changed. All other sessions have ended.'));
+    // Whoever changed the address may have added a passkey too.
+    const isUndone = place.peek().query.has('undone');
+    go(isUndone ? '/settings/keys' : '/', { replace: true });
+    if (isUndone) say(t('Your password is changed. Remove every way in that is not yours, and make a new recovery code.'));
+    else say(t('Your password is changed. All other sessions have ended.'));
   };
   return (
     <Page title={t('Choose a new password')} handle={handle}>
@@ -91,7 +94,7 @@ function Confirm({ handle, address, redeem }: StepProps) {
 function Undo({ handle, address, redeem }: StepProps) {
   const undo = async () => {
     const { resetToken } = await redeem<{ resetToken: string }>(mutations.undo);
-    go(`/reset#${resetToken}`, { replace: true });
+    go(`/reset?undone#${resetToken}`, { replace: true });
   };
   return (
     <Page title={t('Was that not you?')} handle={handle}>
