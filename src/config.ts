@@ -4,6 +4,10 @@ import type { Handle } from './events/ids.ts';
 import { limits } from './limits.ts';
 import type { LogLevel } from './logger.ts';
 import { completeDatabaseAddress } from './projections/postgres/address.ts';
+import { parseProviderAddress } from './network/identities/address.ts';
+import type { ProviderAddress } from './network/identities/address.ts';
+import { parseRates } from './rate-settings.ts';
+import type { RateSettings } from './rate-settings.ts';
 import { roles, settings } from './settings.ts';
 import { parseOutsideSources } from './outside-sources.ts';
 import type { OutsideSource } from './outside-sources.ts';
@@ -25,6 +29,7 @@ import {
   parseLogEngine,
   parseLogLevel,
   parseMegabytes,
+  parseNamedHandles,
   parseNatsUrls,
   parseNodeName,
   parseOrigins,
@@ -70,6 +75,8 @@ export interface Config {
   readonly label: string;
   /** Addresses and networks of the reverse proxies whose X-Forwarded-For is believed. */
   readonly trustedProxies: readonly string[];
+  /** The identity provider. Has a secret, so it is never shown. */
+  readonly oidc: ProviderAddress | undefined;
   /** Web pages of other origins that may use the gateway; `*` for all. */
   readonly origins: readonly string[];
   /** The address where people reach the gateway, without a slash at its end. Undefined: the one that it listens on. */
@@ -83,6 +90,10 @@ export interface Config {
   readonly sources: readonly OutsideSource[];
   /** Days after which what came from them is deleted. */
   readonly keepDays: number;
+  /** What one account may do in an hour; undefined where the operator has said nothing. */
+  readonly rates: RateSettings | 'off' | undefined;
+  /** Whom newcomers might follow. */
+  readonly suggested: readonly Handle[] | undefined;
   /** Room for the home timelines that a gateway keeps in memory, in megabytes; 0: none. */
   readonly timelineMemoryMb: number;
   /** Where pictures are kept; undefined: nowhere. May have a password, so it is never shown. */
@@ -163,6 +174,7 @@ export function readConfig(
     operators: read('operators', parseHandles) ?? [],
     label: read('label', parseLabel) ?? 'run',
     trustedProxies: read('trustProxy', parseProxies) ?? [],
+    oidc: read('oidc', parseProviderAddress),
     origins: read('origins', parseOrigins) ?? [],
     publicUrl: read('publicUrl', parsePublicUrl),
     mail: read('mail', parseMailServer),
@@ -170,6 +182,8 @@ export function readConfig(
     stopDelayMs: read('stopDelay', parseSeconds) ?? 0,
     sources: read('sources', parseOutsideSources) ?? [],
     keepDays: read('keepDays', parseDays) ?? 30,
+    rates: read('rates', parseRates),
+    suggested: read('suggest', parseNamedHandles),
     timelineMemoryMb: read('timelineMemory', parseMegabytes) ?? 256,
     media: read('media', parseStoreAddress),
     mediaUrl: read('mediaUrl', parsePublicUrl),

@@ -2,7 +2,13 @@ import { cluster, machineRoom } from './machine-room/api.ts';
 import { about } from './about/api.ts';
 import { joining } from './joining/api.ts';
 import { accounts } from './accounts/api.ts';
+import { waysIn } from './accounts/ways-in-api.ts';
+import { passkeys } from './passkeys/api.ts';
+import { identities } from './identities/api.ts';
 import { blocks } from './blocks/api.ts';
+import { filters } from './filters/api.ts';
+import { privacy } from './privacy/api.ts';
+import { suggestions } from './suggestions/api.ts';
 import { follows } from './follows/api.ts';
 import { node, typeOfNode } from './node-api.ts';
 import { posts } from './posts/api.ts';
@@ -32,6 +38,7 @@ const resolvers: readonly Resolvers[] = [
   addresses,
   blocks,
   cluster,
+  filters,
   follows,
   joining,
   machineRoom,
@@ -42,12 +49,17 @@ const resolvers: readonly Resolvers[] = [
   notifications,
   pins,
   posts,
+  privacy,
   reactions,
   reports,
   reset,
   search,
   sessions,
+  waysIn,
+  passkeys,
+  identities,
   statistics,
+  suggestions,
   threads,
   timelines,
   trackers,

@@ -1,5 +1,11 @@
 import { account, refusalOf } from './accounts/commands.ts';
+import { waysIn } from './accounts/ways-in.ts';
+import { passkeys } from './passkeys/commands.ts';
+import { identities } from './identities/commands.ts';
 import { blocks } from './blocks/commands.ts';
+import { filters } from './filters/commands.ts';
+import { privacy } from './privacy/commands.ts';
+import { heedingRates, rates } from './rates/commands.ts';
 import { follows } from './follows/commands.ts';
 import { posts } from './posts/commands.ts';
 import { threads } from './threads/commands.ts';
@@ -14,10 +20,16 @@ import { pins } from './pins/commands.ts';
 const concerns = [
   // Snapshots keep sets in this order, so a new concern goes to the end.
   account,
+  waysIn,
+  passkeys,
+  identities,
   follows,
   posts,
   threads,
   blocks,
+  filters,
+  privacy,
+  rates,
   reactions,
   reports,
   pins,
@@ -28,7 +40,7 @@ type Concern = (typeof concerns)[number];
 export type UserState = ActorState & AllOf<Concern['initial']>;
 type AllOf<Union> = (Union extends unknown ? (each: Union) => void : never) extends (all: infer All) => void ? All : never;
 
-export const decider = deciderOf<UserState>(concerns, refusalOf);
+export const decider = deciderOf<UserState>(concerns.map(heedingRates), refusalOf);
 
 declare module '../registered.ts' {
   interface Registered {

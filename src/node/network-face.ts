@@ -5,9 +5,13 @@ import { createAbout } from '../network/about/about.ts';
 import { sweepJoining } from '../network/joining/tables.ts';
 import { MachineRoom } from '../network/machine-room/machine-room.ts';
 import { createReadMarks } from '../network/notifications/read-marks.ts';
+import { startEndingMutes } from '../network/filters/ends.ts';
+import { MutedWords } from '../network/filters/muted-words.ts';
+import { startRates } from '../network/rates/rates.ts';
 import { Loaders, shareReads } from '../network/context.ts';
 import { subscribeActivity } from '../meters/activity-reports.ts';
 import { createSources } from '../network/trackers/sources/sources.ts';
+import { createProvider } from '../network/identities/provider.ts';
 import { createTrackerStore } from '../network/trackers/store.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import { isEnded } from '../network/accounts/ended-sessions.ts';
@@ -32,11 +36,16 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   const about = createAbout(ports);
   stack.push('sweeper of applications', sweepJoining(ports));
   const machineRoom = startMachineRoom(ports, stack);
+  const mutedWords = new MutedWords(database);
+  stack.push('ends of mutes', startEndingMutes(ports));
+  const rates = startRates(ports, config);
+  stack.push('rates', () => rates.stop());
   const bytesMax = config.timelineMemoryMb * 1024 ** 2;
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
     readModel,
     bytesMax,
+    mutedWords,
     throughput,
     sessions,
     posts: machineRoom.posts,
@@ -57,9 +66,13 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     mail,
     pictures,
     timelinePages,
+    mutedWords,
+    gate: rates.gate,
+    suggested: config.suggested,
     machineRoom,
     readMarks: createReadMarks(database),
     trackers: createTrackerStore(database),
+    provider: config.oidc && createProvider(config.oidc, config.origins, ports.logger),
     trackerSources: createSources(config.sources, ports),
   };
   // A rate would miss the first event of a series that does not begin with 0.

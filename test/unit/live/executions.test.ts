@@ -135,6 +135,7 @@ test('every field that depends on the viewer says so, in its name or by a direct
     'FollowPayload.viewer',
     'LikePayload.viewer',
     'MutePayload.viewer',
+    'Notification.isNew',
     'Post.ancestors',
     'Post.inReplyTo',
     'Post.likedBy',
@@ -152,6 +153,7 @@ test('every field that depends on the viewer says so, in its name or by a direct
     'Post.viewerLeftThread',
     'Post.viewerLikes',
     'Post.viewerMayAnswer',
+    'Post.viewerMutedWords',
     'Post.viewerReposted',
     'PostConnection.grouped',
     'Query.viewer',
@@ -169,5 +171,6 @@ test('every field that depends on the viewer says so, in its name or by a direct
     'User.viewerBlocks',
     'User.viewerFollows',
     'User.viewerMutes',
+    'User.viewerMutesUntil',
   ]);
 });
