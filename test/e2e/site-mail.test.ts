@@ -121,7 +121,7 @@ describe.skipIf(chromium === undefined)('the way back, below a path of a proxy (
     await sees(desk, 'تراجع عن التغيير');
     await press(desk, 'تراجع عن التغيير');
     await type(desk, 'password', 'mine alone again');
-    await desk.waitForURL('**/settings/keys');
+    await desk.waitForURL('**/settings');
     await smtp.next(address);
   });
 });

@@ -60,7 +60,7 @@ function Reset({ handle, redeem }: StepProps) {
     session.value = token;
     // Whoever changed the address may have added a passkey too.
     const isUndone = place.peek().query.has('undone');
-    go(isUndone ? '/settings/keys' : '/', { replace: true });
+    go(isUndone ? '/settings' : '/', { replace: true });
     if (isUndone) say(t('Your password is changed. Remove every way in that is not yours, and make a new recovery code.'));
     else say(t('Your password is changed. All other sessions have ended.'));
   };
