@@ -30,7 +30,7 @@ export function claim(paths: readonly string[]): void {
 export const place = signal<Place>(read());
 history.scrollRestoration = 'manual';
 
-const doors = ['/login', '/join', '/recover', '/link', '/provider'];
+const doors = ['/login', '/join', '/forgot', '/reset', '/confirm', '/undo', '/recover', '/link', '/provider'];
 /** The last place that was no door. */
 let visited = '/';
 

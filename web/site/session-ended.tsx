@@ -1,3 +1,4 @@
+import { to } from '../base/address.ts';
 import { t } from '../base/texts.ts';
 import { Dialog } from '../parts/dialog.tsx';
 import { Form } from '../parts/form.tsx';
@@ -31,6 +32,9 @@ export function SessionEnded() {
         <PasswordField />
       </Form>
       <OtherWays />
+      <a class="button small stay-out" href={to('/forgot')}>
+        {t('Forgot your password?')}
+      </a>
       {hasWritten(former.handle) && (
         <button class="button small stay-out" type="button" onClick={leave}>
           {t('Delete what I was writing, and stay out')}

@@ -18,7 +18,18 @@ export function AddressForm({ onSent }: { readonly onSent: () => void }) {
     <Form submit={t('Send me a link')} onSubmit={submit}>
       <label class="field">
         <span>{t('E-mail address')}</span>
-        <input class="input" ref={field} autofocus name="address" dir="ltr" inputMode="email" autocomplete="email" autocapitalize="none" spellcheck={false} required />
+        <input
+          class="input"
+          ref={field}
+          autofocus
+          name="address"
+          dir="ltr"
+          inputMode="email"
+          autocomplete="email"
+          autocapitalize="none"
+          spellcheck={false}
+          required
+        />
       </label>
     </Form>
   );

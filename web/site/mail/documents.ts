@@ -1,5 +1,6 @@
 const refusals = 'userErrors { code message }';
-const mutation = (name: string, input: string, fields = '') => `mutation ($input: ${input}!) { result: ${name}(input: $input) { ${fields} ${refusals} } }`;
+const mutation = (name: string, input: string, fields = '') =>
+  `mutation ($input: ${input}!) { result: ${name}(input: $input) { ${fields} ${refusals} } }`;
 
 export const queries = {
   sendsMail: '{ sendsMail }',

@@ -13,7 +13,10 @@ export function Forgot() {
   const [asked, setAsked] = useState('');
   useEffect(() => {
     // Without an answer the form shows, and says what is wrong when it is sent.
-    void ask<{ sendsMail: boolean }>(queries.sendsMail).then((data) => setSendsMail(data.sendsMail), () => setSendsMail(true));
+    void ask<{ sendsMail: boolean }>(queries.sendsMail).then(
+      (data) => setSendsMail(data.sendsMail),
+      () => setSendsMail(true),
+    );
   }, []);
   const request = async ({ account = '' }: Readonly<Record<string, string>>) => {
     await send(mutations.requestReset, { input: { account } });
@@ -24,9 +27,15 @@ export function Forgot() {
   if (asked)
     return (
       <Page title={t('Check your mail')}>
-        <p>{rich('If {account} belongs to an account with a confirmed address, a link is on its way. It works for an hour.', { account: <bdi>{asked}</bdi> })}</p>
+        <p>
+          {rich('If {account} belongs to an account with a confirmed address, a link is on its way. It works for an hour.', {
+            account: <bdi>{asked}</bdi>,
+          })}
+        </p>
         <p>{t('Nothing there, and nothing in spam? Moderators can give you a link too.')}</p>
-        <button class="button" type="button" onClick={() => setAsked('')}>{t('Try again')}</button>
+        <button class="button" type="button" onClick={() => setAsked('')}>
+          {t('Try again')}
+        </button>
         <OtherWays />
       </Page>
     );
@@ -36,7 +45,16 @@ export function Forgot() {
         <Form submit={t('Send me a link')} onSubmit={request}>
           <label class="field">
             <span>{t('Handle or e-mail address')}</span>
-            <input class="input" name="account" dir="ltr" inputMode="email" autocomplete="username" autocapitalize="none" spellcheck={false} required />
+            <input
+              class="input"
+              name="account"
+              dir="ltr"
+              inputMode="email"
+              autocomplete="username"
+              autocapitalize="none"
+              spellcheck={false}
+              required
+            />
           </label>
         </Form>
       ) : (
@@ -50,8 +68,12 @@ export function Forgot() {
 function OtherWays() {
   return (
     <>
-      <p><a href={to('/recover')}>{t('Use a recovery code')}</a></p>
-      <p><a href={to('/about')}>{t('Contact the people who run this site')}</a></p>
+      <p>
+        <a href={to('/recover')}>{t('Use a recovery code')}</a>
+      </p>
+      <p>
+        <a href={to('/about')}>{t('Contact the people who run this site')}</a>
+      </p>
     </>
   );
 }

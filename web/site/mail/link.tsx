@@ -46,7 +46,9 @@ function Opened({ token }: { readonly token: string }) {
   if (link instanceof Error)
     return (
       <Page title={link.message}>
-        <button class="button main" type="button" onClick={() => void load()}>{t('Try again')}</button>
+        <button class="button main" type="button" onClick={() => void load()}>
+          {t('Try again')}
+        </button>
       </Page>
     );
   const Step = steps[link.purpose];
@@ -83,9 +85,13 @@ function Confirm({ handle, address, redeem }: StepProps) {
     <Page title={isDone ? t('Your address is confirmed') : t('Confirm your address')} handle={handle}>
       <p>{rich('If you forget the password of {handle}, a link goes to {address}.', named(handle, address))}</p>
       {isDone ? (
-        <a class="button main" href={to('/')}>{t('Continue')}</a>
+        <a class="button main" href={to('/')}>
+          {t('Continue')}
+        </a>
       ) : (
-        <Form submit={t('Confirm')} onSubmit={() => redeem(mutations.confirm).then(() => setDone(true))}>{null}</Form>
+        <Form submit={t('Confirm')} onSubmit={() => redeem(mutations.confirm).then(() => setDone(true))}>
+          {null}
+        </Form>
       )}
     </Page>
   );
@@ -98,8 +104,15 @@ function Undo({ handle, address, redeem }: StepProps) {
   };
   return (
     <Page title={t('Was that not you?')} handle={handle}>
-      <p>{rich('The account {handle} gets the address {address} back, and is logged out everywhere. Then you choose a new password.', named(handle, address))}</p>
-      <Form submit={t('Undo the change')} onSubmit={undo}>{null}</Form>
+      <p>
+        {rich(
+          'The account {handle} gets the address {address} back, and is logged out everywhere. Then you choose a new password.',
+          named(handle, address),
+        )}
+      </p>
+      <Form submit={t('Undo the change')} onSubmit={undo}>
+        {null}
+      </Form>
     </Page>
   );
 }
@@ -108,7 +121,9 @@ function Dead() {
   return (
     <Page title={t('This link no longer works')}>
       <p>{t('This link is used, too old or incomplete.')}</p>
-      <a class="button main" href={to(place.value.path === '/confirm' ? '/settings' : '/forgot')}>{t('Get a new link')}</a>
+      <a class="button main" href={to(place.value.path === '/confirm' ? '/settings' : '/forgot')}>
+        {t('Get a new link')}
+      </a>
     </Page>
   );
 }

@@ -7,7 +7,15 @@ import '../views/enter.css';
 import './mail.css';
 
 /** A step on the way back into an account. */
-export function Page({ title, handle = '', children }: { readonly title: string; readonly handle?: string; readonly children: ComponentChildren }) {
+export function Page({
+  title,
+  handle = '',
+  children,
+}: {
+  readonly title: string;
+  readonly handle?: string;
+  readonly children: ComponentChildren;
+}) {
   const page = useRef<HTMLDivElement>(null);
   useTitle(title);
   useLayoutEffect(() => {

@@ -33,11 +33,15 @@ export function EmailSettings() {
     load();
   };
   const button = (text: string, act: () => Promise<unknown>) => (
-    <button class="button small" type="button" onClick={() => void act().then(changed, (error: Error) => say(error.message))}>{text}</button>
+    <button class="button small" type="button" onClick={() => void act().then(changed, (error: Error) => say(error.message))}>
+      {text}
+    </button>
   );
   return (
     <section class="addresses">
-      <h2 ref={heading} tabIndex={-1}>{t('E-mail')}</h2>
+      <h2 ref={heading} tabIndex={-1}>
+        {t('E-mail')}
+      </h2>
       <p>{t('With an e-mail address you get back in if you forget your password. It is shown to nobody.')}</p>
       {email && (
         <Address {...email} state={t('Confirmed')}>
@@ -52,7 +56,9 @@ export function EmailSettings() {
       )}
       {isEditing && <AddressForm onSent={changed} />}
       {sendsMail && !isEditing && (
-        <button class="button" type="button" onClick={() => setEditing(true)}>{email || unconfirmedEmail ? t('Change address') : t('Add an address')}</button>
+        <button class="button" type="button" onClick={() => setEditing(true)}>
+          {email || unconfirmedEmail ? t('Change address') : t('Add an address')}
+        </button>
       )}
     </section>
   );

@@ -59,6 +59,11 @@ export function Enter({ isNew }: { readonly isNew: boolean }) {
             <PasswordField isNew={isNew} hint={isNew ? t('At least 8 characters.') : undefined} />
           </Form>
         )}
+        {!isNew && (
+          <p>
+            <a href={to('/forgot')}>{t('Forgot your password?')}</a>
+          </p>
+        )}
         <p>
           {isNew ? t('You have an account?') : t('New here?')}{' '}
           <a href={to(isNew ? '/login' : '/join')}>{isNew ? t('Log in') : t('Join')}</a>

@@ -13,11 +13,16 @@ import { Welcome } from './welcome.tsx';
 type Routes = Readonly<Record<string, (props: object) => ComponentChildren>>;
 
 const Enter = lazy(async () => (await import('./enter.tsx')).Enter);
+const AccountLink = lazy(async () => (await import('../mail/link.tsx')).AccountLink);
 const PeopleOf = lazy(async () => (await import('./people-of.tsx')).PeopleOf);
 
 const open: Routes = {
   '/': () => (viewer.value ? <Home /> : <Welcome />),
   '/recover': lazy(async () => (await import('../keys/recover.tsx')).Recover),
+  '/forgot': lazy(async () => (await import('../mail/forgot.tsx')).Forgot),
+  '/reset': AccountLink,
+  '/confirm': AccountLink,
+  '/undo': AccountLink,
   '/link': lazy(async () => (await import('../keys/login-link.tsx')).LoginLink),
   '/provider': lazy(async () => (await import('../keys/from-provider.tsx')).FromProvider),
   '/everyone': Everyone,

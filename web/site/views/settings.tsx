@@ -5,6 +5,7 @@ import { queries } from '../data/documents.ts';
 import { WaysIn } from '../keys/settings.tsx';
 import { viewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
+import { EmailSettings } from '../mail/settings.tsx';
 import { Face } from '../pictures/face.tsx';
 import { hasShortcuts, shortcuts } from '../shortcuts.ts';
 import { theme } from '../theme.ts';
@@ -27,6 +28,7 @@ export function Settings() {
         <Appearance />
         <Language />
         <WaysIn onChanged={() => setChanges(changes + 1)} />
+        <EmailSettings />
         <Sessions key={changes} />
         <MutedAndBlocked />
         <Shortcuts />

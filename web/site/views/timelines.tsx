@@ -8,6 +8,7 @@ import { Head } from '../head.tsx';
 import { hasFollowedNearby, PeopleNearby } from '../lists/nearby.tsx';
 import { TimelineView } from '../lists/timeline-view.tsx';
 import { Composer } from '../post/composer.tsx';
+import { AddressPrompt } from '../mail/prompt.tsx';
 import { Outbox } from '../post/outbox-list.tsx';
 import { place } from '../router.ts';
 import { Empty } from './empty.tsx';
@@ -20,6 +21,7 @@ export function Home() {
       <div class="home-composer">
         <Composer />
       </div>
+      <AddressPrompt />
       <Outbox />
       <NobodyYet timeline={timeline} />
       <TimelineView label={t('Home timeline')} timeline={timeline} empty={null} />
