@@ -74,7 +74,6 @@ describe.skipIf(chromium === undefined)('the way back, below a path of a proxy (
     await window.locator('main').getByText(text, { exact: true }).waitFor();
     expect(await objectionsOfAxe(window)).toEqual([]);
     expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
-    await window.screenshot({ path: `/tmp/mail-own/s${Date.now()}.png` }); // SHOT
   }
 
   test('somebody new adds an address, forgets the password, comes back, and undoes a change', async () => {
