@@ -1,0 +1,45 @@
+import { generateKeyPairSync, hash, randomBytes, sign } from 'node:crypto';
+import { isoCBOR } from '@simplewebauthn/server/helpers';
+
+type Cbor = Parameters<typeof isoCBOR.encode>[0];
+
+interface Conduct {
+  readonly origin: string;
+  readonly isVerified?: boolean;
+  readonly counter?: number;
+}
+
+/** One passkey in software, for answers that no browser would give. Options and answers are JSON. */
+export function makeAuthenticator() {
+  const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+  const id = randomBytes(16);
+  let userHandle = '';
+  const answerOf = (parts: Readonly<Record<string, Uint8Array>>) => {
+    const response = Object.fromEntries(Object.entries(parts).map(([name, bytes]) => [name, Buffer.from(bytes).toString('base64url')]));
+    const text = id.toString('base64url');
+    return JSON.stringify({ id: text, rawId: text, type: 'public-key', response: { ...response, userHandle } });
+  };
+
+  return {
+    create(options: string, conduct: Conduct): string {
+      userHandle = JSON.parse(options).user.id;
+      const { x, y } = publicKey.export({ format: 'jwk' });
+      const key = new Map<number, Cbor>().set(1, 2).set(3, -7).set(-1, 1).set(-2, Buffer.from(x!, 'base64url')).set(-3, Buffer.from(y!, 'base64url'));
+      const authData = Buffer.concat([headOf(conduct, 0x40), Buffer.alloc(16), Buffer.of(0, id.length), id, isoCBOR.encode(key)]);
+      const attestationObject = isoCBOR.encode(new Map<string, Cbor>().set('fmt', 'none').set('attStmt', new Map()).set('authData', authData));
+      return answerOf({ clientDataJSON: clientDataOf('create', options, conduct), attestationObject });
+    },
+
+    get(options: string, conduct: Conduct): string {
+      const [authenticatorData, clientDataJSON] = [headOf(conduct, 0), clientDataOf('get', options, conduct)];
+      const signature = sign('sha256', Buffer.concat([authenticatorData, hash('sha256', clientDataJSON, 'buffer')]), privateKey);
+      return answerOf({ clientDataJSON, authenticatorData, signature });
+    },
+  };
+}
+
+const clientDataOf = (type: string, options: string, { origin }: Conduct) =>
+  Buffer.from(JSON.stringify({ type: `webauthn.${type}`, challenge: JSON.parse(options).challenge, origin }));
+
+const headOf = ({ origin, isVerified = true, counter = 0 }: Conduct, flags: number) =>
+  Buffer.concat([hash('sha256', new URL(origin).hostname, 'buffer'), Buffer.of(flags | (isVerified ? 5 : 1), 0, 0, 0, counter)]);

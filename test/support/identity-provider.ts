@@ -1,0 +1,78 @@
+import { generateKeyPairSync } from 'node:crypto';
+import { createServer } from 'node:http';
+import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { Provider } from 'oidc-provider';
+
+const secret = 'a secret/with#signs';
+
+export type TestProvider = Awaited<ReturnType<typeof startIdentityProvider>>;
+
+/** A real OpenID provider that believes any name. It is away until it is opened. */
+export async function startIdentityProvider(people: Readonly<Record<string, object>> = {}) {
+  let answer: RequestListener | undefined;
+  const server = createServer((request, response) => (answer ? answer(request, response) : response.destroy()));
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  const host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const url = `http://${host}`;
+  const key = generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' });
+
+  return {
+    url,
+    /** For `STARLING_OIDC`. */
+    address: `http://starling:${encodeURIComponent(secret)}@${host}`,
+
+    open(...redirectUris: string[]): void {
+      const provider = new Provider(url, {
+        clients: [{ client_id: 'starling', client_secret: secret, redirect_uris: redirectUris, token_endpoint_auth_method: 'client_secret_post' }],
+        jwks: { keys: [key] },
+        cookies: { keys: [secret] },
+        claims: { profile: ['name', 'preferred_username'], email: ['email', 'email_verified'] },
+        findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ sub, ...people[sub] }) }),
+        ttl: { Interaction: 600, Session: 600, Grant: 600, AccessToken: 600, IdToken: 600 },
+        // Its own pages load fonts from the internet.
+        renderError: (context, error) => void (context.body = error),
+        features: {
+          devInteractions: { enabled: false },
+          rpInitiatedLogout: { logoutSource: (context) => void (context.body = '<h1>Leave Acme?</h1>') },
+        },
+      });
+      const usual = provider.callback();
+      answer = (request, response) =>
+        void (request.url!.startsWith('/interaction/') ? interact(provider, request, response) : usual(request, response));
+    },
+
+    goAway: () => void (answer = undefined),
+
+    /** Does what a browser would, and returns the query with which it comes back. */
+    async visit(start: string, sub: string): Promise<string> {
+      const cookies: string[] = [];
+      let next = new URL(start);
+      while (next.origin === url) {
+        if (next.pathname.startsWith('/interaction/')) next.searchParams.set('sub', sub);
+        const response = await fetch(next, { redirect: 'manual', headers: { cookie: cookies.join('; ') } });
+        const [text, location] = [await response.text(), response.headers.get('location')];
+        if (location === null) throw new Error(`the provider says: ${text}`);
+        cookies.unshift(...response.headers.getSetCookie().map((cookie) => cookie.split(';')[0]!));
+        next = new URL(location, url);
+      }
+      return next.search;
+    },
+
+    async close() {
+      server.closeAllConnections();
+      await new Promise((resolve) => server.close(resolve));
+    },
+  };
+}
+
+async function interact(provider: Provider, request: IncomingMessage, response: ServerResponse): Promise<void> {
+  const accountId = new URL(request.url!, provider.issuer).searchParams.get('sub');
+  if (accountId === null) {
+    response.writeHead(200, { 'content-type': 'text/html' }).end('<form><input name="sub" aria-label="Who at Acme"></form>');
+    return;
+  }
+  const grant = new provider.Grant({ accountId, clientId: 'starling' });
+  grant.addOIDCScope('openid profile email');
+  await provider.interactionFinished(request, response, { login: { accountId }, consent: { grantId: await grant.save() } });
+}
