@@ -24,9 +24,16 @@ export function makeAuthenticator() {
     create(options: string, conduct: Conduct): string {
       userHandle = JSON.parse(options).user.id;
       const { x, y } = publicKey.export({ format: 'jwk' });
-      const key = new Map<number, Cbor>().set(1, 2).set(3, -7).set(-1, 1).set(-2, Buffer.from(x!, 'base64url')).set(-3, Buffer.from(y!, 'base64url'));
+      const key = new Map<number, Cbor>()
+        .set(1, 2)
+        .set(3, -7)
+        .set(-1, 1)
+        .set(-2, Buffer.from(x!, 'base64url'))
+        .set(-3, Buffer.from(y!, 'base64url'));
       const authData = Buffer.concat([headOf(conduct, 0x40), Buffer.alloc(16), Buffer.of(0, id.length), id, isoCBOR.encode(key)]);
-      const attestationObject = isoCBOR.encode(new Map<string, Cbor>().set('fmt', 'none').set('attStmt', new Map()).set('authData', authData));
+      const attestationObject = isoCBOR.encode(
+        new Map<string, Cbor>().set('fmt', 'none').set('attStmt', new Map()).set('authData', authData),
+      );
       return answerOf({ clientDataJSON: clientDataOf('create', options, conduct), attestationObject });
     },
 

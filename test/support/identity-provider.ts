@@ -24,7 +24,9 @@ export async function startIdentityProvider(people: Readonly<Record<string, obje
 
     open(...redirectUris: string[]): void {
       const provider = new Provider(url, {
-        clients: [{ client_id: 'starling', client_secret: secret, redirect_uris: redirectUris, token_endpoint_auth_method: 'client_secret_post' }],
+        clients: [
+          { client_id: 'starling', client_secret: secret, redirect_uris: redirectUris, token_endpoint_auth_method: 'client_secret_post' },
+        ],
         jwks: { keys: [key] },
         cookies: { keys: [secret] },
         claims: { profile: ['name', 'preferred_username'], email: ['email', 'email_verified'] },

@@ -34,7 +34,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await system?.stop();
-  await Promise.all([provider?.close(), smtp?.close()]);
+  await Promise.all([provider?.close(), smtp?.stop()]);
 });
 
 let calls = 0;
@@ -46,7 +46,8 @@ async function call(field: string, input?: object, token?: string, wanted = '') 
   return { ...data?.[field], no: errors[0]?.extensions?.code ?? data[field].userErrors[0]?.code };
 }
 const no = async (...asked: Parameters<typeof call>) => (await call(...asked)).no;
-const enter = (field: string, input: object) => call(field, input, undefined, 'token user { id handle } newcomer { ticket handle name application }');
+const enter = (field: string, input: object) =>
+  call(field, input, undefined, 'token user { id handle } newcomer { ticket handle name application }');
 const database = () => system.node.readSide!.database;
 const sql = (text: string) => database().query({ text });
 const ageProofs = () => sql(`update starling.sessions set proved_at = coalesce(proved_at, created_at) - ${limits.proofMs}`);
@@ -80,7 +81,11 @@ test('an old session changes no way in, until that very session has a proof', as
   expect(await no('proveByPassword', { password }, other)).toBeUndefined();
   for (const field of ['beginPasskey', 'makeRecoveryCode', 'makeLoginLink', 'removePassword', 'beginProviderLink', 'unlinkProvider'])
     expect(await no(field, undefined, token), field).toBe('proof-needed');
-  for (const [field, input] of Object.entries({ deleteAccount: {}, removePasskey: { id: 'x' }, changePassword: { newPassword: 'another one' } }))
+  for (const [field, input] of Object.entries({
+    deleteAccount: {},
+    removePasskey: { id: 'x' },
+    changePassword: { newPassword: 'another one' },
+  }))
     expect(await no(field, input, token), field).toBe('proof-needed');
   expect(await no('deleteAccount', {}, other)).toBeUndefined();
 });
@@ -153,7 +158,8 @@ describe('a passkey', () => {
 test('the newest recovery code sets a password once and ends all sessions; guesses are limited', async () => {
   const { token } = await person('lost');
   const [former, code] = [await codeOf(token), await codeOf(token)];
-  const recover = (typed: string, handle = '@Lost', newPassword = 'a new password') => no('recoverAccount', { handle, code: typed, newPassword });
+  const recover = (typed: string, handle = '@Lost', newPassword = 'a new password') =>
+    no('recoverAccount', { handle, code: typed, newPassword });
   expect(await recover(former)).toBe('wrong-recovery-code');
   expect(await recover(code, 'lost', 'short')).toBe('password-too-short');
   const typed = code.toLowerCase().replaceAll('-', ' ');
