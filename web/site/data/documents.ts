@@ -40,7 +40,6 @@ const notification = `fragment News on Notification { id kind createdAt actor { 
 export const queries = {
   viewer: `{ viewer { ...Profile } unreadNotifications } ${profile} ${person}`,
   unread: `{ unreadNotifications }`,
-  registrationOpen: `{ registrationOpen }`,
   mayWatch: `{ machineRoom { __typename } }`,
   home: timeline('homeTimeline', '$atLeast: Position', 'atLeast: $atLeast'),
   everyone: timeline('publicTimeline'),

@@ -79,11 +79,6 @@ export async function logIn(handle: string, password: string): Promise<void> {
   token.value = (await send<{ token: string }>(mutations.login, { input: { handle, password } })).token;
 }
 
-export async function register(handle: string, password: string, name: string): Promise<void> {
-  const input = { handle, password, ...(name.trim() !== '' && { name }) };
-  token.value = (await mutate<{ token: string }>(mutations.register, input)).token;
-}
-
 export function forgetViewer(): void {
   kept.value = null;
   token.value = null;

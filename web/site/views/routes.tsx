@@ -30,7 +30,7 @@ const open: Routes = {
   '/about': lazy(async () => (await import('../about/about.tsx')).AboutPage),
   '/privacy': lazy(async () => (await import('../about/about.tsx')).PrivacyPage),
   '/search': lazy(async () => (await import('./search.tsx')).Search),
-  '/login': () => <Enter isNew={false} />,
+  '/login': Enter,
 };
 
 /** For whoever is signed in alone. */
