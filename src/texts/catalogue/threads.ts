@@ -1,3 +1,29 @@
 import type { Texts } from '../text.ts';
 
-export const threadsTexts = {} satisfies Texts;
+export const threadsTexts = {
+  'You hear no more of this thread.': { de: 'Du hörst nichts mehr von diesem Gespräch.', es: 'Ya no recibirás avisos de este hilo.', fr: 'Tu ne recevras plus rien de ce fil.', ja: 'このスレッドの通知は届かなくなります。', ar: 'لن تصلك إشعارات من هذه المحادثة.' },
+  'Hidden. Anybody can still open it.': { de: 'Verborgen. Alle können sie weiter öffnen.', es: 'Oculta. Cualquiera puede abrirla aún.', fr: 'Masquée. Tout le monde peut encore l’ouvrir.', ja: '非表示にしました。開けば誰でも読めます。', ar: 'أُخفي الرد. ما زال بإمكان الجميع فتحه.' },
+  'Everybody may answer': { de: 'Alle dürfen antworten', es: 'Todos pueden responder', fr: 'Tout le monde peut répondre', ja: '誰でも返信できます', ar: 'يمكن للجميع الرد' },
+  'Only whom I follow or mention': { de: 'Nur wem ich folge oder wen ich erwähne', es: 'Solo a quienes sigo o menciono', fr: 'Mes abonnements et qui je mentionne', ja: 'フォロー中かメンションした人のみ', ar: 'من أتابعهم أو أذكرهم فقط' },
+  'Only whom I mention': { de: 'Nur wen ich erwähne', es: 'Solo a quienes menciono', fr: 'Seulement qui je mentionne', ja: 'メンションした人のみ', ar: 'من أذكرهم فقط' },
+  'Nobody may answer': { de: 'Niemand darf antworten', es: 'Nadie puede responder', fr: 'Personne ne peut répondre', ja: '誰も返信できません', ar: 'لا يمكن لأحد الرد' },
+  'Only people whom the first author follows or mentions may answer': { de: 'Wer das Gespräch begann, erlaubt Antworten nur von Gefolgten und Erwähnten', es: 'Solo pueden responder las personas que sigue o menciona quien empezó el hilo', fr: 'Seules les personnes suivies ou mentionnées par qui a lancé le fil peuvent répondre', ja: '最初の投稿者がフォローまたはメンションした人だけが返信できます', ar: 'الرد متاح فقط لمن يتابعهم صاحب المنشور الأول أو يذكرهم' },
+  'Only people whom the first post mentions may answer': { de: 'Antworten darf nur, wer im ersten Beitrag erwähnt ist', es: 'Solo pueden responder las personas mencionadas en la primera publicación', fr: 'Seules les personnes mentionnées dans la première publication peuvent répondre', ja: '最初の投稿でメンションされた人だけが返信できます', ar: 'الرد متاح فقط للمذكورين في المنشور الأول' },
+  'This thread is closed to answers': { de: 'Dieses Gespräch ist für Antworten geschlossen', es: 'Este hilo no admite respuestas', fr: 'Ce fil est fermé aux réponses', ja: 'このスレッドには返信できません', ar: 'هذه المحادثة مغلقة أمام الردود' },
+  'Who may answer': { de: 'Wer antworten darf', es: 'Quién puede responder', fr: 'Qui peut répondre', ja: '返信できる人', ar: 'من يمكنه الرد' },
+  'Also told': { de: 'Geht auch an', es: 'También se avisa a', fr: 'Aussi pour', ja: 'ほかの通知先', ar: 'يصل أيضًا إلى' },
+  'Add others with @': { de: 'Weitere mit @ dazuholen', es: 'Añade a otros con @', fr: 'Ajoute quelqu’un avec @', ja: '@で追加できます', ar: 'أضف آخرين بعلامة @' },
+  'Leave thread': { de: 'Gespräch verlassen', es: 'Salir del hilo', fr: 'Quitter le fil', ja: 'スレッドから抜ける', ar: 'مغادرة المحادثة' },
+  'Rejoin thread': { de: 'Wieder teilnehmen', es: 'Volver al hilo', fr: 'Revenir dans le fil', ja: 'スレッドに戻る', ar: 'العودة إلى المحادثة' },
+  'Hidden answer': { de: 'Verborgene Antwort', es: 'Respuesta oculta', fr: 'Réponse masquée', ja: '非表示の返信', ar: 'رد مخفي' },
+  'A post that is not shown to you': { de: 'Ein Beitrag, der dir nicht gezeigt wird', es: 'Una publicación que no se te muestra', fr: 'Une publication qui ne t’est pas montrée', ja: 'あなたには表示されない投稿', ar: 'منشور لا يظهر لك' },
+  'Deleted post': { de: 'Gelöschter Beitrag', es: 'Publicación eliminada', fr: 'Publication supprimée', ja: '削除された投稿', ar: 'منشور محذوف' },
+  'Unhide': { de: 'Freigeben', es: 'Restaurar', fr: 'Rétablir', ja: '非表示を解除', ar: 'إلغاء الإخفاء' },
+  'Hide answer': { de: 'Antwort verbergen', es: 'Ocultar respuesta', fr: 'Masquer la réponse', ja: '返信を非表示にする', ar: 'إخفاء الرد' },
+  'Block and hide all their answers': { de: 'Blockieren, Antworten verbergen', es: 'Bloquear y ocultar sus respuestas', fr: 'Bloquer et masquer ses réponses', ja: 'ブロックして返信をすべて非表示', ar: 'حظر الحساب وإخفاء كل ردوده' },
+  'Make it a post of its own': { de: 'Als eigenen Beitrag schreiben', es: 'Publicarlo por separado', fr: 'En faire une publication à part', ja: '単独の投稿にする', ar: 'اجعله منشورًا مستقلًا' },
+  'Only who began a thread can say who may answer.': { de: 'Nur wer ein Gespräch begonnen hat, bestimmt, wer antworten darf.', es: 'Solo quien empezó un hilo decide quién puede responder.', fr: 'Seule la personne qui a lancé un fil décide qui peut répondre.', ja: '返信できる人を決められるのは、スレッドを始めた人だけです。', ar: 'من بدأ المحادثة وحده يحدد من يمكنه الرد.' },
+  'Who began this thread has limited who may answer.': { de: 'Wer dieses Gespräch begonnen hat, hat die Antworten eingeschränkt.', es: 'Quien empezó este hilo ha limitado quién puede responder.', fr: 'La personne qui a lancé ce fil a limité les réponses.', ja: 'スレッドを始めた人が、返信できる人を制限しています。', ar: 'قيّد من بدأ هذه المحادثة إمكانية الرد.' },
+  'You can hide answers below your own posts, and show again those that you have hidden.': { de: 'Du kannst Antworten unter deinen Beiträgen verbergen und die von dir verborgenen wieder freigeben.', es: 'Puedes ocultar respuestas a tus publicaciones y restaurar las que ocultaste.', fr: 'Tu peux masquer les réponses sous tes publications et rétablir celles que tu as masquées.', ja: '非表示にできるのは自分の投稿への返信で、解除できるのは自分が非表示にしたものです。', ar: 'يمكنك إخفاء الردود على منشوراتك، وإظهار ما أخفيته أنت.' },
+'{count} earlier post|{count} earlier posts': { de: { one: '{count} früherer Beitrag', other: '{count} frühere Beiträge' }, es: { one: '{count} publicación anterior', other: '{count} publicaciones anteriores' }, fr: { one: '{count} publication précédente', other: '{count} publications précédentes' }, ja: '前の投稿{count}件', ar: 'المنشورات السابقة: {count}' },
+} satisfies Texts;

@@ -1,18 +1,17 @@
 import { expect, test } from 'vitest';
-import { withAnswer, withoutHidden } from '../../../web/site/data/answers.ts';
+import { withAnswer, withoutIdle } from '../../../web/site/data/answers.ts';
 
-const parents: Readonly<Record<string, string>> = { a: 'top', a1: 'a', a2: 'a', a1x: 'a1', b: 'top', a3: 'a', c: 'top' };
-const parentOf = (id: string) => parents[id];
+/** `a1` answers `a`. */
+const lineOf = (id: string) => ({ id, parentId: id.slice(0, -1) });
+const lines = (ids: string) => ids.split(' ').map(lineOf);
 
 test('a new answer stands behind the older ones to the same post, where a reload shows it', () => {
-  expect(withAnswer(['a', 'a1', 'a1x', 'a2', 'b'], 'a3', 'a', parentOf)).toEqual(['a', 'a1', 'a1x', 'a2', 'a3', 'b']);
-  expect(withAnswer(['a', 'b'], 'a1', 'a', parentOf)).toEqual(['a', 'a1', 'b']);
-  expect(withAnswer(['a', 'deleted', 'a1', 'b'], 'a2', 'a', parentOf)).toEqual(['a', 'deleted', 'a1', 'a2', 'b']);
-  expect(withAnswer(['a'], 'a', 'a', parentOf)).toEqual(['a']);
-  expect(withAnswer(['b'], 'a1', 'a', parentOf)).toEqual(['b']);
+  expect(withAnswer(lines('a a1 a1x a2 b'), lineOf('a3'))).toEqual(lines('a a1 a1x a2 a3 b'));
+  expect(withAnswer(lines('a b'), lineOf('a1'))).toEqual(lines('a a1 b'));
+  expect(withAnswer(lines('a a1'), lineOf('a1'))).toEqual(lines('a a1'));
+  expect(withAnswer(lines('b'), lineOf('a1'))).toEqual(lines('b'));
 });
 
-test('with an answer goes all that hangs below it', () => {
-  expect(withoutHidden(['a', 'a1', 'a1x', 'a2', 'b'], (id) => id === 'a1', parentOf)).toEqual(['a', 'a2', 'b']);
-  expect(withoutHidden(['a', 'a1', 'a1x', 'a2', 'b'], (id) => id === 'a', parentOf)).toEqual(['b']);
+test('a line stays for what hangs below it', () => {
+  expect(withoutIdle(lines('a a1 a2 a2x b b1'), ({ id }) => id !== 'a2x')).toEqual(lines('a a2 a2x'));
 });

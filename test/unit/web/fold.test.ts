@@ -17,3 +17,14 @@ test('a post stands once, at its newest place, with all who reposted it', () => 
     [],
   ]);
 });
+
+test('what a group has shown or left out does not come again on an older page', () => {
+  const member = (id: string, ...foldedIds: string[]) => ({ id, parentId: id.slice(0, -1), foldedIds });
+  const grouped = (postId: string, ...group: ReturnType<typeof member>[]) => ({ cursor: postId, postId, repostedBy: null, group });
+  const newer = [grouped('abc', member('ab', 'a'), member('abc'))];
+  const older = ['abx', 'ab', 'a'].map((id) => grouped(id, member('a'), member('ab'), member('abx')));
+  expect(foldReposts([newer, older])).toMatchObject([
+    [{ postId: 'ab', folded: 1, isAnswered: true }, { postId: 'abc', isInThread: true }],
+    [{ postId: 'abx', recalls: true, isInThread: false }],
+  ]);
+});

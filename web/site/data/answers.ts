@@ -1,23 +1,22 @@
 // The answers below a post stand depth first, the older before the newer, as the API gives them.
 
-/** Undefined for what was deleted. */
-type ParentOf = (id: string) => string | undefined;
-
-/** Puts a new answer where a reload shows it: behind the older answers to the same post, and all that hangs below those. */
-export function withAnswer(answers: readonly string[], id: string, to: string, parentOf: ParentOf): readonly string[] {
-  let place = answers.indexOf(to) + 1;
-  if (place === 0 || answers.includes(id)) return answers;
-  const branch = new Set([to]);
-  while (place < answers.length && branch.has(parentOf(answers[place]!) ?? to)) branch.add(answers[place++]!);
-  return answers.toSpliced(place, 0, id);
+interface Placed {
+  readonly id: string;
+  readonly parentId: string | null;
 }
 
-/** Leaves out those that are hidden, and all that hangs below them. */
-export function withoutHidden(answers: readonly string[], isHidden: (id: string) => boolean, parentOf: ParentOf): readonly string[] {
-  const hidden = new Set<string | undefined>();
-  return answers.filter((id) => {
-    if (!isHidden(id) && !hidden.has(parentOf(id))) return true;
-    hidden.add(id);
-    return false;
-  });
+/** Puts a new answer where a reload shows it: behind the older answers to the same post, and all that hangs below those. */
+export function withAnswer<Line extends Placed>(lines: readonly Line[], answer: Line): readonly Line[] {
+  let place = lines.findIndex(({ id }) => id === answer.parentId) + 1;
+  if (place === 0 || lines.some(({ id }) => id === answer.id)) return lines;
+  const branch = new Set([answer.parentId]);
+  while (place < lines.length && branch.has(lines[place]!.parentId)) branch.add(lines[place++]!.id);
+  return lines.toSpliced(place, 0, answer);
+}
+
+/** Leaves out the lines that say nothing, unless something hangs below them. */
+export function withoutIdle<Line extends Placed>(lines: readonly Line[], isIdle: (line: Line, next: Line | undefined) => boolean): Line[] {
+  const kept: Line[] = [];
+  for (const line of lines.toReversed()) if (kept.at(-1)?.parentId === line.id || !isIdle(line, kept.at(-1))) kept.push(line);
+  return kept.toReversed();
 }

@@ -13,11 +13,18 @@ import { pictureBytesMax, tooLarge } from './send-picture.ts';
 import type { Post } from './types.ts';
 import { keepOnlyUploads, upload, uploadAgain, uploadOf } from './uploads.ts';
 import { viewer } from './viewer.ts';
+import type { WhoMayAnswer } from '../talk/talk.ts';
 
 // What somebody writes is stored with each key: first as a draft, then as a letter in the outbox until the server has it.
 // A letter keeps its `commandId`, so that sending it again after a lost answer or a reload posts nothing twice.
 
-export interface Draft {
+/** Who may answer a new post, or who is taken out of the talk of an answer. */
+interface Audience {
+  readonly whoMayAnswer?: WhoMayAnswer | undefined;
+  readonly without?: readonly string[] | undefined;
+}
+
+export interface Draft extends Audience {
   readonly text: string;
   readonly warning: string | null;
   readonly isUnlisted: boolean;
@@ -33,7 +40,7 @@ export interface Attachment {
 export interface Letter {
   readonly commandId: string;
   readonly author: string;
-  readonly input: {
+  readonly input: Audience & {
     readonly text: string;
     readonly inReplyTo?: string;
     readonly contentWarning?: string;
@@ -45,7 +52,7 @@ export interface Letter {
   readonly refusal?: string;
 }
 
-const emptyDraft: Draft = { text: '', warning: null, isUnlisted: false, pictures: [] };
+const emptyDraft: Draft = { text: '', warning: null, isUnlisted: false, pictures: [], whoMayAnswer: 'EVERYBODY', without: [] };
 const picturesMax = 4;
 const retryMs = 3_000;
 
@@ -63,7 +70,9 @@ export function draftOf(about: string): Draft {
 export function keepDraft(about: string, draft: Partial<Draft>): void {
   const { [keyOf(about)]: before = emptyDraft, ...others } = drafts.peek();
   const next = { ...before, ...draft };
-  drafts.value = isEmpty(next) && draft.text !== undefined ? others : { ...others, [keyOf(about)]: next };
+  // Who begins the text anew has not asked anybody back in.
+  const hasAudience = next.without?.length || (next.whoMayAnswer ?? 'EVERYBODY') !== 'EVERYBODY';
+  drafts.value = isEmpty(next) && !hasAudience && draft.text !== undefined ? others : { ...others, [keyOf(about)]: next };
 }
 
 /** Adds pictures to a draft, and begins to send them. Says why if some were left out. */
@@ -102,8 +111,8 @@ export function post(about: string, input: Letter['input']): void {
 
 /** A letter that was refused has a draft of its own to write on: that of another post stays as it is. */
 export function rewrite({ commandId, input, pictures = [] }: Letter): void {
-  const { text, contentWarning = null, visibility } = input;
-  if (isEmpty(draftOf(commandId))) keepDraft(commandId, { text, pictures, warning: contentWarning, isUnlisted: visibility === 'UNLISTED' });
+  const { text, contentWarning = null, visibility, whoMayAnswer, without } = input;
+  if (isEmpty(draftOf(commandId))) keepDraft(commandId, { text, pictures, whoMayAnswer, without, warning: contentWarning, isUnlisted: visibility === 'UNLISTED' });
 }
 
 /** The draft, and the letter that it came from. */

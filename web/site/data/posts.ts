@@ -60,7 +60,14 @@ function change(id: string, to: Partial<Post>): void {
 /** The last answer that was written here or that one was told of: the thread in view takes it in. */
 export const latestAnswer = signal<Post | null>(null);
 
+/** Those of the thread that is shown. */
+export const postsInView = signal<readonly string[]>([]);
+
+const counted = new Set<string>();
+
 export function takeAnswer(answer: Post): void {
+  if (counted.has(answer.id)) return;
+  counted.add(answer.id);
   const { id } = answer.inReplyTo!;
   const answered = postOf(id).peek();
   if (answered) change(id, { replyCount: answered.replyCount + 1 });

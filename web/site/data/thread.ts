@@ -1,96 +1,155 @@
 import { batch, computed, signal } from '@preact/signals';
-import type { ReadonlySignal } from '@preact/signals';
+import type { ReadonlySignal, Signal } from '@preact/signals';
 import { ApiError, ask } from '../../base/api.ts';
+import { subscribe } from '../../base/live.ts';
 import { t } from '../../base/texts.ts';
-import { withAnswer, withoutHidden } from './answers.ts';
-import { queries } from './documents.ts';
+import { threadChanges, threadQuery } from '../talk/documents.ts';
+import { readTalk } from '../talk/talk.ts';
+import { withAnswer, withoutIdle } from './answers.ts';
+import type { PagedState } from './paged.ts';
 import { isHidden } from './people.ts';
-import { keepPost, postOf } from './posts.ts';
+import { keepPost, postOf, takeAnswer } from './posts.ts';
 import type { Post } from './types.ts';
+import { viewer } from './viewer.ts';
 
 /** Answers that are asked for at a time. */
-const answers = 300;
+const pageSize = 300;
 
-export interface ThreadPosts {
+/** The place of a post, which is kept elsewhere. */
+export interface Line {
   readonly id: string;
+  readonly parentId: string | null;
+  /** There is no post to show. */
+  readonly absent?: boolean;
+  readonly deleted?: boolean;
+  readonly hidden?: boolean;
+  readonly viewerMayHide?: boolean;
+  readonly viewerMayUnhide?: boolean;
+}
+
+export interface ThreadLines {
   /** What the post answers, the first one on top. */
-  readonly above: readonly string[];
+  readonly above: readonly Line[];
+  readonly focal: Line;
   /** Its answers, depth first. */
-  readonly below: readonly string[];
+  readonly below: readonly Line[];
 }
 
 /** One post, with what it answers and what answers it. */
 export interface Thread {
-  readonly posts: ReadonlySignal<ThreadPosts | null>;
-  /** An error: loading stopped, and `more()` tries again. */
-  readonly state: ReadonlySignal<'loading' | 'more' | 'end' | ApiError>;
+  readonly lines: ReadonlySignal<ThreadLines | null>;
+  /** New answers that would move what somebody reads. They show when this is emptied. */
+  readonly waiting: Signal<readonly string[]>;
+  readonly state: ReadonlySignal<PagedState>;
   /** Reads the post and its first answers, or those that come after the ones shown. */
-  more(): Promise<void>;
-  /** Takes in an answer to one of its posts. */
+  more(): void;
+  /** Takes in an answer of the viewer, without waiting for its push. */
   add(answer: Post): void;
+  /** Is pushed changes until the function that it returns is called. */
+  follow(id: string): () => void;
 }
 
-/** Those of the thread that is shown. */
-export const postsInView = signal<readonly string[]>([]);
+type Read = Line & { readonly post: Post | null };
+type Page = Post & { readonly line: Read; readonly linesAbove: readonly Read[]; readonly linesBelow: readonly Read[] };
 
-interface Answer {
-  readonly postByUrl: (Post & { readonly ancestors: readonly Post[]; readonly thread: readonly Post[] }) | null;
-}
+/** `readAt`: the id of the answer at the top of the window, if it is scrolled that far. */
+export function createThread(path: string, readAt: () => string | undefined): Thread {
+  const above = signal<readonly Line[]>([]);
+  /** The post itself, and its answers. */
+  const tree = signal<readonly Line[]>([]);
+  const waiting = signal<readonly string[]>([]);
+  const state = signal<PagedState>('more');
+  /** The last line that was read. What came by itself does not count. */
+  let end: string | undefined;
+  let turn = Promise.resolve();
 
-export function createThread(path: string): Thread {
-  const all = signal<ThreadPosts | null>(null);
-  const state = signal<'loading' | 'more' | 'end' | ApiError>('more');
-  let shown: ThreadPosts | null = null;
-  // A like changes posts, but not which are there.
-  const posts = computed(() => {
-    const next = all.value && shownOf(all.value);
-    return JSON.stringify(next) === JSON.stringify(shown) ? shown : (shown = next);
-  });
-  /** What came by itself since does not count. */
-  let read = 0;
+  const indexOf = (id: string | undefined) => tree.peek().findIndex((line) => line.id === id);
+  /** A push waits for a reading that may be older than it. */
+  const inTurn = (work: () => void | Promise<void>) => void (turn = turn.then(work).catch((error: unknown) => void (state.value = error as ApiError)));
 
-  async function load(): Promise<void> {
-    const isFirst = all.peek() === null;
-    const { postByUrl } = await ask<Answer>(isFirst ? queries.thread : queries.moreAnswers, { url: path, answers, ...(!isFirst && { skip: read }) });
-    if (!postByUrl) throw new ApiError(t("This post is gone, or never was"), 'NOT_FOUND');
-    const { ancestors = [], thread, ...post } = postByUrl;
-    read += thread.length;
-    const { id, above, below } = all.peek() ?? { id: post.id, above: ancestors.map((each) => each.id), below: [] };
-    batch(() => {
-      for (const each of [...(isFirst ? [post] : []), ...ancestors, ...thread]) keepPost(each);
-      // What came by itself may have its place among those that were read now.
-      const added = new Set(thread.map((each) => each.id));
-      all.value = { id, above, below: [...below.filter((each) => !added.has(each)), ...added] };
-      state.value = thread.length < answers ? 'end' : 'more';
-    });
+  async function readPage(after: string | undefined): Promise<Page> {
+    const { postByUrl } = await ask<{ postByUrl: Page | null }>(threadQuery, { url: path, first: pageSize, after, isStart: !after });
+    if (postByUrl) return postByUrl;
+    if (tree.peek()[0]) postOf(tree.peek()[0]!.id).value = null;
+    throw new ApiError(t('This post is gone, or never was'), 'NOT_FOUND');
   }
 
+  /** One page, and further ones up to the line `upTo`. */
+  async function read(after: string | undefined, upTo?: string): Promise<void> {
+    const { line, linesAbove, linesBelow, ...post } = await readPage(after);
+    batch(() => {
+      if (!after) above.value = linesAbove.map(keepLine);
+      // Whoever opens the post of somebody who is muted wants to see it.
+      const before = after ? tree.peek().slice(0, indexOf(after) + 1) : [keepLine({ ...line, post })];
+      tree.value = tree.peek().reduce(withAnswer<Line>, [...before, ...linesBelow.map(keepLine)]);
+      end = linesBelow.at(-1)?.id ?? after;
+      state.value = linesBelow.length < pageSize ? 'end' : 'more';
+    });
+    if (state.peek() === 'more' && indexOf(upTo) > indexOf(end)) await read(end, upTo);
+  }
+
+  function take(pushed: Read): void {
+    const line = keepLine(pushed);
+    const isNew = indexOf(line.id) < 0;
+    const replace = (known: Line) => (known.id === line.id ? line : known);
+    above.value = above.peek().map(replace);
+    tree.value = withAnswer(tree.peek().map(replace), line);
+    if (!isNew || !pushed.post || indexOf(line.id) < 0) return;
+    if (pushed.post.inReplyTo) takeAnswer(pushed.post);
+    const wouldMove = indexOf(line.id) < indexOf(readAt()) || waiting.peek().includes(line.parentId!);
+    if (wouldMove && !isOwn(pushed.post)) waiting.value = [...waiting.peek(), line.id];
+  }
+
+  let shown: ThreadLines | null = null;
+  // A like changes posts, but not which are there.
+  const lines = computed(() => {
+    const [focal, ...below] = tree.value.filter(({ id }) => !waiting.value.includes(id));
+    const next = focal ? { above: above.value.map(asNow), focal, below: withoutIdle(below.map(asNow), isIdle) } : null;
+    return JSON.stringify(next) === JSON.stringify(shown) ? shown : (shown = next);
+  });
+
   return {
-    posts,
+    lines,
+    waiting,
     state,
-    async more() {
+    more() {
       if (state.peek() === 'loading') return;
+      const hasFailed = state.peek() instanceof ApiError;
       state.value = 'loading';
-      await load().catch((error: unknown) => (state.value = error as ApiError));
+      if (hasFailed && end) inTurn(() => read(undefined, end));
+      else inTurn(() => read(end));
     },
-    add({ id, inReplyTo }) {
-      const known = all.peek();
-      if (!known || !inReplyTo) return;
-      const [, ...below] = withAnswer([known.id, ...known.below], id, inReplyTo.id, parentOf);
-      if (below.length > known.below.length) all.value = { ...known, below };
+    add(answer) {
+      if (isOwn(answer)) inTurn(() => void (tree.value = withAnswer(tree.peek(), { id: answer.id, parentId: answer.inReplyTo!.id })));
     },
+    follow: (id) =>
+      subscribe<{ change: { line: Read | null } }>({
+        query: threadChanges,
+        variables: () => ({ id }),
+        onNext({ change: { line } }) {
+          if (!line) void readTalk(id);
+          inTurn(() => (line ? batch(() => take(line)) : read(undefined, end)));
+        },
+      }),
   };
 }
 
-const parentOf = (id: string) => postOf(id).value?.inReplyTo?.id;
+const isOwn = ({ author }: Post) => author.handle === viewer.peek()?.handle;
 
-/** Deleted, or by somebody who is hidden. */
-function isGone(id: string): boolean {
-  const post = postOf(id).value;
-  return post === null || isHidden(post.author.handle);
+function keepLine({ post, ...line }: Read): Line {
+  if (post) keepPost(post);
+  else if (line.deleted) postOf(line.id).value = null;
+  return { ...line, absent: post === null };
 }
 
-/** As the API answers when it is asked again. */
-function shownOf({ id, above, below }: ThreadPosts): ThreadPosts {
-  return { id, above: above.slice(above.findLastIndex(isGone) + 1), below: withoutHidden(below, isGone, parentOf) };
+/** With what the viewer has deleted, muted or blocked a moment ago. */
+function asNow(line: Line): Line {
+  if (line.absent) return line;
+  const post = postOf(line.id).value;
+  return { ...line, deleted: post === null, absent: post === null || isHidden(post.author.handle) };
+}
+
+/** Who mutes or blocks is not reminded of it. One line stands for deleted posts in a row. */
+function isIdle({ absent = false, deleted, viewerMayUnhide }: Line, next: Line | undefined): boolean {
+  return deleted ? next?.deleted === true : absent && !viewerMayUnhide;
 }

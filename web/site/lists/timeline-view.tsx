@@ -29,7 +29,7 @@ export function TimelineView({ label, timeline, empty, showsMuted = false }: Tim
         label={label}
         list={timeline}
         keyOf={({ key }) => key}
-        show={({ key, postId, reposters }) => <PostRow key={key} id={postId} reposters={reposters} showsMuted={showsMuted} />}
+        show={({ key, postId, isAnswered, ...row }) => <PostRow key={key} id={postId} {...row} joins={isAnswered ? 'joins-below' : ''} showsMuted={showsMuted} />}
         empty={empty}
       />
     </>

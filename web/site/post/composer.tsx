@@ -9,6 +9,8 @@ import { viewer } from '../data/viewer.ts';
 import { Attachments, isPostable } from '../pictures/attachments.tsx';
 import { Choose, takePasted, useDrop } from '../pictures/choosing.tsx';
 import { Face } from '../pictures/face.tsx';
+import { Addressees, RuleChoice, ruleSays } from '../talk/audience.tsx';
+import { talkOf } from '../talk/talk.ts';
 import { languageOf } from './language.ts';
 import './composer.css';
 
@@ -22,17 +24,22 @@ interface ComposerProps {
   readonly about?: string | undefined;
   readonly isFocused?: boolean;
   readonly onPosted?: () => void;
+  /** The draft of an answer that cannot be sent shall become a post of its own. */
+  readonly onApart?: (about: string) => void;
 }
 
 /** What is typed is kept with each key, and sent until the server has it. */
-export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = false, onPosted }: ComposerProps) {
-  const { text, warning, isUnlisted, pictures = [] } = draftOf(about);
+export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = false, onPosted, onApart }: ComposerProps) {
+  const { text, warning, isUnlisted, pictures = [], whoMayAnswer = 'EVERYBODY', without = [] } = draftOf(about);
+  const talk = inReplyTo === undefined ? undefined : talkOf(inReplyTo);
+  const isClosed = talk?.viewerMayAnswer === false;
+  const isBegun = text.trim() !== '' || pictures.length > 0;
   const [leftOut, setLeftOut] = useState<string>();
   const form = useRef<HTMLFormElement>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
   const left = graphemesMax - [...graphemes.segment(text)].length;
-  const canPost = (text.trim() !== '' || pictures.length > 0) && left >= 0 && pictures.every(isPostable);
+  const canPost = isBegun && !isClosed && left >= 0 && pictures.every(isPostable);
   const onFiles = (files: readonly File[]) => {
     setLeftOut(attach(about, files));
     if (!form.current!.contains(document.activeElement)) field.current?.focus();
@@ -59,6 +66,8 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
       text: text.trim(),
       visibility: isUnlisted ? 'UNLISTED' : 'PUBLIC',
       ...(inReplyTo !== undefined && { inReplyTo }),
+      ...(inReplyTo !== undefined && without.length > 0 && { without }),
+      ...(inReplyTo === undefined && whoMayAnswer !== 'EVERYBODY' && { whoMayAnswer }),
       ...(warning?.trim() && { contentWarning: warning.trim() }),
       ...(language !== undefined && { language }),
     });
@@ -78,7 +87,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
   };
   // Who presses a button or the space beside the text is still writing.
   const onMouseDown = (event: MouseEvent) => {
-    if (event.target instanceof Element && event.target.closest('input, textarea')) return;
+    if (event.target instanceof Element && event.target.closest('input, textarea, select')) return;
     event.preventDefault();
     if (!form.current!.contains(document.activeElement)) field.current?.focus();
   };
@@ -127,6 +136,15 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
             {leftOut}
           </p>
         )}
+        {inReplyTo !== undefined && <Addressees to={inReplyTo} about={about} />}
+        {isClosed && (
+          <p class="answers-closed">
+            <span class="wrong" role="alert">{ruleSays[talk.whoMayAnswer]}</span>
+            {isBegun && (
+              <button class="button small" type="button" onClick={() => onApart?.(about)}>{t('Make it a post of its own')}</button>
+            )}
+          </p>
+        )}
         <footer>
           <Choose class="round-button" label={t('Add pictures')} from="many" onFiles={onFiles}>
             <Icon name="picture" />
@@ -146,6 +164,9 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
             {inReplyTo === undefined ? t('Post') : t('Reply')}
           </button>
         </footer>
+        {inReplyTo === undefined && (isBegun || whoMayAnswer !== 'EVERYBODY') && (
+          <RuleChoice rule={whoMayAnswer} onChange={(rule) => keepDraft(about, { whoMayAnswer: rule })} />
+        )}
       </div>
     </form>
   );

@@ -5,10 +5,11 @@ import type { Post } from '../data/types.ts';
 import { Face } from '../pictures/face.tsx';
 import { FollowButton } from '../lists/person-row.tsx';
 import { PostActions } from './post-actions.tsx';
+import type { MoreItems } from './post-actions.tsx';
 import { PostText } from './post-text.tsx';
 
 /** The post that a page is about. */
-export function FocalPost({ post, joins }: { readonly post: Post; readonly joins: boolean }) {
+export function FocalPost({ post, joins, more }: { readonly post: Post; readonly joins: boolean; readonly more: MoreItems }) {
   const { author } = post;
   return (
     <article
@@ -38,7 +39,7 @@ export function FocalPost({ post, joins }: { readonly post: Post; readonly joins
         </time>
         {post.visibility === 'UNLISTED' && <span title={t('Not in public lists')}> · {t('Unlisted')}</span>}
       </p>
-      <PostActions post={post} />
+      <PostActions post={post} more={more} />
     </article>
   );
 }

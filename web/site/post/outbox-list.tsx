@@ -6,9 +6,9 @@ import { Thumbnail } from '../pictures/attachments.tsx';
 import { Face } from '../pictures/face.tsx';
 import { writeAgain } from './writing.tsx';
 
-/** What is written and not posted yet. `about`: answers to this post alone. */
-export function Outbox({ about }: { readonly about?: string }) {
-  const letters = outbox.value.filter(({ input }) => about === undefined || input.inReplyTo === about);
+/** What is written and not posted yet. `about`: answers to these posts alone. */
+export function Outbox({ about }: { readonly about?: readonly string[] }) {
+  const letters = outbox.value.filter(({ input }) => about === undefined || about.includes(input.inReplyTo!));
   return (
     <>
       {letters.map((letter) => (

@@ -12,13 +12,17 @@ import type { Reaction } from '../data/posts.ts';
 import type { Post } from '../data/types.ts';
 import { viewer } from '../data/viewer.ts';
 import { go } from '../router.ts';
+import { changeTalk } from '../talk/talk.ts';
 import { copy } from './copy.ts';
 import { report } from './report.tsx';
 import { write } from './writing.tsx';
 
 const count = new Intl.NumberFormat(locale, { notation: 'compact' });
 
-export function PostActions({ post }: { readonly post: Post }) {
+/** Items of its menu that only the place of a post knows. */
+export type MoreItems = (() => readonly MenuItem[]) | undefined;
+
+export function PostActions({ post, more }: { readonly post: Post; readonly more?: MoreItems }) {
   const act = (reaction: Reaction) => () => (viewer.peek() ? react(reaction, post.id) : go('/join'));
   return (
     <div class="post-actions">
@@ -26,7 +30,7 @@ export function PostActions({ post }: { readonly post: Post }) {
       <Action icon="repost" label={t('Repost')} count={post.repostCount} isOn={post.viewerReposted} onClick={act('repost')} />
       <Action icon="heart" label={t('Like')} count={post.likeCount} isOn={post.viewerLikes} onClick={act('like')} />
       <Action icon="bookmark" label={t('Bookmark')} isOn={post.viewerBookmarked} onClick={act('bookmark')} />
-      <Menu label={t('More')} items={() => menuOf(post)} />
+      <Menu label={t('More')} items={() => [...menuOf(post), ...(more ? more() : leaving(post))]} />
     </div>
   );
 }
@@ -52,6 +56,12 @@ function Action({ icon, label, count: number = 0, isOn, onClick }: ActionProps) 
       {number > 0 && <span aria-hidden="true">{count.format(number)}</span>}
     </button>
   );
+}
+
+/** An open thread has a button for it. */
+function leaving({ id, isReply, replyCount }: Post): readonly MenuItem[] {
+  const isTalk = viewer.peek() && (isReply || replyCount > 0);
+  return isTalk ? [{ icon: 'leave', text: t('Leave thread'), run: () => void changeTalk('leave', id) }] : [];
 }
 
 function menuOf(post: Post): readonly MenuItem[] {

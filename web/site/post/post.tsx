@@ -9,6 +9,7 @@ import { Face } from '../pictures/face.tsx';
 import { Names } from '../lists/names.tsx';
 import { leadsTo } from '../router.ts';
 import { PostActions } from './post-actions.tsx';
+import type { MoreItems } from './post-actions.tsx';
 import { gistOf, PostText } from './post-text.tsx';
 import './post.css';
 
@@ -22,15 +23,21 @@ interface PostRowProps {
   /** Stands where a mute hides nothing. */
   readonly showsMuted?: boolean;
   readonly isPinned?: boolean;
+  /** Posts right above it that are left out. */
+  readonly folded?: number | undefined;
+  /** What it answers stands further up: a line recalls it. */
+  readonly recalls?: boolean | undefined;
+  readonly more?: MoreItems;
 }
 
 /** A post in a list. A click on its empty parts opens it. */
-export function PostRow({ id, reposters = [], joins = '', isInThread = false, showsMuted = false, isPinned = false }: PostRowProps) {
+export function PostRow({ id, reposters = [], joins = '', isInThread = false, showsMuted = false, isPinned = false, folded = 0, recalls, more }: PostRowProps) {
   const post = postOf(id).value;
   if (!post) return null;
   const { author, inReplyTo } = post;
   const person = personOf(author.handle).value;
   if (person?.viewerBlocks || (person?.viewerMutes && !showsMuted)) return null;
+  const recalled = recalls && inReplyTo && postOf(inReplyTo.id).value;
   const path = pathOfPost(post);
   return (
     <article class={`post ${joins}`} tabIndex={-1} data-post={id} aria-label={`${author.name}: ${gistOf(post)}`} {...leadsTo(path)}>
@@ -63,14 +70,20 @@ export function PostRow({ id, reposters = [], joins = '', isInThread = false, sh
             <Time at={post.createdAt} />
           </a>
         </header>
-        {inReplyTo && !isInThread && (
+        {folded > 0 && (
+          <p class="post-answers">
+            <Icon name="up" />
+            <a href={to(path)}>{t('{count} earlier post|{count} earlier posts', { count: folded })}</a>
+          </p>
+        )}
+        {inReplyTo && !isInThread && folded === 0 && (
           <p class="post-answers">
             <Icon name="reply" />
-            <a href={to(pathOfPost(inReplyTo))}>{rich('to {name}', { name: <bdi>{inReplyTo.author.name}</bdi> })}</a>
+            <a href={to(pathOfPost(inReplyTo))}>{rich('to {name}', { name: <bdi>{inReplyTo.author.name}</bdi> })}{recalled && <> · <bdi>{gistOf(recalled)}</bdi></>}</a>
           </p>
         )}
         <PostText post={post} />
-        <PostActions post={post} />
+        <PostActions post={post} more={more} />
       </div>
     </article>
   );

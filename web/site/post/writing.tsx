@@ -32,6 +32,11 @@ export function writeAgain(letter: Letter): void {
   writing.value = { to: letter.input.inReplyTo, about: letter.commandId };
 }
 
+/** Opens it with the draft of an answer, for a post that answers nothing. */
+export function writeApart(about: string): void {
+  writing.value = { about };
+}
+
 export function WritingDialog() {
   if (!writing.value || !viewer.value) return null;
   const { to, about } = writing.value;
@@ -72,7 +77,7 @@ function Answer({ to, about, onClose }: AnswerProps) {
           <PostText post={post} />
         </blockquote>
       )}
-      <Composer inReplyTo={to} about={about} isFocused onPosted={onClose} />
+      <Composer inReplyTo={to} about={about} onApart={writeApart} isFocused onPosted={onClose} />
     </Dialog>
   );
 }

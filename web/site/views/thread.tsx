@@ -2,8 +2,11 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { ApiError } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
 import { Flying } from '../../parts/flying.tsx';
-import { idAtPath, latestAnswer, postOf } from '../data/posts.ts';
-import { createThread, postsInView } from '../data/thread.ts';
+import { Icon } from '../../parts/icon.tsx';
+import { draftOf, isEmpty } from '../data/outbox.ts';
+import { idAtPath, latestAnswer, postOf, postsInView } from '../data/posts.ts';
+import { createThread } from '../data/thread.ts';
+import type { Thread as OpenThread, ThreadLines } from '../data/thread.ts';
 import { viewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
 import { useKept } from '../lists/use-kept.ts';
@@ -11,72 +14,66 @@ import { Windowed } from '../lists/windowed.tsx';
 import { Composer } from '../post/composer.tsx';
 import { FocalPost } from '../post/focal-post.tsx';
 import { Outbox } from '../post/outbox-list.tsx';
-import { PostRow } from '../post/post.tsx';
+import { writeApart } from '../post/writing.tsx';
+import { Gap, LineRow, menuOfLine } from '../talk/lines.tsx';
+import { talkOf } from '../talk/talk.ts';
+import { ThreadBar } from '../talk/thread-bar.tsx';
 import { Empty } from './empty.tsx';
+import '../talk/thread.css';
 
 /** One post, with what it answers above it and the answers below. */
 export function Thread({ path }: { readonly path: string }) {
-  const thread = useKept('thread', () => createThread(path));
-  const posts = thread.posts.value;
+  const thread = useKept('thread', () => createThread(path, answerAtTop));
+  const lines = thread.lines.value;
   const state = thread.state.value;
   const error = state instanceof ApiError ? state : undefined;
-  const id = posts?.id ?? idAtPath(path);
+  const id = lines?.focal.id ?? idAtPath(path);
   const post = id === undefined ? null : postOf(id).value;
   const focal = useRef<HTMLDivElement>(null);
+  const { above = [], below = [] } = lines ?? {};
+  const ids = lines ? [...above, lines.focal, ...below].map((line) => line.id) : [];
+  useEffect(() => (lines ? thread.follow(lines.focal.id) : thread.more()), [thread, lines?.focal.id]);
   useEffect(() => {
-    if (!thread.posts.peek()) void thread.more();
-  }, [thread]);
-  useEffect(() => {
-    postsInView.value = posts ? [...posts.above, posts.id, ...posts.below] : [];
+    postsInView.value = ids;
     return () => void (postsInView.value = []);
-  }, [posts]);
-  // Two who talk see each other's answers as they come.
+  }, [lines]);
   const answer = latestAnswer.value;
   useEffect(() => void (answer && thread.add(answer)), [answer]);
   // What is above comes later: the post that one came for stays where it is.
   useLayoutEffect(() => {
-    if (posts && posts.above.length > 0) focal.current?.scrollIntoView();
-  }, [posts?.id]);
+    if (above.length > 0) focal.current?.scrollIntoView();
+  }, [lines?.focal.id]);
 
-  if (!post) {
+  if (id === undefined || (!post && !lines)) {
     return (
       <>
         <Head title={t('Post::noun')} hasBack />
-        {error || posts ? <Empty title={error?.message ?? t('This post is gone')} /> : <Flying />}
+        {error ? <Empty title={error.message} /> : <Flying />}
       </>
     );
   }
-  const above = posts?.above ?? [];
   return (
     <>
       <Head title={t('Thread')} hasBack />
-      {above.map((each) => (
-        <PostRow key={each} id={each} joins="joins-below" isInThread />
+      <NewAnswers thread={thread} />
+      {above.map((line) => (
+        <LineRow key={line.id} line={line} joins isPlain />
       ))}
       <div ref={focal} class="focal-place">
-        <FocalPost post={post} joins={above.length > 0} />
+        {lines && (!post || lines.focal.hidden) && <Gap line={lines.focal} />}
+        {post && <FocalPost post={post} joins={above.length > 0} more={() => (lines ? menuOfLine(lines.focal) : [])} />}
       </div>
-      {viewer.value && (
-        <div class="home-composer">
-          <Composer key={post.id} inReplyTo={post.id} />
-        </div>
-      )}
-      <Outbox about={post.id} />
-      <Answers of={post.id} ids={posts?.below ?? []} />
+      {post && <ThreadBar id={id} />}
+      {viewer.value && <Answering id={id} />}
+      <Outbox about={[id, ...ids]} />
+      {lines && <Answers {...lines} />}
       <div class="list-end">
         {state === 'loading' && <Flying />}
-        {state === 'more' && (
-          <button class="button" type="button" onClick={() => void thread.more()}>
-            {t('Show more answers')}
+        {error && <p>{error.message}</p>}
+        {(state === 'more' || error) && (
+          <button class="button" type="button" onClick={() => thread.more()}>
+            {error ? t('Try again') : t('Show more answers')}
           </button>
-        )}
-        {error && (
-          <>
-            <p>{error.message}</p>
-            <button class="button" type="button" onClick={() => void thread.more()}>
-              {t('Try again')}
-            </button>
-          </>
         )}
       </div>
       <div class="thread-end" />
@@ -84,25 +81,66 @@ export function Thread({ path }: { readonly path: string }) {
   );
 }
 
+/** What somebody has begun to write stays when the post closes or goes. */
+function Answering({ id }: { readonly id: string }) {
+  const isOpen = postOf(id).value !== null && talkOf(id)?.viewerMayAnswer !== false;
+  if (!isOpen && isEmpty(draftOf(id))) return null;
+  return (
+    <div class="home-composer">
+      <Composer key={id} inReplyTo={id} onApart={writeApart} />
+    </div>
+  );
+}
+
 const partLength = 50;
 
 /** Depth first. A line joins an answer to what it answers, where that stands right above it. */
-function Answers({ of, ids }: { readonly of: string; readonly ids: readonly string[] }) {
-  const parentOf = (id: string | undefined) => (id === undefined ? undefined : postOf(id).value?.inReplyTo?.id);
-  const show = (id: string, index: number) => {
-    const parent = parentOf(id);
-    const isPlain = parent === of || parent === ids[index - 1];
-    const joins = parentOf(ids[index + 1]) === id ? 'joins-below' : '';
-    return <PostRow key={id} id={id} joins={joins} isInThread={isPlain} />;
+function Answers({ focal, below }: ThreadLines) {
+  const show = (index: number) => {
+    const line = below[index]!;
+    const isPlain = line.parentId === focal.id || line.parentId === below[index - 1]?.id;
+    return <LineRow key={line.id} line={line} joins={below[index + 1]?.parentId === line.id} isPlain={isPlain} />;
   };
-  const starts = ids.flatMap((_, index) => (index % partLength === 0 ? index : []));
+  const starts = below.flatMap((_, index) => (index % partLength === 0 ? index : []));
   return (
-    <section aria-label={t('Answers')}>
+    <section class="answers" aria-label={t('Answers')}>
       {starts.map((start) => (
-        <Windowed key={ids[start]} name={`below ${of} ${ids[start]}`}>
-          {() => ids.slice(start, start + partLength).map((id, index) => show(id, start + index))}
+        <Windowed key={start} name={`below ${focal.id} ${start}`}>
+          {() => below.slice(start, start + partLength).map((_, index) => show(start + index))}
         </Windowed>
       ))}
     </section>
   );
+}
+
+function NewAnswers({ thread: { waiting, lines } }: { readonly thread: OpenThread }) {
+  const ids = waiting.value;
+  const show = () => {
+    waiting.value = [];
+    const { below } = lines.peek()!;
+    const at = below.findIndex(({ id }) => ids.includes(id));
+    // A part that is far away is drawn only once it is near.
+    document.querySelector('.answers')!.children[Math.floor(at / partLength)]?.scrollIntoView();
+    const reach = (frames: number) => {
+      const found = document.querySelector(`[data-line="${below[at]?.id}"]`);
+      found?.scrollIntoView();
+      found?.querySelector('article')?.focus({ preventScroll: true });
+      if (!found && frames > 0) requestAnimationFrame(() => reach(frames - 1));
+    };
+    reach(10);
+  };
+  return (
+    <div class="new-posts" role="status">
+      {ids.length > 0 && (
+        <button type="button" onClick={show}>
+          <Icon name="up" />
+          {t('{count} new post|{count} new posts', { count: ids.length })}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function answerAtTop(): string | undefined {
+  return [...document.querySelectorAll<HTMLElement>('.answers [data-line]')].findLast((line) => line.getBoundingClientRect().top < 0)?.dataset['line'];
 }

@@ -13,7 +13,7 @@ import { place } from '../router.ts';
 import { Empty } from './empty.tsx';
 
 export function Home() {
-  const timeline = timelineOf('home', { query: queries.home, live: subscriptions.home });
+  const timeline = timelineOf('home', { query: queries.home, live: subscriptions.home, isGrouped: true });
   return (
     <>
       <Head title={t('Home')} />
