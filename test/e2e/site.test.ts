@@ -411,7 +411,8 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await window.getByRole('menuitem', { name: 'Block @rude' }).click();
     await answers.filter({ hasText: 'I like it' }).getByRole('button', { name: 'More' }).click();
     await window.getByRole('menuitem', { name: 'Mute @kind' }).click();
-    await answers.first().waitFor({ state: 'detached' });
+    await window.getByText('A post that is not shown to you').waitFor();
+    expect(await texts()).toEqual(written.slice(2));
     await window.getByText('@kind is muted, and is not told.').waitFor();
     await window.getByRole('link', { name: 'Everyone' }).click();
     await window.getByRole('heading', { name: 'Everyone' }).waitFor();

@@ -82,8 +82,12 @@ export const profileView: View = {
 
 /** `/@HANDLE/NUMBER`: the post, what it answers and what answers it. */
 export const postView: View = {
-  query: `query ($url: String!) { postByUrl(url: $url) { ${postFields} ancestors { ${postFields} } thread { ${postFields} } } }`,
-  show({ postByUrl: post }: { readonly postByUrl: (Post & { readonly ancestors: Post[]; readonly thread: Post[] }) | null }) {
+  query: `query ($url: String!) { postByUrl(url: $url) { ${postFields} ancestors { ${postFields} } thread { ${postFields} line { hidden } } } }`,
+  show({
+    postByUrl: post,
+  }: {
+    readonly postByUrl: (Post & { readonly ancestors: Post[]; readonly thread: (Post & { line: { hidden: boolean } })[] }) | null;
+  }) {
     if (post === null) return null;
     // A preview has no warning to put a picture behind.
     const shown = post.sensitive || post.contentWarning !== null ? undefined : post.media[0];
@@ -97,7 +101,7 @@ export const postView: View = {
       body: html`<h1>${nameOf(post.author)}</h1>
         ${post.ancestors.map((each) => article(each))}
         <div class="chosen">${article(post)}</div>
-        ${post.thread.map((each) => article(each))}`,
+        ${post.thread.filter(({ line }) => !line.hidden).map((each) => article(each))}`,
     };
   },
 };

@@ -8,6 +8,7 @@ import type { PostId } from '../posts/events.ts';
 import { isWithheld } from '../posts/withheld.ts';
 import { postColumns, postRow } from '../rows.ts';
 import type { PostColumns, PostRow } from '../rows.ts';
+import { hasMutedWord } from '../filters/queries.ts';
 
 // A page in the order of its talk. Posts that hang together make one group, which stands where the newest of them does. Entries and cursors stay as they are.
 
@@ -98,6 +99,7 @@ const aboveSql = `
     from above cross join lateral (
       select id, in_reply_to, author_id from ${live}.posts
       where id = above.parent_id and ${showsNobodyHidden('$1::uuid')} and not ${isWithheld('$1::uuid', 'posts.author_id')}
+        and not ${hasMutedWord('$1::uuid', 'posts.id')}
         and not exists (select from ${live}.hidden_answers where post_id = posts.id and hides) limit 1) next
     where number < ${aboveMax} and above.parent_id is not null)
   select above.id, parent_id, steps, whole.* from above left join lateral (

@@ -210,6 +210,9 @@ test('a page is grouped in the order of its talk', async () => {
   await hiro.says('h', last);
   await hiro.relates('mute', maria);
   expect(await grouped('first: 1')).toBe('|h');
+  await hiro.tries('muteWord', 'word: "spoiler"');
+  await ama.says('i', await ama.says('spoiler'));
+  expect(await grouped('first: 1')).toBe('|i');
 });
 
 test('what a limited account writes reaches its followers alone', async () => {

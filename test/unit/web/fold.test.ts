@@ -24,7 +24,10 @@ test('what a group has shown or left out does not come again on an older page', 
   const newer = [grouped('abc', member('ab', 'a'), member('abc'))];
   const older = ['abx', 'ab', 'a'].map((id) => grouped(id, member('a'), member('ab'), member('abx')));
   expect(foldReposts([newer, older])).toMatchObject([
-    [{ postId: 'ab', folded: 1, isAnswered: true }, { postId: 'abc', isInThread: true }],
+    [
+      { postId: 'ab', folded: 1, isAnswered: true },
+      { postId: 'abc', isInThread: true },
+    ],
     [{ postId: 'abx', recalls: true, isInThread: false }],
   ]);
 });

@@ -2,7 +2,7 @@
 
 export const person = `fragment Person on User { id handle name avatar { previewUrl } viewerFollows viewerBlocks viewerMutes }`;
 
-const post = `fragment Post on Post {
+export const post = `fragment Post on Post {
   id url text createdAt contentWarning sensitive language visibility isReply
   replyCount repostCount likeCount viewerLikes viewerReposted viewerBookmarked
   media { url previewUrl width height animated description focus { x y } blurhash }
@@ -42,7 +42,12 @@ export const queries = {
   unread: `{ unreadNotifications }`,
   registrationOpen: `{ registrationOpen }`,
   mayWatch: `{ machineRoom { __typename } }`,
-  home: timeline('homeTimeline', '$atLeast: Position', 'atLeast: $atLeast'),
+  home: `query ($first: Int, $after: String, $atLeast: Position) {
+    page: homeTimeline(first: $first, after: $after, atLeast: $atLeast) {
+      edges { cursor repostedBy { handle name } node { id } } grouped { startsGroup foldedIds node { ...Post } }
+      pageInfo { hasNextPage endCursor position }
+    }
+  } ${post}`,
   everyone: timeline('publicTimeline'),
   hashtag: timeline('hashtagTimeline', '$tag: String!', 'tag: $tag'),
   liked: timeline('likedPosts'),
@@ -56,10 +61,6 @@ export const queries = {
   blocked: myPeople('blockedUsers'),
   muted: myPeople('mutedUsers'),
   post: `query ($id: ID!) { post(id: $id) { ...Post } } ${post}`,
-  thread: `query ($url: String!, $answers: Int!) { postByUrl(url: $url) { ...Post ancestors { ...Post } thread(first: $answers) { ...Post } } } ${post}`,
-  moreAnswers: `query ($url: String!, $answers: Int!, $skip: Int!) {
-    postByUrl(url: $url) { thread(first: $answers, skip: $skip) { ...Post } }
-  } ${post}`,
   searchPosts: search('POSTS', '... on Post { ...Post }', post),
   searchPeople: search('USERS', '... on User { ...Person bio followsViewer }', person),
   searchHashtags: search('HASHTAGS', '... on Hashtag { tag postCount }'),
@@ -82,7 +83,7 @@ export const subscriptions = {
   } ${notification}`,
   home: `subscription ($since: Position) {
     change: homeTimelineChanges(since: $since) {
-      ... on PostAdded { position edge { ...Edge } } ... on PostRemoved { position cursor } ... on TimelineReset { position }
+      ... on PostAdded { position edge { ...Edge } } ... on PostRemoved { position cursor id } ... on TimelineReset { position }
     }
   } ${edge}`,
   everyone: liveTimeline('publicTimeline'),

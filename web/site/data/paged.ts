@@ -29,7 +29,7 @@ interface PageAnswer<E> {
 export function createPaged<E extends { readonly cursor: string }, T = E>(
   query: string,
   variables: object = {},
-  read: (edge: E) => T = (edge) => edge as unknown as T,
+  read: (edge: E, page: Page<E>) => T = (edge) => edge as unknown as T,
 ): Paged<T> {
   const pages = signal<readonly (readonly T[])[]>([]);
   const state = signal<PagedState>('more');
@@ -50,7 +50,7 @@ export function createPaged<E extends { readonly cursor: string }, T = E>(
       end = pageInfo.endCursor ?? end;
       if (after === null) begin = pageInfo.position;
       batch(() => {
-        pages.value = [...(after === null ? [] : pages.peek()), edges.map(read)];
+        pages.value = [...(after === null ? [] : pages.peek()), edges.map((edge) => read(edge, page))];
         state.value = pageInfo.hasNextPage ? 'more' : 'end';
       });
     } catch (error) {

@@ -29,7 +29,9 @@ export function TimelineView({ label, timeline, empty, showsMuted = false }: Tim
         label={label}
         list={timeline}
         keyOf={({ key }) => key}
-        show={({ key, postId, isAnswered, ...row }) => <PostRow key={key} id={postId} {...row} joins={isAnswered ? 'joins-below' : ''} showsMuted={showsMuted} />}
+        show={({ key, postId, isAnswered, ...row }) => (
+          <PostRow key={key} id={postId} {...row} joins={isAnswered ? 'joins-below' : ''} showsMuted={showsMuted} />
+        )}
         empty={empty}
       />
     </>

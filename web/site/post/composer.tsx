@@ -139,9 +139,13 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
         {inReplyTo !== undefined && <Addressees to={inReplyTo} about={about} />}
         {isClosed && (
           <p class="answers-closed">
-            <span class="wrong" role="alert">{ruleSays[talk.whoMayAnswer]}</span>
+            <span class="wrong" role="alert">
+              {ruleSays[talk.whoMayAnswer]}
+            </span>
             {isBegun && (
-              <button class="button small" type="button" onClick={() => onApart?.(about)}>{t('Make it a post of its own')}</button>
+              <button class="button small" type="button" onClick={() => onApart?.(about)}>
+                {t('Make it a post of its own')}
+              </button>
             )}
           </p>
         )}

@@ -31,7 +31,17 @@ interface PostRowProps {
 }
 
 /** A post in a list. A click on its empty parts opens it. */
-export function PostRow({ id, reposters = [], joins = '', isInThread = false, showsMuted = false, isPinned = false, folded = 0, recalls, more }: PostRowProps) {
+export function PostRow({
+  id,
+  reposters = [],
+  joins = '',
+  isInThread = false,
+  showsMuted = false,
+  isPinned = false,
+  folded = 0,
+  recalls,
+  more,
+}: PostRowProps) {
   const post = postOf(id).value;
   if (!post) return null;
   const { author, inReplyTo } = post;
@@ -79,7 +89,15 @@ export function PostRow({ id, reposters = [], joins = '', isInThread = false, sh
         {inReplyTo && !isInThread && folded === 0 && (
           <p class="post-answers">
             <Icon name="reply" />
-            <a href={to(pathOfPost(inReplyTo))}>{rich('to {name}', { name: <bdi>{inReplyTo.author.name}</bdi> })}{recalled && <> · <bdi>{gistOf(recalled)}</bdi></>}</a>
+            <a href={to(pathOfPost(inReplyTo))}>
+              {rich('to {name}', { name: <bdi>{inReplyTo.author.name}</bdi> })}
+              {recalled && (
+                <>
+                  {' '}
+                  · <bdi>{gistOf(recalled)}</bdi>
+                </>
+              )}
+            </a>
           </p>
         )}
         <PostText post={post} />

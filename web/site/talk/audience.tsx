@@ -23,7 +23,12 @@ export const ruleSays: typeof choices = {
 
 export function RuleChoice({ rule, onChange }: { readonly rule: WhoMayAnswer; readonly onChange: (rule: WhoMayAnswer) => void }) {
   return (
-    <select class="answer-rule" aria-label={t('Who may answer')} value={rule} onChange={(event) => onChange(event.currentTarget.value as WhoMayAnswer)}>
+    <select
+      class="answer-rule"
+      aria-label={t('Who may answer')}
+      value={rule}
+      onChange={(event) => onChange(event.currentTarget.value as WhoMayAnswer)}
+    >
       {Object.entries(choices).map(([value, text]) => (
         <option key={value} value={value}>
           {text}
@@ -39,7 +44,8 @@ export function Addressees({ to, about }: { readonly to: string; readonly about:
   const others = talkOf(to)?.othersInTalk ?? [];
   const { without = [] } = draftOf(about);
   if (others.length === 0) return null;
-  const toggle = (id: string) => keepDraft(about, { without: without.includes(id) ? without.filter((each) => each !== id) : [...without, id] });
+  const toggle = (id: string) =>
+    keepDraft(about, { without: without.includes(id) ? without.filter((each) => each !== id) : [...without, id] });
   return (
     <div class="addressees" role="group" aria-label={t('Also told')}>
       <span aria-hidden="true">{t('Also told')}</span>

@@ -36,7 +36,9 @@ export function LineRow({ line, joins, isPlain }: LineRowProps) {
           )}
         </Gap>
       )}
-      {!absent && (!hidden || isOpen) && <PostRow id={id} joins={joins ? 'joins-below' : ''} isInThread={isPlain} more={() => menuOfLine(line)} />}
+      {!absent && (!hidden || isOpen) && (
+        <PostRow id={id} joins={joins ? 'joins-below' : ''} isInThread={isPlain} more={() => menuOfLine(line)} />
+      )}
     </div>
   );
 }

@@ -6,13 +6,13 @@ import { viewer } from '../data/viewer.ts';
 import { claim } from '../router.ts';
 import { Empty } from './empty.tsx';
 import { Profile } from './profile.tsx';
-import { Thread } from './thread.tsx';
 import { Everyone, Hashtag, Home, Saved } from './timelines.tsx';
 import { Welcome } from './welcome.tsx';
 
 type Routes = Readonly<Record<string, (props: object) => ComponentChildren>>;
 
 const Enter = lazy(async () => (await import('./enter.tsx')).Enter);
+const Thread = lazy(async () => (await import('./thread.tsx')).Thread);
 const PeopleOf = lazy(async () => (await import('./people-of.tsx')).PeopleOf);
 
 const open: Routes = {

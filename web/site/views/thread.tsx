@@ -44,11 +44,11 @@ export function Thread({ path }: { readonly path: string }) {
     if (above.length > 0) focal.current?.scrollIntoView();
   }, [lines?.focal.id]);
 
-  if (id === undefined || (!post && !lines)) {
+  if (id === undefined || (!post && ids.length <= 1 && isEmpty(draftOf(id)))) {
     return (
       <>
         <Head title={t('Post::noun')} hasBack />
-        {error ? <Empty title={error.message} /> : <Flying />}
+        {error || lines ? <Empty title={error?.message ?? t('This post is gone')} /> : <Flying />}
       </>
     );
   }
@@ -142,5 +142,6 @@ function NewAnswers({ thread: { waiting, lines } }: { readonly thread: OpenThrea
 }
 
 function answerAtTop(): string | undefined {
-  return [...document.querySelectorAll<HTMLElement>('.answers [data-line]')].findLast((line) => line.getBoundingClientRect().top < 0)?.dataset['line'];
+  return [...document.querySelectorAll<HTMLElement>('.answers [data-line]')].findLast((line) => line.getBoundingClientRect().top < 0)
+    ?.dataset['line'];
 }
