@@ -57,7 +57,6 @@ describe.skipIf(chromium === undefined)('a talk of three, on phones and a screen
     await answer(ama, 'I bring tea', 'And a surprise', async () => {
       await button(ama, '@maria_t').press('Space');
       expect(await objectionsOfAxe(ama)).toEqual([]);
-      //shot ama names
     });
     const talk = ['Picnic?', 'At the pier', 'At noon', 'I bring tea', 'And a surprise'];
     for (const who of [maria, ama, hiro]) await shows(who, ...talk);
@@ -70,7 +69,6 @@ describe.skipIf(chromium === undefined)('a talk of three, on phones and a screen
     await answer(ama, 'I bring tea', 'Green, please');
     await button(maria, '1 new post').click();
     await shows(maria, ...talk, 'Green, please');
-    //shot maria home
     await maria.getByRole('link', { name: 'Notifications' }).click();
     await shows(maria, 'Green, please', 'I bring tea', 'At the pier');
     expect(await gql(system.urls[0], '{ unreadNotifications }', {}, hiro.token)).toEqual({ unreadNotifications: 1 });
@@ -89,11 +87,9 @@ describe.skipIf(chromium === undefined)('a talk of three, on phones and a screen
     await shows(ama, ...start, 'Hidden answer');
     await button(ama, 'Show').press('Enter');
     await shows(ama, ...start, 'Hidden answer', 'It leaks');
-    //shot ama lines
     await act(hiro, 'block', 'handle: "maria_t"');
     await button(maria, 'Show').waitFor({ state: 'detached' });
     expect(await objectionsOfAxe(maria)).toEqual([]);
-    //shot maria lines
     await button(maria, 'Unhide').click();
     await shows(ama, ...start, 'It leaks');
 
@@ -113,7 +109,6 @@ describe.skipIf(chromium === undefined)('a talk of three, on phones and a screen
     await maria.getByRole('link', { name: 'Home', exact: true }).click();
     await maria.getByLabel('What is going on?').fill('Ask me');
     await maria.getByLabel('Who may answer').selectOption('FOLLOWED');
-    //shot maria rule
     await button(maria, 'Post').click();
     await maria.getByRole('link', { name: 'View' }).click();
     await ama.goto(maria.url());
@@ -121,7 +116,6 @@ describe.skipIf(chromium === undefined)('a talk of three, on phones and a screen
     await ama.getByLabel('Reply to maria_t').fill('A long thought');
     await maria.getByLabel('Who may answer').selectOption('NOBODY');
     await ama.getByRole('alert').getByText('This thread is closed to answers').waitFor();
-    //shot ama closed
     await button(ama, 'Make it a post of its own').click();
     expect(await ama.getByRole('dialog').getByRole('textbox').inputValue()).toBe('A long thought');
 

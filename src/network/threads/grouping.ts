@@ -8,7 +8,6 @@ import type { PostId } from '../posts/events.ts';
 import { isWithheld } from '../posts/withheld.ts';
 import { postColumns, postRow } from '../rows.ts';
 import type { PostColumns, PostRow } from '../rows.ts';
-import { hasMutedWord } from '../filters/queries.ts';
 
 // A page in the order of its talk. Posts that hang together make one group, which stands where the newest of them does. Entries and cursors stay as they are.
 
@@ -29,20 +28,22 @@ const broughtMax = 2;
 /** Posts above an answer that are looked at. */
 const aboveMax = 25;
 
-export async function groupPage({ edges }: Connection<PostRow>, context: Context): Promise<GroupedPost[]> {
+export async function groupPage({ edges, pageInfo }: Connection<PostRow>, context: Context): Promise<GroupedPost[]> {
   const posts = new Map<PostId, GroupedPost>();
   const add = (node: PostRow, edge: PostEdge | null) => {
     if (!posts.has(node.id)) posts.set(node.id, { node, edge, startsGroup: false, foldedIds: [] });
   };
   for (const edge of edges) add(edge.node, edge);
   const loose = edges.map(({ node }) => node).filter(({ inReplyTo }) => inReplyTo !== null && !posts.has(inReplyTo));
+  const { mutedWords } = context.services;
+  const words = loose.length === 0 ? [] : await mutedWords.of(context.viewerId, pageInfo.position);
   const parents = new Map<PostId, PostId | null>();
   for (const found of loose.length === 0 ? [] : await readAbove(loose, context)) {
     parents.set(found.id, found.parent_id);
     if (found.post_id === null) continue;
     const row = postRow(context.services.logId, found);
     context.loaders.posts.prime(row.id, row);
-    if (found.steps <= broughtMax) add(row, null);
+    if (found.steps <= broughtMax && mutedWords.foundIn(row, context.viewerId, words).length === 0) add(row, null);
   }
   // So `inReplyTo` needs no statement of its own.
   for (const { node } of edges)
@@ -99,7 +100,6 @@ const aboveSql = `
     from above cross join lateral (
       select id, in_reply_to, author_id from ${live}.posts
       where id = above.parent_id and ${showsNobodyHidden('$1::uuid')} and not ${isWithheld('$1::uuid', 'posts.author_id')}
-        and not ${hasMutedWord('$1::uuid', 'posts.id')}
         and not exists (select from ${live}.hidden_answers where post_id = posts.id and hides) limit 1) next
     where number < ${aboveMax} and above.parent_id is not null)
   select above.id, parent_id, steps, whole.* from above left join lateral (

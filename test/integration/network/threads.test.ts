@@ -212,7 +212,7 @@ test('a page is grouped in the order of its talk', async () => {
   expect(await grouped('first: 1')).toBe('|h');
   await hiro.tries('muteWord', 'word: "spoiler"');
   await ama.says('i', await ama.says('spoiler'));
-  expect(await grouped('first: 1')).toBe('|i');
+  expect(await grouped('first: 1')).toBe('|.i');
 });
 
 test('what a limited account writes reaches its followers alone', async () => {

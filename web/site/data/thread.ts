@@ -8,7 +8,7 @@ import { readTalk } from '../talk/talk.ts';
 import { withAnswer, withoutIdle } from './answers.ts';
 import type { PagedState } from './paged.ts';
 import { isHidden } from './people.ts';
-import { keepPost, postOf, takeAnswer } from './posts.ts';
+import { isThere, keepPost, postOf, takeAnswer } from './posts.ts';
 import type { Post } from './types.ts';
 import { viewer } from './viewer.ts';
 
@@ -94,6 +94,8 @@ export function createThread(path: string, readAt: () => string | undefined): Th
     const replace = (known: Line) => (known.id === line.id ? line : known);
     above.value = above.peek().map(replace);
     tree.value = withAnswer(tree.peek().map(replace), line);
+    // Its count of answers has changed.
+    if (!isNew && line.deleted && line.parentId) void isThere(line.parentId);
     if (!isNew || !pushed.post || indexOf(line.id) < 0) return;
     if (pushed.post.inReplyTo) takeAnswer(pushed.post);
     const wouldMove = indexOf(line.id) < indexOf(readAt()) || waiting.peek().includes(line.parentId!);

@@ -123,7 +123,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
         <textarea
           ref={field}
           rows={1}
-          dir="auto"
+          dir={text === '' ? undefined : 'auto'}
           aria-label={label}
           aria-describedby={`${id}-left`}
           placeholder={label}
