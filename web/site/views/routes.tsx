@@ -6,14 +6,17 @@ import { viewer } from '../data/viewer.ts';
 import { claim } from '../router.ts';
 import { Empty } from './empty.tsx';
 import { Profile } from './profile.tsx';
-import { Thread } from './thread.tsx';
 import { Everyone, Hashtag, Home, Saved } from './timelines.tsx';
 import { Welcome } from './welcome.tsx';
 
 type Routes = Readonly<Record<string, (props: object) => ComponentChildren>>;
 
 const Enter = lazy(async () => (await import('./enter.tsx')).Enter);
+<<<<<<< HEAD
+const Thread = lazy(async () => (await import('./thread.tsx')).Thread);
+=======
 const AccountLink = lazy(async () => (await import('../mail/link.tsx')).AccountLink);
+>>>>>>> main
 const PeopleOf = lazy(async () => (await import('./people-of.tsx')).PeopleOf);
 
 const open: Routes = {
