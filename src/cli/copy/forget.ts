@@ -2,6 +2,7 @@ import type { EventLog, NonEmpty, RecordedCommit } from '../../events/event-log.
 import { eventTypes } from '../../network/events.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import type { ReportId, ReportMade } from '../../network/reports/events.ts';
+import type { DecisionId } from '../../network/moderation/events.ts';
 import { userStreamOf } from '../../events/ids.ts';
 import type { PostId } from '../../network/posts/events.ts';
 import type { StreamName } from '../../events/ids.ts';
@@ -10,7 +11,7 @@ import { readCommits } from './read-commits.ts';
 import { faces } from '../../network/accounts/events.ts';
 
 // What users have deleted stays in the log, since events are never changed. A copy can leave out what they wrote: each event keeps its place, its
-// type and its ids, and the fields that say something about a person are empty. What an open report names is spared until somebody closes the report.
+// type and its ids, and the fields that say something about a person are empty. What a report or an appeal names is spared while it is open.
 
 /** As things are at the end of the log. */
 interface Deleted {
@@ -28,6 +29,8 @@ export async function forgetDeleted(log: EventLog, { signal, report }: JobContex
   const posts = new Set<PostId>();
   const accounts = new Set<StreamName>();
   const openReports = new Map<ReportId, ReportMade>();
+  const decidedPosts = new Map<DecisionId, PostId | null>();
+  const openAppeals = new Set<DecisionId>();
   const formerFaces = new Set<string>();
   const currentFaces = new Map<string, string>();
   for await (const batch of readCommits(log, 'start', last, signal)) {
@@ -37,6 +40,12 @@ export async function forgetDeleted(log: EventLog, { signal, report }: JobContex
         if (event.type === 'AccountDeleted') accounts.add(stream);
         if (event.type === 'ReportMade') openReports.set(event.reportId, event);
         if (event.type === 'ReportClosed') openReports.delete(event.reportId);
+        if (event.type === 'ModerationDecided') {
+          for (const id of event.reportIds) openReports.delete(id);
+          decidedPosts.set(event.decisionId, event.postId);
+        }
+        if (event.type === 'AppealMade') openAppeals.add(event.decisionId);
+        if (event.type === 'AppealAnswered') openAppeals.delete(event.decisionId);
         if (event.type !== 'ProfileChanged') continue;
         for (const face of faces.filter((each) => event[each] !== undefined)) {
           const former = currentFaces.get(`${stream} ${face}`);
@@ -45,6 +54,10 @@ export async function forgetDeleted(log: EventLog, { signal, report }: JobContex
         }
       }
     report({ phase: 'what is deleted', done: batch.at(-1)!.commit, total: last, unit: 'commits' });
+  }
+  for (const decisionId of openAppeals) {
+    const postId = decidedPosts.get(decisionId);
+    if (postId) posts.delete(postId);
   }
   const toForget = personalFieldsOf({ posts, accounts, formerFaces, openReports });
   const forget = (commit: RecordedCommit) => withoutDeleted(commit, toForget);

@@ -113,6 +113,11 @@ export function isStrike(measures: readonly Measure[]): boolean {
   return measures.some((measure) => measure === 'WARN' || measure === 'DELETE' || measure === 'LIMIT' || measure === 'SUSPEND');
 }
 
+/** All that a reporter learns. */
+export function outcomeOf(measures: readonly Measure[]): 'ACTED' | 'DISMISSED' {
+  return isStrike(measures) || measures.includes('MESSAGE') ? 'ACTED' : 'DISMISSED';
+}
+
 /** UUIDv7, or `byCommandLine`. */
 export type DecisionId = Branded<string, 'DecisionId'>;
 

@@ -1,6 +1,8 @@
+import type { KeptTables } from '../../projections/migrate.ts';
 import { table } from '../../projections/tables/table.ts';
 import { byCommandLine } from './events.ts';
 import { limitations } from './limited.ts';
+import { record } from './record.ts';
 
 const moderators = table({
   name: 'moderators',
@@ -64,4 +66,14 @@ const profileChanges = table({
   appendedByReplay: true,
 });
 
-export const moderationTables = [moderators, limitations, terms, openAppeals, profileChanges];
+export const moderationTables = [moderators, limitations, terms, openAppeals, profileChanges, record];
+
+/** Up to where people have read what they are told; passes of the suspended; who looks at which case. Backups have the first alone. */
+export const keptModerationTables: KeptTables = {
+  name: 'moderation',
+  schema: 'starling',
+  sql: `
+    create table if not exists starling.standing_marks (user_id uuid primary key, place bigint not null);
+    create table if not exists starling.passes (user_id uuid primary key, hash text not null unique, place bigint not null, until timestamptz not null);
+    create table if not exists starling.case_looks (user_id uuid primary key, about uuid not null, until timestamptz not null)`,
+};

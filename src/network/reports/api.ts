@@ -1,3 +1,4 @@
+import { parsePostId } from '../posts/events.ts';
 import type { PostId } from '../posts/events.ts';
 import type { UserId } from '../../events/ids.ts';
 import { newReportId } from './events.ts';
@@ -9,16 +10,20 @@ import { checkStorable, payloadOf, refused } from '../payloads.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import type { Payload } from '../payloads.ts';
 import { allowAttempt } from '../accounts/check-password.ts';
-import { findOther, findPost } from '../accounts/names.ts';
+import { findOther, findPost, readHandle } from '../accounts/names.ts';
+import { readOpenReports } from '../moderation/cases.ts';
+import { findEvidence } from '../moderation/evidence.ts';
+import { tellStaff } from '../moderation/tell.ts';
 
 interface ReportInput {
   readonly postId?: string | null;
+  readonly author?: string | null;
   readonly handle?: string | null;
   readonly reason: string;
   readonly commandId?: string | null;
 }
 
-/** What users tell the operators. */
+/** What users tell the moderators. */
 export const reports = {
   Mutation: {
     async report(_: unknown, { input }: { input: ReportInput }, context: Context): Promise<Payload> {
@@ -30,19 +35,28 @@ export const reports = {
       allowAttempt(await services.attempts.report(viewerId));
       const reportId = newReportId(services.clock, services.random);
       const command = { type: 'MakeReport', reportId, ...about, reason } as const;
-      return payloadOf(await sendCommand(context, command, input.commandId), 'commandId');
+      const [earlier] = await readOpenReports(services.database, { postId: null, ...about }, 1);
+      const result = await sendCommand(context, command, input.commandId);
+      // Twelve reports of one post are one case, and one mail.
+      if (result.accepted && !result.repeated && !earlier) await tellStaff(services, 'A report is waiting.', [viewerId, about.userId]);
+      return payloadOf(result, 'commandId');
     },
   },
 };
 
 /** Who, or whose post, is reported; or why nobody is. @throws BAD_USER_INPUT unless the input names exactly one. */
 async function findReported(
-  { postId, handle }: ReportInput,
+  { postId, author, handle }: ReportInput,
   context: Context,
 ): Promise<{ readonly userId: UserId; readonly postId?: PostId } | Payload> {
   if (typeof postId === 'string' && typeof handle !== 'string') {
     const post = await findPost(postId, context);
-    return post === undefined ? refused('post-not-found', 'input', 'postId') : { userId: post.author.id, postId: post.id };
+    if (post !== undefined) return { userId: post.author.id, postId: post.id };
+    const id = parsePostId(postId);
+    const gone = id && author && (await findEvidence(context.services, id));
+    return gone && gone.handle === readHandle(author)
+      ? { userId: gone.authorId, postId: id }
+      : refused('post-not-found', 'input', 'postId');
   }
   if (typeof handle === 'string' && typeof postId !== 'string') {
     const userId = await findOther(handle, context);

@@ -4,7 +4,7 @@ import type { ReportId } from './events.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { live } from '../live-schema.ts';
 
-// Only operators read reports, on the command line.
+// Reports one by one, as the command line shows them.
 
 export interface ReportRow {
   readonly id: ReportId;
@@ -26,7 +26,9 @@ export interface ReportRow {
   readonly postPlace: string | null;
 }
 
-const isDeleted = (user: string) => `exists (select from ${live}.absences where absences.user_id = ${user} and state <> 'suspended')`;
+/** SQL of a boolean. */
+export const isDeleted = (user: string) =>
+  `exists (select from ${live}.absences where absences.user_id = ${user} and state <> 'suspended')`;
 
 /** A float8 arrives as a number, a bigint as text. */
 const reportColumns = `reports.id, reported_at::float8 as "reportedAt", closed_at::float8 as "closedAt", reason,

@@ -1,6 +1,7 @@
 import { table } from '../../projections/tables/table.ts';
+import { outcomeOf } from '../moderation/events.ts';
 
-/** What users told the operators of others. Only operators read it, and nobody can empty it by leaving. */
+/** What users told the moderators of others. Nobody can empty it by leaving. */
 export const reports = table({
   name: 'reports',
   columns: {
@@ -14,10 +15,15 @@ export const reports = table({
     post_id: 'uuid',
     reason: 'text not null',
     closed_at: 'bigint',
+    closed_place: 'bigint',
+    // A `ReportOutcome` of the schema.
+    outcome: 'text not null',
   },
   key: ['id'],
   indexes: {
     reports_by_place: '((closed_at is not null), place desc)',
+    reports_open: '(user_id) where closed_at is null',
+    reports_of_reporter: '(reporter_id)',
   },
   addedBy: {
     ReportMade: ({ reportId, userId, postId, reason }, { user, time }) => ({
@@ -28,9 +34,13 @@ export const reports = table({
       post_id: postId ?? null,
       reason,
       closed_at: null,
+      closed_place: null,
+      outcome: 'OPEN',
     }),
   },
   changedBy: {
-    ReportClosed: ({ reportId }, { time }) => ({ id: reportId, closed_at: time }),
+    ReportClosed: ({ reportId }, { time, place }) => ({ id: reportId, closed_at: time, closed_place: place, outcome: 'CLOSED' }),
+    ModerationDecided: ({ reportIds, measures }, { time, place }) =>
+      reportIds.map((id) => ({ id, closed_at: time, closed_place: place, outcome: outcomeOf(measures) })),
   },
 });

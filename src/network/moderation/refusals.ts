@@ -1,0 +1,9 @@
+export const moderationRefusals = {
+  'already-decided': 'Somebody else has decided meanwhile. Read that first.',
+  'cannot-appeal': 'Each decision against you can be appealed once.',
+  'account-deleted': 'This account is deleted.',
+  'not-your-own': 'This is about you, so somebody else has to do it.',
+  'operators-only': 'Only operators decide about moderators and operators.',
+  'last-operator': 'The last operator cannot be suspended.',
+  'no-link-for-staff': 'Moderators and operators get such a link by e-mail or from the command line.',
+} as const;

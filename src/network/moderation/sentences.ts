@@ -1,0 +1,44 @@
+// What pages, mails and pushes call the things of the record. It imports nothing, since the site loads it too.
+
+export const measureSentences = {
+  MESSAGE: 'Message from the moderators',
+  WARN: 'Warning',
+  DELETE: 'Post deleted',
+  LIMIT: 'Account limited',
+  SUSPEND: 'Account suspended',
+  UNLIMIT: 'Limit lifted',
+  RESTORE: 'Suspension lifted',
+} as const;
+
+const kindSentences = {
+  DECISION: 'Closed without measures',
+  ENDED: 'A measure has come to its end',
+  NOTE: 'Note',
+  APPEAL: 'Appeal',
+  APPEAL_GRANTED: 'Decision taken back',
+  APPEAL_DECLINED: 'Decision kept',
+  ROLE_GIVEN: 'Made a moderator',
+  ROLE_TAKEN: 'No longer a moderator',
+  RESET_LINK: 'Link for a new password handed out',
+  PASSWORD_SET: 'Password set by an operator',
+  ACCOUNT_DELETED: 'Account deleted',
+  REPORT_CLOSED: 'Report closed',
+} as const;
+
+export const outcomeSentences = {
+  OPEN: 'Your report is waiting for a moderator.',
+  ACTED: 'The moderators have acted on your report.',
+  DISMISSED: 'The moderators read your report and took no measures.',
+  CLOSED: 'Your report was read and closed.',
+} as const;
+
+export interface Happened {
+  readonly kind: keyof typeof kindSentences;
+  readonly measures?: readonly (keyof typeof measureSentences)[];
+}
+
+type Sentence = (typeof kindSentences)[Happened['kind']] | (typeof measureSentences)[keyof typeof measureSentences];
+
+export function headlineOf({ kind, measures = [] }: Happened, t: (text: Sentence) => string): string {
+  return measures.map((measure) => t(measureSentences[measure])).join(' · ') || t(kindSentences[kind]);
+}

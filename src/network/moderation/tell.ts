@@ -1,0 +1,45 @@
+import type { UserId } from '../../events/ids.ts';
+import type { translatorOf } from '../../texts/catalogue.ts';
+import type { NetworkServices } from '../context.ts';
+import { outcomeOf } from './events.ts';
+import type { Measure } from './events.ts';
+import { staffOf } from './roles.ts';
+import { headlineOf, outcomeSentences } from './sentences.ts';
+import type { Happened } from './sentences.ts';
+
+// Mails and pushes lead to a page, which has it all from the log. So what was decided holds, and is told there, also where they fail.
+
+export type Tellers = Pick<NetworkServices, 'mail' | 'logger'>;
+
+/** Several measures are one message. */
+export async function tellPerson(services: Tellers, user: UserId, told: Happened & { rule?: string; words?: string }): Promise<void> {
+  const { kind, measures, rule, words } = told;
+  if (kind === 'DECISION' && measures?.length === 0) return;
+  await tell(services, [user], 'standing', (t) => [
+    headlineOf(told, t),
+    ...(rule ? [t('Rule: {rule}', { rule })] : []),
+    ...(words ? [words] : []),
+  ]);
+}
+
+export function tellReporters(services: Tellers, reporters: readonly UserId[], measures: readonly Measure[]): Promise<void> {
+  return tell(services, [...new Set(reporters)], 'standing', (t) => [t(outcomeSentences[outcomeOf(measures)])]);
+}
+
+/** Without names and texts: those are not for a locked screen. `except`: who has a part in it. */
+export async function tellStaff(
+  services: NetworkServices,
+  sentence: 'A report is waiting.' | 'An appeal is waiting.',
+  except: readonly UserId[],
+): Promise<void> {
+  const staff = (await staffOf(services)).filter((id) => !except.includes(id));
+  await tell(services, staff, 'moderation', (t) => [t(sentence)]);
+}
+
+type Paragraphs = (t: ReturnType<typeof translatorOf>) => [headline: string, ...more: string[]];
+
+async function tell({ mail, logger }: Tellers, users: readonly UserId[], path: string, paragraphs: Paragraphs): Promise<void> {
+  if (users.length === 0) return;
+  const warn = (cause: unknown) => logger.warn({ error: String(cause) }, 'news of moderation could not be sent: the site shows them');
+  await mail.toUsers(users, (t, site) => ({ subject: `${site}: ${paragraphs(t)[0]}`, text: paragraphs(t), path })).catch(warn);
+}
