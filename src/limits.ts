@@ -19,6 +19,13 @@ export const limits = {
   /** Graphemes of the reason of a report, and its bytes as UTF-8: as for a post. */
   reportReasonGraphemesMax: 500,
   reportReasonBytesMax: 8 * 1024,
+  /** Graphemes of a moderator's words, a note or an appeal, and their bytes as UTF-8. */
+  moderationWordsGraphemesMax: 1_000,
+  moderationWordsBytesMax: 16 * 1024,
+  /** Reports that one decision closes: its event names each. */
+  reportsPerDecisionMax: 1_000,
+  /** Hours of a limit or suspension that has an end. */
+  measureHoursMax: 366 * 24,
   /** Characters of a password, from and to: the least that argon2id can make safe, the most that one hash should have to read. */
   passwordLengthMin: 8,
   passwordLengthMax: 256,

@@ -8,6 +8,8 @@ import { node, typeOfNode } from './node-api.ts';
 import { posts } from './posts/api.ts';
 import { notifications } from './notifications/api.ts';
 import { reactions } from './reactions/api.ts';
+import { decisions } from './moderation/decisions-api.ts';
+import { standing } from './moderation/standing-api.ts';
 import { moderation } from './moderation/api.ts';
 import { reports } from './reports/api.ts';
 import { search, typeOfFound } from './search/api.ts';
@@ -33,6 +35,8 @@ const resolvers: readonly Resolvers[] = [
   machineRoom,
   media,
   moderation,
+  decisions,
+  standing,
   node,
   notifications,
   pins,

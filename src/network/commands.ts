@@ -3,6 +3,7 @@ import { blocks } from './blocks/commands.ts';
 import { follows } from './follows/commands.ts';
 import { posts } from './posts/commands.ts';
 import { reactions } from './reactions/commands.ts';
+import { moderation, reachesAbsent } from './moderation/commands.ts';
 import { reports } from './reports/commands.ts';
 import type { ActorState } from '../actors/decider.ts';
 import { deciderOf } from '../actors/decider.ts';
@@ -18,6 +19,7 @@ const concerns = [
   blocks,
   reactions,
   reports,
+  moderation,
   pins,
 ] as const;
 type Concern = (typeof concerns)[number];
@@ -26,7 +28,9 @@ type Concern = (typeof concerns)[number];
 export type UserState = ActorState & AllOf<Concern['initial']>;
 type AllOf<Union> = (Union extends unknown ? (each: Union) => void : never) extends (all: infer All) => void ? All : never;
 
-export const decider = deciderOf<UserState>(concerns, refusalOf);
+export const decider = deciderOf<UserState>(concerns, (command, state) =>
+  reachesAbsent(command, state) ? undefined : refusalOf(command, state),
+);
 
 declare module '../registered.ts' {
   interface Registered {

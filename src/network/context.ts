@@ -2,6 +2,7 @@ import DataLoader from 'dataloader';
 import { visit, BREAK } from 'graphql';
 import type { GraphQLResolveInfo, OperationDefinitionNode } from 'graphql';
 import type { PostId } from './posts/events.ts';
+import type { EventLog } from '../events/event-log.ts';
 import type { UserId } from '../events/ids.ts';
 import { comparePositions, placeOf, positionOf } from '../events/position.ts';
 import type { Position } from '../events/position.ts';
@@ -34,6 +35,8 @@ export interface NetworkServices extends GatewayServices {
   readonly liveFeed: LiveFeed;
   readonly pictures: Pictures;
   readonly readMarks: ReadMarks;
+  /** Has what was reported, also after it was changed or deleted. */
+  readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt'>;
   readonly trackers: TrackerStore;
   /** Undefined for a source that the operator has not allowed. */
   readonly trackerSources: (name: SourceName) => Source | undefined;

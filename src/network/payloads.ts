@@ -2,6 +2,7 @@ import type { Rejection } from '../actors/decider.ts';
 import { limits } from '../limits.ts';
 import { keywordLengthMax, keywordsMax } from './trackers/matcher.ts';
 import type { CommandId } from '../events/ids.ts';
+import { moderationRefusals } from './moderation/refusals.ts';
 import type { Position } from '../events/position.ts';
 import { badUserInput } from '../gateway/errors.ts';
 import { isStorable } from '../actors/decider.ts';
@@ -11,6 +12,7 @@ import type { CommandResult } from '../gateway/context.ts';
 const rejectionMessages = {
   'handle-taken': 'This handle is taken.',
   'account-suspended': 'This account is suspended.',
+  ...moderationRefusals,
   'cannot-follow-self': 'Nobody can follow themselves.',
   'cannot-block-self': 'Nobody can block themselves.',
   'cannot-mute-self': 'Nobody can mute themselves.',

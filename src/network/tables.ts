@@ -8,7 +8,7 @@ import { follows } from './follows/table.ts';
 import { notifications } from './notifications/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
 import { replies } from './threads/table.ts';
-import { moderationTables } from './moderation/tables.ts';
+import { keptModerationTables, moderationTables } from './moderation/tables.ts';
 import { reports } from './reports/table.ts';
 import { postWords, userWords } from './search/tables.ts';
 import { proofsOfSessions } from './accounts/proof.ts';
@@ -69,6 +69,7 @@ export const keptTables = [
   proofsOfSessions,
   readMarksTable,
   joiningTables,
+  keptModerationTables,
   trackerTables,
   uploadsTable,
 ];

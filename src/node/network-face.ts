@@ -4,6 +4,7 @@ import type { GatewayServices } from '../gateway/context.ts';
 import { createAbout } from '../network/about/about.ts';
 import { sweepJoining } from '../network/joining/tables.ts';
 import { MachineRoom } from '../network/machine-room/machine-room.ts';
+import { startEnds } from '../network/moderation/ends.ts';
 import { createReadMarks } from '../network/notifications/read-marks.ts';
 import { Loaders, shareReads } from '../network/context.ts';
 import { subscribeActivity } from '../meters/activity-reports.ts';
@@ -55,9 +56,11 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     timelinePages,
     machineRoom,
     readMarks: createReadMarks(database),
+    evidenceLog: ports.log,
     trackers: createTrackerStore(database),
     trackerSources: createSources(config.sources, ports),
   };
+  stack.push('ends of measures', startEnds(services));
   // A rate would miss the first event of a series that does not begin with 0.
   for (const field of ['homeTimeline', 'userTimeline', 'publicTimeline', 'hashtagTimeline', 'throughput']) {
     metrics.pushes.inc({ field }, 0);

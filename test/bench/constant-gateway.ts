@@ -56,6 +56,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     throughput: {} as Throughput,
     pushCounts: {} as PushCounts,
     machineRoom: {} as MachineRoom,
+    evidenceLog: log,
     operators: new Operators([], log.namespace),
     sessions,
     pictures: {} as NetworkServices['pictures'],

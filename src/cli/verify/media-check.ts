@@ -34,6 +34,7 @@ export function createMediaCheck(address: StoreAddress, findings: Findings) {
         if (event.type === 'AccountDeleted') uses.delete(stream);
         if (event.type === 'ReportMade')
           evidence.set(`report ${event.reportId}`, uses.get(userStreamOf(event.userId))?.get(`post ${event.postId}`) ?? []);
+        if (event.type === 'ModerationDecided') for (const id of event.reportIds) evidence.delete(`report ${id}`);
         if (event.type === 'ReportClosed') evidence.delete(`report ${event.reportId}`);
         if (event.type === 'ProfileChanged')
           for (const face of faces) if (event[face] !== undefined) show(`the ${face} of ${stream}`, event[face] ? [event[face]] : []);

@@ -11,6 +11,7 @@ import { receiveForm } from '../../media/receive.ts';
 import { createFileServer } from '../../media/serve.ts';
 import { isMediaKey, MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { createRarely } from '../../rarely.ts';
+import { asEvidence } from '../moderation/evidence.ts';
 import { parseCaption } from './api.ts';
 import { crops, isPictureId } from './picture.ts';
 import type { Purpose } from './picture.ts';
@@ -81,8 +82,10 @@ function addFiles(app: FastifyInstance, services: NetworkServices): void {
     url: '/media/:id/:variant',
     async handler({ params: { id, variant }, query, raw }, reply) {
       const key = `${id}.${variant}`;
-      const isSigned = pictures.signatures.holds(id, query.signature);
-      if (!isPictureId(id) || !isMediaKey(key) || !(await isAllowed(id, isSigned))) throw new MediaRefused('media-not-found');
+      const isEvidence = pictures.signatures.holds(asEvidence(id), query.signature);
+      const isSigned = isEvidence || pictures.signatures.holds(id, query.signature);
+      if (!isPictureId(id) || !isMediaKey(key) || !(isEvidence || (await isAllowed(id, isSigned))))
+        throw new MediaRefused('media-not-found');
       const { status, headers, body } = await serve(key, raw, isSigned ? 'private' : 'public');
       return reply.code(status).headers(headers).send(body);
     },

@@ -124,6 +124,7 @@ export async function startSystem(
     passwords: createPasswords(),
     cluster,
     machineRoom: new MachineRoom({ ...ports, cluster }),
+    evidenceLog: log,
     operators: new Operators([operator], log.namespace),
     attempts: createPostgresAttemptLimits({ clock: systemClock, database: counted, namespace: log.namespace }),
   };

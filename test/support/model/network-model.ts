@@ -96,6 +96,8 @@ function applyEvent(state: State, id: UserId, event: UserEvent, when: When): str
       if (event.name !== undefined) user.texts.name = digestOf(event.name);
       if (event.bio !== undefined) user.texts.bio = digestOf(event.bio);
       return undefined;
+    case 'ModerationDecided':
+      return event.reportIds.map((reportId) => applyReport(state.reports, id, { type: 'ReportClosed', reportId }, when)).find(Boolean);
     case 'ReportMade':
     case 'ReportClosed':
       return applyReport(state.reports, id, event, when);
