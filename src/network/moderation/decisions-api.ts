@@ -6,6 +6,7 @@ import { badUserInput } from '../../gateway/errors.ts';
 import { demandProof } from '../accounts/proof.ts';
 import { waitForLogTail } from '../context.ts';
 import type { Context } from '../context.ts';
+import { dropLinks } from '../mail/links.ts';
 import { payloadOf, refused } from '../payloads.ts';
 import type { Payload } from '../payloads.ts';
 import { parsePostId } from '../posts/events.ts';
@@ -85,6 +86,8 @@ export const decisions = {
       const person = await personCalled(handle, context);
       if (person === undefined) return unknown();
       if (person.id === by) return refused('not-your-own', 'input', 'handle');
+      // Another moderator may still hold one.
+      if (moderator) await dropLinks(context.services.database, person.id, ['reset']);
       const result = await sendCommand(context, { type: 'SetRole', by, moderator }, commandId, person.id);
       if (result.accepted && !result.repeated)
         await tellPerson(context.services, person.id, { kind: moderator ? 'ROLE_GIVEN' : 'ROLE_TAKEN' });

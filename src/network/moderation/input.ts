@@ -43,7 +43,7 @@ export function parseMeasures(input: MeasuresInput, now: number) {
     [has('DELETE') && input.postId == null, 'DELETE is for a post: give its "postId".'],
     [(has('LIMIT') && has('UNLIMIT')) || (has('SUSPEND') && has('RESTORE')), 'A decision takes a measure or lifts it, not both.'],
     [isStrike(measures) && rule + words === '', 'Say why: name a rule, or write a sentence.'],
-    [has('MESSAGE') && rule + words === '', 'A message needs "words".'],
+    [has('MESSAGE') && rule + words === '', 'Write a few words.'],
     [measures.length === 0 && rule + words !== '', 'Without a measure the person is told nothing: add MESSAGE, or make a note.'],
     [hours !== null && !has('LIMIT') && !has('SUSPEND'), 'Only LIMIT and SUSPEND have an end: leave out "hours".'],
     [

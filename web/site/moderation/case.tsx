@@ -1,0 +1,182 @@
+import { useEffect, useState } from 'preact/hooks';
+import { to } from '../../base/address.ts';
+import { ask } from '../../base/api.ts';
+import { rich, t } from '../../base/texts.ts';
+import { Dialog } from '../../parts/dialog.tsx';
+import { Form } from '../../parts/form.tsx';
+import { fullTime, Time } from '../../parts/time.tsx';
+import { say } from '../../parts/toast.tsx';
+import { mutate, send } from '../data/mutate.ts';
+import { isViewer } from '../data/viewer.ts';
+import { Head } from '../head.tsx';
+import { withProof } from '../keys/proof.tsx';
+import { copy } from '../post/copy.ts';
+import { Empty } from '../views/empty.tsx';
+import { Asked } from './asked.tsx';
+import type { Reload } from './asked.tsx';
+import { documents } from './data.ts';
+import type { Case, Person, Role } from './data.ts';
+import { Decide } from './decide.tsx';
+import { Handle, Quoted, RecordEntry, Who, Words, WordsField } from './parts.tsx';
+
+interface Named {
+  readonly handle: string;
+  readonly postId: string | null;
+}
+
+interface Answer {
+  readonly viewerRole: Role;
+  readonly about: { readonly rules: readonly string[] };
+  readonly moderation: { readonly case: Case | null };
+}
+
+/** One post or person: the evidence, the decision, and what was before. */
+export function CasePage({ handle, postId }: Named) {
+  const missing = isViewer(handle) ? t('This is about you, so somebody else has to do it.') : t('There is no such user.');
+  return (
+    <>
+      <Head title={t('Moderation')} hasBack />
+      <Asked<Answer> query={documents.case} variables={{ handle, postId }}>
+        {({ viewerRole, about, moderation: { case: found } }, reload) =>
+          found === null ? (
+            <Empty title={missing} />
+          ) : (
+            <div class="mod-page">
+              <Reported {...found} />
+              <AlsoLooking handle={handle} postId={postId} />
+              {found.person.role && viewerRole !== 'OPERATOR' ? (
+                <p class="mod-hint">{t('Only operators decide about moderators and operators.')}</p>
+              ) : (
+                <Decide found={found} rules={about.rules} reload={reload} />
+              )}
+              <History person={found.person} reload={reload} />
+              {!found.person.deleted && <Account person={found.person} isOperator={viewerRole === 'OPERATOR'} reload={reload} />}
+            </div>
+          )
+        }
+      </Asked>
+    </>
+  );
+}
+
+function Reported({ person, post, above, profile, reports }: Case) {
+  const strikes = person.history.filter(({ appealable, appeal }) => appealable || (appeal && appeal !== 'GRANTED'));
+  return (
+    <>
+      <a href={to(`/@${person.handle}`)}>
+        <Who person={person} />
+      </a>
+      <p class="mod-meta">
+        {t('Account opened: {time}', { time: fullTime(person.createdAt) })}
+        {strikes.length > 0 && <span class="mod-tag grave">{t('Earlier measures: {count}', { count: strikes.length })}</span>}
+      </p>
+      {above.map((each) => (
+        <Quoted key={each.postId} post={each} />
+      ))}
+      {post && (
+        <div class="mod-reported">
+          <Quoted post={post} />
+        </div>
+      )}
+      {profile && (
+        <blockquote class="mod-quote">
+          <p class="mod-meta">{t('The profile as it was reported')}</p>
+          <Words text={`${profile.name}\n${profile.bio}`} />
+        </blockquote>
+      )}
+      {reports.length > 0 && <h2>{t('Reports: {count}', { count: reports.length })}</h2>}
+      {reports.map(({ id, by, at, reason }) => (
+        <div key={id}>
+          <p class="mod-meta">
+            {by ? <Handle of={by} /> : t('Account deleted')} <Time at={at} />
+          </p>
+          <Words text={reason} />
+        </div>
+      ))}
+    </>
+  );
+}
+
+function AlsoLooking(named: Named) {
+  const [others, setOthers] = useState<readonly string[]>([]);
+  useEffect(() => {
+    const look = () => {
+      if (!document.hidden)
+        ask<{ lookAtCase: string[] }>(documents.look, named).then(
+          ({ lookAtCase }) => setOthers(lookAtCase),
+          () => undefined,
+        );
+    };
+    look();
+    const looking = setInterval(look, 10_000);
+    return () => clearInterval(looking);
+  }, []);
+  return (
+    <>
+      {others.map((other) => (
+        <p key={other} class="mod-hint" role="status">
+          {rich('{name} is looking at this too.', { name: <Handle of={other} /> })}
+        </p>
+      ))}
+    </>
+  );
+}
+
+function History({ person: { handle, history, deleted }, reload }: { readonly person: Case['person']; readonly reload: Reload }) {
+  return (
+    <>
+      <h2>{t('History')}</h2>
+      {history.length === 0 && <p class="mod-meta">{t('Nothing so far')}</p>}
+      {history.map((entry) => (
+        <RecordEntry key={entry.id} entry={entry} where="case" />
+      ))}
+      {!deleted && (
+        <Form submit={t('Add the note')} kind="" onSubmit={({ words }) => mutate(documents.makeNote, { handle, words }).then(reload)}>
+          <WordsField label={t('Note')} hint={t('Only moderators read it.')} required />
+        </Form>
+      )}
+    </>
+  );
+}
+
+function Account({ person, isOperator, reload }: { readonly person: Person; readonly isOperator: boolean; readonly reload: Reload }) {
+  const { handle, role, suspended } = person;
+  const [link, setLink] = useState<string>();
+  const makeLink = async () => {
+    const made = await withProof(() => send<{ url: string }>(documents.giveResetLink, { input: { handle } }));
+    setLink(made?.url);
+    await reload();
+  };
+  const setRole = () =>
+    mutate(documents.setModerator, { handle, moderator: role === null }).then(reload, (error: Error) => say(error.message));
+  return (
+    <div class="mod-row mod-account">
+      {role === null && !suspended && (
+        <button class="button" type="button" onClick={() => setLink('')}>
+          {t('Link for a new password')}
+        </button>
+      )}
+      {isOperator && role !== 'OPERATOR' && (
+        <button class="button" type="button" onClick={() => void setRole()}>
+          {role ? t('Take the role away') : t('Make a moderator')}
+        </button>
+      )}
+      {link !== undefined && (
+        <Dialog title={t('Link for a new password')} onClose={() => setLink(undefined)}>
+          <Form submit={link ? t('Copy link') : t('Make the link')} onSubmit={() => (link ? copy(link) : makeLink())}>
+            <p>
+              {rich('It opens the account once, within a day. Hand it over only if you are sure that you are talking to {name}.', {
+                name: <Handle of={handle} />,
+              })}
+            </p>
+            {link && (
+              <output class="mod-quote mod-link" dir="ltr">
+                {link}
+              </output>
+            )}
+          </Form>
+        </Dialog>
+      )}
+    </div>
+  );
+}

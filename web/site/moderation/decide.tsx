@@ -1,0 +1,114 @@
+import { useState } from 'preact/hooks';
+import { headlineOf } from '../../../src/network/moderation/sentences.ts';
+import type { ApiError } from '../../base/api.ts';
+import { language, t } from '../../base/texts.ts';
+import { Form } from '../../parts/form.tsx';
+import { say } from '../../parts/toast.tsx';
+import { mutate } from '../data/mutate.ts';
+import { go } from '../router.ts';
+import type { Reload } from './asked.tsx';
+import { documents } from './data.ts';
+import type { Case, Measure } from './data.ts';
+import { RecordEntry, WordsField } from './parts.tsx';
+import type { Entered } from './parts.tsx';
+
+const verbs = {
+  MESSAGE: 'Send a message',
+  WARN: 'Warn',
+  DELETE: 'Delete the post',
+  LIMIT: 'Limit',
+  SUSPEND: 'Suspend',
+  UNLIMIT: 'Lift the limit',
+  RESTORE: 'Lift the suspension',
+} as const;
+
+const effects = {
+  DELETE: 'A deleted post does not come back.',
+  LIMIT: 'Only followers see the posts of a limited account.',
+  SUSPEND: 'Nobody sees a suspended account, and it cannot be used.',
+} as const;
+
+const days = new Intl.NumberFormat(language, { style: 'unit', unit: 'day', unitDisplay: 'long' });
+
+/** The button names what will happen. */
+export function Decide({ found, rules, reload }: { readonly found: Case; readonly rules: readonly string[]; readonly reload: Reload }) {
+  const { person, post } = found;
+  const [ticked, setTicked] = useState<readonly Measure[]>([]);
+  const [knownAtFirst] = useState(person.lastDecision);
+  const offered = offeredFor(found);
+  const measures = offered.filter((measure) => ticked.includes(measure));
+  const meanwhile = person.history.find(({ kind, decisionId }) => kind === 'DECISION' && decisionId === person.lastDecision);
+
+  const decide = async ({ rule, words, hours }: Entered) => {
+    const about = { handle: person.handle, postId: post?.postId, seen: person.lastDecision };
+    try {
+      await mutate(documents.decide, { ...about, measures, rule, words, hours: Number(hours) || null });
+    } catch (error) {
+      if ((error as ApiError).code === 'already-decided') await reload();
+      throw error;
+    }
+    say(headlineOf({ kind: 'DECISION', measures }, t));
+    go('/moderation', { replace: true });
+  };
+  const toggle = (measure: Measure) =>
+    setTicked(ticked.includes(measure) ? ticked.filter((other) => other !== measure) : [...ticked, measure]);
+  return (
+    <section class="card">
+      <Form submit={measures.map((measure) => t(verbs[measure])).join(' · ') || t('Close without measures')} onSubmit={decide}>
+        <h2>{t('Your decision')}</h2>
+        <div class="mod-row" role="group" aria-label={t('Your decision')}>
+          {offered.map((measure) => (
+            <label key={measure} class="button mod-measure">
+              <input type="checkbox" checked={measures.includes(measure)} onChange={() => toggle(measure)} />
+              {t(verbs[measure])}
+            </label>
+          ))}
+        </div>
+        {measures.length > 0 && <Particulars measures={measures} rules={rules} />}
+        {person.lastDecision !== knownAtFirst && meanwhile && <RecordEntry entry={meanwhile} where="case" />}
+      </Form>
+    </section>
+  );
+}
+
+function Particulars({ measures, rules }: { readonly measures: readonly Measure[]; readonly rules: readonly string[] }) {
+  const explained = Object.entries(effects).filter(([measure]) => measures.includes(measure as Measure));
+  return (
+    <>
+      {explained.length > 0 && <p class="mod-meta">{explained.map(([, effect]) => t(effect)).join(' ')}</p>}
+      {(measures.includes('LIMIT') || measures.includes('SUSPEND')) && (
+        <label class="field">
+          <span>{t('For how long')}</span>
+          <select class="input" name="hours">
+            <option value="">{t('Until it is lifted')}</option>
+            {[1, 3, 7, 30].map((count) => (
+              <option key={count} value={count * 24}>
+                {days.format(count)}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      {rules.length > 0 && (
+        <label class="field">
+          <span>{t('Broken rule')}</span>
+          <select class="input" name="rule">
+            <option value="">{t('None in particular')}</option>
+            {rules.map((rule) => (
+              <option key={rule} value={rule}>
+                {rule}
+              </option>
+            ))}
+          </select>
+        </label>
+      )}
+      <WordsField label={t('Words for the person')} hint={t('Your name is not shown.')} />
+    </>
+  );
+}
+
+function offeredFor({ person, post }: Case): Measure[] {
+  if (person.deleted) return [];
+  const forPost: Measure[] = post && !post.deleted ? ['DELETE'] : [];
+  return ['MESSAGE', 'WARN', ...forPost, person.limited ? 'UNLIMIT' : 'LIMIT', person.suspended ? 'RESTORE' : 'SUSPEND'];
+}

@@ -1,0 +1,90 @@
+import { useState } from 'preact/hooks';
+import { to } from '../../base/address.ts';
+import { t } from '../../base/texts.ts';
+import { Form } from '../../parts/form.tsx';
+import { isViewer } from '../data/viewer.ts';
+import { Head } from '../head.tsx';
+import { go, place } from '../router.ts';
+import { Empty } from '../views/empty.tsx';
+import { Asked } from './asked.tsx';
+import { CasePage } from './case.tsx';
+import { documents, recordPageSize } from './data.ts';
+import type { Entry, Person } from './data.ts';
+import { casePath, role } from './news.tsx';
+import { RecordEntry, Who } from './parts.tsx';
+import { Queue } from './queue.tsx';
+
+const tabs = [
+  { path: '/moderation', name: 'Queue', View: Queue },
+  { path: '/moderation/record', name: 'Record', View: RecordPage },
+  { path: '/moderation/people', name: 'People', View: People },
+] as const;
+
+/** Where moderators work. */
+export function Desk() {
+  const { path, query, key } = place.value;
+  if (path === '/moderation/case') return <CasePage key={key} handle={query.get('handle') ?? ''} postId={query.get('post')} />;
+  const chosen = tabs.find((tab) => tab.path === path) ?? tabs[0];
+  return (
+    <>
+      <Head title={t('Moderation')} />
+      <div class="tabs" role="group" aria-label={t('Moderation')}>
+        {tabs.map((tab) => (
+          <button key={tab.path} type="button" aria-pressed={tab === chosen} onClick={() => go(tab.path, { replace: true })}>
+            {t(tab.name)}
+          </button>
+        ))}
+      </div>
+      <div class="mod-page">
+        <chosen.View />
+      </div>
+    </>
+  );
+}
+
+function RecordPage({ after }: { readonly after?: string }) {
+  const [goesOn, setGoesOn] = useState(false);
+  return (
+    <Asked<{ moderation: { record: Entry[] } }> query={documents.record} variables={{ after }}>
+      {({ moderation: { record } }) => (
+        <>
+          {record.length === 0 && !after && <Empty title={t('Nothing so far')} />}
+          {record.map((entry) => (
+            <RecordEntry key={entry.id} entry={entry} where="record" />
+          ))}
+          {goesOn && <RecordPage after={record.at(-1)!.id} />}
+          {!goesOn && record.length === recordPageSize && (
+            <button class="button" type="button" onClick={() => setGoesOn(true)}>
+              {t('Older entries')}
+            </button>
+          )}
+        </>
+      )}
+    </Asked>
+  );
+}
+
+function People() {
+  return (
+    <Asked<{ moderation: { staff: Person[] } }> query={documents.staff}>
+      {({ moderation: { staff } }) => (
+        <>
+          <Form submit={t('Look up')} onSubmit={async ({ handle = '' }) => go(casePath(handle.trim()))}>
+            <label class="field">
+              <span>{t('Handle')}</span>
+              <input class="input" name="handle" dir="ltr" autocapitalize="none" autocomplete="off" spellcheck={false} required />
+              <small>{t('For their history, measures, or a link for a new password.')}</small>
+            </label>
+          </Form>
+          <h2>{t('Who moderates')}</h2>
+          {role.value === 'OPERATOR' && <p class="mod-meta">{t('To make somebody a moderator, look them up.')}</p>}
+          {staff.map((person) => (
+            <a key={person.handle} class="card" href={to(isViewer(person.handle) ? '/standing' : casePath(person.handle))}>
+              <Who person={person} />
+            </a>
+          ))}
+        </>
+      )}
+    </Asked>
+  );
+}

@@ -1,0 +1,112 @@
+import { useEffect, useState } from 'preact/hooks';
+import { to } from '../../base/address.ts';
+import type { ApiError } from '../../base/api.ts';
+import { t } from '../../base/texts.ts';
+import { Dialog } from '../../parts/dialog.tsx';
+import { Form } from '../../parts/form.tsx';
+import { Time } from '../../parts/time.tsx';
+import { say } from '../../parts/toast.tsx';
+import { mutate } from '../data/mutate.ts';
+import { Empty } from '../views/empty.tsx';
+import { Asked } from './asked.tsx';
+import type { Reload } from './asked.tsx';
+import { documents } from './data.ts';
+import type { Appeal, QueuedCase } from './data.ts';
+import { casePath, waiting } from './news.tsx';
+import { RecordEntry, Who, Words, WordsField } from './parts.tsx';
+import type { Entered } from './parts.tsx';
+
+interface Queued {
+  readonly waiting: number;
+  readonly cases: readonly QueuedCase[];
+  readonly appeals: readonly Appeal[];
+}
+
+export function Queue() {
+  return (
+    <Asked<{ moderation: Queued }> query={documents.queue}>
+      {({ moderation }, reload) => <Lists queued={moderation} reload={reload} />}
+    </Asked>
+  );
+}
+
+function Lists({ queued, reload }: { readonly queued: Queued; readonly reload: Reload }) {
+  const { cases, appeals } = queued;
+  // The list and the number in the rail keep each other fresh.
+  useEffect(() => {
+    waiting.value = queued.waiting;
+    return waiting.subscribe((count) => void (count !== queued.waiting && reload()));
+  }, [queued]);
+  if (queued.waiting === 0) return <Empty title={t('Nothing is waiting')} text={t('New reports and appeals show here.')} />;
+  return (
+    <>
+      {cases.map((each) => (
+        <CaseCard key={each.post?.postId ?? each.person.handle} {...each} />
+      ))}
+      {appeals.length > 0 && <h2>{t('Appeals')}</h2>}
+      {appeals.map((appeal) => (
+        <AppealCard key={appeal.decision.id} appeal={appeal} reload={reload} />
+      ))}
+    </>
+  );
+}
+
+function CaseCard({ person, post, reports }: QueuedCase) {
+  const [first] = reports;
+  return (
+    <a class="card mod-card" href={to(casePath(person.handle, post?.postId))}>
+      <Who person={person} />
+      {post && (
+        <div class="mod-quote">
+          <Words text={post.text || t('Pictures: {count}', { count: post.pictures.length })} />
+        </div>
+      )}
+      <p class="mod-meta">
+        <span class="mod-tag">{t('Reports: {count}', { count: reports.length })}</span>
+        {first && <Time at={first.at} />}
+      </p>
+      <Words text={first?.reason ?? ''} />
+    </a>
+  );
+}
+
+function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readonly reload: Reload }) {
+  const [granted, setGranted] = useState<boolean>();
+  const { handle, decisionId, measures } = appeal.decision;
+  const answer = async ({ words }: Entered) => {
+    try {
+      await mutate(documents.answerAppeal, { handle, decisionId, granted, words });
+      say(granted ? t('Decision taken back') : t('Decision kept'));
+    } catch (error) {
+      if ((error as ApiError).code !== 'already-decided') throw error;
+      say((error as ApiError).message, { text: t('History'), href: to(casePath(handle)) });
+    }
+    setGranted(undefined);
+    await reload();
+  };
+  const [takeBack, keep] = [t('Take the decision back'), t('Keep the decision')];
+  return (
+    <RecordEntry entry={{ ...appeal.decision, appeal: null }} where="record">
+      <div class="mod-hint">
+        <b>{t('Appeal')}</b> <Time at={appeal.at} />
+        <Words text={appeal.words} />
+      </div>
+      <div class="mod-row">
+        <button class="button" type="button" onClick={() => setGranted(true)}>
+          {takeBack}
+        </button>
+        <button class="button" type="button" onClick={() => setGranted(false)}>
+          {keep}
+        </button>
+      </div>
+      {granted !== undefined && (
+        <Dialog title={t('Appeal')} onClose={() => setGranted(undefined)}>
+          <Form submit={granted ? takeBack : keep} onSubmit={answer}>
+            {granted && measures.includes('DELETE') && <p>{t('A deleted post does not come back.')}</p>}
+            <WordsField label={t('Words for the person')} hint={t('Your name is not shown.')} />
+          </Form>
+        </Dialog>
+      )}
+    </RecordEntry>
+  );
+}

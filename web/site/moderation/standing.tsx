@@ -1,0 +1,121 @@
+import { useEffect, useState } from 'preact/hooks';
+import { outcomeSentences } from '../../../src/network/moderation/sentences.ts';
+import { to } from '../../base/address.ts';
+import { ask } from '../../base/api.ts';
+import { t } from '../../base/texts.ts';
+import { Dialog } from '../../parts/dialog.tsx';
+import { Form } from '../../parts/form.tsx';
+import { Time } from '../../parts/time.tsx';
+import { say } from '../../parts/toast.tsx';
+import { mutate } from '../data/mutate.ts';
+import { throwAllAway } from '../data/outbox.ts';
+import { forgetViewer } from '../data/viewer.ts';
+import { Head } from '../head.tsx';
+import { go } from '../router.ts';
+import { Asked } from './asked.tsx';
+import type { Reload } from './asked.tsx';
+import { documents } from './data.ts';
+import type { Entry, Standing } from './data.ts';
+import { pass, unreadStanding } from './news.tsx';
+import { Handle, RecordEntry, Words, WordsField } from './parts.tsx';
+import type { Entered } from './parts.tsx';
+
+/** What moderators have told the viewer. It is the only page of the suspended. */
+export function StandingPage() {
+  useEffect(() => {
+    // Otherwise the site would go on asking them to log in again.
+    if (pass.peek() !== null) forgetViewer();
+    return () => void (pass.value = null);
+  }, []);
+  return (
+    <>
+      <Head title={t('Your standing')} hasBack />
+      <Asked<{ standing: Standing }> query={documents.standing} variables={{ pass: pass.value }}>
+        {({ standing }, reload) => <Told standing={standing} reload={reload} />}
+      </Asked>
+    </>
+  );
+}
+
+function Told({ standing, reload }: { readonly standing: Standing; readonly reload: Reload }) {
+  const { handle, limited, suspended, history, reports } = standing;
+  useEffect(() => {
+    if (!suspended)
+      ask(documents.markRead).then(
+        () => (unreadStanding.value = 0),
+        () => undefined,
+      );
+  }, [standing]);
+  const reach = limited ? t('Your account is limited: only your followers see your posts.') : t('Your account has no restrictions.');
+  return (
+    <div class="mod-page">
+      <p class="mod-hint">{suspended ? t('Your account is suspended. You can read why, appeal, or delete it.') : reach}</p>
+      {history.map((entry) => (
+        <RecordEntry key={entry.id} entry={entry} where="standing">
+          {entry.appealable && <AppealButton entry={entry} reload={reload} />}
+        </RecordEntry>
+      ))}
+      {reports.length > 0 && <h2>{t('Your reports')}</h2>}
+      {reports.map((report) => (
+        <article key={report.id} class="card mod-card">
+          <b>{t(outcomeSentences[report.outcome])}</b>
+          <p class="mod-meta">
+            <Handle of={report.handle} /> <Time at={report.at} />
+          </p>
+          <Words text={report.reason} />
+        </article>
+      ))}
+      {suspended && <Leave handle={handle} />}
+    </div>
+  );
+}
+
+function AppealButton({ entry: { decisionId }, reload }: { readonly entry: Entry; readonly reload: Reload }) {
+  const [isOpen, setOpen] = useState(false);
+  const appeal = async ({ words }: Entered) => {
+    await mutate(documents.appeal, { decisionId, words, pass: pass.peek() });
+    setOpen(false);
+    await reload();
+  };
+  return (
+    <div>
+      <button class="button" type="button" onClick={() => setOpen(true)}>
+        {t('Appeal against this')}
+      </button>
+      {isOpen && (
+        <Dialog title={t('Appeal')} onClose={() => setOpen(false)}>
+          <Form submit={t('Send the appeal')} onSubmit={appeal}>
+            <WordsField label={t('Why is the decision wrong?')} hint={t('Each decision against you can be appealed once.')} required />
+          </Form>
+        </Dialog>
+      )}
+    </div>
+  );
+}
+
+function Leave({ handle }: { readonly handle: string }) {
+  const [isAsking, setAsking] = useState(false);
+  const leave = async () => {
+    await mutate(documents.deleteSuspendedAccount, { pass: pass.peek() });
+    throwAllAway(handle);
+    go('/', { replace: true });
+    say(t('Your account is deleted. Fly well.'));
+  };
+  return (
+    <div class="mod-row mod-account">
+      <a class="button" href={to('/')}>
+        {t('Log out')}
+      </a>
+      <button class="button danger" type="button" onClick={() => setAsking(true)}>
+        {t('Delete account')}
+      </button>
+      {isAsking && (
+        <Dialog title={t('Delete account')} onClose={() => setAsking(false)}>
+          <Form submit={t('Delete for good')} kind="danger" onSubmit={leave}>
+            <p>{t('Your posts, likes and followers are gone at once. There is no way back.')}</p>
+          </Form>
+        </Dialog>
+      )}
+    </div>
+  );
+}
