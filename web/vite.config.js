@@ -1,4 +1,5 @@
 import { defineConfig } from 'vite';
+import { textsByLanguage } from './texts-plugin.js';
 
 const gateway = process.env.STARLING_GATEWAY ?? 'http://localhost:8080';
 
@@ -26,6 +27,15 @@ export default defineConfig({
     rolldownOptions: {
       checks: { bundlerTimings: false },
       input: ['index.html', 'machine-room.html'].map((page) => new URL(page, import.meta.url).pathname),
+      // What a page needs at once stays together. Each view that is loaded later would else cut a file out of it.
+      output: {
+        codeSplitting: {
+          groups: [
+            { name: 'base', tags: ['$initial'], test: (id) => !/\/web\/(site\/|machine-room|index\.html)/.test(id), priority: 1 },
+            { name: 'site', tags: ['$initial'], test: /\/web\/site\/(?!main\.tsx)/ },
+          ],
+        },
+      },
     },
   },
   server: {
@@ -35,7 +45,7 @@ export default defineConfig({
       '/media': { target: gateway, changeOrigin: true, configure: asOwnOrigin },
     },
   },
-  plugins: [baseOfDevelopment],
+  plugins: [baseOfDevelopment, textsByLanguage],
 });
 
 /** The gateway answers pages of its own origin alone. */

@@ -9,6 +9,8 @@ import { notifications } from './notifications/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
 import { replies } from './threads/table.ts';
 import { keptModerationTables, moderationTables } from './moderation/tables.ts';
+import { replies, threadTables } from './threads/table.ts';
+import { moderationTables } from './moderation/tables.ts';
 import { reports } from './reports/table.ts';
 import { postWords, userWords } from './search/tables.ts';
 import { proofsOfSessions } from './accounts/proof.ts';
@@ -20,6 +22,8 @@ import { statisticsProjection } from '../projections/statistics/projection.ts';
 import { readMarksTable } from './notifications/read-marks.ts';
 import { joiningTables } from './joining/tables.ts';
 import { trackerTables } from './trackers/tables.ts';
+import { addressesTable } from './addresses/table.ts';
+import { mailTables } from './mail/tables.ts';
 import { uploadsTable } from './media/uploads.ts';
 import { pins } from './pins/table.ts';
 
@@ -32,6 +36,7 @@ const tables = [
   posts,
   pictureUses,
   replies,
+  ...threadTables,
   hashtags,
   mentions,
   likes,
@@ -71,5 +76,7 @@ export const keptTables = [
   joiningTables,
   keptModerationTables,
   trackerTables,
+  addressesTable,
+  mailTables,
   uploadsTable,
 ];

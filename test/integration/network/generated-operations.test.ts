@@ -128,10 +128,12 @@ test(`any query and mutation, as anybody ${again}`, async () => {
 
 /** What anybody may ask for. All the rest is somebody's own. */
 const open = new Set(
-  'node viewer user post postByUrl publicTimeline search hashtagTimeline statistics cluster registrationOpen register login userTimeline throughput'.split(
+  'node viewer user post postByUrl publicTimeline search hashtagTimeline statistics cluster registrationOpen register login userTimeline throughput threadChanges'.split(
     ' ',
   ),
 );
+for (const field of ['sendsMail', 'accountLink', 'confirmEmail', 'undoEmailChange', 'requestPasswordReset', 'resetPassword'])
+  open.add(field);
 
 test.each(['query', 'mutation', 'subscription'] as const)(
   `each %s of one's own is refused to nobody, and to who has logged out ${again}`,
