@@ -9,7 +9,9 @@ import type { Happened } from './sentences.ts';
 
 // Mails and pushes lead to a page, which has it all from the log. So what was decided holds, and is told there, also where they fail.
 
-export type Tellers = Pick<NetworkServices, 'mail' | 'logger'>;
+export interface Tellers extends Pick<NetworkServices, 'logger'> {
+  readonly mail: Pick<NetworkServices['mail'], 'toUsers'>;
+}
 
 /** Several measures are one message. */
 export async function tellPerson(services: Tellers, user: UserId, told: Happened & { rule?: string; words?: string }): Promise<void> {

@@ -14,8 +14,8 @@ import { copy } from '../post/copy.ts';
 import { Empty } from '../views/empty.tsx';
 import { Asked } from './asked.tsx';
 import type { Reload } from './asked.tsx';
-import { documents } from './data.ts';
-import type { Case, Person, Role } from './data.ts';
+import { documents } from './documents.ts';
+import type { Case, Person, Role } from './documents.ts';
 import { Decide } from './decide.tsx';
 import { Handle, Quoted, RecordEntry, Who, Words, WordsField } from './parts.tsx';
 

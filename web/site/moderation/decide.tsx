@@ -1,14 +1,14 @@
 import { useState } from 'preact/hooks';
 import { headlineOf } from '../../../src/network/moderation/sentences.ts';
 import type { ApiError } from '../../base/api.ts';
-import { language, t } from '../../base/texts.ts';
+import { locale, t } from '../../base/texts.ts';
 import { Form } from '../../parts/form.tsx';
 import { say } from '../../parts/toast.tsx';
 import { mutate } from '../data/mutate.ts';
 import { go } from '../router.ts';
 import type { Reload } from './asked.tsx';
-import { documents } from './data.ts';
-import type { Case, Measure } from './data.ts';
+import { documents } from './documents.ts';
+import type { Case, Measure } from './documents.ts';
 import { RecordEntry, WordsField } from './parts.tsx';
 import type { Entered } from './parts.tsx';
 
@@ -28,7 +28,7 @@ const effects = {
   SUSPEND: 'Nobody sees a suspended account, and it cannot be used.',
 } as const;
 
-const days = new Intl.NumberFormat(language, { style: 'unit', unit: 'day', unitDisplay: 'long' });
+const days = new Intl.NumberFormat(locale, { style: 'unit', unit: 'day', unitDisplay: 'long' });
 
 /** The button names what will happen. */
 export function Decide({ found, rules, reload }: { readonly found: Case; readonly rules: readonly string[]; readonly reload: Reload }) {

@@ -4,7 +4,7 @@ import { ask, token } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
 import type { MenuItem } from '../../parts/menu.tsx';
 import { go, place } from '../router.ts';
-import type { Role } from './data.ts';
+import type { Role } from './documents.ts';
 import './news.css';
 
 // All of moderation that every page has. The rest is loaded when it is needed.

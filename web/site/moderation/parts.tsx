@@ -5,7 +5,7 @@ import { rich, t } from '../../base/texts.ts';
 import { Avatar } from '../../parts/avatar.tsx';
 import { fullTime, Time } from '../../parts/time.tsx';
 import { isViewer } from '../data/viewer.ts';
-import type { Entry, Evidence, Person } from './data.ts';
+import type { Entry, Evidence, Person } from './documents.ts';
 import { casePath } from './news.tsx';
 import './moderation.css';
 

@@ -1,0 +1,318 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { deletePostJob } from '../../../src/cli/commands/post.ts';
+import { closeReportJob, listReportsJob } from '../../../src/cli/commands/report.ts';
+import { restoreJob, suspendJob } from '../../../src/cli/commands/user.ts';
+import { forgetDeleted } from '../../../src/cli/copy/forget.ts';
+import { readCommits } from '../../../src/cli/copy/read-commits.ts';
+import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
+import { Operators } from '../../../src/gateway/operators.ts';
+import { startEnds } from '../../../src/network/moderation/ends.ts';
+import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
+import { tokenOf } from '../../support/lived-in/log-in.ts';
+import { password } from '../../support/lived-in/people.ts';
+import { download, postPictures, upload } from '../../support/pictures.ts';
+import { startSmtpServer } from '../../support/smtp-server.ts';
+import type { SmtpServer } from '../../support/smtp-server.ts';
+import { startWholeSystem } from '../../support/whole-system.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+
+const quiet = { signal: new AbortController().signal, report: () => undefined };
+const tokens: Record<string, string> = {};
+let system: WholeSystem;
+let smtp: SmtpServer;
+let turn = 0;
+
+// Nora and Hiro are operators, Mod and Mod2 moderators.
+beforeAll(async () => {
+  smtp = await startSmtpServer();
+  system = await startWholeSystem({ livedIn: true, operators: 'nora,hiro', ...smtp.settings });
+  for (const handle of ['nora', 'hiro']) tokens[handle] = await tokenOf(url(), handle);
+  await join('mod', 'mod2', 'witness', 'witness2');
+  for (const handle of ['mod', 'mod2']) await act('nora', 'setModerator', { handle, moderator: true });
+});
+afterAll(async () => {
+  await system?.stop();
+  await smtp?.stop();
+});
+
+/** The two gateways take turns. */
+const url = () => system.urls[turn++ % 2]!;
+const ask = (who: string, query: string) => gql(url(), query, {}, tokens[who]);
+
+async function join(...handles: string[]): Promise<void> {
+  for (const handle of handles) tokens[handle] = (await register(url(), handle, password)).token;
+}
+
+/** The payload, with the `code` of its error or refusal, or `ok`. */
+async function act(who: string, field: string, input: object, more = '') {
+  const document = `mutation ($input: ${field[0]!.toUpperCase()}${field.slice(1)}Input!) { ${field}(input: $input) { userErrors { code } ${more} } }`;
+  const { data, errors } = await gqlAnswer(url(), document, { input }, tokens[who]);
+  return { ...data?.[field], code: errors[0]?.extensions?.code ?? data[field].userErrors[0]?.code ?? 'ok' };
+}
+
+const codeOf = async (...all: Parameters<typeof act>) => (await act(...all)).code;
+const errorOf = async (query: string, token?: string) => (await gqlAnswer(url(), query, {}, token)).errors[0]?.extensions?.code;
+const post = async (who: string, text: string, inReplyTo?: string) =>
+  (await act(who, 'createPost', { text, inReplyTo }, 'post { id }')).post.id;
+const logIn = (handle: string) => act('nobody', 'login', { handle, password }, 'token pass');
+const personOf = async (handle: string, fields: string, who = 'nora') =>
+  (await ask(who, `{ moderation { case(handle: "${handle}") { person { ${fields} } } } }`)).moderation.case?.person;
+
+async function decide(who: string, handle: string, measures: string[], more: object = {}) {
+  const seen = (await personOf(handle, 'lastDecision', who))?.lastDecision;
+  return codeOf(who, 'decide', { handle, measures, seen, words: measures.length > 0 ? 'Stop it.' : '', ...more });
+}
+
+async function casesOf(handle: string, fields = '', who = 'mod') {
+  const { cases } = (await ask(who, `{ moderation { cases { person { handle } ${fields} } } }`)).moderation;
+  return cases.filter(({ person }: { person: { handle: string } }) => person.handle === handle);
+}
+
+async function copyThatForgets(): Promise<string> {
+  const log = await forgetDeleted(system.node.log, quiet);
+  let text = '';
+  for await (const batch of readCommits(log, 'start', (await log.tail())!.position.commit, quiet.signal)) text += JSON.stringify(batch);
+  return text;
+}
+
+test('reports of one post are one case and one mail; one decision closes all, and tells everybody without names', async () => {
+  await join('rude');
+  for (const who of ['mod', 'rude', 'witness'])
+    await smtp.giveAddress(url(), tokens[who]!, `${who}@example.org`, who === 'rude' ? 'de' : 'en');
+  const postId = await post('rude', 'You fool', await post('witness', 'Good morning'));
+  for (const who of ['witness', 'witness2']) {
+    await act(who, 'report', { postId, reason: 'insult' });
+    await system.caughtUp();
+  }
+  expect((await smtp.next('mod@example.org')).links).toEqual(['https://starling.example/moderation']);
+  expect(await casesOf('rude', 'post { text } above { text } reports { by }')).toMatchObject([
+    { post: { text: 'You fool' }, above: [{ text: 'Good morning' }], reports: [{ by: 'witness' }, { by: 'witness2' }] },
+  ]);
+  await act('mod', 'makeNote', { handle: 'rude', words: 'Watch him' });
+  const words = 'No.\r\nBcc: other@example.org';
+  const input = { handle: 'rude', postId, measures: ['DELETE', 'WARN'], rule: 'Be kind', words, commandId: 'once' };
+  for (const _ of [1, 2]) expect(await codeOf('mod', 'decide', input)).toBe('ok');
+
+  expect(await casesOf('rude')).toEqual([]);
+  expect((await ask('witness', `{ post(id: "${postId}") { id } }`)).post).toBeNull();
+  const mail = {
+    to: ['rude@example.org'],
+    subject: 'Starling: Verwarnung · Beitrag gelöscht',
+    text: expect.stringContaining('Regel: Be kind'),
+  };
+  expect(await smtp.next('rude@example.org')).toMatchObject(mail);
+  expect((await smtp.next('witness@example.org')).text).toContain('have acted');
+  expect(smtp.unreadOf('mod@example.org')).toEqual([]);
+  expect(await ask('rude', '{ unreadStanding standing { history { by words post { text } } } }')).toEqual({
+    unreadStanding: 1,
+    standing: { history: [{ by: null, words, post: { text: 'You fool' } }] },
+  });
+  expect((await personOf('rude', 'history { kind by }')).history).toEqual(['DECISION', 'NOTE'].map((kind) => ({ kind, by: 'mod' })));
+  expect(await ask('witness2', '{ unreadStanding standing { reports { outcome } } }')).toEqual({
+    unreadStanding: 1,
+    standing: { reports: [{ outcome: 'ACTED' }] },
+  });
+  await ask('witness2', 'mutation { markStandingRead { position } }');
+  expect(await ask('witness2', '{ unreadStanding }')).toEqual({ unreadStanding: 0 });
+
+  expect(await copyThatForgets()).not.toContain('You fool');
+  const decisionId = (await personOf('rude', 'lastDecision')).lastDecision;
+  expect(await codeOf('witness', 'appeal', { decisionId, words: 'Not mine' })).toBe('cannot-appeal');
+  await act('rude', 'appeal', { decisionId, words: 'A joke' });
+  expect((await smtp.next('mod@example.org')).subject).toContain('An appeal');
+  expect(await copyThatForgets()).toContain('You fool');
+});
+
+test('evidence outlives a changed profile, a deleted post and the account', async () => {
+  await join('sly');
+  await act('sly', 'updateProfile', { bio: 'Nasty bio' });
+  const { id } = await upload(url(), tokens['sly']!);
+  const postId = (await postPictures(url(), tokens['sly']!, [{ id }], { text: 'Nasty post' })).post.id;
+  await act('witness', 'report', { handle: 'sly', reason: 'bio' });
+  await act('sly', 'updateProfile', { name: 'Angel', bio: 'Sweet' });
+  await act('sly', 'deleteAccount', { password });
+  await system.caughtUp();
+  expect(await codeOf('witness', 'report', { postId, author: 'rude', reason: 'post' })).toBe('post-not-found');
+  expect(await codeOf('witness', 'report', { postId, author: 'sly', reason: 'post' })).toBe('ok');
+  const cases = await casesOf('sly', 'profile { name bio } post { text deleted pictures { url } }');
+  expect(cases).toMatchObject([{ profile: { name: 'sly', bio: 'Nasty bio' } }, { post: { text: 'Nasty post', deleted: true } }]);
+  const { pathname, search } = new URL(cases[1].post.pictures[0].url);
+  expect((await download(url() + pathname + search)).status).toBe(200);
+  expect((await download(url() + pathname)).status).toBe(404);
+
+  expect(await decide('mod', 'sly', ['SUSPEND'])).toBe('account-deleted');
+  for (const about of [{}, { postId }]) expect(await decide('mod', 'sly', [], about)).toBe('ok');
+  expect(await casesOf('sly')).toEqual([]);
+  expect(await copyThatForgets()).not.toContain('Nasty');
+});
+
+test('of two moderators at once one decides, and the other learns who and what', async () => {
+  await join('twice');
+  const look = async (who: string) => (await ask(who, 'mutation { lookAtCase(handle: "twice") }')).lookAtCase;
+  expect([await look('mod'), await look('mod2')]).toEqual([[], ['mod']]);
+  const both = ['mod', 'mod2'];
+  const answers = await Promise.all(
+    both.map((who) => act(who, 'decide', { handle: 'twice', measures: ['MESSAGE'], words: who }, 'earlier { by words }')),
+  );
+  const first = answers.findIndex(({ code }) => code === 'ok');
+  expect(answers[1 - first]).toMatchObject({ code: 'already-decided', earlier: { by: both[first], words: both[first] } });
+  await decide('mod', 'twice', []);
+  expect((await ask('twice', '{ standing { history { appealable } } }')).standing.history).toEqual([{ appealable: false }]);
+});
+
+test.for(['browser', 'shell'])('who is suspended in the %s reads why, appeals once, and can do nothing else', async (handle) => {
+  await join(handle);
+  await (handle === 'shell' ? suspendJob.run(system.node, { handle }, quiet) : decide('mod', handle, ['SUSPEND']));
+  const { code, token, pass } = await logIn(handle);
+  expect([code, token]).toEqual(['account-suspended', null]);
+  expect((await act('nobody', 'login', { handle, password: 'a wrong one' }, 'pass')).pass).toBeNull();
+  for (const dead of [pass, tokens[handle]]) await expect.poll(() => errorOf('{ unreadStanding }', dead)).toBe('UNAUTHENTICATED');
+  const standing = `{ standing(pass: "${pass}") { history { decisionId appealable } } }`;
+  const [{ decisionId, appealable }] = (await ask('nobody', standing)).standing.history;
+  expect(appealable).toBe(true);
+  for (const end of ['ok', 'cannot-appeal']) expect(await codeOf('nobody', 'appeal', { decisionId, words: 'Sorry', pass })).toBe(end);
+  const { appeals } = (await ask('mod2', '{ moderation { appeals { words decision { handle appeal } } } }')).moderation;
+  expect(appeals.at(-1)).toEqual({ words: 'Sorry', decision: { handle, appeal: 'OPEN' } });
+
+  await act('mod2', 'answerAppeal', { handle, decisionId, granted: true });
+  const late = await act('mod', 'answerAppeal', { handle, decisionId, granted: false }, 'earlier { by }');
+  expect(late).toMatchObject({ code: 'already-decided', earlier: { by: 'mod2' } });
+  expect((await logIn(handle)).code).toBe('ok');
+  expect(await errorOf(standing)).toBe('UNAUTHENTICATED');
+});
+
+test('a declined appeal changes nothing; the suspended can leave, and notes and appeals go with them', async () => {
+  const handle = 'leaver';
+  await join(handle);
+  await decide('mod', handle, ['SUSPEND', 'LIMIT'], { hours: 1 });
+  await act('mod', 'makeNote', { handle, words: 'A private note' });
+  const [{ pass }, { lastDecision: decisionId }] = [await logIn(handle), await personOf(handle, 'lastDecision')];
+  await act('nobody', 'appeal', { decisionId, pass, words: 'A private plea' });
+  await act('mod', 'answerAppeal', { handle, decisionId, granted: false });
+  expect(await codeOf('nobody', 'deleteSuspendedAccount', { pass: 'made up' })).toBe('UNAUTHENTICATED');
+  expect(await codeOf('nobody', 'deleteSuspendedAccount', { pass })).toBe('ok');
+  const history = [{ kind: 'APPEAL_DECLINED' }, { kind: 'DECISION' }];
+  expect(await personOf(handle, 'deleted limited history { kind }')).toEqual({ deleted: true, limited: false, history });
+  expect(await copyThatForgets()).not.toContain('A private');
+});
+
+test('measures end once when their time is up, unless a later decision took them over', async () => {
+  await join('timed');
+  await decide('mod', 'timed', ['LIMIT', 'SUSPEND'], { hours: 1 });
+  await decide('mod', 'timed', ['LIMIT'], { hours: 3 });
+  const { node } = system;
+  const clock = {
+    ...node.clock,
+    now: () => Date.now() + 2 * 3_600_000,
+    sleep: (_: number, signal?: AbortSignal) => node.clock.sleep(20, signal),
+  };
+  const told: unknown[] = [];
+  const toUsers = async (users: readonly unknown[]) => void told.push(...users);
+  const stops = [1, 2].map(() => startEnds({ ...node, ...node.readSide!, clock, mail: { toUsers } }));
+  await expect.poll(() => personOf('timed', 'suspended limited'), { timeout: 10_000 }).toEqual({ suspended: false, limited: true });
+  for (const stop of stops) await stop();
+  expect(told).toHaveLength(1);
+  expect((await personOf('timed', 'history { kind }')).history).toEqual(['ENDED', 'DECISION', 'DECISION'].map((kind) => ({ kind })));
+});
+
+test('only followers see and hear of who is limited, until that is lifted', async () => {
+  await join('loud', 'fan', 'passer');
+  await act('fan', 'follow', { handle: 'loud' });
+  await decide('mod', 'loud', ['LIMIT']);
+  const id = await post('loud', 'Xylophones @fan @passer #xylo');
+  const page = '{ edges { node { id } } }';
+  const lists = `post(id: "${id}") { id } homeTimeline ${page} publicTimeline ${page} hashtagTimeline(tag: "xylo") ${page}
+    notifications { edges { node { post { id } } } } search(text: "xylophones") { edges { node { ... on Post { id } } } }`;
+  async function placesFor(who: string): Promise<string[]> {
+    await system.caughtUp();
+    return Object.entries(await ask(who, `{ ${lists} }`)).flatMap(([name, found]) => (JSON.stringify(found).includes(id) ? name : []));
+  }
+  expect(await placesFor('passer')).toEqual([]);
+  expect(await ask('passer', '{ unreadNotifications }')).toEqual({ unreadNotifications: 0 });
+  expect(await placesFor('fan')).toEqual(expect.arrayContaining(['post', 'homeTimeline', 'notifications']));
+  await decide('mod', 'loud', ['UNLIMIT']);
+  expect(await placesFor('passer')).toEqual(expect.arrayContaining(['post', 'publicTimeline', 'hashtagTimeline', 'search']));
+});
+
+test.for<[string[], object, string?]>([
+  [['DELETE'], {}],
+  [['WARN'], { words: ' \u200b ' }],
+  [['WARN'], { words: 'a\0' }],
+  [['WARN'], { rule: 'a'.repeat(1_001) }],
+  [['WARN'], { hours: 1 }],
+  [['WARN'], { seen: 'nonsense' }],
+  [['LIMIT'], { hours: 0 }],
+  [['SUSPEND', 'RESTORE'], {}],
+  [[], { words: 'unheard' }],
+  [['WARN'], { handle: 'no such' }, 'user-not-found'],
+  [['DELETE'], { postId: '019a8c5e-7b1a-7c3d-8e4f-0123456789ab' }, 'post-not-found'],
+])('a decision that makes no sense is refused: %j', async ([measures, more, code = 'BAD_USER_INPUT']) => {
+  expect(await decide('mod', 'witness', measures, more)).toBe(code);
+});
+
+test('a reset link stands in the record, and never opens the account of staff', async () => {
+  await join('forgot');
+  const give = (who: string, handle: string) => act(who, 'giveResetLink', { handle }, 'url');
+  const use = (link: { url: string }) => codeOf('nobody', 'resetPassword', { token: link.url.split('#')[1], password });
+  for (const handle of ['hiro', 'mod2', 'mod']) expect(await give('mod', handle)).toMatchObject({ code: 'no-link-for-staff', url: null });
+  expect(await use(await give('mod', 'forgot'))).toBe('ok');
+  expect((await personOf('forgot', 'history { kind by }')).history).toEqual([{ kind: 'RESET_LINK', by: 'mod' }]);
+  const kept = await give('mod', 'forgot');
+  await act('nora', 'setModerator', { handle: 'forgot', moderator: true });
+  expect(await use(kept)).toBe('link-invalid');
+});
+
+test('the record has what the command line did, page by page', async () => {
+  const [{ node }, handle] = [system, 'shelled'];
+  await join(handle);
+  const id = await post(handle, 'Spam');
+  await act('witness', 'report', { postId: id, reason: 'spam' });
+  await closeReportJob.run(node, { id: (await listReportsJob.run(node, {}, quiet)).reports[0]!.id }, quiet);
+  await deletePostJob.run(node, { id }, quiet);
+  for (const job of [suspendJob, restoreJob]) await job.run(node, { handle }, quiet);
+  const page = async (after = '') =>
+    (await ask('mod', `{ moderation { record(first: 2 ${after}) { id handle by measures } } }`)).moderation.record;
+  const first = await page();
+  const expected = [['RESTORE'], ['SUSPEND'], ['DELETE'], []].map((measures) => ({ handle, by: null, measures }));
+  expect([...first, ...(await page(`after: "${first[1].id}"`))]).toMatchObject(expected);
+});
+
+test('nobody moderates themselves or above their role, or after it was taken', async () => {
+  expect(new Operators('everybody', system.node.log.namespace).named).toEqual([]);
+  await act('witness', 'report', { handle: 'mod2', reason: 'unfair' });
+  await act('nora', 'makeNote', { handle: 'mod2', words: 'Doubtful' });
+  expect([await casesOf('mod2', '', 'mod2'), await personOf('mod2', 'handle', 'mod2')]).toEqual([[], undefined]);
+  expect(JSON.stringify(await ask('mod2', '{ moderation { record { words } staff { history { words } } } }'))).not.toContain('Doubtful');
+  expect(await decide('mod2', 'mod2', [])).toBe('not-your-own');
+  for (const handle of ['mod2', 'nora']) expect(await decide('mod', handle, ['SUSPEND'])).toBe('operators-only');
+  expect(await codeOf('mod', 'setModerator', { handle: 'witness', moderator: true })).toBe('FORBIDDEN');
+
+  await act('nora', 'setModerator', { handle: 'mod2', moderator: false });
+  const inputs = {
+    decide: { measures: [] },
+    makeNote: { words: 'a' },
+    giveResetLink: {},
+    answerAppeal: { decisionId: 'a', granted: true },
+  };
+  for (const [field, input] of Object.entries(inputs))
+    expect(await codeOf('mod2', field, { handle: 'witness', ...input })).toBe('FORBIDDEN');
+  expect(await errorOf('{ moderation { waiting } }', tokens['mod2'])).toBe('FORBIDDEN');
+});
+
+test('of two operators who suspend each other one stays, and cannot be suspended', async () => {
+  const suspend = (who: string, handle: string) => codeOf(who, 'decide', { handle, measures: ['SUSPEND'], words: 'Go' });
+  const codes = await Promise.all([suspend('nora', 'hiro'), suspend('hiro', 'nora')]);
+  expect(codes.filter((code) => code === 'ok')).toHaveLength(1);
+  const last = codes[0] === 'ok' ? 'nora' : 'hiro';
+  expect(await suspend(last, last)).toBe('last-operator');
+});
+
+test('the log alone gives the same rows', async () => {
+  await system.caughtUp();
+  const { faults } = await verifySystem(
+    { log: system.node.log, database: system.node.readSide!.database },
+    { sample: { users: 1, seed: 1 } },
+    quiet,
+  );
+  expect(faults.filter(({ count }) => count > 0)).toEqual([]);
+});
