@@ -1,5 +1,8 @@
 import { account, refusalOf } from './accounts/commands.ts';
 import { blocks } from './blocks/commands.ts';
+import { filters } from './filters/commands.ts';
+import { privacy } from './privacy/commands.ts';
+import { heedingRates, rates } from './rates/commands.ts';
 import { follows } from './follows/commands.ts';
 import { posts } from './posts/commands.ts';
 import { threads } from './threads/commands.ts';
@@ -19,6 +22,9 @@ const concerns = [
   posts,
   threads,
   blocks,
+  filters,
+  privacy,
+  rates,
   reactions,
   reports,
   moderation,
@@ -30,7 +36,7 @@ type Concern = (typeof concerns)[number];
 export type UserState = ActorState & AllOf<Concern['initial']>;
 type AllOf<Union> = (Union extends unknown ? (each: Union) => void : never) extends (all: infer All) => void ? All : never;
 
-export const decider = deciderOf<UserState>(concerns, (command, state) =>
+export const decider = deciderOf<UserState>(concerns.map(heedingRates), (command, state) =>
   reachesAbsent(command, state) ? undefined : refusalOf(command, state),
 );
 
