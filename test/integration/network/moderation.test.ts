@@ -222,7 +222,7 @@ test('only followers see and hear of who is limited, until that is lifted', asyn
   const id = await post('loud', 'Xylophones @fan @passer #xylo');
   const page = '{ edges { node { id } } }';
   const lists = `post(id: "${id}") { id } homeTimeline ${page} publicTimeline ${page} hashtagTimeline(tag: "xylo") ${page}
-    notifications { edges { node { post { id } } } } search(text: "xylophones") { edges { node { ... on Post { id } } } }`;
+    notifications { edges { node { post { id } } } } search(text: "xylophones", type: POSTS) { edges { node { ... on Post { id } } } }`;
   async function placesFor(who: string): Promise<string[]> {
     await system.caughtUp();
     return Object.entries(await ask(who, `{ ${lists} }`)).flatMap(([name, found]) => (JSON.stringify(found).includes(id) ? name : []));
