@@ -17,6 +17,12 @@ export const unreadStanding = signal(0);
 /** What a suspended person gets for logging in. It is stored nowhere, since it can delete the account. */
 export const pass = signal<string | null>(null);
 
+export function enterByPass(given: string): void {
+  token.value = null;
+  pass.value = given;
+  go('/standing');
+}
+
 async function loadNews(): Promise<void> {
   const asking = token.peek();
   if (asking === null || document.hidden) return;
