@@ -21,6 +21,7 @@ import { limits } from '../limits.ts';
 import type { ProjectionName } from '../projections/projection.ts';
 import { apiError } from '../gateway/errors.ts';
 import type { LiveFeed } from './timelines/pushes/live-feed.ts';
+import type { IdentityProvider } from './identities/provider.ts';
 import type { TrackerStore } from './trackers/store.ts';
 import type { GatewayContext, GatewayServices } from '../gateway/context.ts';
 import type { Source, SourceName } from './trackers/message.ts';
@@ -44,6 +45,7 @@ export interface NetworkServices extends GatewayServices {
   /** Has what was reported, also after it was changed or deleted. */
   readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt'>;
   readonly trackers: TrackerStore;
+  readonly provider?: IdentityProvider | undefined;
   /** Undefined for a source that the operator has not allowed. */
   readonly trackerSources: (name: SourceName) => Source | undefined;
   readonly machineRoom: MachineRoom;

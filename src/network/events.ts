@@ -1,5 +1,7 @@
 import { aboutEvents } from './about/events.ts';
 import { accountEvents } from './accounts/events.ts';
+import { passkeyEvents } from './passkeys/events.ts';
+import { identityEvents } from './identities/events.ts';
 import { blockEvents } from './blocks/events.ts';
 import { filterEvents } from './filters/events.ts';
 import { privacyEvents } from './privacy/events.ts';
@@ -17,6 +19,8 @@ import { pinEvents } from './pins/events.ts';
 
 const userEvents = {
   ...accountEvents,
+  ...passkeyEvents,
+  ...identityEvents,
   ...followEvents,
   ...blockEvents,
   ...filterEvents,

@@ -12,6 +12,7 @@ import { startRates } from '../network/rates/rates.ts';
 import { Loaders, shareReads } from '../network/context.ts';
 import { subscribeActivity } from '../meters/activity-reports.ts';
 import { createSources } from '../network/trackers/sources/sources.ts';
+import { createProvider } from '../network/identities/provider.ts';
 import { createTrackerStore } from '../network/trackers/store.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import { isEnded } from '../network/accounts/ended-sessions.ts';
@@ -73,6 +74,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     readMarks: createReadMarks(database),
     evidenceLog: ports.log,
     trackers: createTrackerStore(database),
+    provider: config.oidc && createProvider(config.oidc, config.origins, ports.logger),
     trackerSources: createSources(config.sources, ports),
   };
   stack.push('ends of measures', startEnds(services));

@@ -4,6 +4,7 @@ import { Form } from '../parts/form.tsx';
 import { PasswordField } from '../parts/password-field.tsx';
 import { hasWritten, throwAllAway } from './data/outbox.ts';
 import { forgetViewer, formerViewer, logIn } from './data/viewer.ts';
+import { OtherWays } from './keys/lazy.tsx';
 import { Face } from './pictures/face.tsx';
 import './session-ended.css';
 
@@ -29,6 +30,7 @@ export function SessionEnded() {
         </label>
         <PasswordField />
       </Form>
+      <OtherWays />
       {hasWritten(former.handle) && (
         <button class="button small stay-out" type="button" onClick={leave}>
           {t('Delete what I was writing, and stay out')}
