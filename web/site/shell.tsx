@@ -9,6 +9,7 @@ import { Connection } from './connection.tsx';
 import { unread, viewer } from './data/viewer.ts';
 import { Face } from './pictures/face.tsx';
 import { Nearby } from './lists/nearby.tsx';
+import { ModerationNews, role, waiting } from './moderation/news.tsx';
 import { ReportDialog } from './post/report.tsx';
 import { write, WritingDialog } from './post/writing.tsx';
 import { place } from './router.ts';
@@ -28,6 +29,7 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
         {me ? <Rail handle={me.handle} /> : <TopBar />}
         <main id="main" tabIndex={-1}>
           <NewRecoveryCode />
+          <ModerationNews />
           {children}
         </main>
         {me && <Nearby />}
@@ -77,6 +79,7 @@ function Rail({ handle }: { readonly handle: string }) {
       <RailLink icon="search" text={t('Search')} path="/search" />
       <RailLink icon="bell" text={t('Notifications')} path="/notifications" count={unread.value} />
       <RailLink icon="bookmark" text={t('Bookmarks')} path="/bookmarks" isMinor />
+      {role.value && <RailLink icon="flag" text={t('Moderation')} path="/moderation" count={waiting.value} isMinor />}
       <RailLink icon="settings" text={t('Settings')} path="/settings" isMinor />
       <a class="rail-link" href={to(`/@${handle}`)} aria-current={place.value.path === `/@${handle}` ? 'page' : undefined}>
         <Face handle={handle} size="s" />

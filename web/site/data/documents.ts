@@ -100,7 +100,7 @@ const relation = 'user { handle viewerFollows viewerBlocks viewerMutes followerC
 
 export const mutations = {
   register: mutation('register', 'RegisterInput', 'token'),
-  login: mutation('login', 'LoginInput', 'token'),
+  login: mutation('login', 'LoginInput', 'token pass'),
   logout: `mutation { result: logout { userErrors { code message } } }`,
   logoutEverywhere: `mutation { result: logoutEverywhere { userErrors { code message } } }`,
   changePassword: mutation('changePassword', 'ChangePasswordInput', ''),

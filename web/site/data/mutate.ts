@@ -1,4 +1,5 @@
 import { ApiError, ask } from '../../base/api.ts';
+import { enterByPass } from '../moderation/news.tsx';
 
 const pausesMs = [400, 1_500];
 
@@ -8,7 +9,7 @@ export function newCommandId(): string {
 }
 
 interface Result {
-  readonly result: { readonly userErrors: readonly { readonly code: string; readonly message: string }[] };
+  readonly result: { readonly pass?: string | null; readonly userErrors: readonly { readonly code: string; readonly message: string }[] };
 }
 
 /**
@@ -32,6 +33,8 @@ export async function mutate<T extends object>(document: string, input: object):
 export async function send<T extends object>(document: string, variables: object = {}): Promise<T> {
   const { result } = await ask<Result>(document, variables);
   const [refusal] = result.userErrors;
+  // Each way of logging in may find the account suspended.
+  if (result.pass) enterByPass(result.pass);
   if (refusal) throw new ApiError(refusal.message, refusal.code);
   return result as unknown as T;
 }

@@ -13,6 +13,7 @@ import type { Post } from '../data/types.ts';
 import { viewer } from '../data/viewer.ts';
 import { go } from '../router.ts';
 import { copy } from './copy.ts';
+import { moderatorItems } from '../moderation/news.tsx';
 import { report } from './report.tsx';
 import { write } from './writing.tsx';
 
@@ -73,7 +74,12 @@ function menuOf(post: Post): readonly MenuItem[] {
   return [
     link,
     ...relationsTo(handle),
-    { icon: 'flag', text: t('Report'), run: () => report({ postId: post.id }, t('Report the post of @{handle}', { handle })) },
+    ...moderatorItems(handle, post.id),
+    {
+      icon: 'flag',
+      text: t('Report'),
+      run: () => report({ postId: post.id, author: handle }, t('Report the post of @{handle}', { handle })),
+    },
   ];
 }
 

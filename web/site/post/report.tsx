@@ -6,7 +6,7 @@ import { say } from '../../parts/toast.tsx';
 import { mutations } from '../data/documents.ts';
 import { mutate } from '../data/mutate.ts';
 
-type About = { readonly postId: string } | { readonly handle: string };
+type About = { readonly postId: string; readonly author: string } | { readonly handle: string };
 
 const reporting = signal<{ readonly about: About; readonly title: string } | null>(null);
 

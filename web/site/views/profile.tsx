@@ -18,6 +18,7 @@ import { FollowButton, RelationButton } from '../lists/person-row.tsx';
 import { TimelineView } from '../lists/timeline-view.tsx';
 import { relationsTo } from '../post/post-actions.tsx';
 import { PostRow } from '../post/post.tsx';
+import { moderatorItems } from '../moderation/news.tsx';
 import { report } from '../post/report.tsx';
 import { LongText } from '../post/long-text.tsx';
 import { place } from '../router.ts';
@@ -86,6 +87,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
             label={t('More about {name}', { name })}
             items={() => [
               ...relationsTo(handle),
+              ...moderatorItems(handle),
               { icon: 'flag', text: t('Report'), run: () => report({ handle }, t('Report @{handle}', { handle })) },
             ]}
           />

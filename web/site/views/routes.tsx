@@ -3,6 +3,7 @@ import { handleMeantBy } from '../../../src/words/handles.ts';
 import { t } from '../../base/texts.ts';
 import { lazy } from '../../parts/lazy.tsx';
 import { viewer } from '../data/viewer.ts';
+import { pass } from '../moderation/news.tsx';
 import { claim } from '../router.ts';
 import { Empty } from './empty.tsx';
 import { Profile } from './profile.tsx';
@@ -13,6 +14,8 @@ import { Welcome } from './welcome.tsx';
 type Routes = Readonly<Record<string, (props: object) => ComponentChildren>>;
 
 const Enter = lazy(async () => (await import('./enter.tsx')).Enter);
+const Desk = lazy(async () => (await import('../moderation/desk.tsx')).Desk);
+const Standing = lazy(async () => (await import('../moderation/standing.tsx')).StandingPage);
 const PeopleOf = lazy(async () => (await import('./people-of.tsx')).PeopleOf);
 
 const open: Routes = {
@@ -20,6 +23,7 @@ const open: Routes = {
   '/recover': lazy(async () => (await import('../keys/recover.tsx')).Recover),
   '/link': lazy(async () => (await import('../keys/login-link.tsx')).LoginLink),
   '/provider': lazy(async () => (await import('../keys/from-provider.tsx')).FromProvider),
+  '/standing': () => (viewer.value || pass.value ? <Standing /> : viewOf('/login')),
   '/everyone': Everyone,
   '/join': () => <Enter isNew />,
   '/search': lazy(async () => (await import('./search.tsx')).Search),
@@ -29,6 +33,10 @@ const open: Routes = {
 /** For whoever is signed in alone. */
 const own: Routes = {
   '/notifications': lazy(async () => (await import('./notifications.tsx')).Notifications),
+  '/moderation': Desk,
+  '/moderation/case': Desk,
+  '/moderation/people': Desk,
+  '/moderation/record': Desk,
   '/bookmarks': () => <Saved name="bookmarked" title={t('Bookmarks')} />,
   '/likes': () => <Saved name="liked" title={t('Likes')} />,
   '/settings': lazy(async () => (await import('./settings.tsx')).Settings),

@@ -5,6 +5,7 @@ import { queries } from '../data/documents.ts';
 import { WaysIn } from '../keys/settings.tsx';
 import { viewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
+import { ModerationLinks } from '../moderation/news.tsx';
 import { Face } from '../pictures/face.tsx';
 import { hasShortcuts, shortcuts } from '../shortcuts.ts';
 import { theme } from '../theme.ts';
@@ -29,6 +30,7 @@ export function Settings() {
         <WaysIn onChanged={() => setChanges(changes + 1)} />
         <Sessions key={changes} />
         <MutedAndBlocked />
+        <ModerationLinks />
         <Shortcuts />
         <DeleteAccount />
       </div>
