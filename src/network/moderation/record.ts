@@ -99,7 +99,7 @@ function read(session: Session, where: string, values: readonly unknown[], count
     text: `select entry.place as id, at::float8, kind, users.id as "userId", users.handle, ${isDeleted('users.id')} as "userDeleted",
         (select handle from ${live}.users where id = by_id) as by, decision_id as "decisionId",
         coalesce(entry.post_id, reports.post_id) as "postId", measures, rule, words, until::float8, (${appealOfEntry}) as appeal,
-        decision_id is not distinct from '${byCommandLine}' and not exists (
+        coalesce(decision_id, '') = '${byCommandLine}' and not exists (
           select from ${live}.absences where (absences.user_id, absences.place) = (entry.user_id, entry.place)) as "isBygone"
       from ${live}.moderation_record entry left join ${live}.reports on reports.id = report_id
         join ${live}.users on users.id = coalesce(reports.user_id, entry.user_id)

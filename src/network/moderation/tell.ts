@@ -4,8 +4,8 @@ import type { NetworkServices } from '../context.ts';
 import { outcomeOf } from './events.ts';
 import type { Measure } from './events.ts';
 import { staffOf } from './roles.ts';
-import { headlineOf, outcomeSentences } from './sentences.ts';
-import type { Happened } from './sentences.ts';
+import { headlineOf, outcomeSentences } from '../../texts/moderation.ts';
+import type { Happened } from '../../texts/moderation.ts';
 
 // Mails and pushes lead to a page, which has it all from the log. So what was decided holds, and is told there, also where they fail.
 

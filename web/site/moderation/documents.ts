@@ -1,4 +1,4 @@
-import type { Happened, outcomeSentences } from '../../../src/network/moderation/sentences.ts';
+import type { Happened, outcomeSentences } from '../../../src/texts/moderation.ts';
 
 export type Role = 'OPERATOR' | 'MODERATOR' | null;
 export type Measure = NonNullable<Happened['measures']>[number];

@@ -1,4 +1,4 @@
-// What pages, mails and pushes call the things of the record. It imports nothing, since the site loads it too.
+// What pages, mails and pushes call the things in the record of moderation.
 
 export const measureSentences = {
   MESSAGE: 'Message from the moderators',
