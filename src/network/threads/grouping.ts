@@ -28,20 +28,22 @@ const broughtMax = 2;
 /** Posts above an answer that are looked at. */
 const aboveMax = 25;
 
-export async function groupPage({ edges }: Connection<PostRow>, context: Context): Promise<GroupedPost[]> {
+export async function groupPage({ edges, pageInfo }: Connection<PostRow>, context: Context): Promise<GroupedPost[]> {
   const posts = new Map<PostId, GroupedPost>();
   const add = (node: PostRow, edge: PostEdge | null) => {
     if (!posts.has(node.id)) posts.set(node.id, { node, edge, startsGroup: false, foldedIds: [] });
   };
   for (const edge of edges) add(edge.node, edge);
   const loose = edges.map(({ node }) => node).filter(({ inReplyTo }) => inReplyTo !== null && !posts.has(inReplyTo));
+  const { mutedWords } = context.services;
+  const words = loose.length === 0 ? [] : await mutedWords.of(context.viewerId, pageInfo.position);
   const parents = new Map<PostId, PostId | null>();
   for (const found of loose.length === 0 ? [] : await readAbove(loose, context)) {
     parents.set(found.id, found.parent_id);
     if (found.post_id === null) continue;
     const row = postRow(context.services.logId, found);
     context.loaders.posts.prime(row.id, row);
-    if (found.steps <= broughtMax) add(row, null);
+    if (found.steps <= broughtMax && mutedWords.foundIn(row, context.viewerId, words).length === 0) add(row, null);
   }
   // So `inReplyTo` needs no statement of its own.
   for (const { node } of edges)

@@ -28,7 +28,7 @@ export async function loadProvider(): Promise<void> {
   provider.value = (await ask<{ identityProvider: string | null }>('{ identityProvider }')).identityProvider;
 }
 
-const session = 'token';
+const session = 'token pass';
 
 /** For each mutation what is wanted of its payload, and the type of its input. */
 const mutations = {

@@ -49,14 +49,19 @@ document.addEventListener('visibilitychange', () => void loadNews());
 /** It floats, so that nothing moves under the reader when it comes. */
 export function ModerationNews() {
   if (!['/', '/notifications'].includes(place.value.path)) return null;
-  const [path, text] =
-    unreadStanding.value > 0
-      ? ['/standing', t('News from the moderators')]
-      : ['/moderation', t('To moderate: {count}', { count: waiting.value })];
-  return unreadStanding.value + waiting.value === 0 ? null : (
-    <a class={`button moderation-news to-${path.slice(1)}`} href={to(path)}>
-      {text}
-    </a>
+  return (
+    <div class="moderation-news">
+      {unreadStanding.value > 0 && (
+        <a class="button" href={to('/standing')}>
+          {t('News from the moderators')}
+        </a>
+      )}
+      {waiting.value > 0 && (
+        <a class="button on-phones" href={to('/moderation')}>
+          {t('To moderate: {count}', { count: waiting.value })}
+        </a>
+      )}
+    </div>
   );
 }
 

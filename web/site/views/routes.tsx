@@ -7,7 +7,6 @@ import { pass } from '../moderation/news.tsx';
 import { claim } from '../router.ts';
 import { Empty } from './empty.tsx';
 import { Profile } from './profile.tsx';
-import { Thread } from './thread.tsx';
 import { Everyone, Hashtag, Home, Saved } from './timelines.tsx';
 import { Welcome } from './welcome.tsx';
 
@@ -16,11 +15,17 @@ type Routes = Readonly<Record<string, (props: object) => ComponentChildren>>;
 const Enter = lazy(async () => (await import('./enter.tsx')).Enter);
 const Desk = lazy(async () => (await import('../moderation/desk.tsx')).Desk);
 const Standing = lazy(async () => (await import('../moderation/standing.tsx')).StandingPage);
+const Thread = lazy(async () => (await import('./thread.tsx')).Thread);
+const AccountLink = lazy(async () => (await import('../mail/link.tsx')).AccountLink);
 const PeopleOf = lazy(async () => (await import('./people-of.tsx')).PeopleOf);
 
 const open: Routes = {
   '/': () => (viewer.value ? <Home /> : <Welcome />),
   '/recover': lazy(async () => (await import('../keys/recover.tsx')).Recover),
+  '/forgot': lazy(async () => (await import('../mail/forgot.tsx')).Forgot),
+  '/reset': AccountLink,
+  '/confirm': AccountLink,
+  '/undo': AccountLink,
   '/link': lazy(async () => (await import('../keys/login-link.tsx')).LoginLink),
   '/provider': lazy(async () => (await import('../keys/from-provider.tsx')).FromProvider),
   '/standing': () => (viewer.value || pass.value ? <Standing /> : viewOf('/login')),

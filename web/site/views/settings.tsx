@@ -6,6 +6,7 @@ import { WaysIn } from '../keys/settings.tsx';
 import { viewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
 import { ModerationLinks } from '../moderation/news.tsx';
+import { EmailSettings } from '../mail/settings.tsx';
 import { Face } from '../pictures/face.tsx';
 import { hasShortcuts, shortcuts } from '../shortcuts.ts';
 import { theme } from '../theme.ts';
@@ -28,6 +29,7 @@ export function Settings() {
         <Appearance />
         <Language />
         <WaysIn onChanged={() => setChanges(changes + 1)} />
+        <EmailSettings />
         <Sessions key={changes} />
         <MutedAndBlocked />
         <ModerationLinks />
