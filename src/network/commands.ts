@@ -10,6 +10,7 @@ import { follows } from './follows/commands.ts';
 import { posts } from './posts/commands.ts';
 import { threads } from './threads/commands.ts';
 import { reactions } from './reactions/commands.ts';
+import { moderation, reachesAbsent } from './moderation/commands.ts';
 import { reports } from './reports/commands.ts';
 import type { ActorState } from '../actors/decider.ts';
 import { deciderOf } from '../actors/decider.ts';
@@ -32,6 +33,7 @@ const concerns = [
   rates,
   reactions,
   reports,
+  moderation,
   pins,
 ] as const;
 type Concern = (typeof concerns)[number];
@@ -40,7 +42,9 @@ type Concern = (typeof concerns)[number];
 export type UserState = ActorState & AllOf<Concern['initial']>;
 type AllOf<Union> = (Union extends unknown ? (each: Union) => void : never) extends (all: infer All) => void ? All : never;
 
-export const decider = deciderOf<UserState>(concerns.map(heedingRates), refusalOf);
+export const decider = deciderOf<UserState>(concerns.map(heedingRates), (command, state) =>
+  reachesAbsent(command, state) ? undefined : refusalOf(command, state),
+);
 
 declare module '../registered.ts' {
   interface Registered {

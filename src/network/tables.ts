@@ -10,8 +10,8 @@ import { hashtags, mentions, pictureUses, posts } from './posts/tables.ts';
 import { follows } from './follows/table.ts';
 import { notifications } from './notifications/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
+import { keptModerationTables, moderationTables } from './moderation/tables.ts';
 import { replies, threadTables } from './threads/table.ts';
-import { moderationTables } from './moderation/tables.ts';
 import { reports } from './reports/table.ts';
 import { postWords, userWords } from './search/tables.ts';
 import { challengesTable } from './accounts/challenges.ts';
@@ -85,6 +85,7 @@ export const keptTables = [
   challengesTable,
   readMarksTable,
   joiningTables,
+  keptModerationTables,
   trackerTables,
   addressesTable,
   mailTables,

@@ -7,6 +7,7 @@ import { queries } from '../data/documents.ts';
 import { WaysIn } from '../keys/settings.tsx';
 import { viewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
+import { ModerationLinks } from '../moderation/news.tsx';
 import { EmailSettings } from '../mail/settings.tsx';
 import { Face } from '../pictures/face.tsx';
 import { hasShortcuts, shortcuts } from '../shortcuts.ts';
@@ -34,6 +35,7 @@ export function Settings() {
         <EmailSettings />
         <Sessions key={changes} />
         <MutedAndBlocked />
+        <ModerationLinks />
         <Shortcuts />
         <ExportData />
         <DeleteAccount />
