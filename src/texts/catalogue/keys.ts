@@ -308,13 +308,6 @@ export const keysTexts = {
     ja: '確認できました。もう一度変更を行ってください。',
     ar: 'تأكدت هويتك. أعد إجراء التغيير الآن.',
   },
-  'Tell the moderators who you are': {
-    de: 'Sag der Moderation, wer du bist',
-    es: 'Dile a la moderación quién eres',
-    fr: 'Présente-toi à la modération',
-    ja: 'モデレーターに自己紹介してください',
-    ar: 'عرّف المشرفين بنفسك',
-  },
   'You have an account here? Log in, and link it in the settings.': {
     de: 'Du hast hier ein Konto? Melde dich an und verknüpfe es in den Einstellungen.',
     es: '¿Ya tienes cuenta aquí? Entra y vincúlala en los ajustes.',

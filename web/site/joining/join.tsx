@@ -110,7 +110,7 @@ function SignUp({
     }
     enter();
     // Without an address it is the only way back.
-    if (!email) await offerRecoveryCode({ always: true });
+    if (!email) await offerRecoveryCode();
   };
   return (
     <Form submit={mustApply ? t('Ask to join') : t('Join')} onSubmit={submit}>

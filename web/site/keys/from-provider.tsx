@@ -2,10 +2,12 @@ import { useEffect, useId, useState } from 'preact/hooks';
 import { to } from '../../base/address.ts';
 import { ask, token } from '../../base/api.ts';
 import type { ApiError } from '../../base/api.ts';
-import { t, translated } from '../../base/texts.ts';
+import { t } from '../../base/texts.ts';
 import { Flying } from '../../parts/flying.tsx';
 import { Form } from '../../parts/form.tsx';
 import { say } from '../../parts/toast.tsx';
+import { Rules } from '../about/about.tsx';
+import { site } from '../about/site.ts';
 import { go } from '../router.ts';
 import { call, loadProvider, provider } from './data.ts';
 import { Door } from './parts.tsx';
@@ -86,11 +88,11 @@ function Join({ trip, newcomer, about }: Arrival) {
     }
   };
   return (
-    <Door title={t('Join the flock')}>
+    <Door title={t('Join {site}', { site: site.name })}>
       {hindrance ? (
         <p role="alert">{hindrance}</p>
       ) : (
-        <Form submit={t('Join')} onSubmit={join}>
+        <Form submit={way === 'APPROVAL' ? t('Ask to join') : t('Join')} onSubmit={join}>
           <label class="field">
             <span>{t('Handle')}</span>
             <input
@@ -111,15 +113,11 @@ function Join({ trip, newcomer, about }: Arrival) {
           </label>
           {way === 'APPROVAL' && (
             <label class="field">
-              <span>{t('Tell the moderators who you are')}</span>
+              <span>{t('Why would you like to join?')}</span>
               <textarea class="input" name="reason" dir="auto" rows={3} required />
             </label>
           )}
-          <ol>
-            {about.rules.map((rule) => (
-              <li key={rule}>{rule}</li>
-            ))}
-          </ol>
+          <Rules rules={about.rules} />
         </Form>
       )}
       <p>
@@ -131,9 +129,9 @@ function Join({ trip, newcomer, about }: Arrival) {
 
 function hindranceOf(way: string, application: string | null): string | undefined {
   if (way === 'CLOSED') return t('New accounts cannot be opened at the moment.');
-  if (way === 'INVITED') return translated('You need an invitation to join.');
+  if (way === 'INVITED') return t('You need an invitation to join.');
   if (way === 'OPEN' || application === null) return undefined;
   return application === 'refused'
-    ? translated('Your request to join was declined.')
-    : translated('Your request is waiting for approval. You can log in once it is approved.');
+    ? t('Your request to join was declined.')
+    : t('Your request is waiting for approval. You can log in once it is approved.');
 }

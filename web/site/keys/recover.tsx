@@ -40,5 +40,5 @@ async function recover(entered: object): Promise<void> {
   go('/', { replace: true });
   token.value = session.token;
   say(t('Your password is changed. All other sessions have ended.'));
-  await offerRecoveryCode({ always: true });
+  await offerRecoveryCode();
 }

@@ -1,14 +1,12 @@
-import { ask } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
 import { call } from './data.ts';
 import { newCode } from './new-code.ts';
 import { Secret } from './parts.tsx';
 
-/** After signing up, unless mail is a way back. `always`: in place of one that is used up. */
-export async function offerRecoveryCode({ always = false } = {}): Promise<void> {
+/** After signing up without an e-mail address, or in place of one that is used up. */
+export async function offerRecoveryCode(): Promise<void> {
   try {
-    if (always || !(await ask<{ sendsMail: boolean }>('{ sendsMail }')).sendsMail)
-      newCode.value = (await call<{ code: string }>('makeRecoveryCode')).code;
+    newCode.value = (await call<{ code: string }>('makeRecoveryCode')).code;
   } catch {
     // The account is there all the same, and the settings can make a code.
   }

@@ -1,0 +1,219 @@
+import { readFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { silentLogger } from '../../src/logger.ts';
+import { findEmbeddedPostgres } from '../../src/projections/postgres/embedded/server.ts';
+import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
+import { findBrowser } from '../support/browser.ts';
+import { gql, register } from '../support/graphql-client.ts';
+import { startIdentityProvider } from '../support/identity-provider.ts';
+import type { TestProvider } from '../support/identity-provider.ts';
+import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { startPathProxy } from '../support/path-proxy.ts';
+import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
+import type { StarlingProcess } from '../support/starling-process.ts';
+import { makeTempDir } from '../support/temp-dir.ts';
+import type { TempDir } from '../support/temp-dir.ts';
+import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import type { Window, Windows } from '../support/windows.ts';
+
+const chromium = await findBrowser();
+const password = 'correct horse';
+const phone = { viewport: { width: 390, height: 844 } };
+
+const press = (window: Window, name: string) => window.getByRole('button', { name, exact: true }).press('Enter');
+const sees = (window: Window, text: string) => window.getByText(text).first().waitFor();
+const isAt = (window: Window, name: string) => window.getByRole('heading', { name, exact: true }).waitFor();
+
+async function submit(window: Window, label: string, text: string): Promise<void> {
+  await window.getByLabel(label, { exact: true }).fill(text);
+  await window.keyboard.press('Enter');
+}
+
+async function isUsable(window: Window): Promise<void> {
+  expect(await objectionsOfAxe(window)).toEqual([]);
+  expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
+}
+
+describe.skipIf(chromium === undefined)('ways in, set up as docs/logging-in.md says (skipped without Chromium)', () => {
+  let directory: TempDir;
+  let proxy: Awaited<ReturnType<typeof startPathProxy>>;
+  let provider: TestProvider;
+  let starling: StarlingProcess;
+  let windows: Windows;
+  let [site, app, data, manual] = ['', '', '', ''];
+  const opened: Window[] = [];
+  const step = (pattern: RegExp) => pattern.exec(manual)![1]!;
+  const product = createServer((_, response) =>
+    response.writeHead(200, { 'content-type': 'text/html' }).end(`<script type="module">${step(/```js(.*?)```/s)}</script>`),
+  );
+
+  beforeAll(async () => {
+    directory = await makeTempDir('ways');
+    data = await makeLivedInData(join(directory.path, 'data'));
+    proxy = await startPathProxy('/sky');
+    provider = await startIdentityProvider({ maria: { email: 'maría.jo@uni.test', name: 'María Jo' }, kim: { name: 'Kim Acme' } });
+    await new Promise<void>((resolve) => product.listen(0, '127.0.0.1', resolve));
+    site = proxy.url.replace('127.0.0.1', 'localhost');
+    app = `http://127.0.0.1:${(product.address() as AddressInfo).port}`;
+    manual = (await readFile(new URL('../../docs/logging-in.md', import.meta.url), 'utf8'))
+      .replaceAll('https://social.example.org', site)
+      .replaceAll('https://app.example.org', app)
+      .replace('https://starling:SECRET@id.example.org', provider.address);
+    const settings = { args: step(/starling start (.*)/).split(' '), env: { STARLING_OIDC: step(/STARLING_OIDC='(.*)'/) } };
+    [windows, starling] = await Promise.all([openWindows(), startStarling({ dataDirectory: data, ...settings })]);
+    proxy.forwardTo(starling.url);
+    provider.open(...step(/redirect URIs are (.*)/).match(/http[^`]+/g)!);
+  });
+  afterEach(async () => {
+    const used = opened.splice(0);
+    await Promise.all(used.map((window) => window.context().close()));
+    expect(used.flatMap(({ complaints }) => complaints)).toEqual([]);
+  });
+  afterAll(async () => {
+    await windows?.close();
+    await starling?.stop();
+    await Promise.all([proxy?.close(), provider?.close(), new Promise((resolve) => product.close(resolve))]);
+    await endOrphans(directory.path);
+    await directory.remove();
+  });
+
+  async function open(url: string, options?: Parameters<Windows['open']>[0]): Promise<Window> {
+    const window = await windows.open(options);
+    opened.push(window);
+    await window.goto(url);
+    return window;
+  }
+  async function ageProofs(): Promise<void> {
+    const database = await openDatabase((await findEmbeddedPostgres(join(data, 'postgres')))!, { logger: silentLogger });
+    await database.query({ text: 'update starling.sessions set proved_at = 0' }).finally(() => database.close());
+  }
+  async function endSession(window: Window): Promise<void> {
+    const token = await window.evaluate<string>(`JSON.parse(localStorage['starling:/sky/:token'])`);
+    await gql(starling.url, 'mutation { logout { userErrors { code } } }', {}, token);
+    await isAt(window, 'Your session has ended');
+  }
+
+  test('the code of the sign-up brings one back; a link logs a phone in; the provider is linked and unlinked', async () => {
+    const first = await open(`${site}/join`, phone);
+    await first.getByLabel('Handle').fill('forgetful');
+    await submit(first, 'Password', password);
+    const code = await first.locator('.secret code').innerText();
+    await isUsable(first);
+
+    const window = await open(`${site}/recover`);
+    await window.getByLabel('Handle').fill('forgetful');
+    await window.getByLabel('Recovery code').fill(code);
+    await isUsable(window);
+    await submit(window, 'New password', 'another horse');
+    expect(await window.locator('.secret code').innerText()).not.toBe(code);
+    await press(window, 'I have written it down');
+    await window.getByRole('link', { name: 'Settings' }).first().click();
+    await press(window, 'Link with Acme');
+    await submit(window, 'Who at Acme', 'forgetful');
+    await press(window, 'Unlink');
+    await sees(window, 'Your account is not linked with Acme.');
+
+    await press(window, 'Make a link that logs it in');
+    const arabic = await open(await window.locator('.secret code').innerText(), { ...phone, locale: 'ar' });
+    await sees(arabic, '@forgetful');
+    await isUsable(arabic);
+    await arabic.locator('main form button').press('Enter');
+    await arabic.locator('.signed-in').waitFor();
+    await arabic.goto(`${site}/settings`);
+    await press(arabic, 'إنشاء رمز جديد');
+    await arabic.locator('.secret').waitFor();
+    await isUsable(arabic);
+  });
+
+  test('with a passkey alone one logs in, comes back, and deletes the account', async () => {
+    await register(starling.url, 'keyed', password);
+    const window = await open(`${site}/settings`);
+    await window.getByLabel('Handle').fill('keyed');
+    await isUsable(window);
+    await submit(window, 'Password', password);
+    await isAt(window, 'Passkeys');
+    const devTools = await window.context().newCDPSession(window);
+    await devTools.send('WebAuthn.enable');
+    await devTools.send('WebAuthn.addVirtualAuthenticator', {
+      options: { protocol: 'ctap2', transport: 'internal', hasResidentKey: true, hasUserVerification: true, isUserVerified: true },
+    });
+    await ageProofs();
+    await press(window, 'Add a passkey');
+    await submit(window, 'Password', password);
+    await press(window, 'Do without a password');
+    await sees(window, 'Set a password');
+    await press(window, 'Add a passkey');
+    await sees(window, 'This device has a passkey for you already.');
+    await window.locator('.passkeys button').press('Enter');
+    await sees(window, 'This is your last way in.');
+    await isUsable(window);
+
+    // The virtual authenticator takes at once what the name field offers.
+    await press(window, 'Log out');
+    await window.locator('.signed-out').waitFor();
+    await window.goto(`${site}/login`);
+    await isAt(window, 'Home');
+    await endSession(window);
+    await sees(window, 'Continue with Acme');
+    await isUsable(window);
+    await press(window, 'Use a passkey');
+    await window.getByRole('link', { name: 'Settings' }).first().click();
+    await sees(window, 'Set a password');
+    await ageProofs();
+    await press(window, 'Delete account …');
+    await press(window, 'Delete for good');
+    await isAt(window, 'Confirm that it is you');
+    await isUsable(window);
+    await press(window, 'Use a passkey');
+    await sees(window, 'Your account is deleted.');
+  });
+
+  test("the provider's people join a closed site, come back, set a password, log out of both, and read of a suspension", async () => {
+    await runStarling([...step(/starling (registration .*)/).split(' '), '--data', data]);
+    await expect(register(starling.url, 'outsider')).rejects.toThrow('registration-closed');
+    const window = await open(`${site}/join`, phone);
+    await press(window, 'Continue with Acme');
+    await submit(window, 'Who at Acme', 'maria');
+    expect(await window.getByLabel('Handle').inputValue()).toBe('maria_jo');
+    await isUsable(window);
+    await press(window, 'Join');
+    await isAt(window, 'Home');
+    await window.goto(`${site}/settings`);
+    await endSession(window);
+    await window.getByRole('dialog').getByRole('button', { name: 'Continue with Acme' }).click();
+    await sees(window, 'Set a password');
+
+    await ageProofs();
+    await submit(window, 'New password', password);
+    await press(window, 'Continue with Acme');
+    await submit(window, 'Who at Acme', 'maria');
+    await sees(window, 'Set a password');
+    await submit(window, 'New password', password);
+    await sees(window, 'Old password');
+    await press(window, 'Log out');
+    await window.getByRole('link', { name: 'Log out of Acme too' }).click();
+    await isAt(window, 'Leave Acme?');
+
+    await runStarling(['user', 'suspend', 'maria_jo', '--data', data]);
+    await window.goto(`${site}/login`);
+    await press(window, 'Continue with Acme');
+    await window.waitForURL(`${site}/standing`);
+  });
+
+  test("a product's own page gets a token, for a newcomer and again", async () => {
+    const window = await open('about:blank');
+    await window.addInitScript('prompt = (_, proposed) => proposed');
+    for (const isNew of [true, false]) {
+      await window.goto(`${app}/social`, { waitUntil: 'commit' });
+      if (isNew) await submit(window, 'Who at Acme', 'kim');
+      const token = String(await (await window.waitForFunction('sessionStorage.token')).jsonValue());
+      expect(await gql(starling.url, '{ viewer { handle name } }', {}, token)).toEqual({
+        viewer: { handle: 'kim_acme', name: 'Kim Acme' },
+      });
+      await window.evaluate('sessionStorage.clear()');
+    }
+  });
+});
