@@ -19,8 +19,8 @@ export function AddressPrompt() {
   const settle = () => void (settled.value = handle);
   useEffect(() => {
     if (isOpen)
-      void ask<{ sendsMail: boolean; email: unknown }>('{ sendsMail email { refused } }').then(
-        ({ sendsMail, email }) => (sendsMail && !email ? setNeeded(true) : settle()),
+      void ask<Record<string, unknown>>('{ sendsMail email { refused } unconfirmedEmail { refused } }').then(
+        ({ sendsMail, email, unconfirmedEmail }) => (sendsMail && !email && !unconfirmedEmail ? setNeeded(true) : settle()),
         () => undefined,
       );
   }, []);
