@@ -36,8 +36,8 @@ describe.skipIf(chromium === undefined)('a talk of three, on phones and a screen
     (await act(who, 'createPost', `text: "${text}" ${to ? `inReplyTo: "${to.id}"` : ''}`, 'post { id url }')).post;
   const button = (who: Person, name: string) => who.getByRole('button', { name, exact: true });
   const row = (who: Person, text: string) => who.getByRole('main').getByRole('article').filter({ hasText: text });
-  const shows = (who: Person, ...texts: string[]) =>
-    expect.poll(() => who.locator('main [data-post] .post-text, .thread-gap > span').allTextContents(), patience).toEqual(texts);
+  const shows = async (who: Person, ...texts: string[]) =>
+    await expect.poll(() => who.locator('main [data-post] .post-text, .thread-gap > span').allTextContents(), patience).toEqual(texts);
 
   async function answer(who: Person, to: string, text: string, before?: () => Promise<void>) {
     await row(who, to).getByRole('button', { name: 'Reply' }).click();
