@@ -2,6 +2,7 @@ import type { Rejection } from '../actors/decider.ts';
 import { limits } from '../limits.ts';
 import { keywordLengthMax, keywordsMax } from './trackers/matcher.ts';
 import type { CommandId } from '../events/ids.ts';
+import { moderationRefusals } from './moderation/refusals.ts';
 import type { Position } from '../events/position.ts';
 import { badUserInput } from '../gateway/errors.ts';
 import { isStorable } from '../actors/decider.ts';
@@ -14,6 +15,7 @@ const rejectionMessages = {
   'wrong-recovery-code': 'Handle or code are wrong, or the code was used.',
   'too-many-passkeys': 'You have too many passkeys. Remove one first.',
   'account-suspended': 'This account is suspended.',
+  ...moderationRefusals,
   'cannot-follow-self': 'Nobody can follow themselves.',
   'cannot-block-self': 'Nobody can block themselves.',
   'cannot-mute-self': 'Nobody can mute themselves.',

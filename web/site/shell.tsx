@@ -5,10 +5,12 @@ import { Icon } from '../parts/icon.tsx';
 import type { IconName } from '../parts/icon.tsx';
 import { LanguageButton } from '../parts/language-picker.tsx';
 import { Toasts } from '../parts/toast.tsx';
+import { site } from './about/site.ts';
 import { Connection } from './connection.tsx';
 import { unread, viewer } from './data/viewer.ts';
 import { Face } from './pictures/face.tsx';
 import { Nearby } from './lists/nearby.tsx';
+import { ModerationNews, role, waiting } from './moderation/news.tsx';
 import { ReportDialog } from './post/report.tsx';
 import { write, WritingDialog } from './post/writing.tsx';
 import { place } from './router.ts';
@@ -28,6 +30,7 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
         {me ? <Rail handle={me.handle} /> : <TopBar />}
         <main id="main" tabIndex={-1}>
           <NewRecoveryCode />
+          <ModerationNews />
           {children}
         </main>
         {me && <Nearby />}
@@ -43,9 +46,11 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
 
 export function Brand() {
   return (
-    <a class="brand" href={to('/')} aria-label={t('{site}, home', { site: 'Starling' })}>
+    <a class="brand" href={to('/')} aria-label={t('{site}, home', { site: site.name })}>
       <img src={new URL('icon.svg', new URL(to('/'), location.origin)).href} alt="" width="36" height="36" />
-      <span translate={false}>Starling</span>
+      <span translate={false} dir="auto">
+        {site.name}
+      </span>
     </a>
   );
 }
@@ -77,6 +82,7 @@ function Rail({ handle }: { readonly handle: string }) {
       <RailLink icon="search" text={t('Search')} path="/search" />
       <RailLink icon="bell" text={t('Notifications')} path="/notifications" count={unread.value} />
       <RailLink icon="bookmark" text={t('Bookmarks')} path="/bookmarks" isMinor />
+      {role.value && <RailLink icon="flag" text={t('Moderation')} path="/moderation" count={waiting.value} isMinor />}
       <RailLink icon="settings" text={t('Settings')} path="/settings" isMinor />
       <a class="rail-link" href={to(`/@${handle}`)} aria-current={place.value.path === `/@${handle}` ? 'page' : undefined}>
         <Face handle={handle} size="s" />

@@ -12,6 +12,7 @@ const tables = [
   { name: 'starling.applications', by: 'handle' },
   { name: 'starling.addresses', by: 'user_id' },
   { name: 'starling.read_marks', by: 'user_id' },
+  { name: 'starling.standing_marks', by: 'user_id' },
   { name: 'trackers.sources', by: 'type, name' },
   { name: 'trackers.trackers', by: 'number' },
   { name: 'trackers.messages', by: 'number' },

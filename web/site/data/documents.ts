@@ -40,7 +40,6 @@ const notification = `fragment News on Notification { id kind createdAt actor { 
 export const queries = {
   viewer: `{ viewer { ...Profile } unreadNotifications } ${profile} ${person}`,
   unread: `{ unreadNotifications }`,
-  registrationOpen: `{ registrationOpen }`,
   mayWatch: `{ machineRoom { __typename } }`,
   home: `query ($first: Int, $after: String, $atLeast: Position) {
     page: homeTimeline(first: $first, after: $after, atLeast: $atLeast) {
@@ -101,7 +100,7 @@ const relation = 'user { handle viewerFollows viewerBlocks viewerMutes followerC
 
 export const mutations = {
   register: mutation('register', 'RegisterInput', 'token'),
-  login: mutation('login', 'LoginInput', 'token'),
+  login: mutation('login', 'LoginInput', 'token pass'),
   logout: `mutation { result: logout { userErrors { code message } } }`,
   logoutEverywhere: `mutation { result: logoutEverywhere { userErrors { code message } } }`,
   changePassword: mutation('changePassword', 'ChangePasswordInput', ''),

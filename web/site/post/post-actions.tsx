@@ -14,6 +14,7 @@ import { viewer } from '../data/viewer.ts';
 import { go } from '../router.ts';
 import { changeTalk } from '../talk/talk.ts';
 import { copy } from './copy.ts';
+import { moderatorItems } from '../moderation/news.tsx';
 import { report } from './report.tsx';
 import { write } from './writing.tsx';
 
@@ -83,7 +84,12 @@ function menuOf(post: Post): readonly MenuItem[] {
   return [
     link,
     ...relationsTo(handle),
-    { icon: 'flag', text: t('Report'), run: () => report({ postId: post.id }, t('Report the post of @{handle}', { handle })) },
+    ...moderatorItems(handle, post.id),
+    {
+      icon: 'flag',
+      text: t('Report'),
+      run: () => report({ postId: post.id, author: handle }, t('Report the post of @{handle}', { handle })),
+    },
   ];
 }
 
