@@ -4,6 +4,7 @@ import type { GraphQLResolveInfo, OperationDefinitionNode } from 'graphql';
 import type { PostId } from './posts/events.ts';
 import type { Handle, UserId } from '../events/ids.ts';
 import type { MutedWords } from './filters/muted-words.ts';
+import type { EventLog } from '../events/event-log.ts';
 import { comparePositions, placeOf, positionOf } from '../events/position.ts';
 import type { Position } from '../events/position.ts';
 import type { Marks } from './reactions/queries.ts';
@@ -41,6 +42,8 @@ export interface NetworkServices extends GatewayServices {
   readonly mail: Mail;
   readonly pictures: Pictures;
   readonly readMarks: ReadMarks;
+  /** Has what was reported, also after it was changed or deleted. */
+  readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt'>;
   readonly trackers: TrackerStore;
   readonly provider?: IdentityProvider | undefined;
   /** Undefined for a source that the operator has not allowed. */
