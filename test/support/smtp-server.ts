@@ -33,7 +33,7 @@ export async function startSmtpServer(options: SMTPServerOptions = { disabledCom
     onRcptTo({ address }, _, answer) {
       const trouble = troubles.get(address)?.[0];
       if (typeof trouble !== 'string') return answer();
-      troubles.get(address)!.shift();
+      void troubles.get(address)!.shift();
       answer(Object.assign(new Error(`${trouble.slice(4)} <${address}>`), { responseCode: Number(trouble.slice(0, 3)) }));
     },
     onData(stream, { envelope, secure }, answer) {

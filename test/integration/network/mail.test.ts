@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
 import { makeResetLink } from '../../../src/network/reset/link.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
+import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { startSmtpServer } from '../../support/smtp-server.ts';
 import type { SmtpServer } from '../../support/smtp-server.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -17,7 +18,7 @@ let leaver: string;
 
 beforeAll(async () => {
   smtp = await startSmtpServer();
-  system = await startWholeSystem({ livedIn: true, ...smtp.settings });
+  system = await startWholeSystem({ livedIn: true, operators: 'hiro', ...smtp.settings });
   [url] = system.urls;
 });
 afterAll(async () => {
@@ -206,4 +207,12 @@ describe('the mail server', () => {
     answer();
     await allIsSent();
   });
+});
+
+test('mails bear the name that the site has now', async () => {
+  const site = 'name: "Vögel & Co", description: "", rules: [], contact: "", privacy: "", language: "en", version: 0';
+  await gql(url, `mutation { describeSite(input: { ${site} }) { userErrors { code } } }`, {}, await tokenOf(url, 'hiro'));
+  await forgot('m_late');
+  const { subject, parsed } = await smtp.next('late@example.org');
+  expect([subject, parsed.from!.value[0]!.name]).toEqual(['A new password for Vögel & Co', 'Vögel & Co']);
 });
