@@ -1,3 +1,89 @@
 import type { Texts } from '../text.ts';
 
-export const phoneTexts = {} satisfies Texts;
+export const phoneTexts = {
+  '{name} mentioned you': {
+    de: '{name} hat dich erwähnt',
+    es: '{name} te mencionó',
+    fr: '{name} te mentionne',
+    ja: '{name}さんからメンションがあります',
+    ar: 'أشار إليك {name}',
+  },
+  '{name} answered': {
+    de: '{name} hat geantwortet',
+    es: '{name} respondió',
+    fr: '{name} a répondu',
+    ja: '{name}さんが返信しました',
+    ar: 'رد جديد من {name}',
+  },
+  'When somebody mentions me': {
+    de: 'Wenn mich jemand erwähnt',
+    es: 'Cuando alguien me menciona',
+    fr: 'Quand on me mentionne',
+    ja: 'メンションされたとき',
+    ar: 'عندما يشير إليّ أحد',
+  },
+  'When somebody answers': {
+    de: 'Wenn jemand antwortet',
+    es: 'Cuando alguien responde',
+    fr: 'Quand on me répond',
+    ja: '返信があったとき',
+    ar: 'عندما يرد أحد',
+  },
+  'This browser has no push. On an iPhone, choose Share and Add to Home Screen, and open the site from there.': {
+    de: 'Dieser Browser kann kein Push. Wähle am iPhone „Teilen“ und „Zum Home-Bildschirm“ und öffne die Seite von dort.',
+    es: 'Este navegador no admite avisos push. En un iPhone, elige Compartir y Añadir a pantalla de inicio, y abre el sitio desde allí.',
+    fr: 'Ce navigateur ne gère pas le push. Sur iPhone, choisis Partager puis Sur l’écran d’accueil, et ouvre le site de là.',
+    ja: 'このブラウザーはプッシュ通知に対応していません。iPhone では「共有」から「ホーム画面に追加」を選び、そこから開いてください。',
+    ar: 'لا يدعم هذا المتصفح التنبيهات. في iPhone اختر «مشاركة» ثم «إضافة إلى الشاشة الرئيسية» وافتح الموقع من هناك.',
+  },
+  'Push needs a site that is served over HTTPS.': {
+    de: 'Push braucht eine Seite mit HTTPS.',
+    es: 'Los avisos push necesitan un sitio con HTTPS.',
+    fr: 'Le push exige un site en HTTPS.',
+    ja: 'プッシュ通知には HTTPS が必要です。',
+    ar: 'تحتاج التنبيهات إلى موقع يعمل عبر HTTPS.',
+  },
+  'Push on this device': {
+    de: 'Push auf diesem Gerät',
+    es: 'Avisos en este dispositivo',
+    fr: 'Push sur cet appareil',
+    ja: 'この端末へのプッシュ通知',
+    ar: 'التنبيهات على هذا الجهاز',
+  },
+  'The browser does not let this site notify you. Allow it in the settings of the browser.': {
+    de: 'Der Browser lässt keine Mitteilungen dieser Seite zu. Erlaube sie in seinen Einstellungen.',
+    es: 'El navegador no deja que este sitio te avise. Permítelo en sus ajustes.',
+    fr: 'Le navigateur bloque les notifications de ce site. Autorise-les dans ses réglages.',
+    ja: 'このサイトの通知が許可されていません。ブラウザーの設定で許可してください。',
+    ar: 'لا يسمح المتصفح لهذا الموقع بتنبيهك. اسمح بذلك من إعداداته.',
+  },
+  'The browser cannot reach its push service. Try again later.': {
+    de: 'Der Browser erreicht seinen Push-Dienst nicht. Versuch es später.',
+    es: 'El navegador no puede conectar con su servicio push. Inténtalo más tarde.',
+    fr: 'Le navigateur ne joint pas son service push. Réessaie plus tard.',
+    ja: 'プッシュサービスに接続できません。後でお試しください。',
+    ar: 'يتعذّر على المتصفح الوصول إلى خدمة التنبيهات. حاول لاحقًا.',
+  },
+  'Hear of mentions and answers while the site is closed. It ends when you log out.': {
+    de: 'Erfahre von Erwähnungen und Antworten, auch wenn die Seite geschlossen ist. Das endet mit dem Abmelden.',
+    es: 'Entérate de menciones y respuestas con el sitio cerrado. Termina al cerrar sesión.',
+    fr: 'Reçois mentions et réponses même quand le site est fermé. Cela cesse à la déconnexion.',
+    ja: 'サイトを閉じていてもメンションや返信が届きます。ログアウトすると止まります。',
+    ar: 'تصلك الإشارات والردود والموقع مغلق. يتوقف ذلك عند تسجيل الخروج.',
+  },
+  'Turn push on': { de: 'Push einschalten', es: 'Activar avisos', fr: 'Activer le push', ja: '通知をオンにする', ar: 'تشغيل التنبيهات' },
+  'Turn push off': {
+    de: 'Push ausschalten',
+    es: 'Desactivar avisos',
+    fr: 'Désactiver le push',
+    ja: '通知をオフにする',
+    ar: 'إيقاف التنبيهات',
+  },
+  'A push service has an https address with a public name. Operators allow others with --push-services.': {
+    de: 'Ein Push-Dienst hat eine https-Adresse mit öffentlichem Namen. Andere erlauben die Betreiber mit --push-services.',
+    es: 'Un servicio push tiene una dirección https con nombre público. Los operadores permiten otros con --push-services.',
+    fr: 'Un service push a une adresse https au nom public. Les opérateurs en autorisent d’autres avec --push-services.',
+    ja: 'プッシュサービスには公開された https アドレスが必要です。それ以外は運営者が --push-services で許可します。',
+    ar: 'لخدمة التنبيهات عنوان https باسم عام. يسمح المشغّلون بغيرها عبر --push-services.',
+  },
+} satisfies Texts;

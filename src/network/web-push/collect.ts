@@ -1,0 +1,79 @@
+import type { Clock } from '../../clock.ts';
+import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
+import { comparePositions, lastPositionOf, placeText, positionOf } from '../../events/position.ts';
+import type { Position } from '../../events/position.ts';
+import { plainArray } from '../../projections/postgres/array-literals.ts';
+import type { Session } from '../../projections/postgres/database.ts';
+import { addresseesOf } from '../timelines/pushes/who-gets-a-push.ts';
+import { pushLifeSeconds } from './queue.ts';
+
+interface Ports {
+  readonly log: EventLog;
+  readonly database: Session;
+  readonly clock: Clock;
+}
+
+/** Nobody reads the log while there is no subscription, so the first one begins at its end. */
+export async function beginCollecting(database: Session, tail: Position | undefined): Promise<void> {
+  if (tail === undefined) return;
+  await database.query({
+    text: `insert into starling.push_checkpoints values ($1, $2)
+      on conflict (log_id) do update set place = excluded.place where not exists (select from starling.push_subscriptions)`,
+    values: [tail.logId, placeText(tail)],
+  });
+}
+
+/** Queues a push for each device that a new post may concern. Returns whether there are subscriptions at all. */
+export async function collect(ports: Ports, signal: AbortSignal): Promise<boolean> {
+  const { log, database } = ports;
+  const [found] = await database.query<{ place: string | null }>({
+    name: 'push-checkpoint',
+    text: 'select (select place from starling.push_checkpoints where log_id = $1) as place from starling.push_subscriptions limit 1',
+    values: [log.id],
+  });
+  if (found === undefined) return false;
+  const tail = (await log.tail())?.position;
+  if (found.place === null || tail === undefined) await beginCollecting(database, tail);
+  else await collectBetween(ports, positionOf(log.id, found.place), tail, signal);
+  return true;
+}
+
+async function collectBetween(ports: Ports, checkpoint: Position, tail: Position, signal: AbortSignal): Promise<void> {
+  // The log has lost its end, or an older one was restored.
+  if (comparePositions(checkpoint, tail) > 0) await advance(ports, checkpoint, tail, []);
+  if (comparePositions(checkpoint, tail) >= 0) return;
+  let from = checkpoint;
+  for await (const commits of ports.log.subscribe(from, signal)) {
+    const to = lastPositionOf(ports.log.id, commits.at(-1)!);
+    if (!(await advance(ports, from, to, commits)) || comparePositions(to, tail) >= 0) return;
+    from = to;
+  }
+}
+
+/** Rows and checkpoint in one statement. False when another gateway was faster: so each post is queued once. */
+async function advance(
+  { log, database, clock }: Ports,
+  from: Position,
+  to: Position,
+  commits: readonly RecordedCommit[],
+): Promise<boolean> {
+  const recent = commits.filter(({ time }) => time > clock.now() - pushLifeSeconds * 1_000);
+  const told = recent.flatMap(({ commit, events }) =>
+    events.flatMap((event, index) =>
+      event.type === 'PostCreated'
+        ? addresseesOf(event, log.namespace).map((user) => ({ user, place: placeText({ logId: log.id, commit, index }) }))
+        : [],
+    ),
+  );
+  const moved = await database.query({
+    name: 'collect-pushes',
+    text: `with moved as (update starling.push_checkpoints set place = $3 where log_id = $1 and place = $2 returning place),
+      queued as (insert into starling.pushes (token_hash, place)
+        select token_hash, told.place from unnest($4::uuid[], $5::bigint[]) as told (user_id, place)
+        join starling.sessions using (user_id) join starling.push_subscriptions using (token_hash)
+        where exists (select from moved) order by told.place for key share of push_subscriptions)
+      select place from moved`,
+    values: [log.id, placeText(from), placeText(to), plainArray(told.map(({ user }) => user)), plainArray(told.map(({ place }) => place))],
+  });
+  return moved.length > 0;
+}

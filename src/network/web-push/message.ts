@@ -1,0 +1,69 @@
+import type { UserId } from '../../events/ids.ts';
+import { numberOf, positionOrNull } from '../../events/position.ts';
+import type { Position } from '../../events/position.ts';
+import type { Translate } from '../../texts/catalogue.ts';
+import { directionOf } from '../../texts/text.ts';
+import type { Language } from '../../texts/text.ts';
+import type { ReadMarks } from '../notifications/read-marks.ts';
+import type { ReadModel } from '../read-model.ts';
+import type { Subscription } from './tables.ts';
+
+export interface PushMessage {
+  readonly title: string;
+  readonly body: string;
+  /** What a tap opens, relative to the site: `moderation`. */
+  readonly path: string;
+  /** A later message with the same tag takes its place. */
+  readonly tag: string;
+  /** For the badge. */
+  readonly unread?: number;
+}
+
+export interface Reads {
+  readonly readModel: ReadModel;
+  readonly readMarks: ReadMarks;
+}
+
+const unreadMax = 100;
+/** JSON makes at most 6 bytes of each, and services take 4,096 in all. */
+const [titleCodePointsMax, bodyCodePointsMax] = [120, 300];
+
+/** Undefined unless the recipient's notifications show that post now, and the device wants its kind. */
+export async function messageAbout(
+  { readModel, readMarks }: Reads,
+  wanted: { readonly recipient: UserId; readonly position: Position },
+  { mentions, answers }: Subscription,
+  t: Translate,
+): Promise<PushMessage | undefined> {
+  const { recipient, position } = wanted;
+  const [told] = (await readModel.notificationsAt([wanted])).notifications;
+  if (!told?.postId || !(told.kind === 'MENTION' ? mentions : answers)) return undefined;
+  const [post] = await readModel.postsById([{ id: told.postId, viewer: recipient }]);
+  if (!post) return undefined;
+  const { name, handle } = post.author;
+  const [thread = post.id] = await readModel.threadIds([post.id]);
+  return {
+    title: t(told.kind === 'MENTION' ? '{name} mentioned you' : '{name} answered', { name }),
+    // A locked screen shows nothing that stands behind a warning.
+    body: post.contentWarning || post.text || t('A picture|{count} pictures', { count: post.media?.length ?? 1 }),
+    path: `@${handle}/${numberOf(position)}`,
+    tag: thread,
+    unread: await readModel.countNotifications(recipient, positionOrNull(position.logId, await readMarks.find(recipient)), unreadMax),
+  };
+}
+
+/** What `web/public/service-worker.js` reads. */
+export function payloadOf({ title, body, ...rest }: PushMessage, lang: Language): string {
+  return JSON.stringify({
+    ...rest,
+    title: cut(title, titleCodePointsMax),
+    body: cut(body, bodyCodePointsMax),
+    lang,
+    dir: directionOf(lang),
+  });
+}
+
+function cut(text: string, max: number): string {
+  const codePoints = Array.from(text);
+  return codePoints.length > max ? `${codePoints.slice(0, max).join('')}…` : text;
+}
