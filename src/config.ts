@@ -75,6 +75,7 @@ export interface Config {
   readonly trustedProxies: readonly string[];
   /** Web pages of other origins that may use the gateway; `*` for all. */
   readonly origins: readonly string[];
+  readonly pushServices: readonly string[];
   /** The address where people reach the gateway, without a slash at its end. Undefined: the one that it listens on. */
   readonly publicUrl: string | undefined;
   readonly mail: MailServer | undefined;
@@ -170,6 +171,7 @@ export function readConfig(
     operators: read('operators', parseHandles) ?? [],
     label: read('label', parseLabel) ?? 'run',
     trustedProxies: read('trustProxy', parseProxies) ?? [],
+    pushServices: read('pushServices', (text) => text.split(',').map((each) => new URL(parsePublicUrl(each.trim())).origin)) ?? [],
     origins: read('origins', parseOrigins) ?? [],
     publicUrl: read('publicUrl', parsePublicUrl),
     mail: read('mail', parseMailServer),

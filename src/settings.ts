@@ -76,6 +76,12 @@ export const settings = {
     placeholder: 'LIST',
     says: 'reverse proxies whose X-Forwarded-For is believed: addresses and networks such as 127.0.0.1,10.0.0.0/8 (default: none, and limits on log-ins then count a proxy as one client)',
   },
+  pushServices: {
+    environment: 'STARLING_PUSH_SERVICES',
+    flag: 'push-services',
+    placeholder: 'URLS',
+    says: 'Web Push services of your own network: http://push.internal:8082, several with commas between (default: public ones alone)',
+  },
   origins: {
     environment: 'STARLING_ORIGINS',
     flag: 'origins',

@@ -19,6 +19,7 @@ import { statistics } from './statistics/api.ts';
 import { threads } from './threads/api.ts';
 import { timelines } from './timelines/api.ts';
 import type { Api, Resolvers } from '../gateway/graphql/schema.ts';
+import { webPush } from './web-push/api.ts';
 import { trackers } from './trackers/api.ts';
 import { users } from './accounts/users-api.ts';
 import { readSchemaText } from './schema.ts';
@@ -58,6 +59,7 @@ const resolvers: readonly Resolvers[] = [
   timelines,
   trackers,
   users,
+  webPush,
 ];
 
 export const networkApi: Api = {

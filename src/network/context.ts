@@ -20,6 +20,7 @@ import { limits } from '../limits.ts';
 import type { ProjectionName } from '../projections/projection.ts';
 import { apiError } from '../gateway/errors.ts';
 import type { LiveFeed } from './timelines/pushes/live-feed.ts';
+import type { WebPush } from './web-push/web-push.ts';
 import type { TrackerStore } from './trackers/store.ts';
 import type { GatewayContext, GatewayServices } from '../gateway/context.ts';
 import type { Source, SourceName } from './trackers/message.ts';
@@ -40,6 +41,7 @@ export interface NetworkServices extends GatewayServices {
   readonly mail: Mail;
   readonly pictures: Pictures;
   readonly readMarks: ReadMarks;
+  readonly webPush: WebPush;
   readonly trackers: TrackerStore;
   /** Undefined for a source that the operator has not allowed. */
   readonly trackerSources: (name: SourceName) => Source | undefined;

@@ -4,6 +4,7 @@ import { addRestRoutes } from './rest/routes.ts';
 import { readSchemaText } from './schema.ts';
 import { addSiteRoutes } from './site/routes.ts';
 import { addGraphiqlRoutes } from './site/graphiql.ts';
+import { addManifestRoute } from './site/manifest.ts';
 import { mediaRoutes } from './media/routes.ts';
 
 /** What the network serves beside GraphQL. `site`: the folder of the pages that were built. */
@@ -11,6 +12,7 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
   return async (app, { answerOperation, admit, ready }) => {
     app.get('/graphql/schema.graphql', (_, reply) => reply.type('text/plain; charset=utf-8').send(readSchemaText()));
     addGraphiqlRoutes(app);
+    addManifestRoute(app, services.about);
     await addRestRoutes(app, { services, answerOperation, admit, ready });
     await app.register(mediaRoutes(services));
     await addSiteRoutes(app, { folder: site, ask: answerOperation, admit, publicUrl: services.publicUrl, mediaUrl });

@@ -22,6 +22,7 @@ import type { NonEmpty } from '../events/event-log.ts';
 import { statisticsProjection } from '../projections/statistics/projection.ts';
 import { readMarksTable } from './notifications/read-marks.ts';
 import { joiningTables } from './joining/tables.ts';
+import { webPushTables } from './web-push/tables.ts';
 import { trackerTables } from './trackers/tables.ts';
 import { addressesTable } from './addresses/table.ts';
 import { mailTables } from './mail/tables.ts';
@@ -82,5 +83,6 @@ export const keptTables = [
   trackerTables,
   addressesTable,
   mailTables,
+  webPushTables,
   uploadsTable,
 ];

@@ -19,6 +19,7 @@ import { networkApi } from '../network/api.ts';
 import { createReadModel } from '../network/read-model.ts';
 import { networkRoutes } from '../network/routes.ts';
 import type { NetworkServices } from '../network/context.ts';
+import { startWebPush } from '../network/web-push/web-push.ts';
 import { startTimelines } from '../network/timelines/start.ts';
 import { startMail } from '../network/mail/mail.ts';
 import { startPictures } from '../network/media/pictures.ts';
@@ -52,6 +53,9 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   stack.push('timelines', close);
   const mail = startMail({ ...ports, about }, config);
   stack.push('mail', () => mail.close());
+  const readMarks = createReadMarks(database);
+  const webPush = startWebPush({ ...ports, about, readModel, readMarks }, config.pushServices);
+  stack.push('Web Push', () => webPush.close());
   const pictures = await startPictures(ports, config);
   stack.push('pictures', () => pictures.close());
   const sweeper = startSweeper({ ...ports, pictures }, config);
@@ -69,7 +73,8 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     gate: rates.gate,
     suggested: config.suggested,
     machineRoom,
-    readMarks: createReadMarks(database),
+    readMarks,
+    webPush,
     trackers: createTrackerStore(database),
     trackerSources: createSources(config.sources, ports),
   };

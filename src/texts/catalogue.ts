@@ -12,6 +12,7 @@ import { phoneTexts } from './catalogue/phone.ts';
 import { picturesTexts } from './catalogue/pictures.ts';
 import { postsTexts } from './catalogue/posts.ts';
 import { refusalsTexts } from './catalogue/refusals.ts';
+import { roomTexts } from './catalogue/room.ts';
 import { threadsTexts } from './catalogue/threads.ts';
 import { writingTexts } from './catalogue/writing.ts';
 import { fill } from './text.ts';
@@ -33,6 +34,7 @@ export const catalogue = {
   ...picturesTexts,
   ...postsTexts,
   ...refusalsTexts,
+  ...roomTexts,
   ...threadsTexts,
   ...writingTexts,
 };

@@ -4,12 +4,13 @@ import type { Language, Translation } from './text.ts';
 /**
  * Translates a sentence whose holes are filled already, as the API's refusals are. One code may have many of those,
  * so they are found by their words. What the catalogue does not know stays English.
+ * A text with holes takes part if it ends in a full stop or in `::said`.
  */
 export function recognise(language: Language, translations: Readonly<Record<string, Translation>>, said: string): string {
   if (Object.hasOwn(translations, said)) return fill<string>(language, said, translations[said]).join('');
-  const sentences = Object.keys(translations).filter((text) => text.includes('{') && text.endsWith('.'));
+  const sentences = Object.keys(translations).filter((text) => text.includes('{') && /(\.|::said)$/.test(text));
   for (const text of sentences.toSorted((a, b) => b.length - a.length)) {
-    for (const form of text.split('|')) {
+    for (const form of text.replace(/::.*/, '').split('|')) {
       const values = valuesIn(said, form);
       if (values) return fill<string>(language, text, translations[text], values).join('');
     }

@@ -61,6 +61,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     operators: new Operators([], log.namespace),
     sessions,
     pictures: {} as NetworkServices['pictures'],
+    webPush: {} as NetworkServices['webPush'],
     readMarks: createReadMarks(database),
     trackers: {} as TrackerStore,
     trackerSources: () => undefined,

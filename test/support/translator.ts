@@ -7,7 +7,7 @@ export const translator = `(() => {
     for (const text of texts.filter((each) => each.data.trim() && !each.parentElement?.closest('font'))) {
       const font = document.createElement('font');
       font.append(document.createElement('font'));
-      font.firstChild.textContent = '«' + text.data.trim() + '»';
+      font.firstChild.textContent = text.data.replace(text.data.trim(), '«$&»');
       text.replaceWith(font);
     }
   };

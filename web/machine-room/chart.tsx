@@ -1,3 +1,4 @@
+import { t } from '../base/texts.ts';
 import { samples, secondsShown } from './data.ts';
 import type { Rate, Sample } from './data.ts';
 import { figure } from './figures.ts';
@@ -27,7 +28,12 @@ export function Chart({ title, says, read, types }: ChartProps) {
       <h2>{title}</h2>
       <p class="number">{figure(values.at(-1) ?? 0)}</p>
       <p class="soft">{says}</p>
-      <svg viewBox={`0 0 ${width} ${height}`} preserveAspectRatio="none" role="img" aria-label={`${title} over the last minute`}>
+      <svg
+        viewBox={`0 0 ${width} ${height}`}
+        preserveAspectRatio="none"
+        role="img"
+        aria-label={t('{title} over the last minute', { title })}
+      >
         {values.length > 1 && (
           <g key={number} class="moving">
             <path class="area" d={`${line}V${height}H${start}Z`} />

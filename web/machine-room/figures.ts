@@ -1,5 +1,7 @@
-const whole = new Intl.NumberFormat('en', { maximumFractionDigits: 0 });
-const small = new Intl.NumberFormat('en', { maximumFractionDigits: 1 });
+import { locale, t } from '../base/texts.ts';
+
+const whole = new Intl.NumberFormat(locale, { maximumFractionDigits: 0 });
+const small = new Intl.NumberFormat(locale, { maximumFractionDigits: 1 });
 
 /** As short as it can be read from far away. */
 export function figure(value: number): string {
@@ -7,7 +9,7 @@ export function figure(value: number): string {
 }
 
 export function milliseconds(ms: number): string {
-  return ms < 1_000 ? `${figure(ms)} ms` : `${small.format(ms / 1_000)} s`;
+  return ms < 1_000 ? t('{number} ms', { number: figure(ms) }) : t('{number} s', { number: small.format(ms / 1_000) });
 }
 
 /** Hues that are told apart on a projector. A node that is started again has its name, and so its colour. */

@@ -1,3 +1,4 @@
+import { t } from '../base/texts.ts';
 import type { Node } from './data.ts';
 import { figure, hueOf } from './figures.ts';
 
@@ -20,8 +21,8 @@ function withMissed(nodes: readonly Node[]): (Node & { readonly isGone: boolean 
 }
 
 function doingOf({ isGone, name, roles, activeActors }: Node & { readonly isGone: boolean }): string {
-  if (isGone) return 'gone';
-  if (roles.includes('actors')) return `${figure(activeActors)} ${activeActors === 1 ? 'actor' : 'actors'}`;
+  if (isGone) return t('gone');
+  if (roles.includes('actors')) return t('{count} actor|{count} actors', { count: activeActors });
   // As `starling cluster` names them: `gateway-1`.
   return roles.length === 1 && name.startsWith(roles[0]!) ? '' : roles.join(', ');
 }
@@ -32,7 +33,7 @@ export function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
   const owners = new Map(nodes.flatMap((node) => node.shards.map((shard) => [shard, node.name] as const)));
   return (
     <section class="card nodes">
-      <h2>Nodes</h2>
+      <h2>{t('Nodes')}</h2>
       <ul class="list">
         {sorted.map((node) => (
           <li key={node.id} class={node.isGone ? 'gone' : node.shards.length > 0 ? 'owner' : ''} style={{ '--hue': hueOf(node.name) }}>
@@ -45,7 +46,7 @@ export function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
           </li>
         ))}
       </ul>
-      <div class="shards" role="img" aria-label={`${owners.size} of ${shardCount} shards are served`}>
+      <div class="shards" role="img" aria-label={t('{served} of {all} shards are served', { served: owners.size, all: shardCount })}>
         {Array.from({ length: shardCount }, (_, shard) => {
           const owner = owners.get(shard);
           // One that gets another owner is drawn anew, so that it can be seen to move.
@@ -58,7 +59,9 @@ export function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
           );
         })}
       </div>
-      <p class="soft">Each square is a shard: one of {shardCount} parts of the users, in the colour of the node that serves it.</p>
+      <p class="soft">
+        {t('Each square is a shard: one of {all} parts of the users, in the colour of the node that serves it.', { all: shardCount })}
+      </p>
     </section>
   );
 }

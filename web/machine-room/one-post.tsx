@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { t } from '../base/texts.ts';
 import type { Trace } from './data.ts';
 import { milliseconds } from './figures.ts';
 
@@ -9,14 +10,14 @@ export function OnePost({ posts }: { readonly posts: readonly Trace[] }) {
   return (
     <section class="card post">
       <header>
-        <h2>One post</h2>
+        <h2>{t('One post')}</h2>
         {shown && (
           <button class="button small" aria-pressed={held !== null} onClick={() => hold(held === null ? shown : null)}>
-            {held === null ? 'Hold' : 'Go on'}
+            {held === null ? t('Hold') : t('Go on::after a hold')}
           </button>
         )}
       </header>
-      {shown ? <Way key={shown.createdAt} trace={shown} /> : <p class="soft">The next one that somebody writes.</p>}
+      {shown ? <Way key={shown.createdAt} trace={shown} /> : <p class="soft">{t('The next one that somebody writes.')}</p>}
     </section>
   );
 }
@@ -25,21 +26,21 @@ function Way({ trace }: { readonly trace: Trace }) {
   const created = Date.parse(trace.createdAt);
   const since = (time: string) => Math.max(0, Date.parse(time) - created);
   const steps = [
-    ['created', 0],
-    ['in the log', since(trace.committedAt)],
-    ['can be read', since(trace.projectedAt)],
-    ['pushed', since(trace.pushedAt)],
+    [t('created'), 0],
+    [t('in the log'), since(trace.committedAt)],
+    [t('can be read'), since(trace.projectedAt)],
+    [t('pushed'), since(trace.pushedAt)],
   ] as const;
   return (
     <>
       <blockquote dir="auto">
-        {trace.post ? trace.post.text || 'Pictures without a text.' : 'It was deleted, or cannot be read now.'}
+        {trace.post ? trace.post.text || t('Pictures without a text.') : t('It was deleted, or cannot be read now.')}
       </blockquote>
       <p class="soft">{trace.post?.author.name}</p>
       <ol class="way">
-        {steps.map(([name, ms]) => (
+        {steps.map(([name, ms], index) => (
           <li key={name}>
-            <b>{ms === 0 && name === 'created' ? '0' : `+${milliseconds(ms)}`}</b>
+            <b>{index === 0 ? '0' : `+${milliseconds(ms)}`}</b>
             <span>{name}</span>
           </li>
         ))}

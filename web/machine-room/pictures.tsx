@@ -1,3 +1,4 @@
+import { rich, t } from '../base/texts.ts';
 import type { PictureStatus } from './data.ts';
 import { figure } from './figures.ts';
 
@@ -5,16 +6,19 @@ import { figure } from './figures.ts';
 export function Pictures({ stored, store, away }: PictureStatus) {
   return (
     <section class="card pictures">
-      <h2>Pictures</h2>
+      <h2>{t('Pictures')}</h2>
       {stored && (
         <p>
-          {figure(stored.count)} stored, {stored.bytes < 1e9 ? `${figure(stored.bytes / 1e6)} MB` : `${figure(stored.bytes / 1e9)} GB`}
+          {rich('{number} stored, {size}', {
+            number: figure(stored.count),
+            size: <bdi>{stored.bytes < 1e9 ? `${figure(stored.bytes / 1e6)} MB` : `${figure(stored.bytes / 1e9)} GB`}</bdi>,
+          })}
         </p>
       )}
-      <p class="soft">{store ?? 'This gateway refuses them: STARLING_MEDIA names no store.'}</p>
+      <p class="soft">{store ?? t('This gateway refuses them: STARLING_MEDIA names no store.')}</p>
       {away !== null && (
         <p class="away">
-          <b>The store is away.</b> {away}
+          <b>{t('The store is away.')}</b> {away}
         </p>
       )}
     </section>

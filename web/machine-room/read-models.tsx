@@ -1,3 +1,4 @@
+import { t } from '../base/texts.ts';
 import type { State } from './data.ts';
 import { figure } from './figures.ts';
 
@@ -5,22 +6,22 @@ import { figure } from './figures.ts';
 export function ReadModels({ projections, replay }: Pick<State, 'projections' | 'replay'>) {
   return (
     <section class="card models">
-      <h2>Read models</h2>
+      <h2>{t('Read models')}</h2>
       <ul class="list">
-        {projections === null && <li class="stopped">The database does not answer.</li>}
+        {projections === null && <li class="stopped">{t('The database does not answer.')}</li>}
         {projections?.map(({ name, lagEvents, rebuilding, stoppedBy }) => (
           <li key={name} class={stoppedBy === null ? '' : 'stopped'}>
             <b>{name}</b>
-            <span class="does">{lagEvents === 0 ? 'up to date' : `${figure(lagEvents)} events behind`}</span>
-            {rebuilding && <span class="soft">is built again</span>}
-            {stoppedBy !== null && <span class="why">stopped by {stoppedBy}</span>}
+            <span class="does">{lagEvents === 0 ? t('up to date') : t('{number} events behind', { number: figure(lagEvents) })}</span>
+            {rebuilding && <span class="soft">{t('is built again')}</span>}
+            {stoppedBy !== null && <span class="why">{t('stopped by {cause}', { cause: stoppedBy })}</span>}
           </li>
         ))}
       </ul>
       {replay && (
         <p class="replay">
-          <progress value={replay.done} max={Math.max(replay.total, replay.done)} /> {figure(replay.done)} of {figure(replay.total)} events
-          read again
+          <progress value={replay.done} max={Math.max(replay.total, replay.done)} />{' '}
+          {t('{done} of {all} events read again', { done: figure(replay.done), all: figure(replay.total) })}
         </p>
       )}
     </section>

@@ -1,4 +1,5 @@
 import { useEffect } from 'preact/hooks';
+import { t } from '../base/texts.ts';
 import { Chart } from './chart.tsx';
 import { isLost, pictures, refusal, runs, samples, start, state } from './data.ts';
 import type { Rate } from './data.ts';
@@ -9,29 +10,29 @@ import { Pictures } from './pictures.tsx';
 import { ReadModels } from './read-models.tsx';
 import { Stages } from './stages.tsx';
 
-const lost = 'This gateway does not answer. The page goes on when it does.';
+const lost = t('This gateway does not answer. The page goes on when it does.');
 
 export function Room() {
   useEffect(start, []);
   if (refusal.value !== null) return <Refused message={refusal.value} />;
   const seen = state.value;
-  if (seen === null) return <main class="refused">{isLost.value ? <p role="status">{lost}</p> : <p>Looking …</p>}</main>;
+  if (seen === null) return <main class="refused">{isLost.value ? <p role="status">{lost}</p> : <p>{t('Looking …')}</p>}</main>;
   const ofKind = (kind: string): readonly Rate[] => seen.rates.filter((rate) => rate.kind === kind);
   const events = (samples.value.latest.at(-1)?.byType ?? []).toSorted((a, b) => b.perSecond - a.perSecond);
-  const alarm = isLost.value ? lost : pictures.value?.away && 'The store of pictures is away. Text goes on.';
+  const alarm = isLost.value ? lost : pictures.value?.away && t('The store of pictures is away. Text goes on.');
   return (
     <main class="room">
       <header class="top">
         <a href="./">
           <img src="./icon.svg" alt="" width="40" height="40" />
-          <h1>Machine room</h1>
+          <h1>{t('Machine room')}</h1>
         </a>
         {alarm ? <p role="status">{alarm}</p> : <Headline happenings={seen.happenings} />}
       </header>
-      <Chart title="Commands" says="answered a second" read={(each) => each.commandsPerSecond} types={ofKind('commands')} />
-      <Chart title="Events" says="in the log a second" read={(each) => each.eventsPerSecond} types={events} />
-      <Chart title="Read models" says="events a second" read={(each) => each.projectedPerSecond} types={ofKind('projected')} />
-      <Chart title="Pushes" says="to people a second" read={(each) => each.pushedPerSecond} types={ofKind('pushes')} />
+      <Chart title={t('Commands')} says={t('answered a second')} read={(each) => each.commandsPerSecond} types={ofKind('commands')} />
+      <Chart title={t('Events')} says={t('in the log a second')} read={(each) => each.eventsPerSecond} types={events} />
+      <Chart title={t('Read models')} says={t('events a second')} read={(each) => each.projectedPerSecond} types={ofKind('projected')} />
+      <Chart title={t('Pushes')} says={t('to people a second')} read={(each) => each.pushedPerSecond} types={ofKind('pushes')} />
       <Nodes nodes={seen.nodes} />
       <Stages stages={seen.stages} />
       <OnePost posts={seen.posts} />
@@ -46,10 +47,10 @@ export function Room() {
 function Refused({ message }: { readonly message: string }) {
   return (
     <main class="refused">
-      <h1>Machine room</h1>
+      <h1>{t('Machine room')}</h1>
       <p>{message}</p>
       <a class="button main" href="./login">
-        Log in
+        {t('Log in')}
       </a>
     </main>
   );

@@ -1,13 +1,14 @@
+import { t } from '../base/texts.ts';
 import type { State } from './data.ts';
 import { milliseconds } from './figures.ts';
 
 const says: Readonly<Record<string, string>> = {
-  gateway: 'from the request to its answer',
-  transport: 'to the actor and back',
-  actor: 'the actor decides',
-  log: 'until it is on disk',
-  projection: 'until it can be read',
-  push: 'until it is pushed',
+  gateway: t('from the request to its answer'),
+  transport: t('to the actor and back'),
+  actor: t('the actor decides'),
+  log: t('until it is on disk'),
+  projection: t('until it can be read'),
+  push: t('until it is pushed'),
 };
 
 /** How long a command takes, stage by stage. */
@@ -15,7 +16,7 @@ export function Stages({ stages }: Pick<State, 'stages'>) {
   const longest = Math.max(...stages.map(({ slowMs }) => slowMs ?? 0), 5);
   return (
     <section class="card stages">
-      <h2>The way of a command</h2>
+      <h2>{t('The way of a command')}</h2>
       <dl>
         {stages.map(({ stage, medianMs, slowMs }) => (
           <div key={stage}>
@@ -30,7 +31,7 @@ export function Stages({ stages }: Pick<State, 'stages'>) {
           </div>
         ))}
       </dl>
-      <p class="soft">Half of all are as fast as the bar, 95 of 100 as the thin line.</p>
+      <p class="soft">{t('Half of all are as fast as the bar, 95 of 100 as the thin line.')}</p>
     </section>
   );
 }

@@ -3,6 +3,7 @@ import '../base/base.css';
 import { allowTranslators } from '../base/translators.ts';
 import '../parts/controls.css';
 import { App } from './app.tsx';
+import { startPhone } from './phone/phone.ts';
 import { theme } from './theme.ts';
 
 theme.subscribe((chosen) => void (document.documentElement.dataset['theme'] = chosen));
@@ -12,3 +13,4 @@ document.querySelector('.plain')?.remove();
 const root = document.getElementById('app')!;
 render(<App />, root);
 allowTranslators(root);
+startPhone();

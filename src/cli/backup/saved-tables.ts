@@ -11,6 +11,7 @@ const tables = [
   { name: 'starling.invitations', by: 'code' },
   { name: 'starling.applications', by: 'handle' },
   { name: 'starling.addresses', by: 'user_id' },
+  { name: 'starling.push_keys', by: 'single' },
   { name: 'starling.read_marks', by: 'user_id' },
   { name: 'trackers.sources', by: 'type, name' },
   { name: 'trackers.trackers', by: 'number' },

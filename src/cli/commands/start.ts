@@ -15,6 +15,7 @@ export const spec: CommandSpec = {
     'host',
     'trustProxy',
     'origins',
+    'pushServices',
     'publicUrl',
     'keepAlive',
     'stopDelay',

@@ -5,12 +5,12 @@ import { parseUrl } from '../../words/parse-url.ts';
 
 const endpointLengthMax = 2_000;
 
-/** Undefined unless it is https on the usual port of a host with a name, or at one of the operator's own push services. */
+/** Undefined unless it is https at a host with a name, or at one of the operator's own push services. */
 export function parseEndpoint(text: string, ownServices: readonly string[]): URL | undefined {
   const url = parseUrl(text);
   if (!url || url.href.length > endpointLengthMax || url.username !== '' || url.password !== '') return undefined;
   if (ownServices.includes(`${url.protocol}//${url.host}`)) return url;
-  return url.protocol === 'https:' && url.port === '' && /\.[a-z][\w-]*$/.test(url.hostname) ? url : undefined;
+  return url.protocol === 'https:' && /\.[a-z][\w-]*$/.test(url.hostname) ? url : undefined;
 }
 
 function rangesOf(list: string): BlockList {

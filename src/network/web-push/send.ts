@@ -26,7 +26,7 @@ export interface Sending {
   readonly ownServices: readonly string[];
   readonly signal: AbortSignal;
   /** Not `dns.lookup`: a stranger's slow name server would hold the threads that hash passwords and write files. */
-  readonly resolver?: Pick<Resolver, 'resolve4' | 'resolve6'>;
+  readonly resolver?: Record<'resolve4' | 'resolve6', (name: string) => Promise<string[]>>;
 }
 
 class NotPublic extends Error {}

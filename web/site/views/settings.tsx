@@ -8,6 +8,7 @@ import { mutations, queries } from '../data/documents.ts';
 import { mutate } from '../data/mutate.ts';
 import { viewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
+import { PushSettings } from '../phone/push-settings.tsx';
 import { Face } from '../pictures/face.tsx';
 import { hasShortcuts, shortcuts } from '../shortcuts.ts';
 import { theme } from '../theme.ts';
@@ -27,6 +28,7 @@ export function Settings() {
       <Head title={t('Settings')} />
       <div class="settings">
         <OwnProfile />
+        <PushSettings />
         <Appearance />
         <Language />
         <Password onChanged={() => setChanges(changes + 1)} />

@@ -46,7 +46,7 @@ function notificationsOf(event: DomainEvent, userId: UserId, position: Position,
 }
 
 /** Who is answered, mentioned or in the talk, each once. */
-function addresseesOf({ text, inReplyTo, details }: PostCreated, namespace: string): UserId[] {
+export function addresseesOf({ text, inReplyTo, details }: PostCreated, namespace: string): UserId[] {
   const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
   return [...new Set([...(inReplyTo ? [inReplyTo.authorId] : []), ...mentioned, ...(details?.to ?? [])])];
 }

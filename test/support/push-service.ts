@@ -1,0 +1,80 @@
+import { createDecipheriv, createECDH, createPublicKey, hkdfSync, randomBytes, verify } from 'node:crypto';
+import type { ECDH } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { buffer } from 'node:stream/consumers';
+import type { PushMessage } from '../../src/network/web-push/message.ts';
+
+export interface Device {
+  readonly subscription: { readonly endpoint: string; readonly p256dh: string; readonly auth: string };
+  /** Decrypted. */
+  readonly got: PushMessage[];
+  /** What the service answers for this device. */
+  status: number | 'silence';
+  requests: number;
+  /** Whom the last sender named as its contact. */
+  subject?: string;
+}
+
+export type PushService = Awaited<ReturnType<typeof startPushService>>;
+
+/** A push service on loopback, and its devices. It checks the sender (RFC 8292) and decrypts (RFC 8291) without the sender's library. */
+export async function startPushService() {
+  const devices: { device: Device; secret: ECDH; serverKey: string }[] = [];
+  const server = createServer((request, answer) => {
+    void buffer(request).then((body) => {
+      const { device, secret, serverKey } = devices[Number(request.url!.slice(1))]!;
+      const claims = claimsOf(request.headers.authorization ?? '', serverKey);
+      device.requests += 1;
+      if (device.status === 'silence') return;
+      const status = claims?.aud !== url ? 403 : body.length > 4_096 ? 413 : request.headers['ttl'] ? device.status : 400;
+      if (status === 201) {
+        device.got.push(JSON.parse(decrypt(body, secret, device.subscription.auth)) as PushMessage);
+        device.subject = claims!.sub;
+      }
+      answer.writeHead(status, { location: device.subscription.endpoint }).end();
+    });
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  return {
+    url,
+    /** Takes pushes of whoever has the private half of `serverKey`. */
+    newDevice(serverKey: string): Device {
+      const secret = createECDH('prime256v1');
+      const subscription = {
+        endpoint: `${url}/${devices.length}`,
+        p256dh: secret.generateKeys('base64url'),
+        auth: randomBytes(16).toString('base64url'),
+      };
+      const device = { subscription, got: [], status: 201, requests: 0 };
+      devices.push({ device, secret, serverKey });
+      return device;
+    },
+    async close() {
+      server.close().closeAllConnections();
+      await once(server, 'close');
+    },
+  };
+}
+
+const bytes = (text: string) => Buffer.from(text, 'base64url');
+
+function claimsOf(authorization: string, serverKey: string): { aud: string; sub: string } | undefined {
+  const [, head, claims = '', signature = ''] = /^vapid t=([\w-]+)\.([\w-]+)\.([\w-]+),/.exec(authorization) ?? [];
+  const coordinate = (from: number) => bytes(serverKey).toString('base64url', from, from + 32);
+  const key = createPublicKey({ format: 'jwk', key: { kty: 'EC', crv: 'P-256', x: coordinate(1), y: coordinate(33) } });
+  const isSigned = verify('sha256', Buffer.from(`${head}.${claims}`), { key, dsaEncoding: 'ieee-p1363' }, bytes(signature));
+  return isSigned ? JSON.parse(bytes(claims).toString()) : undefined;
+}
+
+function decrypt(body: Buffer, secret: ECDH, auth: string): string {
+  const [salt, sender] = [body.subarray(0, 16), body.subarray(21, 86)];
+  const info = Buffer.concat([Buffer.from('WebPush: info\0'), secret.getPublicKey(), sender]);
+  const material = Buffer.from(hkdfSync('sha256', secret.computeSecret(sender), bytes(auth), info, 32));
+  const derive = (name: string, length: number) => Buffer.from(hkdfSync('sha256', material, salt, `Content-Encoding: ${name}\0`, length));
+  const cipher = createDecipheriv('aes-128-gcm', derive('aes128gcm', 16), derive('nonce', 12)).setAuthTag(body.subarray(-16));
+  const padded = Buffer.concat([cipher.update(body.subarray(86, -16)), cipher.final()]);
+  return padded.toString('utf8', 0, padded.lastIndexOf(2));
+}
