@@ -1,4 +1,7 @@
 import { account, refusalOf } from './accounts/commands.ts';
+import { waysIn } from './accounts/ways-in.ts';
+import { passkeys } from './passkeys/commands.ts';
+import { identities } from './identities/commands.ts';
 import { blocks } from './blocks/commands.ts';
 import { filters } from './filters/commands.ts';
 import { privacy } from './privacy/commands.ts';
@@ -17,6 +20,9 @@ import { pins } from './pins/commands.ts';
 const concerns = [
   // Snapshots keep sets in this order, so a new concern goes to the end.
   account,
+  waysIn,
+  passkeys,
+  identities,
   follows,
   posts,
   threads,

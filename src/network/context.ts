@@ -20,6 +20,7 @@ import { limits } from '../limits.ts';
 import type { ProjectionName } from '../projections/projection.ts';
 import { apiError } from '../gateway/errors.ts';
 import type { LiveFeed } from './timelines/pushes/live-feed.ts';
+import type { IdentityProvider } from './identities/provider.ts';
 import type { WebPush } from './web-push/web-push.ts';
 import type { TrackerStore } from './trackers/store.ts';
 import type { GatewayContext, GatewayServices } from '../gateway/context.ts';
@@ -43,6 +44,7 @@ export interface NetworkServices extends GatewayServices {
   readonly readMarks: ReadMarks;
   readonly webPush: WebPush;
   readonly trackers: TrackerStore;
+  readonly provider?: IdentityProvider | undefined;
   /** Undefined for a source that the operator has not allowed. */
   readonly trackerSources: (name: SourceName) => Source | undefined;
   readonly machineRoom: MachineRoom;

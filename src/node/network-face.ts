@@ -11,6 +11,7 @@ import { startRates } from '../network/rates/rates.ts';
 import { Loaders, shareReads } from '../network/context.ts';
 import { subscribeActivity } from '../meters/activity-reports.ts';
 import { createSources } from '../network/trackers/sources/sources.ts';
+import { createProvider } from '../network/identities/provider.ts';
 import { createTrackerStore } from '../network/trackers/store.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import { isEnded } from '../network/accounts/ended-sessions.ts';
@@ -76,6 +77,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     readMarks,
     webPush,
     trackers: createTrackerStore(database),
+    provider: config.oidc && createProvider(config.oidc, config.origins, ports.logger),
     trackerSources: createSources(config.sources, ports),
   };
   // A rate would miss the first event of a series that does not begin with 0.

@@ -22,6 +22,8 @@ export interface Newcomer {
   readonly name: string;
   readonly invitation?: string | null | undefined;
   readonly reason?: string | null | undefined;
+  /** For this one the door is open, whatever the way of joining is. */
+  readonly admitted?: boolean;
   readonly mailbox?: Mailbox | null;
   readonly commandId?: string | null | undefined;
   /** Not called for whom the door is shut, since hashing a password is dear. */
@@ -46,10 +48,13 @@ export async function join(context: Context, newcomer: Newcomer): Promise<Joined
   // Before it can cost a place of an invitation.
   parseChosenId(commandId);
   const userId = userIdOf(handle, services.namespace);
-  const [way, application] = await Promise.all([readWay(services.database), findApplication(services, handle)]);
+  const [way, application] = await Promise.all([
+    newcomer.admitted ? 'OPEN' : readWay(services.database),
+    findApplication(services, handle),
+  ]);
   const code = invitation && way !== 'CLOSED' && (await isInvited(services, invitation, userId)) ? invitation : undefined;
   // An invitation has a count of its own, and a whole school may stand behind one address.
-  const countAttempt = async () => code ?? allowAttempt(await services.attempts.register(context.asker.address));
+  const countAttempt = async () => code || newcomer.admitted || allowAttempt(await services.attempts.register(context.asker.address));
   const isReserved = services.operators.reserve(userId);
 
   // For a user who exists the actor answers: a client may repeat a command whose answer was lost.

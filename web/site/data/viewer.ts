@@ -99,7 +99,7 @@ export function logOutEverywhere(): Promise<void> {
   return leave(() => send(mutations.logoutEverywhere));
 }
 
-export function deleteAccount(password: string): Promise<void> {
+export function deleteAccount(password?: string): Promise<void> {
   return leave(() => mutate(mutations.deleteAccount, { password }));
 }
 
