@@ -18,9 +18,11 @@ export async function isRegistrationOpen(database: Database): Promise<boolean> {
   return rows.length === 0;
 }
 
-export async function closeRegistration(database: Database): Promise<void> {
-  const text = 'insert into starling.log_in_attempts (key, window_start, count) values ($1, $2, 0) on conflict do nothing';
-  await database.query({ text, values: [closedKey, Number.MAX_SAFE_INTEGER] });
+/** `kind`: what the application makes of it. To older gateways all kinds are closed. */
+export async function closeRegistration(database: Database, kind = 0): Promise<void> {
+  const text =
+    'insert into starling.log_in_attempts (key, window_start, count) values ($1, $2, $3) on conflict (key) do update set count = $3';
+  await database.query({ text, values: [closedKey, Number.MAX_SAFE_INTEGER, kind] });
 }
 
 export async function openRegistration(database: Database): Promise<void> {
