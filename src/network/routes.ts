@@ -5,6 +5,7 @@ import { addRestRoutes } from './rest/routes.ts';
 import { readSchemaText } from './schema.ts';
 import { addSiteRoutes } from './site/routes.ts';
 import { addGraphiqlRoutes } from './site/graphiql.ts';
+import { addManifestRoute } from './site/manifest.ts';
 import { mediaRoutes } from './media/routes.ts';
 
 /** What the network serves beside GraphQL. `site`: the folder of the pages that were built. */
@@ -13,6 +14,7 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
     app.get('/graphql/schema.graphql', (_, reply) => reply.type('text/plain; charset=utf-8').send(readSchemaText()));
     addGraphiqlRoutes(app);
     await app.register(exportRoutes(services));
+    addManifestRoute(app, services.about);
     await addRestRoutes(app, { services, answerOperation, admit, ready });
     await app.register(mediaRoutes(services));
     await addSiteRoutes(app, { folder: site, about: services.about, ask: answerOperation, admit, publicUrl: services.publicUrl, mediaUrl });
