@@ -9,6 +9,7 @@ import { viewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
 import { ModerationLinks } from '../moderation/news.tsx';
 import { EmailSettings } from '../mail/settings.tsx';
+import { PushSettings } from '../phone/push-settings.tsx';
 import { Face } from '../pictures/face.tsx';
 import { hasShortcuts, shortcuts } from '../shortcuts.ts';
 import { theme } from '../theme.ts';
@@ -29,6 +30,7 @@ export function Settings() {
       <div class="settings">
         <OwnProfile />
         <SiteSettings />
+        <PushSettings />
         <Appearance />
         <Language />
         <WaysIn onChanged={() => setChanges(changes + 1)} />
