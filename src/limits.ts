@@ -25,6 +25,13 @@ export const limits = {
   /** Graphemes of the reason of a report, and its bytes as UTF-8: as for a post. */
   reportReasonGraphemesMax: 500,
   reportReasonBytesMax: 8 * 1024,
+  /** Graphemes of a moderator's words, a note or an appeal, and their bytes as UTF-8. */
+  moderationWordsGraphemesMax: 1_000,
+  moderationWordsBytesMax: 16 * 1024,
+  /** Reports that one decision closes: its event names each. */
+  reportsPerDecisionMax: 1_000,
+  /** Hours of a limit or suspension that has an end. */
+  measureHoursMax: 366 * 24,
   /** Characters of a password, from and to: the least that argon2id can make safe, the most that one hash should have to read. */
   passwordLengthMin: 8,
   passwordLengthMax: 256,
@@ -197,6 +204,8 @@ export const limits = {
   siteTextLengthMax: 500,
   sitePrivacyLengthMax: 20_000,
   siteRulesMax: 30,
+  /** Exports that one gateway sends at the same time, each to another user. */
+  exportsAtOnceMax: 32,
   /** Entries that a resuming subscription may have missed: beyond it, CURSOR_TOO_OLD. */
   resumeEntriesMax: 1_000,
   /** Bytes that may wait for one WebSocket before its client is too slow. */

@@ -2,6 +2,9 @@ import { cluster, machineRoom } from './machine-room/api.ts';
 import { about } from './about/api.ts';
 import { joining } from './joining/api.ts';
 import { accounts } from './accounts/api.ts';
+import { waysIn } from './accounts/ways-in-api.ts';
+import { passkeys } from './passkeys/api.ts';
+import { identities } from './identities/api.ts';
 import { blocks } from './blocks/api.ts';
 import { filters } from './filters/api.ts';
 import { privacy } from './privacy/api.ts';
@@ -11,6 +14,8 @@ import { node, typeOfNode } from './node-api.ts';
 import { posts } from './posts/api.ts';
 import { notifications } from './notifications/api.ts';
 import { reactions } from './reactions/api.ts';
+import { decisions } from './moderation/decisions-api.ts';
+import { standing } from './moderation/standing-api.ts';
 import { moderation } from './moderation/api.ts';
 import { reports } from './reports/api.ts';
 import { search, typeOfFound } from './search/api.ts';
@@ -19,6 +24,7 @@ import { statistics } from './statistics/api.ts';
 import { threads } from './threads/api.ts';
 import { timelines } from './timelines/api.ts';
 import type { Api, Resolvers } from '../gateway/graphql/schema.ts';
+import { webPush } from './web-push/api.ts';
 import { trackers } from './trackers/api.ts';
 import { users } from './accounts/users-api.ts';
 import { readSchemaText } from './schema.ts';
@@ -42,6 +48,8 @@ const resolvers: readonly Resolvers[] = [
   mail,
   media,
   moderation,
+  decisions,
+  standing,
   node,
   notifications,
   pins,
@@ -52,12 +60,16 @@ const resolvers: readonly Resolvers[] = [
   reset,
   search,
   sessions,
+  waysIn,
+  passkeys,
+  identities,
   statistics,
   suggestions,
   threads,
   timelines,
   trackers,
   users,
+  webPush,
 ];
 
 export const networkApi: Api = {

@@ -4,6 +4,7 @@ import type { GraphQLResolveInfo, OperationDefinitionNode } from 'graphql';
 import type { PostId } from './posts/events.ts';
 import type { Handle, UserId } from '../events/ids.ts';
 import type { MutedWords } from './filters/muted-words.ts';
+import type { EventLog } from '../events/event-log.ts';
 import { comparePositions, placeOf, positionOf } from '../events/position.ts';
 import type { Position } from '../events/position.ts';
 import type { Marks } from './reactions/queries.ts';
@@ -20,6 +21,8 @@ import { limits } from '../limits.ts';
 import type { ProjectionName } from '../projections/projection.ts';
 import { apiError } from '../gateway/errors.ts';
 import type { LiveFeed } from './timelines/pushes/live-feed.ts';
+import type { IdentityProvider } from './identities/provider.ts';
+import type { WebPush } from './web-push/web-push.ts';
 import type { TrackerStore } from './trackers/store.ts';
 import type { GatewayContext, GatewayServices } from '../gateway/context.ts';
 import type { Source, SourceName } from './trackers/message.ts';
@@ -40,7 +43,11 @@ export interface NetworkServices extends GatewayServices {
   readonly mail: Mail;
   readonly pictures: Pictures;
   readonly readMarks: ReadMarks;
+  /** Has what was reported, also after it was changed or deleted. */
+  readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt'>;
+  readonly webPush: WebPush;
   readonly trackers: TrackerStore;
+  readonly provider?: IdentityProvider | undefined;
   /** Undefined for a source that the operator has not allowed. */
   readonly trackerSources: (name: SourceName) => Source | undefined;
   readonly machineRoom: MachineRoom;

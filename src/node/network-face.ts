@@ -4,6 +4,7 @@ import type { GatewayServices } from '../gateway/context.ts';
 import { createAbout } from '../network/about/about.ts';
 import { sweepJoining } from '../network/joining/tables.ts';
 import { MachineRoom } from '../network/machine-room/machine-room.ts';
+import { startEnds } from '../network/moderation/ends.ts';
 import { createReadMarks } from '../network/notifications/read-marks.ts';
 import { startEndingMutes } from '../network/filters/ends.ts';
 import { MutedWords } from '../network/filters/muted-words.ts';
@@ -11,6 +12,7 @@ import { startRates } from '../network/rates/rates.ts';
 import { Loaders, shareReads } from '../network/context.ts';
 import { subscribeActivity } from '../meters/activity-reports.ts';
 import { createSources } from '../network/trackers/sources/sources.ts';
+import { createProvider } from '../network/identities/provider.ts';
 import { createTrackerStore } from '../network/trackers/store.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import { isEnded } from '../network/accounts/ended-sessions.ts';
@@ -19,6 +21,7 @@ import { networkApi } from '../network/api.ts';
 import { createReadModel } from '../network/read-model.ts';
 import { networkRoutes } from '../network/routes.ts';
 import type { NetworkServices } from '../network/context.ts';
+import { startWebPush } from '../network/web-push/web-push.ts';
 import { startTimelines } from '../network/timelines/start.ts';
 import { startMail } from '../network/mail/mail.ts';
 import { startPictures } from '../network/media/pictures.ts';
@@ -52,6 +55,9 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   stack.push('timelines', close);
   const mail = startMail({ ...ports, about }, config);
   stack.push('mail', () => mail.close());
+  const readMarks = createReadMarks(database);
+  const webPush = startWebPush({ ...ports, about, readModel, readMarks }, config.pushServices);
+  stack.push('Web Push', () => webPush.close());
   const pictures = await startPictures(ports, config);
   stack.push('pictures', () => pictures.close());
   const sweeper = startSweeper({ ...ports, pictures }, config);
@@ -69,10 +75,14 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     gate: rates.gate,
     suggested: config.suggested,
     machineRoom,
-    readMarks: createReadMarks(database),
+    evidenceLog: ports.log,
+    readMarks,
+    webPush,
     trackers: createTrackerStore(database),
+    provider: config.oidc && createProvider(config.oidc, config.origins, ports.logger),
     trackerSources: createSources(config.sources, ports),
   };
+  stack.push('ends of measures', startEnds(services));
   // A rate would miss the first event of a series that does not begin with 0.
   for (const field of ['homeTimeline', 'userTimeline', 'publicTimeline', 'hashtagTimeline', 'throughput']) {
     metrics.pushes.inc({ field }, 0);

@@ -1,9 +1,11 @@
+import { to } from '../base/address.ts';
 import { t } from '../base/texts.ts';
 import { Dialog } from '../parts/dialog.tsx';
 import { Form } from '../parts/form.tsx';
 import { PasswordField } from '../parts/password-field.tsx';
 import { hasWritten, throwAllAway } from './data/outbox.ts';
 import { forgetViewer, formerViewer, logIn } from './data/viewer.ts';
+import { OtherWays } from './keys/lazy.tsx';
 import { Face } from './pictures/face.tsx';
 import './session-ended.css';
 
@@ -29,6 +31,10 @@ export function SessionEnded() {
         </label>
         <PasswordField />
       </Form>
+      <OtherWays />
+      <a class="button small stay-out" href={to('/forgot')}>
+        {t('Forgot your password?')}
+      </a>
       {hasWritten(former.handle) && (
         <button class="button small stay-out" type="button" onClick={leave}>
           {t('Delete what I was writing, and stay out')}

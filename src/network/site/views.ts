@@ -82,8 +82,12 @@ export const profileView: View = {
 
 /** `/@HANDLE/NUMBER`: the post, what it answers and what answers it. */
 export const postView: View = {
-  query: `query ($url: String!) { postByUrl(url: $url) { ${postFields} ancestors { ${postFields} } thread { ${postFields} } } }`,
-  show({ postByUrl: post }: { readonly postByUrl: (Post & { readonly ancestors: Post[]; readonly thread: Post[] }) | null }) {
+  query: `query ($url: String!) { postByUrl(url: $url) { ${postFields} ancestors { ${postFields} } thread { ${postFields} line { hidden } } } }`,
+  show({
+    postByUrl: post,
+  }: {
+    readonly postByUrl: (Post & { readonly ancestors: Post[]; readonly thread: (Post & { line: { hidden: boolean } })[] }) | null;
+  }) {
     if (post === null) return null;
     // A preview has no warning to put a picture behind.
     const shown = post.sensitive || post.contentWarning !== null ? undefined : post.media[0];
@@ -97,7 +101,7 @@ export const postView: View = {
       body: html`<h1>${nameOf(post.author)}</h1>
         ${post.ancestors.map((each) => article(each))}
         <div class="chosen">${article(post)}</div>
-        ${post.thread.map((each) => article(each))}`,
+        ${post.thread.filter(({ line }) => !line.hidden).map((each) => article(each))}`,
     };
   },
 };
@@ -144,7 +148,7 @@ const timeOf = (createdAt: string): string => `${createdAt.slice(0, 16).replace(
 
 const previewMax = 200;
 
-function shortened(text: string): string {
+export function shortened(text: string): string {
   const plain = text.replaceAll(/\s+/g, ' ').trim();
   return plain.length <= previewMax ? plain : `${plain.slice(0, previewMax).replace(/\s?\S*$/, '')} …`;
 }

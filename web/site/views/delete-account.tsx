@@ -6,13 +6,15 @@ import { PasswordField } from '../../parts/password-field.tsx';
 import { say } from '../../parts/toast.tsx';
 import { throwAllAway } from '../data/outbox.ts';
 import { deleteAccount, viewer } from '../data/viewer.ts';
+import { ways } from '../keys/data.ts';
+import { withProof } from '../keys/proof.tsx';
 import { go } from '../router.ts';
 
 export function DeleteAccount() {
   const [isAsking, setAsking] = useState(false);
-  const leave = async ({ password = '' }: Readonly<Record<string, string>>) => {
+  const leave = async ({ password }: Readonly<Record<string, string>>) => {
     const { handle } = viewer.peek()!;
-    await deleteAccount(password);
+    if (!(await withProof(() => deleteAccount(password).then(() => true)))) return;
     throwAllAway(handle);
     go('/', { replace: true });
     say(t('Your account is deleted. Fly well.'));
@@ -32,7 +34,7 @@ export function DeleteAccount() {
         <Dialog title={t('Delete @{handle}?', { handle: viewer.peek()?.handle ?? '' })} onClose={() => setAsking(false)}>
           <Form submit={t('Delete for good')} kind="danger" onSubmit={leave}>
             <p>{t('Your posts, likes and followers are gone at once. There is no way back.')}</p>
-            <PasswordField />
+            {ways.value?.password !== false && <PasswordField />}
           </Form>
         </Dialog>
       )}

@@ -1,13 +1,15 @@
 import { useState } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
-import { Form } from '../../parts/form.tsx';
 import { LanguagePicker } from '../../parts/language-picker.tsx';
-import { PasswordField } from '../../parts/password-field.tsx';
-import { say } from '../../parts/toast.tsx';
-import { mutations, queries } from '../data/documents.ts';
-import { mutate } from '../data/mutate.ts';
+import { SiteSettings } from '../about/settings.tsx';
+import { ExportData } from '../export/export.tsx';
+import { queries } from '../data/documents.ts';
+import { WaysIn } from '../keys/settings.tsx';
 import { viewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
+import { ModerationLinks } from '../moderation/news.tsx';
+import { EmailSettings } from '../mail/settings.tsx';
+import { PushSettings } from '../phone/push-settings.tsx';
 import { Face } from '../pictures/face.tsx';
 import { hasShortcuts, shortcuts } from '../shortcuts.ts';
 import { theme } from '../theme.ts';
@@ -27,12 +29,17 @@ export function Settings() {
       <Head title={t('Settings')} />
       <div class="settings">
         <OwnProfile />
+        <SiteSettings />
+        <PushSettings />
         <Appearance />
         <Language />
-        <Password onChanged={() => setChanges(changes + 1)} />
+        <WaysIn onChanged={() => setChanges(changes + 1)} />
+        <EmailSettings />
         <Sessions key={changes} />
         <MutedAndBlocked />
+        <ModerationLinks />
         <Shortcuts />
+        <ExportData />
         <DeleteAccount />
       </div>
     </>
@@ -54,23 +61,6 @@ function OwnProfile() {
         </button>
       </div>
       {isEditing && <EditProfile profile={profile} onClose={() => setEditing(false)} />}
-    </section>
-  );
-}
-
-function Password({ onChanged }: { readonly onChanged: () => void }) {
-  const change = async (entered: object) => {
-    await mutate(mutations.changePassword, entered);
-    onChanged();
-    say(t('Your password is changed. All other sessions have ended.'));
-  };
-  return (
-    <section>
-      <h2>{t('Password')}</h2>
-      <Form submit={t('Change password')} kind="" onSubmit={change}>
-        <PasswordField name="oldPassword" label={t('Old password')} />
-        <PasswordField name="newPassword" label={t('New password')} isNew hint={t('At least 8 characters. All other sessions end.')} />
-      </Form>
     </section>
   );
 }

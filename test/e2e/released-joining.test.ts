@@ -1,0 +1,24 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { setWay } from '../../src/network/joining/ways.ts';
+import { register } from '../support/graphql-client.ts';
+import { startTestPostgres } from '../support/postgres.ts';
+import { releasedProgram } from '../support/released-version.ts';
+import { startStarling } from '../support/starling-process.ts';
+import { tempDir } from '../support/temp-dir.ts';
+
+test('a gateway of the last release lets nobody in unless joining is open', async ({ skip }) => {
+  const released = await releasedProgram('last');
+  if ('missing' in released) return skip(released.missing);
+  const postgres = await startTestPostgres();
+  onTestFinished(() => postgres.stop());
+  const { database, target } = await postgres.createDatabase();
+  const env = { DATABASE_URL: `postgresql:///${target.database}?user=${target.user}&host=${encodeURIComponent(target.host)}` };
+  const starling = await startStarling({ ...released, env, dataDirectory: await tempDir('released') });
+  onTestFinished(async () => void (await starling.stop()));
+  for (const way of ['INVITED', 'APPROVAL', 'CLOSED'] as const) {
+    await setWay(database, way);
+    await expect(register(starling.url, 'stranger'), way).rejects.toThrow('registration-closed');
+  }
+  await setWay(database, 'OPEN');
+  await register(starling.url, 'stranger');
+});
