@@ -3,7 +3,6 @@ import { absences } from './accounts/absences.ts';
 import { blocks, muteEnds, mutes } from './blocks/tables.ts';
 import { filterTables } from './filters/tables.ts';
 import { privacy } from './privacy/table.ts';
-import { sanctions } from './suggestions/table.ts';
 import { accountChanges, endedRelations, entries } from './timelines/changes-tables.ts';
 import { departuresOf } from './accounts/departures.ts';
 import { hashtags, mentions, pictureUses, posts } from './posts/tables.ts';
@@ -42,7 +41,6 @@ const tables = [
   muteEnds,
   ...filterTables,
   privacy,
-  sanctions,
   follows,
   posts,
   pictureUses,

@@ -22,7 +22,10 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   let windows: Windows;
 
   async function start() {
-    starling = await startStarling({ dataDirectory: join(directory.path, 'data'), args: ['--public-url', proxy.url] });
+    starling = await startStarling({
+      dataDirectory: join(directory.path, 'data'),
+      args: ['--public-url', proxy.url, '--rates', 'off', '--suggest', 'lars,kind,rude'],
+    });
     proxy.forwardTo(starling.url);
   }
 

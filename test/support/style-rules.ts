@@ -43,6 +43,7 @@ export const leaves = [
   'outside-sources',
   'random',
   'rarely',
+  'rate-settings',
   'registered',
   'semaphore',
   'texts',

@@ -11,6 +11,7 @@ import { unread, viewer } from './data/viewer.ts';
 import { Face } from './pictures/face.tsx';
 import { Nearby } from './lists/nearby.tsx';
 import { ModerationNews, role, waiting } from './moderation/news.tsx';
+import { Muting } from './peace/muting.tsx';
 import { ReportDialog } from './post/report.tsx';
 import { write, WritingDialog } from './post/writing.tsx';
 import { place } from './router.ts';
@@ -36,6 +37,7 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
         {me && <Nearby />}
       </div>
       <WritingDialog />
+      <Muting />
       <ReportDialog />
       <SessionEnded />
       <Connection />

@@ -71,7 +71,7 @@ const never = [
   isHidden('$1', 'candidate.id'),
   `candidate.id in (select user_id from ${live}.reports where reporter_id = $1)`,
   isLimited('candidate.id'),
-  `exists (select from ${live}.sanctions where user_id = candidate.id and decided_at > $2)`,
+  `exists (select from ${live}.moderation_record where user_id = candidate.id and at > $2 and measures && '{WARN,DELETE,LIMIT,SUSPEND}')`,
   hasChosen('candidate.id', 'notSuggested'),
   isIgnored,
 ].join(' or ');

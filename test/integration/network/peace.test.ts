@@ -6,6 +6,8 @@ import { live } from '../../../src/network/live-schema.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { subscribeLive } from '../../support/live-entries.ts';
+import { tokenOf } from '../../support/lived-in/log-in.ts';
+import { password } from '../../support/lived-in/people.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
@@ -157,6 +159,7 @@ test('notifications: strangers apart, mentions alone, and what is new', async ()
   expect(await host.told('MENTIONS')).toEqual(['MENTION pal']);
   expect(await host.told('STRANGERS')).toEqual(['LIKE passer', 'MENTION passer']);
   expect(await host.read('unreadNotifications')).toBe(2);
+  expect(await host.told(`null, exceptGroups: ["LIKE-${id}"]`)).toEqual(['MENTION pal']);
   await eventually(() => pushed.length >= 2, 'two are pushed');
   expect(JSON.stringify(pushed)).not.toContain('passer');
 
@@ -193,7 +196,9 @@ describe('rates', () => {
 
   test('mentions, of one person who does not answer and of all; follows', async () => {
     const [pest, target] = await people('pest', 'target');
-    for (let count = 0; count < 6; count += 1) await pest.posts('@target hey');
+    let last = '';
+    for (let count = 0; count < 6; count += 1) last = await pest.posts('@target hey');
+    expect(await pest.attempt('createPost', `text: "and more" inReplyTo: "${last}"`)).toMatchObject(tooFast);
     expect(await pest.attempt('createPost', 'text: "@target hey"')).toMatchObject(tooFast);
     await target.posts('@pest yes?');
     await pest.posts('@target @a @b @c @d @e');
@@ -213,6 +218,7 @@ test('whom to follow: friends of friends, the chosen, the popular, and never the
   const [seeker, one, two] = await people('seeker', 'friend1', 'friend2', 'by_one', 'by_both', 'greeter');
   const unwanted = await people('no_blocker', 'no_shy', 'no_ignored', 'no_muted', 'no_blocked', 'no_reported');
   expect((await suggestedTo(seeker)).slice(0, 2)).toEqual(['CHOSEN greeter', expect.stringMatching(/^POPULAR/)]);
+  expect((await gql(system.urls[0], '{ suggestions { reason } }')).suggestions).toHaveLength(10);
   for (const { handle } of [one, two]) await seeker.does('follow', `handle: "${handle}"`);
   for (const handle of ['by_one', 'by_both', 'seeker', 'friend2', ...unwanted.map((each) => each.handle)])
     await one.does('follow', `handle: "${handle}"`);
@@ -232,6 +238,34 @@ test('whom to follow: friends of friends, the chosen, the popular, and never the
   expect((await rest(seeker, 'GET', '/suggestions?limit=1')).body).toMatchObject([{ name: 'by_both' }]);
   await seeker.does('like', `id: "${unanswered}"`);
   expect(await suggestedTo(seeker)).toContain('FRIENDS no_ignored');
+});
+
+test('who is limited reaches followers alone, and is neither found nor suggested', async () => {
+  const [troll, fan, other] = await people('trollkin', 'fan', 'bystander');
+  await system.runJob({ job: 'create-user', arguments: { handle: 'warden', password } }, quiet);
+  const warden = await tokenOf(system.urls[0], 'warden');
+  await fan.does('follow', 'handle: "trollkin"');
+  await other.does('follow', 'handle: "fan"');
+  await troll.posts('@fan @bystander #trollkin');
+  await other.does('like', `id: "${await troll.posts('harmless')}"`);
+  const seen = async () => [
+    (await other.told()).length,
+    (await other.told('STRANGERS')).length,
+    ...(await Promise.all(
+      ['POSTS', 'USERS', 'HASHTAGS'].map(async (type) => (await other.texts(`search(text: "trollkin", type: ${type})`)).length),
+    )),
+    (await suggestedTo(other)).filter((each) => each.endsWith('trollkin')).length,
+  ];
+  async function decide(measure: string) {
+    const document = `mutation { decide(input: { handle: "trollkin", measures: [${measure}], words: "Stop" }) { userErrors { code } } }`;
+    expect((await gql(system.urls[0], document, {}, warden)).decide.userErrors).toEqual([]);
+  }
+  expect(await seen()).toEqual([1, 1, 1, 1, 1, 1]);
+  await decide('LIMIT');
+  expect(await seen()).toEqual([0, 0, 0, 0, 0, 0]);
+  expect(await fan.told()).toContain('MENTION trollkin');
+  await decide('UNLIMIT');
+  expect(await seen()).toEqual([1, 1, 1, 1, 1, 0]);
 });
 
 test('the rows go with their account, and a replay gives the same', async () => {

@@ -4,7 +4,7 @@ export const person = `fragment Person on User { id handle name avatar { preview
 
 export const post = `fragment Post on Post {
   id url text createdAt contentWarning sensitive language visibility isReply
-  replyCount repostCount likeCount viewerLikes viewerReposted viewerBookmarked
+  replyCount repostCount likeCount viewerLikes viewerReposted viewerBookmarked viewerMutedWords
   media { url previewUrl width height animated description focus { x y } blurhash }
   inReplyTo { id url author { handle name } } author { ...Person }
 } ${person}`;
@@ -27,7 +27,7 @@ const liveTimeline = (field: string, variables = '', inputs = '') =>
 const peopleOf = (field: string) =>
   `query ($handle: String!, $first: Int, $after: String) { user(handle: $handle) { page: ${field}(first: $first, after: $after) { ...People } } } ${people}`;
 const myPeople = (field: string) =>
-  `query ($first: Int, $after: String) { page: ${field}(first: $first, after: $after) { ...People } } ${people}`;
+  `query ($first: Int, $after: String) { page: ${field}(first: $first, after: $after) { ...People edges { node { viewerMutesUntil } } } } ${people}`;
 
 const search = (type: string, node: string, fragments = '') =>
   `query ($text: String!, $first: Int, $after: String) {
@@ -35,7 +35,7 @@ const search = (type: string, node: string, fragments = '') =>
       edges { cursor node { ${node} } } pageInfo { hasNextPage endCursor position }
     }
   } ${fragments}`;
-const notification = `fragment News on Notification { id kind createdAt actor { ...Person } post { ...Post } } ${post}`;
+export const notification = `fragment News on Notification { id kind group createdAt actor { ...Person } post { ...Post } } ${post}`;
 
 export const queries = {
   viewer: `{ viewer { ...Profile } unreadNotifications } ${profile} ${person}`,
@@ -68,12 +68,7 @@ export const queries = {
     hashtags: search(text: $text, type: HASHTAGS, first: 3) { edges { node { ... on Hashtag { tag } } } }
   } ${person}`,
   sessions: `{ sessions { id device createdAt lastUsedAt current } }`,
-  notifications: `query ($first: Int, $after: String) {
-    unreadNotifications
-    page: notifications(first: $first, after: $after) {
-      edges { cursor node { ...News } } pageInfo { hasNextPage endCursor position }
-    }
-  } ${notification}`,
+  notificationsBegin: `{ page: notifications(first: 0) { pageInfo { position } } }`,
 } as const;
 
 export const subscriptions = {
@@ -96,7 +91,7 @@ const likes = 'post { id likeCount viewerLikes }';
 const reposts = 'post { id repostCount viewerReposted }';
 const bookmarks = 'post { id viewerBookmarked }';
 const pins = 'post { author { pinnedPosts { id } } }';
-const relation = 'user { handle viewerFollows viewerBlocks viewerMutes followerCount }';
+const relation = 'user { handle viewerFollows viewerBlocks viewerMutes viewerMutesUntil followerCount }';
 
 export const mutations = {
   register: mutation('register', 'RegisterInput', 'token'),

@@ -9,6 +9,7 @@ export interface Person extends PersonName {
   readonly viewerFollows: boolean;
   readonly viewerBlocks: boolean;
   readonly viewerMutes: boolean;
+  readonly viewerMutesUntil?: string | null;
 }
 
 export interface Profile extends Person {
@@ -36,6 +37,7 @@ export interface Post {
   readonly media: readonly Media[];
   readonly createdAt: string;
   readonly contentWarning: string | null;
+  readonly viewerMutedWords?: readonly string[];
   readonly sensitive: boolean;
   readonly language: string | null;
   readonly visibility: 'PUBLIC' | 'UNLISTED';
@@ -72,7 +74,9 @@ export interface Edge {
 
 export interface Notification {
   readonly id: string;
-  readonly kind: 'FOLLOW' | 'MENTION' | 'REPLY' | 'REPOST' | 'LIKE';
+  readonly kind: 'FOLLOW' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE';
+  readonly group: string | null;
+  readonly isNew: boolean;
   readonly createdAt: string;
   readonly actor: Person;
   readonly post: Post | null;

@@ -1,7 +1,9 @@
+import type { ComponentChildren } from 'preact';
 import { to } from '../../base/address.ts';
 import { t } from '../../base/texts.ts';
 import { personOf, relate } from '../data/people.ts';
 import { viewer } from '../data/viewer.ts';
+import { mutedUntil } from '../peace/until.ts';
 import { Face } from '../pictures/face.tsx';
 import { Excerpt } from '../post/rich-text.tsx';
 import { go } from '../router.ts';
@@ -10,11 +12,13 @@ import './people.css';
 interface PersonRowProps {
   readonly handle: string;
   readonly bio?: string;
+  /** Why they stand here. */
+  readonly note?: ComponentChildren;
   /** What the list is about, if not whom to follow. */
   readonly relation?: 'block' | 'mute' | undefined;
 }
 
-export function PersonRow({ handle, bio = '', relation }: PersonRowProps) {
+export function PersonRow({ handle, bio = '', note, relation }: PersonRowProps) {
   const person = personOf(handle).value;
   if (!person) return null;
   return (
@@ -28,6 +32,8 @@ export function PersonRow({ handle, bio = '', relation }: PersonRowProps) {
           <small translate={false}>
             <bdi>@{handle}</bdi>
           </small>
+          {note && <small class="person-note">{note}</small>}
+          {person.viewerMutesUntil && <small class="person-note">{mutedUntil(person.viewerMutesUntil)}</small>}
           {bio !== '' && <Excerpt text={bio} />}
         </span>
       </a>

@@ -11,6 +11,7 @@ import { deletePost, pathOfPost, react } from '../data/posts.ts';
 import type { Reaction } from '../data/posts.ts';
 import type { Post } from '../data/types.ts';
 import { viewer } from '../data/viewer.ts';
+import { muting } from '../peace/muting.tsx';
 import { go } from '../router.ts';
 import { changeTalk } from '../talk/talk.ts';
 import { copy } from './copy.ts';
@@ -101,6 +102,7 @@ export function relationsTo(handle: string): readonly MenuItem[] {
     person?.viewerMutes
       ? { icon: 'mute', text: t('Unmute @{handle}', { handle }), run: change('mute', t('You hear @{handle} again.', { handle })) }
       : { icon: 'mute', text: t('Mute @{handle}', { handle }), run: change('mute', t('@{handle} is muted, and is not told.', { handle })) },
+    { icon: 'quiet', text: t('Mute for a time'), run: () => (muting.value = handle) },
     person?.viewerBlocks
       ? { icon: 'block', text: t('Unblock @{handle}', { handle }), run: change('block', t('@{handle} is no longer blocked.', { handle })) }
       : {

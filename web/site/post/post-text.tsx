@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
 import type { Post } from '../data/types.ts';
+import { MutedText } from '../peace/muted-text.tsx';
 import { Gallery } from '../pictures/gallery.tsx';
 import { LongText } from './long-text.tsx';
 
@@ -8,6 +9,8 @@ import { LongText } from './long-text.tsx';
 export function PostText({ post, isFocal = false }: { readonly post: Post; readonly isFocal?: boolean }) {
   const { text, media, contentWarning, sensitive } = post;
   const [isOpen, setOpen] = useState(false);
+  const [isWanted, setWanted] = useState(false);
+  if (post.viewerMutedWords?.length && !isWanted) return <MutedText onShow={() => setWanted(true)} />;
   const warning = contentWarning ?? (sensitive && media.length > 0 ? t('Marked as sensitive') : null);
   const words = text !== '' && <LongText text={text} language={post.language} />;
   return (
@@ -28,6 +31,7 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
 }
 
 /** A post in words alone, without what it hides. */
-export function gistOf({ contentWarning, text, media, sensitive }: Post): string {
+export function gistOf({ contentWarning, text, media, sensitive, viewerMutedWords }: Post): string {
+  if (viewerMutedWords?.length) return t('Has a word that you have muted');
   return contentWarning || text || (!sensitive && media[0]?.description) || t('A picture|{count} pictures', { count: media.length });
 }

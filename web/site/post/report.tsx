@@ -5,6 +5,7 @@ import { Form } from '../../parts/form.tsx';
 import { say } from '../../parts/toast.tsx';
 import { mutations } from '../data/documents.ts';
 import { mutate } from '../data/mutate.ts';
+import { neverSuggest } from '../peace/suggestions.ts';
 
 type About = { readonly postId: string; readonly author: string } | { readonly handle: string };
 
@@ -21,6 +22,7 @@ export function ReportDialog() {
   const close = () => (reporting.value = null);
   const send = async ({ reason }: Readonly<Record<string, string>>) => {
     await mutate(mutations.report, { ...value.about, reason });
+    neverSuggest(value.about);
     close();
     say(t('Thank you. Those who run this place will look at it.'));
   };

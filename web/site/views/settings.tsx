@@ -10,6 +10,7 @@ import { Head } from '../head.tsx';
 import { ModerationLinks } from '../moderation/news.tsx';
 import { EmailSettings } from '../mail/settings.tsx';
 import { PushSettings } from '../phone/push-settings.tsx';
+import { PeaceSection } from '../peace/peace.tsx';
 import { Face } from '../pictures/face.tsx';
 import { hasShortcuts, shortcuts } from '../shortcuts.ts';
 import { theme } from '../theme.ts';
@@ -36,6 +37,7 @@ export function Settings() {
         <WaysIn onChanged={() => setChanges(changes + 1)} />
         <EmailSettings />
         <Sessions key={changes} />
+        <PeaceSection />
         <MutedAndBlocked />
         <ModerationLinks />
         <Shortcuts />
