@@ -71,7 +71,7 @@ describe.skipIf((await findBrowser()) === undefined)('being left in peace, in a 
 
     await window.goto(song.url);
     await window.getByText('Has a word that you have muted').nth(9).waitFor();
-    expect(await window.content()).not.toContain('you dodo');
+    expect(await window.locator('#app').innerHTML()).not.toContain('you dodo');
     await window.getByRole('button', { name: 'Show', exact: true }).first().click();
     await window.getByText('you dodo').waitFor();
     expect(window.complaints).toEqual([]);

@@ -257,8 +257,9 @@ test('who is limited reaches followers alone, and is neither found nor suggested
     (await suggestedTo(other)).filter((each) => each.endsWith('trollkin')).length,
   ];
   async function decide(measure: string) {
-    const document = `mutation { decide(input: { handle: "trollkin", measures: [${measure}], words: "Stop" }) { userErrors { code } } }`;
-    expect((await gql(system.urls[0], document, {}, warden)).decide.userErrors).toEqual([]);
+    const { moderation } = await gql(system.urls[0], '{ moderation { person(handle: "trollkin") { last: lastDecision } } }', {}, warden);
+    const document = `mutation ($last: ID) { decide(input: { handle: "trollkin", measures: [${measure}], words: "Stop", seen: $last }) { userErrors { code } } }`;
+    expect((await gql(system.urls[0], document, moderation.person, warden)).decide.userErrors).toEqual([]);
   }
   expect(await seen()).toEqual([1, 1, 1, 1, 1, 1]);
   await decide('LIMIT');
