@@ -4,7 +4,7 @@ import { apiError } from '../../gateway/errors.ts';
 import type { Context } from '../context.ts';
 import type { Picture } from '../media/picture.ts';
 import { parsePostId } from '../posts/events.ts';
-import { countWaiting, findPerson, lookAt, readOpenReports, readQueue } from './cases.ts';
+import { countWaiting, findPerson, lookAt, readOpenReports, readOtherReports, readQueue } from './cases.ts';
 import type { Case, Person } from './cases.ts';
 import { isStrike } from './events.ts';
 import { asEvidence, findEvidence, profileAt, readAbove } from './evidence.ts';
@@ -55,6 +55,7 @@ export const moderation = {
   Case: {
     person: ({ userId }: Case, _: unknown, { services }: Context) => findPerson(services.database, userId),
     reports: (found: Case, _: unknown, { services }: Context) => readOpenReports(services.database, found),
+    otherReports: (found: Case, _: unknown, { services }: Context) => readOtherReports(services.database, found),
     post: ({ postId }: Case, _: unknown, { services }: Context) => postId && findEvidence(services, postId),
     async above({ postId }: Case, _: unknown, { services }: Context) {
       const post = postId && (await findEvidence(services, postId));

@@ -33,7 +33,7 @@ export async function countWaiting(session: Session, viewer: UserId): Promise<nu
   return Number(found!.count);
 }
 
-interface OpenReport {
+interface Report {
   readonly id: ReportId;
   readonly place: string;
   readonly at: number;
@@ -43,17 +43,27 @@ interface OpenReport {
   readonly by: Handle | null;
 }
 
+const reportColumns = `id, place, reported_at::float8 as at, reason, reporter_id as "reporterId",
+    (select handle from ${live}.users where users.id = reporter_id and not ${isDeleted('users.id')}) as by
+  from ${live}.reports`;
+
 /** The oldest first. */
 export function readOpenReports(
   session: Session,
   { userId, postId }: Case,
   count: number = limits.reportsPerDecisionMax,
-): Promise<OpenReport[]> {
+): Promise<Report[]> {
   return session.query({
-    text: `select id, place, reported_at::float8 as at, reason, reporter_id as "reporterId",
-        (select handle from ${live}.users where users.id = reporter_id and not ${isDeleted('users.id')}) as by
-      from ${live}.reports where user_id = $1 and post_id is not distinct from $2 and closed_at is null order by place limit $3`,
+    text: `select ${reportColumns} where user_id = $1 and post_id is not distinct from $2 and closed_at is null order by place limit $3`,
     values: [userId, postId, count],
+  });
+}
+
+/** What else was said of the person, the newest first. */
+export function readOtherReports(session: Session, { userId, postId }: Case): Promise<Report[]> {
+  return session.query({
+    text: `select ${reportColumns} where user_id = $1 and (post_id is distinct from $2 or closed_at is not null) order by place desc limit $3`,
+    values: [userId, postId, limits.pageSizeDefault],
   });
 }
 

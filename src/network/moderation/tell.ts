@@ -1,5 +1,5 @@
 import type { UserId } from '../../events/ids.ts';
-import type { translatorOf } from '../../texts/catalogue.ts';
+import type { Translate } from '../../texts/catalogue.ts';
 import type { NetworkServices } from '../context.ts';
 import { outcomeOf } from './events.ts';
 import type { Measure } from './events.ts';
@@ -11,6 +11,7 @@ import type { Happened } from '../../texts/moderation.ts';
 
 export interface Tellers extends Pick<NetworkServices, 'logger'> {
   readonly mail: Pick<NetworkServices['mail'], 'toUsers'>;
+  readonly webPush: Pick<NetworkServices['webPush'], 'push'>;
 }
 
 /** Several measures are one message. */
@@ -38,10 +39,11 @@ export async function tellStaff(
   await tell(services, staff, 'moderation', (t) => [t(sentence)]);
 }
 
-type Paragraphs = (t: ReturnType<typeof translatorOf>) => [headline: string, ...more: string[]];
+type Paragraphs = (t: Translate) => [headline: string, ...more: string[]];
 
-async function tell({ mail, logger }: Tellers, users: readonly UserId[], path: string, paragraphs: Paragraphs): Promise<void> {
+async function tell({ mail, webPush, logger }: Tellers, users: readonly UserId[], path: string, paragraphs: Paragraphs): Promise<void> {
   if (users.length === 0) return;
   const warn = (cause: unknown) => logger.warn({ error: String(cause) }, 'news of moderation could not be sent: the site shows them');
   await mail.toUsers(users, (t, site) => ({ subject: `${site}: ${paragraphs(t)[0]}`, text: paragraphs(t), path })).catch(warn);
+  await webPush.push(users, (t) => ({ title: t('Moderation'), body: paragraphs(t)[0], path, tag: path })).catch(warn);
 }

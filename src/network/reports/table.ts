@@ -23,7 +23,7 @@ export const reports = table({
   indexes: {
     reports_made_by: '(reporter_id)',
     reports_by_place: '((closed_at is not null), place desc)',
-    reports_open: '(user_id) where closed_at is null',
+    reports_about: '(user_id, place)',
     reports_of_reporter: '(reporter_id)',
   },
   addedBy: {

@@ -280,13 +280,7 @@ export const moderationTexts = {
     ja: '未対応の件はありません',
     ar: 'لا شيء قيد الانتظار',
   },
-  'New reports and appeals show here.': {
-    de: 'Neue Meldungen und Einsprüche erscheinen hier.',
-    es: 'Aquí aparecen las denuncias y apelaciones nuevas.',
-    fr: 'Les nouveaux signalements et recours s’affichent ici.',
-    ja: '新しい通報と異議申し立てはここに表示されます。',
-    ar: 'تظهر هنا البلاغات والاعتراضات الجديدة.',
-  },
+  'Other reports': { de: 'Weitere Meldungen', es: 'Otras denuncias', fr: 'Autres signalements', ja: 'その他の通報', ar: 'بلاغات أخرى' },
   Appeals: { de: 'Einsprüche', es: 'Apelaciones', fr: 'Recours', ja: '異議申し立て', ar: 'الاعتراضات' },
   'Reports: {count}': {
     de: 'Meldungen: {count}',

@@ -11,6 +11,8 @@ import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { password } from '../../support/lived-in/people.ts';
 import { download, postPictures, upload } from '../../support/pictures.ts';
+import { startPushService } from '../../support/push-service.ts';
+import type { PushService } from '../../support/push-service.ts';
 import { startSmtpServer } from '../../support/smtp-server.ts';
 import type { SmtpServer } from '../../support/smtp-server.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
@@ -20,12 +22,13 @@ const quiet = { signal: new AbortController().signal, report: () => undefined };
 const tokens: Record<string, string> = {};
 let system: WholeSystem;
 let smtp: SmtpServer;
+let pushes: PushService;
 let turn = 0;
 
 // Nora and Hiro are operators, Mod and Mod2 moderators.
 beforeAll(async () => {
-  smtp = await startSmtpServer();
-  system = await startWholeSystem({ livedIn: true, operators: 'nora,hiro', ...smtp.settings });
+  [smtp, pushes] = await Promise.all([startSmtpServer(), startPushService()]);
+  system = await startWholeSystem({ livedIn: true, operators: 'nora,hiro', pushServices: pushes.url, ...smtp.settings });
   for (const handle of ['nora', 'hiro']) tokens[handle] = await tokenOf(url(), handle);
   await join('mod', 'mod2', 'witness', 'witness2');
   for (const handle of ['mod', 'mod2']) await act('nora', 'setModerator', { handle, moderator: true });
@@ -33,6 +36,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await system?.stop();
   await smtp?.stop();
+  await pushes?.close();
 });
 
 /** The two gateways take turns. */
@@ -79,6 +83,9 @@ test('reports of one post are one case and one mail; one decision closes all, an
   await join('rude');
   for (const who of ['mod', 'rude', 'witness'])
     await smtp.giveAddress(url(), tokens[who]!, `${who}@example.org`, who === 'rude' ? 'de' : 'en');
+  const device = pushes.newDevice((await ask('nora', '{ webPushKey }')).webPushKey);
+  const subscribe = 'mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { userErrors { code } } }';
+  await gql(url(), subscribe, { input: { ...device.subscription, mentions: true, answers: true } }, tokens['nora']);
   const postId = await post('rude', 'You fool', await post('witness', 'Good morning'));
   for (const who of ['witness', 'witness2']) {
     await act(who, 'report', { postId, reason: 'insult' });
@@ -88,6 +95,7 @@ test('reports of one post are one case and one mail; one decision closes all, an
   expect(await casesOf('rude', 'post { text } above { text } reports { by }')).toMatchObject([
     { post: { text: 'You fool' }, above: [{ text: 'Good morning' }], reports: [{ by: 'witness' }, { by: 'witness2' }] },
   ]);
+  await expect.poll(() => device.got, { timeout: 10_000 }).toMatchObject([{ body: 'A report is waiting.', path: 'moderation' }]);
   await act('mod', 'makeNote', { handle: 'rude', words: 'Watch him' });
   const words = 'No.\r\nBcc: other@example.org';
   const input = { handle: 'rude', postId, measures: ['DELETE', 'WARN'], rule: 'Be kind', words, commandId: 'once' };
@@ -134,8 +142,11 @@ test('evidence outlives a changed profile, a deleted post and the account', asyn
   await system.caughtUp();
   expect(await codeOf('witness', 'report', { postId, author: 'rude', reason: 'post' })).toBe('post-not-found');
   expect(await codeOf('witness', 'report', { postId, author: 'sly', reason: 'post' })).toBe('ok');
-  const cases = await casesOf('sly', 'profile { name bio } post { text deleted pictures { url } }');
-  expect(cases).toMatchObject([{ profile: { name: 'sly', bio: 'Nasty bio' } }, { post: { text: 'Nasty post', deleted: true } }]);
+  const cases = await casesOf('sly', 'otherReports { reason } profile { name bio } post { text deleted pictures { url } }');
+  expect(cases).toMatchObject([
+    { otherReports: [{ reason: 'post' }], profile: { name: 'sly', bio: 'Nasty bio' } },
+    { post: { text: 'Nasty post', deleted: true } },
+  ]);
   const { pathname, search } = new URL(cases[1].post.pictures[0].url);
   expect((await download(url() + pathname + search)).status).toBe(200);
   expect((await download(url() + pathname)).status).toBe(404);
@@ -208,7 +219,9 @@ test('measures end once when their time is up, unless a later decision took them
   };
   const told: unknown[] = [];
   const toUsers = async (users: readonly unknown[]) => void told.push(...users);
-  const stops = [1, 2].map(() => startEnds({ ...node, ...node.readSide!, clock, mail: { toUsers } }));
+  const stops = [1, 2].map(() =>
+    startEnds({ ...node, ...node.readSide!, clock, mail: { toUsers }, webPush: { push: async () => undefined } }),
+  );
   await expect.poll(() => personOf('timed', 'suspended limited'), { timeout: 10_000 }).toEqual({ suspended: false, limited: true });
   for (const stop of stops) await stop();
   expect(told).toHaveLength(1);

@@ -49,6 +49,7 @@ export function CasePage({ handle, postId }: Named) {
               ) : (
                 <Decide found={found} rules={about.rules} reload={reload} />
               )}
+              <Reports title={t('Other reports')} reports={found.otherReports} />
               <History person={found.person} reload={reload} />
               {!found.person.deleted && <Account person={found.person} isOperator={viewerRole === 'OPERATOR'} reload={reload} />}
             </div>
@@ -84,7 +85,16 @@ function Reported({ person, post, above, profile, reports }: Case) {
           <Words text={`${profile.name}\n${profile.bio}`} />
         </blockquote>
       )}
-      {reports.length > 0 && <h2>{t('Reports: {count}', { count: reports.length })}</h2>}
+      <Reports title={t('Reports: {count}', { count: reports.length })} reports={reports} />
+    </>
+  );
+}
+
+function Reports({ title, reports }: { readonly title: string; readonly reports: Case['reports'] }) {
+  return (
+    <>
+      {' '}
+      {reports.length > 0 && <h2>{title}</h2>}
       {reports.map(({ id, by, at, reason }) => (
         <div key={id}>
           <p class="mod-meta">
@@ -150,7 +160,7 @@ function Account({ person, isOperator, reload }: { readonly person: Person; read
   const setRole = () =>
     mutate(documents.setModerator, { handle, moderator: role === null }).then(reload, (error: Error) => say(error.message));
   return (
-    <div class="mod-row mod-account">
+    <div class="mod-row mod-foot">
       {role === null && !suspended && (
         <button class="button" type="button" onClick={() => setLink('')}>
           {t('Link for a new password')}

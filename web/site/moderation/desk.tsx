@@ -37,8 +37,24 @@ export function Desk() {
       </div>
       <div class="mod-page">
         <chosen.View />
+        {role.value && chosen.View !== RecordPage && <SiteLinks />}
       </div>
     </>
+  );
+}
+
+function SiteLinks() {
+  return (
+    <div class="mod-row mod-foot">
+      <a class="button" href={to('/settings/joining')}>
+        {t('Invitations and requests')}
+      </a>
+      {role.value === 'OPERATOR' && (
+        <a class="button" href={to('/settings/site')}>
+          {t('Edit the site')}
+        </a>
+      )}
+    </div>
   );
 }
 

@@ -49,6 +49,7 @@ export interface QueuedCase {
 
 export interface Case extends QueuedCase {
   readonly person: Person & { readonly lastDecision: string | null; readonly history: readonly Entry[] };
+  readonly otherReports: QueuedCase['reports'];
   readonly above: readonly Evidence[];
   readonly profile: { readonly name: string; readonly bio: string } | null;
 }
@@ -74,7 +75,7 @@ const mutation = (name: string, more = '') =>
 export const documents = {
   queue: `{ moderation { waiting cases(first: 50) { person { ${person} } ${reported} } appeals { at words decision ${entry} } } }`,
   case: `query ($handle: String!, $postId: ID) { viewerRole about { rules } moderation { case(handle: $handle, postId: $postId) {
-    person { ${person} lastDecision history ${entry} } ${reported} above ${evidence} profile { name bio } } } }`,
+    person { ${person} lastDecision history ${entry} } ${reported} otherReports { id at by reason } above ${evidence} profile { name bio } } } }`,
   record: `query ($after: ID) { moderation { record(first: ${recordPageSize}, after: $after) ${entry} } }`,
   staff: `{ moderation { staff { ${person} } } }`,
   standing: `query ($pass: String) { standing(pass: $pass) { handle limited suspended history ${entry} reports { id at handle reason outcome } } }`,

@@ -25,7 +25,7 @@ export function Who({ person }: { readonly person: Person }) {
     <div class="mod-who">
       <Avatar handle={handle} />
       <p>
-        <b dir="auto">{name}</b> <Handle of={handle} />
+        {name && <b dir="auto">{name}</b>} <Handle of={handle} />
         {role && <span class="mod-tag">{role === 'OPERATOR' ? t('Operator') : t('Moderator')}</span>}
         {limited && <span class="mod-tag grave">{t('Account limited')}</span>}
         {suspended && <span class="mod-tag grave">{t('Account suspended')}</span>}

@@ -37,7 +37,7 @@ function Lists({ queued, reload }: { readonly queued: Queued; readonly reload: R
     waiting.value = queued.waiting;
     return waiting.subscribe((count) => void (count !== queued.waiting && reload()));
   }, [queued]);
-  if (queued.waiting === 0) return <Empty title={t('Nothing is waiting')} text={t('New reports and appeals show here.')} />;
+  if (queued.waiting === 0) return <Empty title={t('Nothing is waiting')} />;
   return (
     <>
       {cases.map((each) => (
@@ -88,7 +88,7 @@ function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readonly relo
   return (
     <RecordEntry entry={{ ...appeal.decision, appeal: null }} where="record">
       <div class="mod-hint">
-        <b>{t('Appeal')}</b> <Time at={appeal.at} />
+        <b>{t('Appeal')}</b> · <Time at={appeal.at} />
         <Words text={appeal.words} />
       </div>
       <div class="mod-row">

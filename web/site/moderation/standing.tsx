@@ -102,7 +102,7 @@ function Leave({ handle }: { readonly handle: string }) {
     say(t('Your account is deleted. Fly well.'));
   };
   return (
-    <div class="mod-row mod-account">
+    <div class="mod-row mod-foot">
       <a class="button" href={to('/')}>
         {t('Log out')}
       </a>
