@@ -33,7 +33,7 @@ const rejectionMessages = {
 } satisfies Record<Rejection, string>;
 
 /** Every code of `userErrors`: rejections, and what the gateway refuses before it asks an actor. */
-const userErrorMessages = {
+export const userErrorMessages = {
   ...rejectionMessages,
   blocked: 'One of the two blocks the other.',
   'answers-closed': 'Who began this thread has limited who may answer.',

@@ -30,9 +30,11 @@ const open: Routes = {
   '/provider': lazy(async () => (await import('../keys/from-provider.tsx')).FromProvider),
   '/standing': () => (viewer.value || pass.value ? <Standing /> : viewOf('/login')),
   '/everyone': Everyone,
-  '/join': () => <Enter isNew />,
+  '/join': lazy(async () => (await import('../joining/join.tsx')).Join),
+  '/about': lazy(async () => (await import('../about/about.tsx')).AboutPage),
+  '/privacy': lazy(async () => (await import('../about/about.tsx')).PrivacyPage),
   '/search': lazy(async () => (await import('./search.tsx')).Search),
-  '/login': () => <Enter isNew={false} />,
+  '/login': Enter,
 };
 
 /** For whoever is signed in alone. */
@@ -43,6 +45,8 @@ const own: Routes = {
   '/moderation/people': Desk,
   '/moderation/record': Desk,
   '/bookmarks': () => <Saved name="bookmarked" title={t('Bookmarks')} />,
+  '/settings/site': lazy(async () => (await import('../about/edit.tsx')).EditSite),
+  '/settings/joining': lazy(async () => (await import('../joining/manage.tsx')).ManageJoining),
   '/likes': () => <Saved name="liked" title={t('Likes')} />,
   '/settings': lazy(async () => (await import('./settings.tsx')).Settings),
 };

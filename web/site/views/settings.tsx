@@ -1,12 +1,15 @@
 import { useState } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
 import { LanguagePicker } from '../../parts/language-picker.tsx';
+import { SiteSettings } from '../about/settings.tsx';
+import { ExportData } from '../export/export.tsx';
 import { queries } from '../data/documents.ts';
 import { WaysIn } from '../keys/settings.tsx';
 import { viewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
 import { ModerationLinks } from '../moderation/news.tsx';
 import { EmailSettings } from '../mail/settings.tsx';
+import { PushSettings } from '../phone/push-settings.tsx';
 import { Face } from '../pictures/face.tsx';
 import { hasShortcuts, shortcuts } from '../shortcuts.ts';
 import { theme } from '../theme.ts';
@@ -26,6 +29,8 @@ export function Settings() {
       <Head title={t('Settings')} />
       <div class="settings">
         <OwnProfile />
+        <SiteSettings />
+        <PushSettings />
         <Appearance />
         <Language />
         <WaysIn onChanged={() => setChanges(changes + 1)} />
@@ -34,6 +39,7 @@ export function Settings() {
         <MutedAndBlocked />
         <ModerationLinks />
         <Shortcuts />
+        <ExportData />
         <DeleteAccount />
       </div>
     </>
