@@ -129,10 +129,10 @@ const setRole: Entry<'SetRole', { by: UserId; moderator: boolean }> = {
       : unlessDeleted(state, { type: moderator ? 'RoleGiven' : 'RoleTaken', by }),
 };
 
-const recordResetLink: Entry<'RecordResetLink', { by: UserId }> = {
+const recordResetLink: Entry<'RecordResetLink', { by: UserId | null }> = {
   ...common,
   type: 'RecordResetLink',
-  parse: checked('RecordResetLink', { by: isUser }),
+  parse: checked('RecordResetLink', { by: (id) => id === null || isUser(id) }),
   wish: ({ by }) => [by],
   decide: ({ by }, state) => unlessDeleted(state, { type: 'ResetLinkGiven', by }),
 };

@@ -44,8 +44,8 @@ export type AppealAnswered = {
 /** The role of a moderator. Operators are named by a setting. */
 export type RoleGiven = { readonly type: 'RoleGiven'; readonly by: UserId };
 export type RoleTaken = { readonly type: 'RoleTaken'; readonly by: UserId };
-/** A moderator was handed a link that sets the user's password. */
-export type ResetLinkGiven = { readonly type: 'ResetLinkGiven'; readonly by: UserId };
+/** A moderator was handed a link that sets the user's password. Null: the command line was. */
+export type ResetLinkGiven = { readonly type: 'ResetLinkGiven'; readonly by: UserId | null };
 
 type DecidedFields = [DecisionId, UserId, PostId | null, readonly Measure[], string, string, number | null, readonly ReportId[]];
 
@@ -96,12 +96,20 @@ export const moderationEvents = {
     fromFields: ([decisionId, by, granted, words]) => ({ type: 'AppealAnswered', decisionId, by, granted, words }),
   }),
 
+  ResetLinkGiven: defineEvent<ResetLinkGiven, [UserId | null]>({
+    version: 1,
+    generation: 4,
+    personal: [],
+    toFields: ({ by }) => [by],
+    fits: ([by, ...rest]) => (by === null || isId(by)) && rest.length === 0,
+    fromFields: ([by]) => ({ type: 'ResetLinkGiven', by }),
+  }),
+
   MeasuresEnded: eventAbout<MeasuresEnded>('MeasuresEnded', 'decisionId', 4),
   AccountLimited: bareEvent<AccountLimited>('AccountLimited', 4),
   AccountUnlimited: bareEvent<AccountUnlimited>('AccountUnlimited', 4),
   RoleGiven: eventAbout<RoleGiven>('RoleGiven', 'by', 4),
   RoleTaken: eventAbout<RoleTaken>('RoleTaken', 'by', 4),
-  ResetLinkGiven: eventAbout<ResetLinkGiven>('ResetLinkGiven', 'by', 4),
 };
 
 export function areMeasures(value: unknown): value is readonly Measure[] {
