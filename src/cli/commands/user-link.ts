@@ -2,7 +2,7 @@ import { findCredentials } from '../../network/accounts/queries.ts';
 import { makeResetLink } from '../../network/reset/link.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandModule } from '../command.ts';
-import { waitUntilReadable } from '../control/as-operator.ts';
+import { sendAsOperator, waitUntilReadable } from '../control/as-operator.ts';
 import { aHandle, aText, job, optional, readSideOf } from '../control/job.ts';
 import { JobFailed } from '../control/protocol.ts';
 
@@ -35,6 +35,7 @@ export const linkJob = job(
     if (user === null) throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": "starling user list" shows who is there`);
     const made = await makeResetLink({ database, random: node.random }, user.userId, publicUrl);
     if (made === undefined) throw new JobFailed('ACCOUNT_SUSPENDED', `${handle} is suspended: run "starling user restore ${handle}" first`);
+    await sendAsOperator(node, user.userId, { type: 'RecordResetLink', by: null }, context);
     return { handle, id: user.userId, url: made.url, expiresAt: new Date(made.expiresAt).toISOString() };
   },
 );

@@ -11,7 +11,7 @@ import type { DecisionId, Measure } from './events.ts';
 
 /** All that was done about people, in the browser and on the command line. */
 export const record = table({
-  name: 'moderation_record',
+  name: 'mod_record',
   columns: {
     place: 'bigint not null',
     // Milliseconds since the epoch, as is `until`.
@@ -29,7 +29,7 @@ export const record = table({
     until: 'bigint',
   },
   key: ['place'],
-  indexes: { moderation_record_by_user: '(user_id, place)' },
+  indexes: { mod_record_by_user: '(user_id, place)' },
   addedBy: {
     ModerationDecided: ({ decisionId, by, postId, measures, rule, words, until }, about) =>
       entry('DECISION', about, { decision_id: decisionId, by_id: by, post_id: postId, measures: measures.join(' '), rule, words, until }),
@@ -84,7 +84,7 @@ export interface RecordEntry {
   readonly isBygone: boolean;
 }
 
-const later = `from ${live}.moderation_record later
+const later = `from ${live}.mod_record later
   where (later.user_id, later.decision_id) = (entry.user_id, entry.decision_id) and later.place > entry.place`;
 
 /** Suspensions from the command line share an id: what follows the next one belongs to that. */
@@ -101,7 +101,7 @@ function read(session: Session, where: string, values: readonly unknown[], count
         coalesce(entry.post_id, reports.post_id) as "postId", measures, rule, words, until::float8, (${appealOfEntry}) as appeal,
         coalesce(decision_id, '') = '${byCommandLine}' and not exists (
           select from ${live}.absences where (absences.user_id, absences.place) = (entry.user_id, entry.place)) as "isBygone"
-      from ${live}.moderation_record entry left join ${live}.reports on reports.id = report_id
+      from ${live}.mod_record entry left join ${live}.reports on reports.id = report_id
         join ${live}.users on users.id = coalesce(reports.user_id, entry.user_id)
       where ${where} order by entry.place desc limit ${count}`,
     values,

@@ -20,7 +20,7 @@ import { tellStaff } from './tell.ts';
 type Input<Fields> = { readonly input: { readonly commandId?: string | null } & Readonly<Fields> };
 
 /** SQL of the places of all that the user `$1` is told. */
-const news = `(select place from ${live}.moderation_record entry where user_id = $1 and ${isTold} and kind <> 'APPEAL'
+const news = `(select place from ${live}.mod_record entry where user_id = $1 and ${isTold} and kind <> 'APPEAL'
   union all select closed_place from ${live}.reports where reporter_id = $1 and closed_place is not null) news`;
 
 export const standing = {

@@ -256,7 +256,6 @@ export const moderationTexts = {
   Queue: { de: 'Offen', es: 'Pendientes', fr: 'En attente', ja: '未対応', ar: 'قائمة الانتظار' },
   Record: { de: 'Protokoll', es: 'Registro', fr: 'Journal', ja: '記録', ar: 'السجل' },
   'Nothing so far': { de: 'Bisher nichts', es: 'Nada por ahora', fr: 'Rien pour l’instant', ja: 'まだ何もありません', ar: 'لا شيء حتى الآن' },
-  'Older entries': { de: 'Ältere Einträge', es: 'Entradas anteriores', fr: 'Entrées plus anciennes', ja: '以前の記録', ar: 'إدخالات أقدم' },
   'Look up': { de: 'Nachschlagen', es: 'Consultar', fr: 'Consulter', ja: '調べる', ar: 'ابحث' },
   'For their history, measures, or a link for a new password.': {
     de: 'Für Vorgeschichte, Maßnahmen oder einen Link für ein neues Passwort.',

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { deletePostJob } from '../../../src/cli/commands/post.ts';
 import { closeReportJob, listReportsJob } from '../../../src/cli/commands/report.ts';
+import { linkJob } from '../../../src/cli/commands/user-link.ts';
 import { restoreJob, suspendJob } from '../../../src/cli/commands/user.ts';
 import { forgetDeleted } from '../../../src/cli/copy/forget.ts';
 import { readCommits } from '../../../src/cli/copy/read-commits.ts';
@@ -230,8 +231,16 @@ test('measures end once when their time is up, unless a later decision took them
 
 test('only followers see and hear of who is limited, until that is lifted', async () => {
   await join('loud', 'fan', 'passer');
-  await act('fan', 'follow', { handle: 'loud' });
+  const friends = ['fan', 'witness'];
+  for (const who of friends) await act(who, 'follow', { handle: 'loud' });
+  for (const handle of friends) await act('witness2', 'follow', { handle });
+  async function isSuggested(): Promise<boolean> {
+    await system.caughtUp();
+    return JSON.stringify(await ask('witness2', '{ suggestions { user { handle } } }')).includes('"loud"');
+  }
+  expect(await isSuggested()).toBe(true);
   await decide('mod', 'loud', ['LIMIT']);
+  expect(await isSuggested()).toBe(false);
   const id = await post('loud', 'Xylophones @fan @passer #xylo');
   const page = '{ edges { node { id } } }';
   const lists = `post(id: "${id}") { id } homeTimeline ${page} publicTimeline ${page} hashtagTimeline(tag: "xylo") ${page}
@@ -269,7 +278,8 @@ test('a reset link stands in the record, and never opens the account of staff', 
   const use = (link: { url: string }) => codeOf('nobody', 'resetPassword', { token: link.url.split('#')[1], password });
   for (const handle of ['hiro', 'mod2', 'mod']) expect(await give('mod', handle)).toMatchObject({ code: 'no-link-for-staff', url: null });
   expect(await use(await give('mod', 'forgot'))).toBe('ok');
-  expect((await personOf('forgot', 'history { kind by }')).history).toEqual([{ kind: 'RESET_LINK', by: 'mod' }]);
+  await linkJob.run(system.node, { handle: 'forgot' }, quiet);
+  expect((await personOf('forgot', 'history { kind by }')).history).toEqual([null, 'mod'].map((by) => ({ kind: 'RESET_LINK', by })));
   const kept = await give('mod', 'forgot');
   await act('nora', 'setModerator', { handle: 'forgot', moderator: true });
   expect(await use(kept)).toBe('link-invalid');

@@ -367,7 +367,7 @@ describe('the codec', () => {
     const fields = row.slice(2);
     const bent = [
       [...row, 'more'],
-      ...fields.map((_field, at) => row.with(at + 2, [])),
+      ...fields.map((field, at) => row.with(at + 2, Array.isArray(field) ? 0 : [])),
       ...fields.map((_field, at) => row.toSpliced(at + 2, 1)),
     ];
     for (const each of bent) {
