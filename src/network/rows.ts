@@ -32,6 +32,8 @@ export interface PostRow extends PostCounts {
   /** BCP 47. */
   readonly language: string | null;
   readonly unlisted: boolean;
+  /** For followers. It is `unlisted` too. */
+  readonly closed?: true;
   readonly media?: readonly Picture[];
   /** Its author is limited. Only rows that are read for pushes say so. */
   readonly limited?: true;
@@ -106,12 +108,13 @@ export interface PostColumns extends UserColumns, PostCountColumns {
   readonly sensitive: boolean;
   readonly language: string | null;
   readonly unlisted: boolean;
+  readonly closed: boolean;
   readonly media: string | null;
 }
 
 /** Of a post from `post`, an alias, and its author from `users`. */
 export const postColumns = `post.id as post_id, post.text, post.created_at as post_created_at, post.place as post_place,
-  post.in_reply_to, post.parent_author_id, post.content_warning, post.sensitive, post.language, post.unlisted, post.media,
+  post.in_reply_to, post.parent_author_id, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media,
   ${postCountColumns}, ${userColumns}`;
 
 export function postRow(logId: LogId, found: PostColumns): PostRow {
@@ -127,6 +130,7 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     sensitive: found.sensitive,
     language: found.language,
     unlisted: found.unlisted,
+    ...(found.closed && { closed: true }),
     ...postCounts(found),
     ...(found.media !== null && { media: JSON.parse(found.media) as Picture[] }),
   };

@@ -9,7 +9,7 @@ import { isAway, isBlocked } from '../blocks/hidden.ts';
 import { postColumns, postCountColumns, postCounts, postRow, userColumns, userCountColumns, userCounts, userRow } from '../rows.ts';
 import { live } from '../live-schema.ts';
 import { isLimited } from '../moderation/limited.ts';
-import { isWithheld } from './withheld.ts';
+import { maySee } from './may-see.ts';
 
 /** `viewer`: who looks, null for nobody. */
 export interface WantedPost {
@@ -27,16 +27,16 @@ export interface PostsAsOf {
 }
 
 /**
- * With their authors, in the order asked for, and with the position that they were read at. Null for what is not there, or hidden from its viewer by a
- * block or a limit.
+ * With their authors, in the order asked for, and with the position that they were read at. Null for what is not there, or what its viewer
+ * may not see.
  */
 export function findPosts(session: Session, logId: LogId, wanted: readonly WantedPost[]): Promise<PostsAsOf> {
   return readPosts(session, logId, wanted, { name: 'posts', where: whereShown });
 }
 
-const whereShown = `where not ${isBlocked('wanted.viewer', 'post.author_id')} and not ${isWithheld('wanted.viewer', 'post.author_id')}`;
+const whereShown = `where ${maySee('wanted.viewer', 'post')}`;
 
-/** For many viewers at once. Those of limited accounts are marked. */
+/** For many viewers at once, so closed ones too. Those of limited accounts are marked. */
 export function findPostsToPush(session: Session, logId: LogId, ids: readonly PostId[]): Promise<PostsAsOf> {
   const [where, limited] = [`where not ${isAway('post.author_id')}`, isLimited('post.author_id')];
   return readPosts(session, logId, forNobody(ids), { name: 'posts-to-push', where, limited });

@@ -19,7 +19,10 @@ export const posts = table({
     content_warning: 'text',
     sensitive: 'boolean not null',
     language: 'text',
+    // Also of a closed one.
     unlisted: 'boolean not null',
+    // Not everybody may see it: ask `maySee`.
+    closed: 'boolean not null',
     // As JSON.
     media: 'text',
     reply_count: 'count',
@@ -30,22 +33,20 @@ export const posts = table({
   uniqueIndexes: { posts_by_place: '(place)' },
   indexes: { posts_by_author: '(author_id, place)' },
   addedBy: {
-    PostCreated: ({ postId, text, inReplyTo, details }, { user, time }) =>
-      !isOpen(details)
-        ? []
-        : {
-            id: postId,
-            author_id: user,
-            created_at: time,
-            in_reply_to: inReplyTo?.postId ?? null,
-            parent_author_id: inReplyTo?.authorId ?? null,
-            text,
-            content_warning: details?.contentWarning ?? null,
-            sensitive: details?.sensitive ?? false,
-            language: details?.language ?? null,
-            unlisted: !isPublic(details),
-            media: details?.media ? JSON.stringify(details.media) : null,
-          },
+    PostCreated: ({ postId, text, inReplyTo, details }, { user, time }) => ({
+      id: postId,
+      author_id: user,
+      created_at: time,
+      in_reply_to: inReplyTo?.postId ?? null,
+      parent_author_id: inReplyTo?.authorId ?? null,
+      text,
+      content_warning: details?.contentWarning ?? null,
+      sensitive: details?.sensitive ?? false,
+      language: details?.language ?? null,
+      unlisted: !isPublic(details),
+      closed: !isOpen(details),
+      media: details?.media ? JSON.stringify(details.media) : null,
+    }),
   },
   removedBy: {
     PostDeleted: ({ postId }, { user }) => ({ id: postId, author_id: user }),
@@ -116,8 +117,7 @@ export const mentions = table({
   key: ['post_id', 'handle'],
   indexes: { mentions_by_handle: '(handle, place)' },
   addedBy: {
-    PostCreated: ({ postId, text, details }) =>
-      !isOpen(details) ? [] : entitiesOf(text).handles.map((handle, number) => ({ post_id: postId, handle, number })),
+    PostCreated: ({ postId, text }) => entitiesOf(text).handles.map((handle, number) => ({ post_id: postId, handle, number })),
   },
   unless: 'not exists (select from schema.users where users.handle = new.handle and users.place < new.place)',
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
