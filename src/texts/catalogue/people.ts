@@ -104,7 +104,7 @@ export const peopleTexts = {
     es: 'Editar perfil',
     fr: 'Modifier le profil',
     ja: 'プロフィールを編集',
-    ar: 'تعديل الملف الشخصي',
+    ar: 'تعديل الملف',
   },
   Name: { de: 'Name', es: 'Nombre', fr: 'Nom', ja: '名前', ar: 'الاسم' },
   Bio: { de: 'Über dich', es: 'Biografía', fr: 'Bio', ja: '自己紹介', ar: 'نبذة' },
