@@ -54,7 +54,7 @@ test('no text is translated twice differently: drop one, or tell them apart by "
 test('each text is used', () => {
   const sourceOf = (folder: string) =>
     filesIn(folder)
-      .filter((file) => !file.startsWith('src/texts/'))
+      .filter((file) => !file.startsWith('src/texts/catalogue'))
       .map(read)
       .join('');
   const [pages, server] = [sourceOf('web'), sourceOf('src')];
