@@ -144,6 +144,11 @@ test.each<[gateway: Version, actors: Version]>([
     const { token } = await register(front.url, 'photographer');
     const { id } = await upload(front.url, token);
     await expect(postPictures(front.url, token, [{ id }], { text: 'look' })).rejects.toThrow('OVERLOADED');
+    // The third in a talk is not refused for the list of who else is in it.
+    const create = 'mutation ($inReplyTo: ID) { createPost(input: { text: "so", inReplyTo: $inReplyTo }) { post { id } } }';
+    let inReplyTo: string | undefined;
+    for (const handle of ['talker1', 'talker2', 'talker3'])
+      inReplyTo = (await gql(front.url, create, { inReplyTo }, (await register(front.url, handle)).token)).createPost.post.id;
   }
   // It reads everything that the present one wrote.
   await system.expectSound(load, ['released']);
