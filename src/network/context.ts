@@ -22,6 +22,7 @@ import type { ProjectionName } from '../projections/projection.ts';
 import { apiError } from '../gateway/errors.ts';
 import type { LiveFeed } from './timelines/pushes/live-feed.ts';
 import type { IdentityProvider } from './identities/provider.ts';
+import type { WebPush } from './web-push/web-push.ts';
 import type { TrackerStore } from './trackers/store.ts';
 import type { GatewayContext, GatewayServices } from '../gateway/context.ts';
 import type { Source, SourceName } from './trackers/message.ts';
@@ -44,6 +45,7 @@ export interface NetworkServices extends GatewayServices {
   readonly readMarks: ReadMarks;
   /** Has what was reported, also after it was changed or deleted. */
   readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt'>;
+  readonly webPush: WebPush;
   readonly trackers: TrackerStore;
   readonly provider?: IdentityProvider | undefined;
   /** Undefined for a source that the operator has not allowed. */

@@ -1,6 +1,5 @@
 import { aboutTexts } from './catalogue/about.ts';
 import { accountTexts } from './catalogue/account.ts';
-import { commonTexts } from './catalogue/common.ts';
 import { exportTexts } from './catalogue/export.ts';
 import { joiningTexts } from './catalogue/joining.ts';
 import { keysTexts } from './catalogue/keys.ts';
@@ -12,6 +11,8 @@ import { phoneTexts } from './catalogue/phone.ts';
 import { picturesTexts } from './catalogue/pictures.ts';
 import { postsTexts } from './catalogue/posts.ts';
 import { refusalsTexts } from './catalogue/refusals.ts';
+import { roomTexts } from './catalogue/room.ts';
+import { shellTexts } from './catalogue/shell.ts';
 import { threadsTexts } from './catalogue/threads.ts';
 import { writingTexts } from './catalogue/writing.ts';
 import { fill } from './text.ts';
@@ -21,7 +22,6 @@ import type { Language, Texts, Translation, ValuesOf } from './text.ts';
 export const catalogue = {
   ...aboutTexts,
   ...accountTexts,
-  ...commonTexts,
   ...exportTexts,
   ...joiningTexts,
   ...keysTexts,
@@ -33,6 +33,8 @@ export const catalogue = {
   ...picturesTexts,
   ...postsTexts,
   ...refusalsTexts,
+  ...roomTexts,
+  ...shellTexts,
   ...threadsTexts,
   ...writingTexts,
 };
