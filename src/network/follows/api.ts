@@ -5,6 +5,7 @@ import type { PageArguments } from '../../gateway/connections.ts';
 import type { Context } from '../context.ts';
 import { findOther } from '../accounts/names.ts';
 import { waitForAtLeast } from '../context.ts';
+import { loadLock } from '../locks/api.ts';
 import { payloadOf, refused } from '../payloads.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import type { Payload } from '../payloads.ts';
@@ -15,9 +16,9 @@ interface FollowInput {
   readonly commandId?: string | null;
 }
 
-/** `followeeId`: of an accepted command. */
+/** `otherId`: of an accepted command. */
 interface FollowPayload extends Payload {
-  readonly followeeId?: UserId;
+  readonly otherId?: UserId;
 }
 
 export const follows = {
@@ -27,13 +28,13 @@ export const follows = {
   },
 
   FollowPayload: {
-    async user({ followeeId, position }: FollowPayload, _: unknown, context: Context) {
-      if (followeeId === undefined) return null;
+    async user({ otherId, position }: FollowPayload, _: unknown, context: Context) {
+      if (otherId === undefined) return null;
       await waitForAtLeast(context, ['network'], position);
-      return context.loaders.users.load(followeeId);
+      return context.loaders.users.load(otherId);
     },
-    async viewer({ followeeId, position }: FollowPayload, _: unknown, context: Context) {
-      if (followeeId === undefined) return null;
+    async viewer({ otherId, position }: FollowPayload, _: unknown, context: Context) {
+      if (otherId === undefined) return null;
       await waitForAtLeast(context, ['network'], position);
       return context.loaders.users.load(viewerOf(context));
     },
@@ -60,7 +61,7 @@ async function change(type: 'FollowUser' | 'UnfollowUser', input: FollowInput, c
   const again = type === 'FollowUser' && result.accepted && result.repeated && (await hasNoFollow(followeeId, result.position, context));
   // With an id of its own: what was answered to the first one stays so.
   const last = again ? await sendCommand(context, { type, followeeId, again: true }, undefined) : result;
-  return { ...payloadOf(last, 'handle'), commandId: result.commandId, ...(last.accepted ? { followeeId } : {}) };
+  return { ...payloadOf(last, 'handle'), commandId: result.commandId, ...(last.accepted ? { otherId: followeeId } : {}) };
 }
 
 async function isBlocked(otherId: UserId, context: Context): Promise<boolean> {
@@ -70,8 +71,10 @@ async function isBlocked(otherId: UserId, context: Context): Promise<boolean> {
   return blocks || blockedBy;
 }
 
-/** The viewer's actor holds a follow that a block has ended, of which it was not told. */
+/** The viewer's actor holds a follow that a block or the followee has ended, of which it was not told. */
 async function hasNoFollow(followeeId: UserId, position: Position, context: Context): Promise<boolean> {
   await waitForAtLeast(context, ['network'], position);
-  return !(await context.loaders.relations.load(followeeId)).follows;
+  // In this order, and read anew, so that a request which is accepted in between is not made again.
+  if ((await loadLock(followeeId, context)).viewerRequested) return false;
+  return !(await context.loaders.relations.clear(followeeId).load(followeeId)).follows;
 }

@@ -12,7 +12,7 @@ export interface FollowState {
 export type FollowUser = {
   readonly type: 'FollowUser';
   readonly followeeId: UserId;
-  /** The read models show no such follow: a block has ended it, of which this actor was not told. So it is recorded once more. */
+  /** The read models show no such follow: a block or the followee has ended it, of which this actor was not told. So it is recorded once more. */
   readonly again?: true;
 };
 export type UnfollowUser = { readonly type: 'UnfollowUser'; readonly followeeId: UserId };

@@ -12,7 +12,7 @@ import { live } from '../live-schema.ts';
 import type { Position } from '../../events/position.ts';
 
 /** Lists of users that a user or a post has. */
-export type UserList = 'followers' | 'following' | 'likedBy' | 'repostedBy' | 'blocked' | 'muted';
+export type UserList = 'followers' | 'following' | 'requests' | 'likedBy' | 'repostedBy' | 'blocked' | 'muted';
 
 /** A user in such a list. `position` and `relatedAt` are those of the event that brought the user there; of blocks and mutes no time is kept. */
 export interface RelatedUserRow {
@@ -51,6 +51,7 @@ function listOf(name: UserList, table: string, own: string, column: string, at =
 const lists: { readonly [Name in UserList]: List } = {
   followers: listOf('followers', 'follows', 'followee', 'follower', 'followed_at'),
   following: listOf('following', 'follows', 'follower', 'followee', 'followed_at'),
+  requests: listOf('requests', 'follow_requests', 'followee', 'follower', 'followed_at'),
   likedBy: listOf('likedBy', 'likes', 'post_id', 'user_id', 'reacted_at'),
   repostedBy: listOf('repostedBy', 'reposts', 'post_id', 'user_id', 'reacted_at'),
   blocked: listOf('blocked', 'blocks', 'blocker', 'blocked'),

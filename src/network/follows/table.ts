@@ -2,7 +2,7 @@ import type { UserId } from '../../events/ids.ts';
 import { table } from '../../projections/tables/table.ts';
 import { wasDeleted } from '../accounts/absences.ts';
 
-/** Who follows whom. A block ends the follows between the two, and while it lasts no other begins. */
+/** Who follows whom. A block ends the follows between the two, and while it lasts no other begins. What has to wait stands in `locks/tables.ts`. */
 export const follows = table({
   name: 'follows',
   columns: {
@@ -24,6 +24,7 @@ export const follows = table({
     where (blocker, blocked) = (new.followee, new.follower) or (blocker, blocked) = (new.follower, new.followee))`,
   removedBy: {
     UserUnfollowed: ({ followeeId }, { user }) => ({ follower: user, followee: followeeId }),
+    FollowerRemoved: ({ followerId }, { user }) => ({ follower: followerId, followee: user }),
     UserBlocked: ({ blockedId }, { user }) => between(user, blockedId),
     // Those that came while it lasted, where both are applied together.
     UserUnblocked: ({ blockedId }, { user }) => between(user, blockedId),

@@ -27,7 +27,7 @@ interface CreatePostInput {
   readonly contentWarning?: string | null;
   readonly sensitive?: boolean | null;
   readonly language?: string | null;
-  readonly visibility?: 'PUBLIC' | 'UNLISTED' | null;
+  readonly visibility?: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' | null;
   readonly media?: readonly MediaInput[] | null;
   readonly commandId?: string | null;
 }
@@ -64,7 +64,7 @@ export const posts = {
   },
 
   Post: {
-    media: ({ media }: PostRow) => media ?? [],
+    media: ({ media = [], closed }: PostRow) => (closed ? media.map((picture) => ({ ...picture, signed: true })) : media),
     createdAt: ({ id, createdAt }: PostRow) => timeOfPost(id, createdAt),
     url: ({ author, position }: PostRow, _: unknown, { asker }: Context) => `${asker.publicUrl}/@${author.handle}/${numberOf(position)}`,
   },
@@ -74,7 +74,7 @@ export const posts = {
       viewerOf(context);
       checkStorable(input.text, 'text');
       let details = detailsOf(input);
-      const { inReplyTo, to, refusal } = await findTalk(input, context);
+      const { inReplyTo, to, closed, refusal } = await findTalk(input, context);
       if (refusal && !inReplyTo) return refused(refusal, 'input', 'inReplyTo');
       if (to?.length) details = { ...details, to };
       if (input.media?.length) {
@@ -90,6 +90,7 @@ export const posts = {
         text: input.text,
         ...(inReplyTo && { inReplyTo }),
         ...(details && { details }),
+        ...(input.visibility === 'PUBLIC' ? { closed: false } : closed && { closed }),
       } as const;
       const result = await sendCommand(context, command, input.commandId);
       if (!result.accepted && result.rejection === 'post-not-found')
@@ -130,6 +131,7 @@ function detailsOf({ contentWarning, sensitive, language, visibility, whoMayAnsw
     ...((sensitive || warning !== undefined) && { sensitive: true }),
     ...(typeof language === 'string' && { language: parseLanguage(language) }),
     ...(visibility === 'UNLISTED' && { visibility: 'unlisted' }),
+    ...(visibility === 'FOLLOWERS' && { visibility: 'followers' }),
     ...(answers !== 'everybody' && { answers }),
   };
   return Object.keys(details).length === 0 ? undefined : details;
@@ -158,6 +160,8 @@ function parseLanguage(typed: string): string {
 interface Talk {
   readonly inReplyTo?: CreatePost['inReplyTo'];
   readonly to?: readonly UserId[];
+  /** Of the parent. */
+  readonly closed?: true | undefined;
   readonly refusal?: 'post-not-found' | 'answers-closed';
 }
 
@@ -170,5 +174,7 @@ async function findTalk({ inReplyTo, text, without, commandId }: CreatePostInput
   const parent = await loadOrWait(context, context.loaders.posts, postId);
   if (parent === null) return { ...ifRepeated, refusal: 'post-not-found' };
   const [{ mayAnswer }, to] = await Promise.all([loadStanding(postId, context), addresseesOfAnswer(parent, text, without ?? [], context)]);
-  return mayAnswer ? { inReplyTo: { postId, authorId: parent.author.id }, to } : { ...ifRepeated, refusal: 'answers-closed' };
+  return mayAnswer
+    ? { inReplyTo: { postId, authorId: parent.author.id }, to, closed: parent.closed }
+    : { ...ifRepeated, refusal: 'answers-closed' };
 }

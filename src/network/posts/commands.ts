@@ -9,6 +9,7 @@ import { accept, isStorable, parsed, reject, storableText } from '../../actors/d
 import type { Changes, CommandEntry } from '../../actors/decider.ts';
 import { isRecord } from '../../json.ts';
 import { formatOfOperators, parseOperated } from '../operated.ts';
+import type { LockState } from '../locks/commands.ts';
 import { IdSet } from '../../actors/id-set.ts';
 import { fitIntoPost } from '../media/picture.ts';
 
@@ -29,20 +30,23 @@ export type CreatePost = {
   /** Without its author when the parent is gone: then only a command that is a repeated one is accepted. */
   readonly inReplyTo?: { readonly postId: PostId; readonly authorId?: UserId };
   readonly details?: PostDetails;
+  /** Where the details name no visibility: is it for followers? Without this it is, if the account is locked. */
+  readonly closed?: boolean;
 };
 export type DeletePost = { readonly type: 'DeletePost'; readonly postId: PostId; readonly authorId: UserId } & Operated;
 
 const rejections = ['post-not-found', 'not-the-author', 'post-empty', 'post-too-long'] as const;
 type Entry<Command extends { readonly type: string }> = CommandEntry<
   Command,
-  PostsState & { readonly userId: UserId },
+  PostsState & LockState & { readonly userId: UserId },
   (typeof rejections)[number]
 >;
 
 const createPost: Entry<CreatePost> = {
   type: 'CreatePost',
   format: 3,
-  newerFormat: ({ details }) => details && (details.media || details.to || details.answers || !isBuilt(details) ? 6 : 4),
+  newerFormat: ({ details, closed }) =>
+    closed || !isOpen(details) ? 6 : details && (details.media || details.to || details.answers || !isBuilt(details) ? 6 : 4),
   parse(body) {
     const postId = parsed(body['postId'], parsePostId);
     const text = parsed(body['text'], storableText);
@@ -50,7 +54,8 @@ const createPost: Entry<CreatePost> = {
     const details = body['details'] === undefined ? undefined : parseDetails(body['details']);
     if (!postId || text === undefined || (body['inReplyTo'] !== undefined && !inReplyTo) || (body['details'] !== undefined && !details))
       return undefined;
-    return { type: 'CreatePost', postId, text, ...(inReplyTo && { inReplyTo }), ...(details && { details }) };
+    const closed = typeof body['closed'] === 'boolean' && { closed: body['closed'] };
+    return { type: 'CreatePost', postId, text, ...closed, ...(inReplyTo && { inReplyTo }), ...(details && { details }) };
   },
   wish({ text, inReplyTo, details }) {
     const plain = [text, inReplyTo?.postId ?? null];
@@ -61,7 +66,8 @@ const createPost: Entry<CreatePost> = {
     return [...plain, contentWarning, sensitive, language, visibility, ...pictures, ...(details.answers ? [details.answers] : [])];
   },
   topic: ({ postId }) => postId,
-  decide({ postId, text, inReplyTo, details }, state) {
+  decide({ postId, text, inReplyTo, details: given, closed }, state) {
+    const details: PostDetails | undefined = (closed ?? state.locked) ? { visibility: 'followers', ...given } : given;
     if (inReplyTo !== undefined && inReplyTo.authorId === undefined) return reject('post-not-found');
     const rejection = rejectionOfPostText(text);
     if (rejection !== undefined && !(rejection === 'post-empty' && details?.media)) return reject(rejection);
@@ -110,7 +116,7 @@ function parseDetails(details: unknown): PostDetails | undefined {
 
 /** Events can say more than is carried out so far. To drop such a wish could make a closed post public. */
 function isBuilt(details: PostDetails): boolean {
-  return isOpen(details) && !(details.quote ?? details.poll);
+  return (isOpen(details) || details.visibility === 'followers') && !(details.quote ?? details.poll);
 }
 
 /** Why a text cannot be a post, or undefined when it can. The cheap questions come first, so that a megabyte costs no more than a line. */

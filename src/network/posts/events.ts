@@ -39,12 +39,12 @@ export interface PostDetails {
 
 /** Does it stand in the public timeline, hashtags, search and trackers? */
 export const isPublic = (details: PostDetails | undefined): boolean => details?.visibility === undefined;
-/** May everybody read it? Other posts are shown to nobody. */
+/** May everybody read it? Other posts are closed: see `may-see.ts`. */
 export const isOpen = (details: PostDetails | undefined): boolean => isPublic(details) || details?.visibility === 'unlisted';
 
 /** Who is told of an answer as a part of the talk: never its author, nor who is answered. */
 export function othersToldOf({ inReplyTo, details }: PostCreated, author: UserId): UserId[] {
-  return isOpen(details) && details?.to ? details.to.filter((user) => user !== author && user !== inReplyTo?.authorId) : [];
+  return details?.to ? details.to.filter((user) => user !== author && user !== inReplyTo?.authorId) : [];
 }
 
 export type PostDeleted = { readonly type: 'PostDeleted'; readonly postId: PostId } & Operated;

@@ -104,6 +104,7 @@ async function react(type: Reaction, { id, commandId }: ReactionInput, context: 
   viewerOf(context);
   const post = await findPost(id, context);
   if (post === undefined) return refused('post-not-found', 'input', 'id');
+  if (type === 'Repost' && post.closed) return refused('post-closed', 'input', 'id');
   const command: Command = { type, postId: post.id, authorId: post.author.id };
   const result = await sendCommand(context, command, commandId);
   return { ...payloadOf(result, 'id'), ...(result.accepted ? { postId: post.id } : {}) };

@@ -6,6 +6,7 @@ import { isBlocked } from '../blocks/hidden.ts';
 import type { Context } from '../context.ts';
 import { live } from '../live-schema.ts';
 import { postEvents } from '../posts/events.ts';
+import { isInside } from '../posts/may-see.ts';
 import type { PostRow } from '../rows.ts';
 import { loaderOfPosts } from './standing.ts';
 
@@ -50,10 +51,11 @@ export async function addresseesOfAnswer(parent: PostRow, text: string, without:
   return others.filter((user) => !mentioned.includes(user) && !without.includes(user));
 }
 
-/** `to` of a post that is there, without those whom a block hides from the viewer. */
+/** `to` of a post that is there, without those whom a block hides from the viewer, and those to whom it is closed. */
 export const loadAddressees = loaderOfPosts<{ readonly ids: readonly UserId[] }>(
   'addressees',
   `select array(select recipient::text from ${live}.notifications
+    join ${live}.posts on posts.id = about and ${isInside('notifications.recipient', 'posts')}
     where about = wanted.id and kind = 'CONVERSATION' and not ${isBlocked('$2::uuid', 'notifications.recipient')} order by recipient) as ids
   from unnest($1::uuid[]) with ordinality as wanted (id, number) order by number`,
 );

@@ -49,7 +49,7 @@ export const threads = {
 
     async linesBelow({ id }: PostRow, { first, after }: { first: number; after?: string | null }, context: Context) {
       if (first < 1 || first > linesMax) throw badUserInput(`"first" is 1 to ${linesMax}, not ${first}.`);
-      const ids = await readIdsBelow(context.services.database, id);
+      const ids = await readIdsBelow(context.services.database, context.viewerId, id);
       const start = ids.findIndex((each) => each === after) + 1;
       if (typeof after === 'string' && start === 0) throw apiError('CURSOR_INVALID', '"after" is the id of a line below this post.');
       return Promise.all(ids.slice(start, start + first).map((each) => loadLine(each, context)));
@@ -64,7 +64,7 @@ export const threads = {
     viewerBeganThread: ofThread(({ began }) => began),
     viewerLeftThread: ofThread(({ left }) => left),
 
-    visibility: ({ unlisted }: PostRow) => (unlisted ? 'UNLISTED' : 'PUBLIC'),
+    visibility: ({ closed, unlisted }: PostRow) => (closed ? 'FOLLOWERS' : unlisted ? 'UNLISTED' : 'PUBLIC'),
     hashtags: ({ text }: PostRow) => entitiesOf(text).hashtags.map(({ name }) => name),
     mentions: ({ id }: PostRow, _: unknown, { loaders }: Context) => loaders.mentions.load(id),
   },

@@ -5,7 +5,7 @@ import { hiddenFrom, showsNobodyHidden } from '../blocks/hidden.ts';
 import type { Context } from '../context.ts';
 import { live } from '../live-schema.ts';
 import type { PostId } from '../posts/events.ts';
-import { isWithheld } from '../posts/withheld.ts';
+import { isMeantFor } from '../posts/may-see.ts';
 import { postColumns, postRow } from '../rows.ts';
 import type { PostColumns, PostRow } from '../rows.ts';
 
@@ -99,7 +99,7 @@ const aboveSql = `
     select next.*, case when steps = 0 and next.author_id = above.author_id then 0 else steps + 1 end, number + 1
     from above cross join lateral (
       select id, in_reply_to, author_id from ${live}.posts
-      where id = above.parent_id and ${showsNobodyHidden('$1::uuid')} and not ${isWithheld('$1::uuid', 'posts.author_id')}
+      where id = above.parent_id and ${showsNobodyHidden('$1::uuid')} and ${isMeantFor('$1::uuid')}
         and not exists (select from ${live}.hidden_answers where post_id = posts.id and hides) limit 1) next
     where number < ${aboveMax} and above.parent_id is not null)
   select above.id, parent_id, steps, whole.* from above left join lateral (

@@ -5,14 +5,14 @@ import type { PostRow } from '../rows.ts';
 import { findPosts as readPosts } from '../posts/queries.ts';
 import { hiddenFrom, showsNobodyHidden } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';
-import { isWithheld } from '../posts/withheld.ts';
+import { isMeantFor, maySee } from '../posts/may-see.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import { threadOf } from './rules.ts';
 
 /** Posts of one thread that are looked at, the nearest to its start first: of a larger one the rest is left out. */
 const threadPostsMax = 20_000;
 
-const isShown = `${showsNobodyHidden('$1::uuid')} and not ${isWithheld('$1::uuid', 'posts.author_id')}`;
+const isShown = `${showsNobodyHidden('$1::uuid')} and ${isMeantFor('$1::uuid')}`;
 
 /** Posts above one, at most `count`, the one that it answers last. What is above a deleted or hidden post is not found. */
 export async function readAncestors(
@@ -78,21 +78,30 @@ export async function readIdsAbove(session: Session, post: PostId, count: number
   return found.map(({ id }) => id);
 }
 
-/** All that ever stood below a post, depth first. The order is the same for every viewer. */
-export async function readIdsBelow(session: Session, post: PostId): Promise<PostId[]> {
+/** All that ever stood below a post, depth first. A closed answer that the viewer may not see is left out, unless others hang below it. */
+export async function readIdsBelow(session: Session, viewer: UserId | null, post: PostId): Promise<PostId[]> {
   const answers = (parent: string) => `
-    select post_id, parent_id, place from ${live}.thread_links where parent_id = ${parent} and post_id <> $1 order by place`;
-  const found = await session.query<Link>({
+    select post_id, parent_id, place, closed from ${live}.thread_links where parent_id = ${parent} and post_id <> $1 order by place`;
+  const found = await session.query<Link & { readonly shown: boolean }>({
     name: 'ids-below',
     text: `
-      with recursive below (id, parent_id, place) as (
+      with recursive below (id, parent_id, place, closed) as (
         (${answers('$1')})
         union all
         select answers.* from below cross join lateral (${answers('below.id')}) answers)
-      select id, parent_id from (select * from below limit ${threadPostsMax}) found order by place`,
-    values: [post],
+      select id, parent_id, not closed or exists (select from ${live}.posts where posts.id = found.id and ${maySee('$2::uuid')} offset 0) as shown
+      from (select * from below limit ${threadPostsMax}) found order by place`,
+    values: [post, viewer],
   });
-  return depthFirst(found, post, threadPostsMax).map(({ id }) => id);
+  const kept = new Set<PostId>();
+  for (const { id, parent_id: parent, shown } of found.toReversed()) if (shown || kept.has(id)) kept.add(id).add(parent);
+  return depthFirst(found, post, threadPostsMax).flatMap(({ id }) => (kept.has(id) ? id : []));
+}
+
+/** Those of `posts` that are closed answers, or were. */
+export async function findClosedAnswers(session: Session, posts: readonly PostId[]): Promise<PostId[]> {
+  const text = `select post_id as id from ${live}.thread_links where post_id = any($1::uuid[]) and closed`;
+  return (await session.query<{ id: PostId }>({ name: 'closed-answers', text, values: [plainArray(posts)] })).map(({ id }) => id);
 }
 
 /** In the order of `posts`. */

@@ -6,6 +6,7 @@ import { isHidden } from '../blocks/hidden.ts';
 import type { Context } from '../context.ts';
 import { live } from '../live-schema.ts';
 import type { PostId } from '../posts/events.ts';
+import { isInside } from '../posts/may-see.ts';
 import type { AnswerRule } from './events.ts';
 import { isHiddenAnswer, mayHide, ruleAdmits, starterOf, threadOf } from './rules.ts';
 
@@ -23,7 +24,7 @@ export interface ThreadLine {
   readonly id: PostId;
   readonly parentId: PostId | null;
   readonly deleted: boolean;
-  /** Its author is muted, blocked or away. */
+  /** Its author is muted, blocked or away, or it is closed to the viewer. */
   readonly unwanted: boolean;
   readonly hidden: boolean;
   readonly viewerMayHide: boolean;
@@ -55,7 +56,7 @@ export const loadStanding = loaderOfPosts<ThreadStanding>(
 export const loadLine = loaderOfPosts<ThreadLine>(
   'thread-lines',
   `select wanted.id, (select parent_id from ${live}.thread_links where post_id = wanted.id) as "parentId", posts.id is null as deleted,
-    ${isHidden('$2::uuid', 'posts.author_id')} as unwanted, state.hidden, state.may as "viewerMayHide",
+    ${isHidden('$2::uuid', 'posts.author_id')} or ${isInside('$2::uuid', 'posts')} is false as unwanted, state.hidden, state.may as "viewerMayHide",
     state.hidden and coalesce(
       (select bool_or(user_id = $2) from ${live}.hidden_answers where post_id = wanted.id and hides),
       ${starterOf('wanted.id')} = $2, false) as "viewerMayUnhide"

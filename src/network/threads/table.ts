@@ -12,8 +12,7 @@ export const replies = table({
   key: ['post_id'],
   indexes: { replies_by_parent: '(parent_id, place)' },
   addedBy: {
-    PostCreated: ({ postId, inReplyTo, details }) =>
-      inReplyTo === undefined || !isOpen(details) ? [] : { post_id: postId, parent_id: inReplyTo.postId },
+    PostCreated: ({ postId, inReplyTo }) => (inReplyTo === undefined ? [] : { post_id: postId, parent_id: inReplyTo.postId }),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
@@ -23,21 +22,27 @@ export const replies = table({
 /** The shape of threads. It names no person and has no text, and stays when posts go: so what hangs below them keeps its place. */
 const threadLinks = table({
   name: 'thread_links',
-  columns: { post_id: 'uuid not null', parent_id: 'uuid not null', thread_id: 'uuid not null', place: 'bigint not null' },
+  columns: {
+    post_id: 'uuid not null',
+    parent_id: 'uuid not null',
+    thread_id: 'uuid not null',
+    place: 'bigint not null',
+    closed: 'boolean not null',
+  },
   key: ['post_id'],
   indexes: { thread_links_by_parent: '(parent_id, place)' },
   addedBy: {
     PostCreated: ({ postId, inReplyTo, details }) =>
-      inReplyTo === undefined || !isOpen(details) ? [] : { post_id: postId, parent_id: inReplyTo.postId, thread_id: null },
+      inReplyTo === undefined ? [] : { post_id: postId, parent_id: inReplyTo.postId, thread_id: null, closed: !isOpen(details) },
   },
   // Each takes the thread of its parent. Only older parents count, so it does not matter where a batch ends.
   completedBy: `
-    with recursive linked (post_id, parent_id, thread_id, place) as (
+    with recursive linked (post_id, parent_id, thread_id, place, closed) as (
       select post_id, parent_id, coalesce(
-          (select thread_id from schema.thread_links parent where parent.post_id = batch.parent_id and parent.place < batch.place), parent_id), place
+          (select thread_id from schema.thread_links parent where parent.post_id = batch.parent_id and parent.place < batch.place), parent_id), place, closed
         from batch where not exists (select from batch parent where parent.post_id = batch.parent_id and parent.place < batch.place)
       union all
-      select batch.post_id, batch.parent_id, linked.thread_id, batch.place
+      select batch.post_id, batch.parent_id, linked.thread_id, batch.place, batch.closed
         from linked join batch on batch.parent_id = linked.post_id and batch.place > linked.place)
     select * from linked`,
 });

@@ -36,15 +36,21 @@ export class ThreadWatchers {
   }
 
   /** What events that the read model has applied push, and to whom. */
-  async pushesOf(events: readonly FeedEvent[], readModel: Pick<ReadModel, 'threadIds'>): Promise<[FeedItem, ReadonlySet<Stream>][]> {
+  async pushesOf(
+    events: readonly FeedEvent[],
+    readModel: Pick<ReadModel, 'threadIds' | 'closedAnswers'>,
+  ): Promise<[FeedItem, ReadonlySet<Stream>][]> {
     if (this.#all.size === 0) return [];
     const posts = events.flatMap((each) => changedPost(each) ?? []);
-    const threadIds = posts.length === 0 ? [] : await readModel.threadIds(posts);
+    const [threadIds, closed] =
+      posts.length === 0 ? [[], []] : await Promise.all([readModel.threadIds(posts), readModel.closedAnswers(posts)]);
     const threadOf = new Map(posts.map((post, at) => [post, threadIds[at]!]));
     return events.flatMap((each) => {
       const postId = changedPost(each);
       const streams = postId === null ? this.#whoReadsAgain(each) : this.#by.get(threadOf.get(postId)!);
-      return streams.size === 0 ? [] : [[itemOf({ position: each.position, postId }), streams]];
+      // Not even the id of a closed answer is for everybody.
+      const named = closed.some((id) => id === postId) ? null : postId;
+      return streams.size === 0 ? [] : [[itemOf({ position: each.position, postId: named }), streams]];
     });
   }
 

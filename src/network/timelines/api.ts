@@ -7,7 +7,7 @@ import { postEdge } from '../rows.ts';
 import type { CursorKind, PageArguments, Since } from '../../gateway/connections.ts';
 import type { AtLeast, Context, NetworkServices } from '../context.ts';
 import { apiError, badUserInput } from '../../gateway/errors.ts';
-import { asksForCounts, isViewerGone, waitForAtLeast, waitForLogTail } from '../context.ts';
+import { asksForCounts, isViewerGone, loadViewer, waitForAtLeast, waitForLogTail } from '../context.ts';
 import { withoutMutedWords } from '../filters/pages.ts';
 import { readHandle } from '../accounts/names.ts';
 import { viewerOf } from '../../gateway/context.ts';
@@ -73,7 +73,10 @@ export const timelines = {
       );
     },
 
-    async userTimeline(_: unknown, args: Since & { handle: string }, { services, viewerId }: Context, info: GraphQLResolveInfo) {
+    async userTimeline(_: unknown, args: Since & { handle: string }, context: Context, info: GraphQLResolveInfo) {
+      const { services, viewerId } = context;
+      // So all that is pushed live is younger than the viewer, and a handle in its text is a mention.
+      if (viewerId !== null) await loadViewer({ ...context, viewerId });
       const authorId = await findAuthor(services, args.handle);
       return services.liveFeed.userTimeline(viewerId, authorId, startOf(args, `user/${authorId}`, services), asksForCounts(info));
     },

@@ -1,5 +1,4 @@
 import { table } from '../../projections/tables/table.ts';
-import { isOpen } from '../posts/events.ts';
 
 // What clients that resume have missed besides new entries. The other tables forget what has ended.
 
@@ -18,8 +17,7 @@ export const entries = table({
   key: ['post_id', 'place'],
   indexes: { entries_ended: '(owner_id, ended) where ended is not null' },
   addedBy: {
-    PostCreated: ({ postId, details }, { user }) =>
-      !isOpen(details) ? [] : { post_id: postId, owner_id: user, reposted: false, ended: null },
+    PostCreated: ({ postId }, { user }) => ({ post_id: postId, owner_id: user, reposted: false, ended: null }),
     PostReposted: ({ postId }, { user }) => ({ post_id: postId, owner_id: user, reposted: true, ended: null }),
   },
   removedBy: {
@@ -30,7 +28,7 @@ export const entries = table({
   appendedByReplay: true,
 });
 
-/** Where a user has ended a follow, block or mute, was unblocked, or has changed muted words. The beginnings stand in the tables of each. */
+/** Where a user has ended a follow, block or mute, was unblocked, accepted or removed, or has changed muted words. The beginnings stand in the tables of each. */
 export const endedRelations = table({
   name: 'ended_relations',
   columns: {
@@ -40,6 +38,8 @@ export const endedRelations = table({
   key: ['user_id', 'place'],
   addedBy: {
     UserUnfollowed: (_, { user }) => ({ user_id: user }),
+    FollowerAccepted: ({ followerId }) => ({ user_id: followerId }),
+    FollowerRemoved: ({ followerId }) => ({ user_id: followerId }),
     UserUnblocked: ({ blockedId }, { user }) => [{ user_id: user }, { user_id: blockedId }],
     WordMuted: (_, { user }) => ({ user_id: user }),
     WordUnmuted: (_, { user }) => ({ user_id: user }),

@@ -10,7 +10,7 @@ import type { DomainEvent } from '../../events/event-types.ts';
 import { freshMs } from './home.ts';
 import { entitiesOf, parseHashtag } from '../../words/entities.ts';
 import type { Hashtag, TextEntities } from '../../words/entities.ts';
-import { isPublic } from '../posts/events.ts';
+import { isOpen, isPublic } from '../posts/events.ts';
 
 // An entry of timelines, for pages from memory and for pushes alike: its row, who sees it, and its edges.
 // `home.ts` and `queries.ts` have the same rules in SQL, and a test holds the two against each other.
@@ -37,6 +37,7 @@ export function rowOfNewPost(
     replyCount: 0,
     repostCount: 0,
     likeCount: 0,
+    ...(!isOpen(details) && { closed: true }),
     ...(details?.media && { media: details.media }),
   };
 }
@@ -117,6 +118,11 @@ export interface Viewpoint {
   readonly blocked: ReadonlySet<UserId>;
   readonly blockedBy: ReadonlySet<UserId>;
   readonly muted: ReadonlySet<UserId>;
+}
+
+/** As in `posts/may-see.ts`, for a viewer who was there when the post was written. */
+export function isInside(post: Entry, viewerId: UserId | null, followees: Viewpoint['owners'], namespace: string): boolean {
+  return !post.row.closed || (viewerId !== null && (followees.has(post.row.author.id) || post.people(namespace).includes(viewerId)));
 }
 
 export function showsInHome(post: Entry, view: Viewpoint, namespace: string): boolean {

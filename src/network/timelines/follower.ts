@@ -21,11 +21,13 @@ import { loadTimelineIndex } from './memory/load.ts';
 import type { TimelineIndex } from './memory/timeline-index.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../projections/runner/caught-up.ts';
-import { isOpen } from '../posts/events.ts';
+import type { UserFollowed } from '../follows/events.ts';
+import { asFollowsInForce, changesFollowers } from '../locks/in-force.ts';
+import { mayBeginFollows } from '../locks/queries.ts';
 
 // Each gateway follows the log once, from where it ended at the start. Batch by batch:
 //
-// 1. Wait until the read model has applied it, so that whatever is shown can be read there too.
+// 1. Wait until the read model has applied it, so that whatever is shown can be read there too. It also says which follows hold.
 // 2. Tell the sessions whom it has logged out.
 // 3. Put it into the index of timelines, which makes the entry of each new post.
 // 4. Hand it to the live feed, with those entries. Pages do not wait for a long fan-out: the next batches gather meanwhile.
@@ -57,6 +59,8 @@ export interface Happened {
   readonly posted: Posted | undefined;
   /** What the index has made of that, unless the author is away or limited. */
   entry: Entry | undefined;
+  /** A follow that has to wait. It tells who is asked, and `event` is one that changes nothing. */
+  readonly request?: UserFollowed;
 }
 
 export interface Batch {
@@ -83,7 +87,14 @@ const changesTimelines: ReadonlySet<EventType> = new Set([
 ]);
 const endsSessions: ReadonlySet<EventType> = new Set(['PasswordChanged', 'SessionsEnded', 'AccountSuspended', 'AccountDeleted']);
 const changesThreads: readonly EventType[] = ['AnswerRuleChanged', 'AnswerHidden', 'AnswerUnhidden'];
-const matters: ReadonlySet<EventType> = new Set([...changesTimelines, ...changesThreads, ...endsSessions, 'PostLiked', 'PostUnliked']);
+const matters: ReadonlySet<EventType> = new Set([
+  ...changesTimelines,
+  ...changesThreads,
+  ...changesFollowers,
+  ...endsSessions,
+  'PostLiked',
+  'PostUnliked',
+]);
 
 /** With so many commits waiting for the live feed, the log is read no further. */
 const unpushedCommitsMax = 1_000;
@@ -165,9 +176,10 @@ export class Follower {
   async #take(commits: readonly RecordedCommit[], feed: Feed): Promise<void> {
     const { log, clock, sessions } = this.#ports;
     const end = lastPositionOf(log.id, commits.at(-1)!);
-    const events = eventsOf(log.id, commits);
+    const logged = eventsOf(log.id, commits);
     const committedAt = clock.now();
-    if (events.length > 0) await this.waitForReadModel(end);
+    if (logged.length > 0) await this.waitForReadModel(end);
+    const events = await this.#heedLocks(logged);
     if (this.isClosed) return;
     const projectedAt = clock.now();
 
@@ -181,6 +193,18 @@ export class Follower {
     this.#unpushed.push({ commits, events, end, committedAt, projectedAt });
     if (this.#unpushed.length === 1) this.#pushing = this.#pushing.then(() => this.#push(feed));
     if (this.#unpushed.reduce((sum, batch) => sum + batch.commits.length, 0) >= unpushedCommitsMax) await this.#pushing;
+  }
+
+  async #heedLocks(logged: readonly Happened[]): Promise<Happened[]> {
+    const asked = logged.filter(mayBeginFollows);
+    const begun = new Map<Happened, readonly UserId[]>();
+    if (asked.length > 0)
+      await this.retry('read the follows of a batch', async () => {
+        const { position, followers } = await this.#ports.readModel.followsBegun(asked);
+        checkNotBehind(position, asked);
+        for (const [at, each] of asked.entries()) begun.set(each, followers[at]!);
+      });
+    return logged.flatMap((each) => asFollowsInForce(each, begun.get(each)));
   }
 
   #push(feed: Feed): Promise<void> {
@@ -311,6 +335,8 @@ export class FollowedIndex {
     while (missed.length > 0 && !follower.isClosed) {
       await nextTurn();
       const events = missed.splice(0, missedEventsPerTurn);
+      // The follows that an unlocking begins share its position.
+      while (missed[0]?.position === events.at(-1)!.position) events.push(missed.shift()!);
       await this.#apply(index, events, events.at(-1)!.position);
     }
     if (follower.isClosed) return;
@@ -364,8 +390,6 @@ function eventsOf(logId: LogId, commits: readonly RecordedCommit[]): Happened[] 
     if (user === undefined) continue;
     for (const [index, event] of events.entries()) {
       if (!matters.has(event.type)) continue;
-      // Neither the index nor the live feed hears of a closed post.
-      if (event.type === 'PostCreated' && !isOpen(event.details)) continue;
       const position = { logId, commit, index };
       const repost = event.type === 'PostReposted' ? { by: user, at: time } : null;
       const isEntry = event.type === 'PostCreated' || event.type === 'PostReposted';

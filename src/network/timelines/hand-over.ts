@@ -9,8 +9,8 @@ import { homeEntries, homeWith } from './home.ts';
 import { entryRows } from '../rows.ts';
 import type { EntryColumns, PostRow } from '../rows.ts';
 import { live } from '../live-schema.ts';
-import { isWithheld } from '../posts/withheld.ts';
-import { isListedFor, isOpenTo } from './queries.ts';
+import { isMeantFor, maySee } from '../posts/may-see.ts';
+import { isListedFor } from './queries.ts';
 
 /** A post or a repost that stands in timelines no more. */
 export interface GoneEntry {
@@ -73,6 +73,7 @@ const homeChanges: Timeline = {
     exists (
       select from ${live}.ended_relations where user_id = $1 and place > $2
       union all select from ${live}.follows where follower = $1 and place > $2
+      union all select from ${live}.locks where ended > $2 and user_id in (select id from known)
       union all select from ${live}.blocks where (blocker = $1 or blocked = $1) and place > $2
       union all select from ${live}.mutes where muter = $1 and place > $2
       union all select from ${live}.account_changes where place > $2
@@ -85,10 +86,10 @@ const ofUser: Timeline = {
   entries: `
     select * from (
       (select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-        where author_id = $4 and not ${isWithheld('$1::uuid', '$4::uuid')} and ${afterCursor})
+        where author_id = $4 and ${isMeantFor('$1::uuid')} and ${afterCursor})
       union all
       (select place, post_id, user_id from ${live}.reposts
-        where user_id = $4 and exists (select from ${live}.posts where posts.id = post_id and ${isOpenTo('$1::uuid')})
+        where user_id = $4 and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$1::uuid')})
           and ${afterCursor})
     ) entries where not ${isBlocked('$1::uuid', '$4::uuid')} order by place limit $3`,
 };

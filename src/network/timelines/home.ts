@@ -10,6 +10,7 @@ import { isWithheld } from '../posts/withheld.ts';
 
 // THE RULES OF THE HOME TIMELINE. Whether an entry shows depends on the entry, and on whom the viewer follows, mutes and blocks; never on other
 // entries. `entry.ts` says the same for memory and pushes, and a test holds the two against each other.
+// Closed posts need no rule here: the viewer follows every owner, and nobody reposts them.
 //
 // Entries are merged when they are read: first the newest of each whom the viewer follows, from an index, then the newest of these, and only then
 // their rows. The cost depends on how many the viewer follows, and on nothing else.

@@ -10,7 +10,7 @@ import type { HandOver } from './hand-over.ts';
 import type { ProfileFilter } from './queries.ts';
 import type { ReadModel } from '../read-model.ts';
 import type { PageRange } from '../../projections/pages.ts';
-import { showsInHome, showsInPublic, showsOnProfile, withCounts } from './entry.ts';
+import { isInside, showsInHome, showsInPublic, showsOnProfile, withCounts } from './entry.ts';
 import type { Entry, Viewpoint } from './entry.ts';
 import type { FollowedIndex, FollowerPorts } from './follower.ts';
 import { everybody, placeOf, placeOfEntry } from './memory/timeline-index.ts';
@@ -45,8 +45,20 @@ export function profileIn(
 ): IndexedPage | undefined {
   const view = viewOf(index, viewer);
   const isWanted = ({ row, repost }: Entry) => (repost === null ? replies || row.inReplyTo === null : reposts);
-  const shows = (entry: Entry) => isThere(index, entry, view) && isWanted(entry) && showsOnProfile([user, entry.row.author.id], view);
-  return mergePage(index.entries, Int32Array.of(index.relations.numberOf(user)), shows, range);
+  const shows = (entry: Entry) =>
+    isThere(index, entry, view) &&
+    isWanted(entry) &&
+    isInside(entry, viewer, view.owners, index.namespace) &&
+    showsOnProfile([user, entry.row.author.id], view);
+  // A handle that was registered after the post is no mention, and only the read model knows that.
+  let isUnsure = false;
+  const showsSurely = (entry: Entry) => {
+    if (!shows(entry)) return false;
+    if (entry.row.closed && !view.owners.has(user) && entry.row.parentAuthorId !== viewer) isUnsure = true;
+    return true;
+  };
+  const page = mergePage(index.entries, Int32Array.of(index.relations.numberOf(user)), showsSurely, range);
+  return isUnsure ? undefined : page;
 }
 
 export function publicIn(index: TimelineIndex, viewer: UserId | null, range: IndexedRange): IndexedPage | undefined {

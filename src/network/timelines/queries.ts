@@ -8,8 +8,7 @@ import { hiddenFrom, isBlocked, showsNobodyHidden } from '../blocks/hidden.ts';
 import { entryRows } from '../rows.ts';
 import { live } from '../live-schema.ts';
 import { isLimited } from '../moderation/limited.ts';
-import { isWithheld } from '../posts/withheld.ts';
-import type { UserSql } from '../blocks/hidden.ts';
+import { isMeantFor, maySee } from '../posts/may-see.ts';
 
 // Lists of entries: (place, post_id, reposted_by). A post stands at its own place, a repost, like or bookmark at that of its event.
 
@@ -21,10 +20,6 @@ export interface ProfileFilter {
 
 /** SQL of a boolean over a row of `posts`: may it stand in a public list? */
 export const isListedFor = (viewer: string): string => `(${showsNobodyHidden(viewer)} and not ${isLimited('posts.author_id')})`;
-
-/** The same: may the viewer look it up? */
-export const isOpenTo = (viewer: UserSql): string =>
-  `not (${isBlocked(viewer, 'posts.author_id')} or ${isWithheld(viewer, 'posts.author_id')})`;
 
 /** `$3` is who looks; null when nobody is signed in. */
 const everybody: List = {
@@ -65,7 +60,7 @@ const marked = (table: 'likes' | 'bookmarks'): List => ({
   schema: live,
   entries: (condition) => `
     select place, post_id, null::uuid as reposted_by from ${live}.${table}
-    where user_id = $3 and exists (select from ${live}.posts where posts.id = post_id and ${isOpenTo('$3')})
+    where user_id = $3 and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$3')})
       and ${condition}`,
 });
 const markedLists = { likes: marked('likes'), bookmarks: marked('bookmarks') };
@@ -86,9 +81,9 @@ const profile = ({ replies, reposts }: ProfileFilter): List => ({
   schema: live,
   entries(condition) {
     const own = `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-      where author_id = owner.id and not ${isWithheld('$4::uuid', 'owner.id')} ${replies ? '' : 'and in_reply_to is null'} and ${condition}`;
+      where author_id = owner.id and ${isMeantFor('$4::uuid')} ${replies ? '' : 'and in_reply_to is null'} and ${condition}`;
     const reposted = `select place, post_id, user_id from ${live}.reposts
-      where user_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${isOpenTo('$4::uuid')})
+      where user_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$4::uuid')})
         and ${condition}`;
     const all = reposts ? `(${own}) union all (${reposted})` : own;
     return `select * from (${all}) entries where not ${isBlocked('$4::uuid', 'owner.id')} and ${condition}`;
@@ -113,7 +108,7 @@ const answers: List = {
   schema: live,
   entries: (condition) => `
     select place, post_id, null::uuid as reposted_by from ${live}.replies
-    where parent_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${isOpenTo('$4::uuid')})
+    where parent_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$4::uuid')})
       and ${condition}`,
 };
 

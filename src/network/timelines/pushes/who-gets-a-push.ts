@@ -5,7 +5,7 @@ import { comparePositions } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { PushedPost, showsInHome, showsInPublic, showsOnProfile } from '../entry.ts';
+import { PushedPost, isInside, showsInHome, showsInPublic, showsOnProfile } from '../entry.ts';
 import type { FeedItem, TakenBack, Viewpoint } from '../entry.ts';
 import { changesMutedWords } from '../../filters/events.ts';
 import type { Happened } from '../follower.ts';
@@ -21,8 +21,8 @@ export interface FeedEvent extends Pick<Happened, 'event' | 'user' | 'position'>
   readonly items: FeedItem[];
 }
 
-export function feedEventOf({ event, user, position, posted }: Happened, namespace: string): FeedEvent {
-  const items: FeedItem[] = notificationsOf(event, user, position, namespace);
+export function feedEventOf({ event, user, position, posted, request }: Happened, namespace: string): FeedEvent {
+  const items: FeedItem[] = notificationsOf(request ?? event, user, position, namespace);
   if (posted !== undefined) items.unshift(new PushedPost(posted));
   else if (otherUserOf(event) !== undefined || changesAccount(event) || changesMutedWords(event)) items.unshift(new Reset(position));
   return { event, user, position, items };
@@ -98,6 +98,7 @@ export function shows(
   namespace: string,
 ): boolean {
   if (!entry) return !loaded;
+  if (!isInside(entry, view.viewerId, view.followees ?? view.owners, namespace)) return false;
   if (entry.row.limited && !showsLimited(entry.row.author.id, timeline, view)) return false;
   if (timeline.kind === 'user') return showsOnProfile([ownerId, entry.row.author.id], view);
   if (timeline.kind === 'public') return showsInPublic(entry, timeline.tag, view, namespace);

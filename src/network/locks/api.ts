@@ -1,0 +1,72 @@
+import DataLoader from 'dataloader';
+import type { UserId } from '../../events/ids.ts';
+import type { Position } from '../../events/position.ts';
+import type { PageArguments } from '../../gateway/connections.ts';
+import { sendCommand, viewerOf } from '../../gateway/context.ts';
+import { limits } from '../../limits.ts';
+import { findOther } from '../accounts/names.ts';
+import { userConnection } from '../accounts/users-api.ts';
+import { waitForAtLeast } from '../context.ts';
+import type { AtLeast, Context } from '../context.ts';
+import { payloadOf, refused } from '../payloads.ts';
+import type { UserRow } from '../rows.ts';
+import { findLocks } from './queries.ts';
+import type { Lock } from './queries.ts';
+
+interface Input {
+  readonly commandId?: string | null;
+}
+
+export const locks = {
+  Query: {
+    async followRequests(_: unknown, args: PageArguments & AtLeast, context: Context) {
+      const viewerId = viewerOf(context);
+      await waitForAtLeast(context, ['network'], args.atLeast);
+      return userConnection('requests', viewerId, args, context);
+    },
+  },
+
+  Mutation: {
+    lockAccount: changeLock(true),
+    unlockAccount: changeLock(false),
+    acceptFollower: changeFollower('AcceptFollower'),
+    refuseFollower: changeFollower('RemoveFollower'),
+    removeFollower: changeFollower('RemoveFollower'),
+  },
+
+  LockPayload: {
+    async viewer({ position }: { position?: Position }, _: unknown, context: Context) {
+      await waitForAtLeast(context, ['network'], position);
+      return context.loaders.users.load(viewerOf(context));
+    },
+  },
+
+  User: { locked: ofLock('locked'), viewerRequested: ofLock('viewerRequested'), requestedViewer: ofLock('requestedViewer') },
+};
+
+export function loadLock(user: UserId, { loaders, services, viewerId }: Context): Promise<Lock> {
+  return loaders
+    .once('locks', () => new DataLoader((users: readonly UserId[]) => findLocks(services.database, viewerId, users)))
+    .load(user);
+}
+
+function ofLock(field: keyof Lock) {
+  return async ({ id }: UserRow, _: unknown, context: Context) => (await loadLock(id, context))[field];
+}
+
+function changeLock(locked: boolean) {
+  return async (_: unknown, { input }: { input?: Input | null }, context: Context) =>
+    payloadOf(await sendCommand(context, { type: 'ChangeLock', locked }, input?.commandId), 'commandId');
+}
+
+function changeFollower(type: 'AcceptFollower' | 'RemoveFollower') {
+  return async (_: unknown, { input }: { input: Input & { readonly handle: string } }, context: Context) => {
+    viewerOf(context);
+    const followerId = await findOther(input.handle, context);
+    if (followerId === undefined) return refused('user-not-found', 'input', 'handle');
+    const result = await sendCommand(context, { type, followerId }, input.commandId);
+    // From then on it holds at every gateway.
+    if (result.accepted) await context.services.caughtUp.waitFor(['network'], result.position, limits.caughtUpTimeoutMs);
+    return { ...payloadOf(result, 'handle'), ...(result.accepted && { otherId: followerId }) };
+  };
+}
