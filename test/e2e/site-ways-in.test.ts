@@ -70,7 +70,7 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/logging-in.md s
   afterEach(async () => {
     const used = opened.splice(0);
     await Promise.all(used.map((window) => window.context().close()));
-    expect(used.flatMap(({ complaints }) => complaints)).toEqual([]);
+    for (const { complaints } of used) if (complaints.length > 0) throw new Error(complaints.join('; '));
   });
   afterAll(async () => {
     await windows?.close();
