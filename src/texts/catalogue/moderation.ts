@@ -256,7 +256,6 @@ export const moderationTexts = {
   Queue: { de: 'Offen', es: 'Pendientes', fr: 'En attente', ja: '未対応', ar: 'قائمة الانتظار' },
   Record: { de: 'Protokoll', es: 'Registro', fr: 'Journal', ja: '記録', ar: 'السجل' },
   'Nothing so far': { de: 'Bisher nichts', es: 'Nada por ahora', fr: 'Rien pour l’instant', ja: 'まだ何もありません', ar: 'لا شيء حتى الآن' },
-  'Older entries': { de: 'Ältere Einträge', es: 'Entradas anteriores', fr: 'Entrées plus anciennes', ja: '以前の記録', ar: 'إدخالات أقدم' },
   'Look up': { de: 'Nachschlagen', es: 'Consultar', fr: 'Consulter', ja: '調べる', ar: 'ابحث' },
   'For their history, measures, or a link for a new password.': {
     de: 'Für Vorgeschichte, Maßnahmen oder einen Link für ein neues Passwort.',
@@ -280,13 +279,7 @@ export const moderationTexts = {
     ja: '未対応の件はありません',
     ar: 'لا شيء قيد الانتظار',
   },
-  'New reports and appeals show here.': {
-    de: 'Neue Meldungen und Einsprüche erscheinen hier.',
-    es: 'Aquí aparecen las denuncias y apelaciones nuevas.',
-    fr: 'Les nouveaux signalements et recours s’affichent ici.',
-    ja: '新しい通報と異議申し立てはここに表示されます。',
-    ar: 'تظهر هنا البلاغات والاعتراضات الجديدة.',
-  },
+  'Other reports': { de: 'Weitere Meldungen', es: 'Otras denuncias', fr: 'Autres signalements', ja: 'その他の通報', ar: 'بلاغات أخرى' },
   Appeals: { de: 'Einsprüche', es: 'Apelaciones', fr: 'Recours', ja: '異議申し立て', ar: 'الاعتراضات' },
   'Reports: {count}': {
     de: 'Meldungen: {count}',
