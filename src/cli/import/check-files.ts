@@ -1,3 +1,4 @@
+import { isOpen } from '../../network/posts/events.ts';
 import { limits } from '../../limits.ts';
 import type { FollowsFile } from './follows-file.ts';
 import { openFollows } from './follows-format.ts';
@@ -32,6 +33,8 @@ export interface CheckedFiles {
   readonly reactionCount: number;
   /** Authors, and others, whom the follows file does not name. */
   readonly newcomers: readonly FileUser[];
+  /** Who has written for followers. */
+  readonly closedAuthors: ReadonlySet<FileUser>;
   readonly leftOut: readonly LeftOut[];
 }
 
@@ -47,7 +50,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
   const naming = follows?.naming ?? (posts?.format === 'table' ? posts.naming : 'handles');
   const reactions = files.reactions === undefined ? undefined : await openReactions(files.reactions, naming);
   const media = { pictures: 0, others: 0 };
-  const checking: Checking = { ...context, population, newcomers: new Set(), ids: new Set(), media };
+  const checking: Checking = { ...context, population, newcomers: new Set(), closedAuthors: new Set(), ids: new Set(), media };
   const postCount = posts === undefined ? 0 : await checkPosts(posts, checking);
   if (postCount > 0 && !hasAuthors(posts!) && population.users.length === 0)
     throw follows === undefined
@@ -74,6 +77,7 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     reactions,
     reactionCount,
     newcomers: [...checking.newcomers],
+    closedAuthors: checking.closedAuthors,
     leftOut,
   };
 }
@@ -81,12 +85,16 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
 interface Checking extends CheckContext {
   readonly population: Population;
   readonly newcomers: Set<FileUser>;
+  readonly closedAuthors: Set<FileUser>;
   /** Of posts. */
   readonly ids: Set<string>;
   readonly media: { pictures: number; others: number };
 }
 
-async function checkPosts(posts: PostsFile, { population, newcomers, ids, media, signal, count: tell }: Checking): Promise<number> {
+async function checkPosts(
+  posts: PostsFile,
+  { population, newcomers, closedAuthors, ids, media, signal, count: tell }: Checking,
+): Promise<number> {
   const areAuthored = hasAuthors(posts);
   const checkOrder = posts.format === 'archive' ? () => undefined : createOrderCheck(posts.path);
   let count = 0;
@@ -103,6 +111,7 @@ async function checkPosts(posts: PostsFile, { population, newcomers, ids, media,
       media.pictures += post.pictures?.length ?? 0;
       media.others += post.otherMedia ?? 0;
       if (!areAuthored) continue;
+      if (!isOpen(post.details)) closedAuthors.add(post.author!);
       if (population.has(post.author!)) isSomeoneKnown = true;
       else newcomers.add(post.author!);
     }

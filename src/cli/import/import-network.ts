@@ -29,6 +29,8 @@ export interface ImportSummary {
   readonly posts: number;
   /** That were stored this time; absent where the posts name none. */
   readonly pictures?: number;
+  /** Accounts that are private, since they have posts for followers. */
+  readonly locked?: number;
   /** Likes and reposts of a file of their own. */
   readonly reactions: number;
   /** Of all those commands, how many had been carried out before. */
@@ -65,7 +67,7 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
       tellChecked();
     },
   });
-  const { follows, population, postCount, reactions, reactionCount, newcomers, leftOut } = files;
+  const { follows, population, postCount, reactions, reactionCount, newcomers, closedAuthors, leftOut } = files;
   const readLinked = (file: PostsFile, ids: ImportedPosts) => withLinks(withAuthors(readPosts(file), population, request.seed), ids);
   const pictures = files.hasPictures ? new PictureImport(files.posts!, { ...context, intake: await context.openIntake?.() }) : undefined;
   const posts = pictures ? await pictures.check(readLinked(files.posts!, new Map())) : files.posts;
@@ -101,6 +103,15 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
       wantedOf: ({ follower, followee }) =>
         wanted(commandIdOf('follow', handleOf(follower), handleOf(followee)), { type: 'FollowUser', followeeId: idOf(followee) }),
     });
+  // Otherwise anybody could follow them, and read what was written for others.
+  if (closedAuthors.size > 0)
+    await send({
+      name: 'private accounts',
+      total: closedAuthors.size,
+      items: inBatches([...closedAuthors]),
+      userOf: (user) => user,
+      wantedOf: (user) => wanted(commandIdOf('lock', handleOf(user), String(clock.now())), { type: 'ChangeLock', locked: true }),
+    });
   const imported: ImportedPosts = new Map();
   let posted = nothing;
   if (posts !== undefined) {
@@ -117,7 +128,7 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
       wantedOf(post) {
         // What answers a post that was left out is a post like any other, as where the file does not have it.
         const answered = absent.has(post.answered?.author) ? undefined : post.answered;
-        return postCommand({ ...post, answered }, commandIdOf, idOf);
+        return postCommand({ ...post, answered }, closedAuthors.has(post.author), commandIdOf, idOf);
       },
       ...(hasIds(posts) && { inTurn: createTurns() }),
       ...(pictures && { isDone: ({ postId }) => pictures.written.has(postId), isSlow: ({ details }) => details?.media !== undefined }),
@@ -141,6 +152,7 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
     follows: followed.done,
     posts: posted.done,
     ...(pictures && { pictures: pictures.stored }),
+    ...(closedAuthors.size > 0 && { locked: closedAuthors.size }),
     reactions: reacted.done,
     knownUsers: registered.known - away,
     repeated: followed.known + posted.known + reacted.known,
@@ -162,9 +174,20 @@ const batchMax = 4_096;
 const nothing: PhaseResult = { done: 0, known: 0 };
 
 /** A post, or the repost of one. What answers a post that the file does not have is a post like any other. */
-function postCommand(post: LinkedPost, commandIdOf: ReturnType<typeof createCommandIds>, idOf: (user: FileUser) => UserId): Wanted {
+function postCommand(
+  post: LinkedPost,
+  saysWhatIsClosed: boolean,
+  commandIdOf: ReturnType<typeof createCommandIds>,
+  idOf: (user: FileUser) => UserId,
+): Wanted {
   const { postId, answered, reposted } = post;
-  const content = { type: 'CreatePost', postId, text: post.text, ...(post.details && { details: post.details }) } as const;
+  const content = {
+    type: 'CreatePost',
+    postId,
+    text: post.text,
+    ...(post.details && { details: post.details }),
+    ...(saysWhatIsClosed && { closed: false }),
+  } as const;
   if (reposted !== undefined)
     return wanted(commandIdOf('repost', reposted.postId), { type: 'Repost', postId: reposted.postId, authorId: idOf(reposted.author) });
   if (answered === undefined) return wanted(commandIdOf('post', postId), content);

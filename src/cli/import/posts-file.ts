@@ -137,7 +137,8 @@ async function* readPostRows(file: PostsTable): AsyncGenerator<readonly Post[]> 
 }
 
 /** In the words of Mastodon, Pleroma and Misskey. */
-const notForEverybody = /^(?:private|direct|limited|list|followers|specified)$/i;
+const forFollowers = /^(?:private|followers)$/i;
+const forChosenPeople = /^(?:direct|limited|list|specified)$/i;
 
 /** The post in a row, what is wrong with it, or undefined where the row has none. */
 function parseRow(row: Row, file: PostsTable): Post | string | undefined {
@@ -147,7 +148,9 @@ function parseRow(row: Row, file: PostsTable): Post | string | undefined {
   // One word may well be a post, so it has to be spelled just as the header is.
   if (layout.separator === oneColumn && row[0]!.trim() === layout.header?.[0]!.trim()) return undefined;
   const visibility = row[file.visibility]?.trim() ?? '';
-  if (notForEverybody.test(visibility)) return `this post is "${visibility}", and everybody would see it here: remove such posts`;
+  if (forChosenPeople.test(visibility)) return `this post is "${visibility}", and everybody would see it here: remove such posts`;
+  const closed = forFollowers.test(visibility) && ({ details: { visibility: 'followers' } } as const);
+  if (closed && !hasAuthors(file)) return 'this post is for followers, and the file does not say whose: name them with --author HANDLE';
   const width = (file.pictures ?? file).layout.header?.length ?? 1;
   if (!isBlank(row.slice(width)))
     return `the row has ${row.length} cells instead of ${width}: a text with a separator in it needs quotation marks around it`;
@@ -164,7 +167,7 @@ function parseRow(row: Row, file: PostsTable): Post | string | undefined {
   if (typeof links === 'string') return links;
   // A text is the same post with pictures and without. No text holds a NUL.
   const key = alone?.map(({ name }) => `\0${name}`).join('') ?? cell;
-  const post = { text, ...(text !== key && { key }), ...links, ...media };
+  const post = { text, ...(text !== key && { key }), ...links, ...media, ...closed };
   if (file.author === undefined) return { ...post, author: writer };
   const author = parseUser(row[file.author], naming);
   return author === undefined ? whyNoUser(row[file.author], naming) : { ...post, author };

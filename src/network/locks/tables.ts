@@ -60,7 +60,7 @@ export function heedingLocks(projection: Projection): Projection {
       for (const statement of movesOf(schema, commits)) await session.query(statement);
     },
     startLoad(schema) {
-      const loader = projection.startLoad(schema);
+      const loader = projection.startLoad!(schema);
       return { ...loader, afterLoad: () => [...loader.afterLoad(), holdBack('true')] };
     },
   };

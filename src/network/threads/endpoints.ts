@@ -5,14 +5,27 @@ import { parseAnswerRule } from './events.ts';
 const rules = 'everybody, followed, mentioned or nobody';
 const whoMayAnswer: Input = { says: `Who may answer in the thread: ${rules}.`, example: 'everybody' };
 
-/** What a new tweet may say of its thread. */
+/** What a new tweet may say of its thread and its readers. */
 export const talkInput = {
   in_reply_to: { says: 'The id of the tweet that it answers. Who was told of that one is told of this one.', example: '0196a2…' },
   who_may_answer: whoMayAnswer,
+  visibility: {
+    says: 'public, unlisted or followers. The last is the default for a private account, and for an answer to such a tweet.',
+    example: 'public',
+  },
 };
 
 /** The same as fields of `CreatePostInput`. */
-export const talkOf = (call: Call) => ({ inReplyTo: call.input['in_reply_to'], whoMayAnswer: ruleOf(call) });
+export const talkOf = (call: Call) => ({
+  inReplyTo: call.input['in_reply_to'],
+  whoMayAnswer: ruleOf(call),
+  visibility: visibilityOf(call),
+});
+
+function visibilityOf({ input: { visibility } }: Call): string | undefined {
+  if (visibility === undefined || ['public', 'unlisted', 'followers'].includes(visibility)) return visibility?.toUpperCase();
+  throw new Refusal(400, 'BAD_USER_INPUT', '"visibility" is public, unlisted or followers.');
+}
 
 /** How the other endpoints show a tweet. */
 interface Tweets {

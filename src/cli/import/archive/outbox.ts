@@ -16,13 +16,14 @@ export const outbox: ArchiveKind = {
   about: 'actor.json',
   nameIn: ({ preferredUsername }) => stringOf(preferredUsername),
   nameOf: ({ actor }) => /\/(?:users\/|@)(\w+)$/.exec(String(actor))?.[1],
-  read({ type, object, published }, beside) {
+  read({ type, actor, object, published }, beside) {
     if (type === 'Announce') return repost;
     if (type !== 'Create' || !isRecord(object)) return undefined;
     const { id, content, inReplyTo: answers } = object;
     const time = Date.parse(String(object['published'] ?? published));
     if (typeof id !== 'string' || typeof content !== 'string' || Number.isNaN(time)) return undefined;
-    if (!isFor(object['to']) && !isFor(object['cc'])) return 'posts that were not for everybody';
+    const addressees = [object['to'], object['cc']].flat();
+    if (!isFor(addressees) && !addressees.includes(`${String(actor)}/followers`)) return 'posts that were for single people';
     const text = textOfHtml(withAddresses(content));
     const media = mediaOf(object, beside);
     if (text === '' && !media.pictures) return pictureAlone;
@@ -61,13 +62,13 @@ function isFor(addressees: unknown): boolean {
   return [addressees].flat().some((each) => everybody.includes(String(each)));
 }
 
-function detailsOf({ summary, sensitive, contentMap, to }: JsonRecord): PostDetails {
+function detailsOf({ summary, sensitive, contentMap, to, cc }: JsonRecord): PostDetails {
   const [language = '', ...others] = isRecord(contentMap) ? Object.keys(contentMap) : [];
   return {
     ...(typeof summary === 'string' && summary.trim() !== '' && { contentWarning: summary.trim() }),
     ...(sensitive === true && { sensitive: true }),
     ...(/^[a-z]{2,3}(?:-\w{2,8}){0,3}$/i.test(language) && others.length === 0 && { language }),
-    ...(!isFor(to) && { visibility: 'unlisted' }),
+    ...(!isFor(to) && { visibility: isFor(cc) ? 'unlisted' : 'followers' }),
   };
 }
 
