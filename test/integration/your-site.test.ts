@@ -241,14 +241,18 @@ describe('an export', () => {
     expect(JSON.parse(await read('outbox.json')).orderedItems.at(-1)).toMatchObject({ type: 'Announce', object: others.url });
     expect(JSON.parse(await read('private.json'))).toMatchObject({ email: 'mover@example.org' });
 
+    // The import keeps dates that are older than a day.
+    await writeFile(join(path, 'outbox.json'), (await read('outbox.json')).replaceAll(/"published":"\d{4}/g, '"published":"2016'));
     const imported = await run('import', { posts: join(path, 'outbox.json'), follows: join(path, 'follows.csv'), author: 'moved' });
     expect(imported).toMatchObject({ posts: 2, pictures: 1, follows: 1 });
     await system.caughtUp();
     const posts =
-      '{ posts(replies: true, reposts: false) { edges { node { text createdAt contentWarning language visibility inReplyTo { text } media { description width } } } } }';
+      '{ posts(replies: true, reposts: false) { edges { node { text contentWarning language visibility inReplyTo { text } media { description width } } } } }';
     const { before, after } = await gql(url, `{ before: user(handle: "mover") ${posts} after: user(handle: "moved") ${posts} }`);
     expect(after.posts.edges).toHaveLength(2);
     expect(after).toEqual(before);
+    await run('export-user', { handle: 'moved', file: join(folder.path, 'moved.zip') });
+    expect(await unpack('moved').read('outbox.json')).toContain('"published":"2016');
   });
 
   test('by an operator has all pages, also of the suspended, and replaces no file', async () => {

@@ -3,6 +3,8 @@ import { textParts } from '../../words/text-parts.ts';
 import { isBlocked } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';
 import type { Picture } from '../media/picture.ts';
+import { timeOfPost } from '../posts/events.ts';
+import type { PostId } from '../posts/events.ts';
 import { html } from '../site/html.ts';
 import type { Content } from '../site/html.ts';
 import { hrefOf, linkedText } from '../site/linked-text.ts';
@@ -20,6 +22,7 @@ interface Entry {
 }
 
 interface Post extends Entry {
+  readonly id: PostId;
   readonly text: string;
   readonly content_warning: string | null;
   readonly sensitive: boolean;
@@ -31,7 +34,7 @@ interface Post extends Entry {
 const other = `(${live}.posts other join ${live}.users author on author.id = other.author_id and not ${isBlocked('$1', 'author.id')})`;
 const otherColumns = 'author.handle as other_handle, other.place as other_place';
 
-const ownPosts = `select post.place, post.created_at::float8 as time, ${otherColumns},
+const ownPosts = `select post.id, post.place, post.created_at::float8 as time, ${otherColumns},
     post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.media::json
   from ${live}.posts post left join ${other} on other.id = post.in_reply_to where post.author_id = $1`;
 
@@ -42,9 +45,9 @@ const everybody = 'https://www.w3.org/ns/activitystreams#Public';
 
 export async function* posts(source: Source): AsyncGenerator<ExportedFile> {
   const dates = datesOf(source);
-  yield* pagesOf(source, 'posts', source.t('Posts'), batchesOf<Post>(source, ownPosts), (post) => shown(source, post, dates));
+  yield* pagesOf(source, 'posts', source.t('Posts'), postsOf(source), (post) => shown(source, post, dates));
   async function* activities(): AsyncGenerator<(Post | Entry)[]> {
-    yield* batchesOf<Post>(source, ownPosts);
+    yield* postsOf(source);
     yield* batchesOf<Entry>(source, marked('reposts'));
   }
   yield collectionOf('outbox.json', activities(), (entry) => activityOf(source, entry));
@@ -63,6 +66,11 @@ export async function* marks(source: Source): AsyncGenerator<ExportedFile> {
   yield collectionOf('bookmarks.json', read('bookmarks'), link);
   yield collectionOf('featured.json', read('pins', 'other.created_at'), link);
   yield { name: 'bookmarks.csv', content: linesOf(read('bookmarks'), link) };
+}
+
+/** Those that were imported keep the time when they were written. */
+async function* postsOf(source: Source): AsyncGenerator<Post[]> {
+  for await (const rows of batchesOf<Post>(source, ownPosts)) yield rows.map((post) => ({ ...post, time: timeOfPost(post.id, post.time) }));
 }
 
 function shown(source: Source, post: Post, dates: Intl.DateTimeFormat): Content {

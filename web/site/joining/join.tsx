@@ -2,7 +2,7 @@ import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { handleMeantBy } from '../../../src/words/handles.ts';
 import { to } from '../../base/address.ts';
 import { ApiError, token } from '../../base/api.ts';
-import { language, t } from '../../base/texts.ts';
+import { language, rich, t } from '../../base/texts.ts';
 import { Avatar } from '../../parts/avatar.tsx';
 import { Form } from '../../parts/form.tsx';
 import { PasswordField } from '../../parts/password-field.tsx';
@@ -46,7 +46,7 @@ export function Join() {
     <div class="enter joining">
       <div>
         <Avatar handle={handleMeantBy(handle) ?? ''} size="l" />
-        <h1>{t('Join {site}', { site: site.name })}</h1>
+        <h1>{rich('Join {site}', { site: <bdi>{site.name}</bdi> })}</h1>
         <Asked<Door> key={place.value.key} query={query} variables={{ code }}>
           {(door) => <WayIn {...door} handle={handle} onHandle={setHandle} />}
         </Asked>

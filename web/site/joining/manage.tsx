@@ -68,10 +68,6 @@ export function ManageJoining() {
       <Asked<Door> query={query}>
         {({ viewerRole, about: { joining }, invitations, applications }, onChange) => (
           <div class="about">
-            <section>
-              <h2>{t('Who may join')}</h2>
-              {viewerRole === 'OPERATOR' ? <Ways way={joining} onChange={onChange} /> : <p>{whoMayJoin[joining]}</p>}
-            </section>
             {(joining === 'APPROVAL' || applications.length > 0) && (
               <section>
                 <h2>{t('Requests to join')}</h2>
@@ -81,6 +77,10 @@ export function ManageJoining() {
                 ))}
               </section>
             )}
+            <section>
+              <h2>{t('Who may join')}</h2>
+              {viewerRole === 'OPERATOR' ? <Ways way={joining} onChange={onChange} /> : <p>{whoMayJoin[joining]}</p>}
+            </section>
             <section>
               <h2>{t('Invitations')}</h2>
               {joining === 'CLOSED' && <p class="joining-note">{t('While the site is closed, invitations let nobody in.')}</p>}
