@@ -81,6 +81,12 @@ export const settings = {
     placeholder: 'URL',
     says: 'an OpenID provider to log in by: https://CLIENT:SECRET@ISSUER?name=NAME; with &join=always its people can join whatever the way of joining is',
   },
+  pushServices: {
+    environment: 'STARLING_PUSH_SERVICES',
+    flag: 'push-services',
+    placeholder: 'URLS',
+    says: 'Web Push services of your own network: http://push.internal:8082, several with commas between (default: public ones alone)',
+  },
   origins: {
     environment: 'STARLING_ORIGINS',
     flag: 'origins',
