@@ -34,10 +34,20 @@ export function tellOfApplication(services: NetworkServices, { handle }: Applica
       text: [t('Requests wait for a week. You get no further mail until all are decided.')],
       path: 'settings/joining',
     }));
+    const { name: site } = await services.about.read();
+    // The applicant does not wait for push services.
+    void beside(services, () =>
+      services.webPush.push(staff, (t) => ({
+        title: t('Somebody would like to join {site}', { site }),
+        body: `@${handle}`,
+        path: 'settings/joining',
+        tag: 'joining',
+      })),
+    );
   });
 }
 
 /** What was done is done, also when nobody can be told. */
 async function beside({ logger }: NetworkServices, tell: () => Promise<unknown>): Promise<void> {
-  await tell().catch((error: Error) => logger.warn({ error: error.message }, 'a mail about joining was not sent'));
+  await tell().catch((error: Error) => logger.warn({ error: error.message }, 'a message about joining was not sent'));
 }

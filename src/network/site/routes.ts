@@ -5,6 +5,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandle
 import { statusOf } from '../../gateway/errors.ts';
 import type { AnswerOperation } from '../../gateway/http/graphql-route.ts';
 import { publicUrlOf } from '../../gateway/http/asker.ts';
+import { translatorOf } from '../../texts/catalogue.ts';
 import type { About, AboutSite } from '../about/about.ts';
 import { aboutPage, frontPage, privacyPage } from '../about/pages.ts';
 import { html } from './html.ts';
@@ -47,12 +48,16 @@ const places = [
   'link',
 ];
 
-const nothing: PageContent = {
-  title: 'Nothing here',
-  unlisted: true,
-  body: html`<h1>Nothing here</h1>
-    <p>Perhaps it was deleted, or the address is not complete.</p>`,
-};
+function nothing({ language }: About): PageContent {
+  const t = translatorOf(language);
+  const title = t('Nothing here');
+  return {
+    title,
+    unlisted: true,
+    body: html`<h1>${title}</h1>
+      <p>${t('Perhaps it was deleted, or the address is not complete.')}</p>`,
+  };
+}
 
 export interface SiteOptions {
   /** As the build made it. Without one, `/` leads to the page for queries. */
@@ -122,7 +127,7 @@ export async function addSiteRoutes(
 
     // Programs are told in JSON.
     site.get('/*', (request, reply) =>
-      request.headers.accept?.includes('text/html') ? send(request, reply, 404, () => nothing) : reply.callNotFound(),
+      request.headers.accept?.includes('text/html') ? send(request, reply, 404, nothing) : reply.callNotFound(),
     );
   });
 
@@ -132,9 +137,10 @@ export async function addSiteRoutes(
     const asked = { socket, headers: { ...headers, authorization: undefined } };
     const { data, errors } = await ask({ query: view.query, variables }, asked);
     // The scripts try again, and say what is wrong.
-    if (errors?.[0]) return send(request, reply, statusOf(errors[0].extensions?.['code']), ({ name }) => ({ ...nothing, title: name }));
-    const content = view.show(data as never);
-    return send(request, reply, content === null ? 404 : 200, () => content ?? nothing);
+    if (errors?.[0])
+      return send(request, reply, statusOf(errors[0].extensions?.['code']), (site) => ({ ...nothing(site), title: site.name }));
+    const content = view.show(data as never, translatorOf((await about.read()).language));
+    return send(request, reply, content === null ? 404 : 200, (site) => content ?? nothing(site));
   }
 
   async function send(

@@ -1,3 +1,4 @@
+import type { translatorOf } from '../../texts/catalogue.ts';
 import { html } from './html.ts';
 import type { Html } from './html.ts';
 import type { PageContent, PreviewImage } from './site-page.ts';
@@ -7,8 +8,10 @@ import type { PageContent, PreviewImage } from './site-page.ts';
 /** A page of the site that says something of its own. Null: it shows nothing that there is. */
 export interface View {
   readonly query: string;
-  show(data: never): PageContent | null;
+  show(data: never, t: Translate): PageContent | null;
 }
+
+type Translate = ReturnType<typeof translatorOf>;
 
 interface Picture {
   readonly url: string;
@@ -59,10 +62,14 @@ export const profileView: View = {
   query: `query ($handle: String!, $after: String) { user(handle: $handle) {
     name handle bio url avatar ${picture} header ${picture} postCount followerCount followingCount
     posts(first: 20, after: $after) { edges { node { ${postFields} } repostedBy { name handle } } pageInfo { hasNextPage endCursor } } } }`,
-  show({ user }: { readonly user: Profile | null }) {
+  show({ user }: { readonly user: Profile | null }, t) {
     if (user === null) return null;
     const { posts, bio, url, header } = user;
-    const counts = `${user.postCount} posts · ${user.followerCount} followers · ${user.followingCount} following`;
+    const counts = t('{posts} posts · {followers} followers · {following} following', {
+      posts: user.postCount,
+      followers: user.followerCount,
+      following: user.followingCount,
+    });
     const { hasNextPage, endCursor } = posts.pageInfo;
     return {
       title: nameOf(user),
@@ -74,8 +81,8 @@ export const profileView: View = {
         <h1>${face(user)} ${nameOf(user)}</h1>
         ${bio && html`<p class="text" dir="auto">${bio}</p>`}
         <p>${counts}</p>
-        ${posts.edges.map(({ node, repostedBy }) => article(node, repostedBy))}
-        ${hasNextPage && html`<p><a href="./@${user.handle}?after=${endCursor}">Older posts</a></p>`}`,
+        ${posts.edges.map(({ node, repostedBy }) => article(t, node, repostedBy))}
+        ${hasNextPage && html`<p><a href="./@${user.handle}?after=${endCursor}">${t('Older posts')}</a></p>`}`,
     };
   },
 };
@@ -83,38 +90,45 @@ export const profileView: View = {
 /** `/@HANDLE/NUMBER`: the post, what it answers and what answers it. */
 export const postView: View = {
   query: `query ($url: String!) { postByUrl(url: $url) { ${postFields} ancestors { ${postFields} } thread { ${postFields} line { hidden } } } }`,
-  show({
-    postByUrl: post,
-  }: {
-    readonly postByUrl: (Post & { readonly ancestors: Post[]; readonly thread: (Post & { line: { hidden: boolean } })[] }) | null;
-  }) {
+  show(
+    {
+      postByUrl: post,
+    }: {
+      readonly postByUrl: (Post & { readonly ancestors: Post[]; readonly thread: (Post & { line: { hidden: boolean } })[] }) | null;
+    },
+    t,
+  ) {
     if (post === null) return null;
     // A preview has no warning to put a picture behind.
     const shown = post.sensitive || post.contentWarning !== null ? undefined : post.media[0];
     return {
       title: nameOf(post.author),
-      description: shortened(post.contentWarning ?? (post.text || shown?.description || countOf(post.media))),
+      description: shortened(
+        post.contentWarning ?? (post.text || shown?.description || t('A picture|{count} pictures', { count: post.media.length })),
+      ),
       image: shown ? { ...shown, isLarge: true } : portraitOf(post.author),
       url: post.url,
       kind: 'article',
       unlisted: post.visibility === 'UNLISTED',
       body: html`<h1>${nameOf(post.author)}</h1>
-        ${post.ancestors.map((each) => article(each))}
-        <div class="chosen">${article(post)}</div>
-        ${post.thread.filter(({ line }) => !line.hidden).map((each) => article(each))}`,
+        ${post.ancestors.map((each) => article(t, each))}
+        <div class="chosen">${article(t, post)}</div>
+        ${post.thread.filter(({ line }) => !line.hidden).map((each) => article(t, each))}`,
     };
   },
 };
 
-function article(post: Post, repostedBy: Named | null = null): Html {
+function article(t: Translate, post: Post, repostedBy: Named | null = null): Html {
   const { author, contentWarning, createdAt, media } = post;
   const text = post.text && html`<p class="text" dir="auto">${post.text}</p>`;
-  const pictures = media.map((each) => html`<a href="${each.url}">${image(each, each.previewUrl, 'A picture without a description')}</a>`);
-  const warning = contentWarning ?? (post.sensitive && media.length > 0 ? 'Marked as sensitive' : null);
+  const pictures = media.map(
+    (each) => html`<a href="${each.url}">${image(each, each.previewUrl, t('A picture without a description'))}</a>`,
+  );
+  const warning = contentWarning ?? (post.sensitive && media.length > 0 ? t('Marked as sensitive') : null);
   // The last two parts: addresses in the page are relative.
   const path = post.url.split('/').slice(-2).join('/');
   return html`<article>
-    ${repostedBy && html`<p>${nameOf(repostedBy)} reposted</p>`}
+    ${repostedBy && html`<p>${t('{names} reposted::{count}', { names: nameOf(repostedBy), count: 1 })}</p>`}
     <p>
       ${face(author)} <a href="./@${author.handle}">${nameOf(author)}</a> ·
       <a href="./${path}"><time datetime="${createdAt}">${timeOf(createdAt)}</time></a>
@@ -142,7 +156,6 @@ function portraitOf(author: Author): PreviewImage | undefined {
   return author.avatar ? { ...author.avatar, description: author.avatar.description || nameOf(author) } : undefined;
 }
 
-const countOf = ({ length }: readonly Picture[]): string => (length === 1 ? 'A picture' : `${length} pictures`);
 const nameOf = ({ name, handle }: Named): string => (name === handle ? `@${handle}` : `${name} (@${handle})`);
 const timeOf = (createdAt: string): string => `${createdAt.slice(0, 16).replace('T', ' ')} UTC`;
 

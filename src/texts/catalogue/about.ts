@@ -26,6 +26,28 @@ export const aboutTexts = {
     ja: 'このページにはJavaScriptが必要です。各ユーザーの投稿は、JavaScriptなしでも /@name で読めます。',
     ar: 'تحتاج هذه الصفحة إلى JavaScript. يمكن قراءة ما يكتبه الناس من دونه في صفحاتهم على /@name.',
   },
+  '{posts} posts · {followers} followers · {following} following': {
+    de: 'Beiträge: {posts} · Follower: {followers} · Folgt: {following}',
+    es: 'Publicaciones: {posts} · Seguidores: {followers} · Siguiendo: {following}',
+    fr: 'Publications : {posts} · Abonnés : {followers} · Abonnements : {following}',
+    ja: '投稿 {posts} · フォロワー {followers} · フォロー中 {following}',
+    ar: 'المنشورات: {posts} · المتابعون: {followers} · يتابع: {following}',
+  },
+  'Older posts': {
+    de: 'Ältere Beiträge',
+    es: 'Publicaciones anteriores',
+    fr: 'Publications plus anciennes',
+    ja: 'さらに古い投稿',
+    ar: 'منشورات أقدم',
+  },
+  'Nothing here': { de: 'Hier ist nichts', es: 'Aquí no hay nada', fr: 'Rien ici', ja: '何もありません', ar: 'لا شيء هنا' },
+  'Perhaps it was deleted, or the address is not complete.': {
+    de: 'Vielleicht wurde es gelöscht, oder die Adresse ist unvollständig.',
+    es: 'Quizá se eliminó, o la dirección está incompleta.',
+    fr: 'Cela a peut-être été supprimé, ou l’adresse est incomplète.',
+    ja: '削除されたか、アドレスが不完全な可能性があります。',
+    ar: 'ربما حُذف، أو أن العنوان غير مكتمل.',
+  },
   'What this site keeps': {
     de: 'Was diese Seite speichert',
     es: 'Qué guarda este sitio',
