@@ -10,6 +10,7 @@ import { filters } from './filters/api.ts';
 import { privacy } from './privacy/api.ts';
 import { suggestions } from './suggestions/api.ts';
 import { follows } from './follows/api.ts';
+import { locks } from './locks/api.ts';
 import { node, typeOfNode } from './node-api.ts';
 import { posts } from './posts/api.ts';
 import { notifications } from './notifications/api.ts';
@@ -43,6 +44,7 @@ const resolvers: readonly Resolvers[] = [
   cluster,
   filters,
   follows,
+  locks,
   joining,
   machineRoom,
   mail,

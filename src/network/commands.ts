@@ -7,6 +7,7 @@ import { filters } from './filters/commands.ts';
 import { privacy } from './privacy/commands.ts';
 import { heedingRates, rates } from './rates/commands.ts';
 import { follows } from './follows/commands.ts';
+import { locks } from './locks/commands.ts';
 import { posts } from './posts/commands.ts';
 import { threads } from './threads/commands.ts';
 import { reactions } from './reactions/commands.ts';
@@ -25,6 +26,7 @@ const concerns = [
   passkeys,
   identities,
   follows,
+  locks,
   posts,
   threads,
   blocks,

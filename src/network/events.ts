@@ -6,6 +6,7 @@ import { blockEvents } from './blocks/events.ts';
 import { filterEvents } from './filters/events.ts';
 import { privacyEvents } from './privacy/events.ts';
 import { followEvents } from './follows/events.ts';
+import { lockEvents } from './locks/events.ts';
 import { postEvents } from './posts/events.ts';
 import { threadEvents } from './threads/events.ts';
 import { reactionEvents } from './reactions/events.ts';
@@ -22,6 +23,7 @@ const userEvents = {
   ...passkeyEvents,
   ...identityEvents,
   ...followEvents,
+  ...lockEvents,
   ...blockEvents,
   ...filterEvents,
   ...privacyEvents,

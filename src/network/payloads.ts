@@ -36,6 +36,7 @@ const rejectionMessages = {
 export const userErrorMessages = {
   ...rejectionMessages,
   blocked: 'One of the two blocks the other.',
+  'post-closed': 'A post for followers cannot be reposted or quoted.',
   'answers-closed': 'Who began this thread has limited who may answer.',
   'cannot-hide-answer': 'You can hide answers below your own posts, and show again those that you have hidden.',
   'handle-invalid': `A handle has 1 to ${limits.handleLengthMax} of the letters a to z, digits and underscores.`,

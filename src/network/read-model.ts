@@ -8,7 +8,8 @@ import { findMentions, findPostCounts, findPostIdAt, findPosts, findPostsOfAll, 
 import { findRelations, readUserLists } from './follows/queries.ts';
 import { searchHashtags, searchPosts } from './search/queries.ts';
 import { searchUsers } from './search/search-users.ts';
-import { findThreadIds, readAncestors, readThread } from './threads/queries.ts';
+import { findFollowsBegun } from './locks/queries.ts';
+import { findClosedAnswers, findThreadIds, readAncestors, readThread } from './threads/queries.ts';
 import { readHashtagTimeline, readMarkedPosts, readPublicTimeline, readReplies, readUserTimelines } from './timelines/queries.ts';
 import { findCredentials, findUserByHandle, findUsersById } from './accounts/queries.ts';
 import { findRunsById, readRuns, readTotals } from '../projections/statistics/queries.ts';
@@ -36,6 +37,8 @@ export function createReadModel(database: Database, logId: LogId) {
     repostsAsOf: findReposts.bind(null, database, logId),
     mentions: findMentions.bind(null, database),
     relations: findRelations.bind(null, database),
+    followsBegun: findFollowsBegun.bind(null, database, logId),
+    closedAnswers: findClosedAnswers.bind(null, database),
     marks: findMarks.bind(null, database),
     homeTimeline: readHomeTimeline.bind(null, database, logId),
     publicTimeline: readPublicTimeline.bind(null, database, logId),

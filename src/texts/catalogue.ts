@@ -2,6 +2,7 @@ import { aboutTexts } from './catalogue/about.ts';
 import { accountTexts } from './catalogue/account.ts';
 import { exportTexts } from './catalogue/export.ts';
 import { joiningTexts } from './catalogue/joining.ts';
+import { locksTexts } from './catalogue/locks.ts';
 import { keysTexts } from './catalogue/keys.ts';
 import { mailTexts } from './catalogue/mail.ts';
 import { moderationTexts } from './catalogue/moderation.ts';
@@ -24,6 +25,7 @@ export const catalogue = {
   ...accountTexts,
   ...exportTexts,
   ...joiningTexts,
+  ...locksTexts,
   ...keysTexts,
   ...mailTexts,
   ...moderationTexts,

@@ -75,6 +75,7 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const { users, knownUsers, absent, leftOut } = summary;
   const came = `${counted(users, 'user')}, ${counted(summary.follows, 'follow')} and ${counted(summary.posts, 'post')}`;
   terminal.print(`Imported ${came} in ${duration(summary.elapsedMs / 1000)}.`);
+  if (summary.locked) terminal.print(`Private from now on, because of posts for followers: ${counted(summary.locked, 'account')}.`);
   if (summary.pictures) terminal.print(`Stored ${counted(summary.pictures, 'picture')}.`);
   if (reactions !== undefined) terminal.print(`They like and repost ${counted(summary.reactions, 'time')}.`);
   if (absent.length > 0) terminal.print(`Left out, with all that concerns them: ${listed(absent)}.`);

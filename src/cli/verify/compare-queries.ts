@@ -8,6 +8,7 @@ import { readNotifications } from '../../network/notifications/queries.ts';
 import { wordsOfUser } from '../../network/search/tables.ts';
 import { readHomeTimeline } from '../../network/timelines/home.ts';
 import type { Session } from '../../projections/postgres/database.ts';
+import { checkClosedPosts } from './closed-check.ts';
 import { compareMemory } from './compare-memory.ts';
 import type { Comparing } from './compare-tables.ts';
 import { drawViewers } from './sample.ts';
@@ -39,6 +40,7 @@ export async function compareQueries(comparing: Comparing, sample: Sample): Prom
   });
   findings.looked('notifications', { users: viewers.length, entries: notifications });
   await compareSearch(comparing);
+  await checkClosedPosts(comparing);
   await compareMemory(comparing, viewers);
 }
 

@@ -17,7 +17,7 @@ export interface Comparing extends JobContext {
 /** Tables whose faults have a line of their own in the report. Any other counts under `rows`. */
 const kinds: readonly (readonly [FaultKind, readonly string[]])[] = [
   ['users', ['users']],
-  ['follows', ['follows']],
+  ['follows', ['follows', 'follow_requests']],
   ['posts', ['posts']],
   ['reports', ['reports']],
   ['marks', ['likes', 'reposts', 'bookmarks', 'hashtags', 'blocks', 'mutes']],

@@ -46,9 +46,11 @@ export function createNotifiedCheck(
     if (event.type === 'UserRegistered' && subscribed.has(actor)) toldTo.set(actor, new Map());
     if (event.type === 'UserFollowed') tell(event.followeeId, null);
     if (event.type === 'PostLiked' || event.type === 'PostReposted') tell(event.authorId, event.postId);
-    if (event.type === 'PostCreated' && isOpen(event.details)) {
+    if (event.type === 'PostCreated') {
       if (event.inReplyTo) tell(event.inReplyTo.authorId, event.postId);
       for (const other of event.details?.to ?? []) tell(other, event.postId);
+      // Of a closed answer they are told only while they follow its author.
+      if (event.details?.to && !isOpen(event.details)) unsure.add(`${actor} ${event.postId}`);
       if (event.inReplyTo) threads.set(event.postId, threadOf(event.inReplyTo.postId));
       for (const handle of entitiesOf(event.text).handles) tell(userIdOf(handle as Handle, namespace), event.postId);
     }
@@ -63,6 +65,7 @@ export function createNotifiedCheck(
     if (event.type === 'AccountDeleted') deleted.add(user);
     if (event.type === 'PostUnliked' || event.type === 'RepostUndone') unsure.add(`${user} ${event.postId}`);
     if (event.type === 'UserUnfollowed') unsure.add(`${user} ${event.followeeId}`);
+    if (event.type === 'FollowerRemoved') unsure.add(`${event.followerId} ${user}`);
     if (event.type === 'UserMuted') unsure.add(`${event.mutedId} ${user}`);
     if (event.type === 'WordMuted' || (event.type === 'PrivacyChosen' && event.choice === 'strangersApart')) filtering.add(user);
     if (event.type === 'UserBlocked') unsure.add(`${event.blockedId} ${user}`).add(`${user} ${event.blockedId}`);

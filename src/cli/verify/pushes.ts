@@ -1,11 +1,11 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import { userOfStream } from '../../events/ids.ts';
 import type { LogId, UserId } from '../../events/ids.ts';
-import { isOpen } from '../../network/posts/events.ts';
 import type { PostId } from '../../network/posts/events.ts';
 import { comparePositions } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import type { Findings } from './findings.ts';
+import { createFollowsInForce } from './follows-in-force.ts';
 import type { Subscriber } from './records.ts';
 
 // The live feed promises: an entry is pushed exactly once where the relation (a follow, or authorship) held the whole time, from the entry
@@ -51,7 +51,7 @@ export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber
   const relations = createRelations(all);
   const pushed = new Set(all.flatMap(({ pushes }) => pushes));
   const unjudged = new Set<PostId>();
-  const closed = new Set<PostId>();
+  const followsBegunBy = createFollowsInForce();
   /** Who has muted a word at any time: a post may come or not. */
   const filtering = new Set<UserId>();
 
@@ -69,13 +69,13 @@ export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber
       if (user === undefined) return;
       for (const [index, event] of commit.events.entries()) {
         const position = { logId, commit: commit.commit, index };
-        if (event.type === 'UserFollowed') relations.begin(user, event.followeeId, position);
+        for (const [follower, followee] of followsBegunBy(event, user)) relations.begin(follower, followee, position);
+        if (event.type === 'FollowerRemoved') relations.end(event.followerId, user, position);
         else if (event.type === 'UserUnfollowed') relations.end(user, event.followeeId, position);
         else if (event.type === 'UserBlocked') {
           relations.end(user, event.blockedId, position);
           relations.end(event.blockedId, user, position);
         } else if (event.type === 'UserMuted') relations.mute(user, event.mutedId);
-        else if (event.type === 'PostCreated' && !isOpen(event.details)) closed.add(event.postId);
         // Whether an answer or a repost shows depends on more than the follow: they are not judged.
         else if (event.type === 'PostReposted') unjudged.add(event.postId);
         else if (event.type === 'PostCreated' && event.inReplyTo) unjudged.add(event.postId);
@@ -89,9 +89,7 @@ export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber
     },
     finish() {
       for (const subscriber of all) {
-        for (const id of subscriber.pushes)
-          if (closed.has(id)) findings.found('pushesForeign', `${subscriber.name}: post ${id}, which is shown to nobody`);
-        const got = new Set(subscriber.pushes.filter((id) => unjudged.has(id) || closed.has(id)));
+        const got = new Set(subscriber.pushes.filter((id) => unjudged.has(id)));
         const judged = {
           ...subscriber,
           pushes: subscriber.pushes.filter((id) => !got.has(id)),

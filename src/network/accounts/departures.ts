@@ -44,6 +44,7 @@ const found = `
     union ${marks('RepostUndone', 'reposts')}
     union ${marks('BookmarkRemoved', 'bookmarks')}
     union ${relations('UserUnfollowed', 'follows', 'follower', 'followee')}
+    union ${relations('UserUnfollowed', 'follow_requests', 'follower', 'followee')}
     union ${relations('UserUnblocked', 'blocks', 'blocker', 'blocked')}
     union ${relations('UserUnmuted', 'mutes', 'muter', 'muted')}
   ) rows limit ${rowsPerStep}`;

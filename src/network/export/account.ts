@@ -1,5 +1,6 @@
 import { findAddress } from '../addresses/table.ts';
 import { findMutedWords } from '../filters/queries.ts';
+import { findLocks } from '../locks/queries.ts';
 import { html } from '../site/html.ts';
 import { linkedText } from '../site/linked-text.ts';
 import { pageOf } from './pages.ts';
@@ -22,6 +23,7 @@ export async function* account(source: Source): AsyncGenerator<ExportedFile> {
     published: new Date(user.createdAt).toISOString(),
     icon: imageOf(source, user.avatar),
     image: imageOf(source, user.header),
+    manuallyApprovesFollowers: (await findLocks(database, null, [user.id]))[0]!.locked,
     followers: `${id}/followers`,
     following: `${id}/following`,
     outbox: 'outbox.json',

@@ -1,6 +1,6 @@
 import { numberOf, positionOf } from '../../events/position.ts';
 import { textParts } from '../../words/text-parts.ts';
-import { isBlocked } from '../blocks/hidden.ts';
+import { maySee } from '../posts/may-see.ts';
 import { live } from '../live-schema.ts';
 import type { Picture } from '../media/picture.ts';
 import { timeOfPost } from '../posts/events.ts';
@@ -28,14 +28,15 @@ interface Post extends Entry {
   readonly sensitive: boolean;
   readonly language: string | null;
   readonly unlisted: boolean;
+  readonly closed: boolean;
   readonly media: Picture[] | null;
 }
 
-const other = `(${live}.posts other join ${live}.users author on author.id = other.author_id and not ${isBlocked('$1', 'author.id')})`;
+const other = `(${live}.posts other join ${live}.users author on author.id = other.author_id and ${maySee('$1', 'other')})`;
 const otherColumns = 'author.handle as other_handle, other.place as other_place';
 
 const ownPosts = `select post.id, post.place, post.created_at::float8 as time, ${otherColumns},
-    post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.media::json
+    post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media::json
   from ${live}.posts post left join ${other} on other.id = post.in_reply_to where post.author_id = $1`;
 
 const marked = (table: string, time = 'mark.reacted_at') => `select mark.place, ${time}::float8 as time, ${otherColumns}
@@ -77,6 +78,7 @@ function shown(source: Source, post: Post, dates: Intl.DateTimeFormat): Content 
   const answered = otherUrlOf(source, post);
   return [
     html`<a href="${urlOf(source, source.user.handle, post.place)}">${dates.format(post.time)}</a>`,
+    post.closed ? ` · ${source.t('Followers only')}` : null,
     answered && html` · <a href="${answered}">${source.t('An answer to @{handle}', { handle: post.other_handle! })}</a>`,
     post.content_warning && html`<p dir="auto"><strong>${post.content_warning}</strong></p>`,
     html`<p dir="auto">${linkedText(post.text, source.publicUrl)}</p>`,
@@ -89,7 +91,8 @@ function activityOf(source: Source, entry: Post | Entry): object {
   const actor = `${publicUrl}/@${user.handle}`;
   const id = urlOf(source, user.handle, entry.place);
   const followers = `${actor}/followers`;
-  const audience = 'unlisted' in entry && entry.unlisted ? { to: [followers], cc: [everybody] } : { to: [everybody], cc: [followers] };
+  const audience =
+    'unlisted' in entry && entry.unlisted ? { to: [followers], cc: entry.closed ? [] : [everybody] } : { to: [everybody], cc: [followers] };
   const sent = { published: new Date(entry.time).toISOString(), ...audience };
   const activity = { id: `${id}#activity`, actor, ...sent };
   if (!('text' in entry)) return { type: 'Announce', ...activity, object: otherUrlOf(source, entry) };

@@ -16,10 +16,16 @@ export interface MediaInput {
 
 export const media = {
   Media: {
-    url: ({ id }: Picture, _: unknown, { services, asker }: Context) => services.pictures.urlOf(id, 'original', asker.publicUrl),
-    previewUrl: ({ id }: Picture, _: unknown, { services, asker }: Context) => services.pictures.urlOf(id, 'small', asker.publicUrl),
+    url: linkTo('original'),
+    previewUrl: linkTo('small'),
   },
 };
+
+/** `signed`: not everybody may see it. */
+function linkTo(variant: 'original' | 'small') {
+  return ({ id, signed }: Picture & { readonly signed?: true }, _: unknown, { services: { pictures }, asker }: Context) =>
+    pictures.urlOf(id, variant, asker.publicUrl) + (signed ? `?signature=${pictures.signatures.sign(id)}` : '');
+}
 
 /** The pictures of a new post; undefined for each that the viewer does not have. @throws BAD_USER_INPUT */
 export function claimForPost(context: Context, inputs: readonly MediaInput[]): Promise<(Picture | undefined)[]> {

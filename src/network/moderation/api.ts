@@ -7,6 +7,7 @@ import { parsePostId } from '../posts/events.ts';
 import { countWaiting, findPerson, lookAt, readOpenReports, readOtherReports, readQueue } from './cases.ts';
 import type { Case, Person } from './cases.ts';
 import { isStrike } from './events.ts';
+import { isClosedToModerator } from '../posts/closed-evidence.ts';
 import { asEvidence, findEvidence, profileAt, readAbove } from './evidence.ts';
 import { admitUpToDate, personCalled } from './input.ts';
 import { findDecision, findLastDecision, readHistory, readOpenAppeals, readRecord, readTold } from './record.ts';
@@ -102,6 +103,7 @@ async function findCase(viewer: UserId, { handle, postId: typed }: Named, contex
   const postId = parsePostId(typed);
   const post = postId && (await findEvidence(services, postId));
   if (post?.authorId !== person.id) return undefined;
+  if (post.closed && (await isClosedToModerator(post.postId, context))) return ofPerson;
   const ofPost = { userId: person.id, postId: post.postId };
   // What is deleted is no case, unless a report keeps it.
   return post.deleted && (await readOpenReports(services.database, ofPost, 1)).length === 0 ? ofPerson : ofPost;

@@ -9,6 +9,7 @@ import type { Context } from '../context.ts';
 import { dropLinks } from '../mail/links.ts';
 import { payloadOf, refused } from '../payloads.ts';
 import type { Payload } from '../payloads.ts';
+import { isClosedToModerator } from '../posts/closed-evidence.ts';
 import { parsePostId } from '../posts/events.ts';
 import { makeResetLink } from '../reset/link.ts';
 import { readOpenReports } from './cases.ts';
@@ -33,7 +34,8 @@ export const decisions = {
       const measured = parseMeasures(input, services.clock.now());
       const seen = input.seen == null ? null : decisionIdOf(input.seen);
       const postId = input.postId == null ? null : parsePostId(input.postId);
-      if (postId === undefined) return refused('post-not-found', 'input', 'postId');
+      if (postId === undefined || (postId && (await isClosedToModerator(postId, context))))
+        return refused('post-not-found', 'input', 'postId');
       const person = await personCalled(input.handle, context);
       if (person === undefined) return unknown();
       const refusal = await refusalFor(by, person.id, context);

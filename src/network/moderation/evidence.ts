@@ -4,7 +4,7 @@ import { positionOf } from '../../events/position.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { live } from '../live-schema.ts';
 import type { Picture } from '../media/picture.ts';
-import { timeOfPost } from '../posts/events.ts';
+import { isOpen, timeOfPost } from '../posts/events.ts';
 import type { PostId } from '../posts/events.ts';
 import { isDeleted } from '../reports/queries.ts';
 
@@ -20,6 +20,7 @@ export interface Evidence {
   readonly authorId: UserId;
   readonly handle: Handle;
   readonly deleted: boolean;
+  readonly closed?: boolean;
   readonly createdAt: number;
   readonly text: string;
   readonly contentWarning: string | undefined;
@@ -45,6 +46,7 @@ export async function findEvidence(sources: Sources, id: PostId): Promise<Eviden
   return {
     ...found,
     postId: id,
+    closed: !isOpen(details),
     createdAt: timeOfPost(id, time),
     text,
     contentWarning: details?.contentWarning,
@@ -53,10 +55,10 @@ export async function findEvidence(sources: Sources, id: PostId): Promise<Eviden
   };
 }
 
-/** The nearest posts of the talk, the oldest first. One that is deleted ends it: nobody reported that. */
+/** The nearest posts of the talk, the oldest first. One that is deleted or closed ends it: nobody reported that. */
 export async function readAbove(sources: Sources, post: Evidence, count = postsAboveMax): Promise<Evidence[]> {
   const parent = count > 0 && post.inReplyTo && (await findEvidence(sources, post.inReplyTo));
-  return !parent || parent.deleted ? [] : [...(await readAbove(sources, parent, count - 1)), parent];
+  return !parent || parent.deleted || parent.closed ? [] : [...(await readAbove(sources, parent, count - 1)), parent];
 }
 
 /** Name and bio at a place of the log. */

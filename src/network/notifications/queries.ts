@@ -14,10 +14,12 @@ import { live } from '../live-schema.ts';
 import { isHushed } from '../threads/rules.ts';
 import { Edge } from '../../gateway/connections.ts';
 import { hasMutedWord } from '../filters/queries.ts';
+import { hasRequested } from '../locks/queries.ts';
+import { isInside } from '../posts/may-see.ts';
 import { isLimited } from '../moderation/limited.ts';
 import { hasChosen } from '../privacy/table.ts';
 
-export type NotificationKind = 'FOLLOW' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE';
+export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE';
 
 export interface NotificationRow {
   readonly recipient: UserId;
@@ -64,10 +66,12 @@ const events = (
   exceptGroups?: string,
 ): string => `
   select * from (
-    (select place, kind, actor, case kind when 'FOLLOW' then null else about end as post_id, notified_at from ${live}.notifications
+    (select place, case when kind = 'FOLLOW' and ${hasRequested('notifications.actor', recipient)} then 'FOLLOW_REQUEST' else kind end as kind,
+        actor, case kind when 'FOLLOW' then null else about end as post_id, notified_at from ${live}.notifications
       where recipient = ${recipient} and not undone and not ${hides('notifications.actor')}
         and ${belongs(list, recipient, 'notifications.actor')} ${list === 'MENTIONS' ? `and ${isWritten}` : ''}
         ${exceptGroups ? `and kind || '-' || about <> all(${exceptGroups}::text[])` : ''}
+        and (not ${isWritten} or (select ${isInside(recipient, 'told')} from ${live}.posts told where told.id = notifications.about) is not false)
         and not (${isWritten} and ${hasMutedWord(recipient, 'notifications.about')})
         and not ${isHushed(recipient, 'notifications.kind', 'notifications.about', 'notifications.place')} and ${condition})
     union all

@@ -1,6 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
 import { table } from '../../projections/tables/table.ts';
-import { isOpen, othersToldOf } from '../posts/events.ts';
+import { othersToldOf } from '../posts/events.ts';
 import { wasDeleted } from '../accounts/absences.ts';
 
 const notified = (recipient: UserId, kind: string, actor: UserId, about: string) => ({ recipient, kind, actor, about });
@@ -32,8 +32,8 @@ export const notifications = table({
     PostReposted: ({ postId, authorId }, { user, time }) =>
       authorId === user ? [] : { ...notified(authorId, 'REPOST', user, postId), notified_at: time, undone: false },
     PostCreated(event, { user, time }) {
-      const { postId, inReplyTo, details } = event;
-      if (inReplyTo === undefined || !isOpen(details)) return [];
+      const { postId, inReplyTo } = event;
+      if (inReplyTo === undefined) return [];
       const tell = (recipient: UserId, kind: string) => ({ ...notified(recipient, kind, user, postId), notified_at: time, undone: false });
       const others = othersToldOf(event, user).map((other) => tell(other, 'CONVERSATION'));
       return inReplyTo.authorId === user ? others : [tell(inReplyTo.authorId, 'REPLY'), ...others];
@@ -45,6 +45,7 @@ export const notifications = table({
   changedBy: {
     UserFollowed: ({ followeeId }, { user }) => ({ ...notified(followeeId, 'FOLLOW', user, user), undone: false }),
     UserUnfollowed: ({ followeeId }, { user }) => ({ ...notified(followeeId, 'FOLLOW', user, user), undone: true }),
+    FollowerRemoved: ({ followerId }, { user }) => ({ ...notified(user, 'FOLLOW', followerId, followerId), undone: true }),
     // A block ends the follows between the two. Those that were passed over while it lasted go with its end.
     UserBlocked: ({ blockedId }, { user }) => followsBetween(user, blockedId),
     UserUnblocked: ({ blockedId }, { user }) => followsBetween(user, blockedId),

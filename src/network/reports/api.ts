@@ -12,6 +12,7 @@ import type { Payload } from '../payloads.ts';
 import { allowAttempt } from '../accounts/check-password.ts';
 import { findOther, findPost, readHandle } from '../accounts/names.ts';
 import { readOpenReports } from '../moderation/cases.ts';
+import { wasMeantFor } from '../posts/closed-evidence.ts';
 import { findEvidence } from '../moderation/evidence.ts';
 import { tellStaff } from '../moderation/tell.ts';
 
@@ -54,7 +55,7 @@ async function findReported(
     if (post !== undefined) return { userId: post.author.id, postId: post.id };
     const id = parsePostId(postId);
     const gone = id && author && (await findEvidence(context.services, id));
-    return gone && gone.handle === readHandle(author)
+    return gone && gone.handle === readHandle(author) && (await wasMeantFor(gone, context))
       ? { userId: gone.authorId, postId: id }
       : refused('post-not-found', 'input', 'postId');
   }

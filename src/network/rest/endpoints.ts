@@ -5,6 +5,7 @@ import { peaceEndpoints } from './peace-endpoints.ts';
 import { findUser, ownHandle } from './people.ts';
 import { mediaExample, mediaFields } from './pictures.ts';
 import { trackerEndpoints } from './tracker-endpoints.ts';
+import { lockEndpoints } from '../locks/endpoints.ts';
 import { talkInput, talkOf, threadEndpoints } from '../threads/endpoints.ts';
 
 // THE REST FACE. Every endpoint asks the same questions as a GraphQL client, so both have the same rules, errors and limits.
@@ -22,7 +23,7 @@ const tweetExample = {
   media: [mediaExample] as const,
 };
 const userFields = 'id handle avatar { url }';
-const tweetFields = `id text createdAt author { ${userFields} } media { ${mediaFields} }`;
+const tweetFields = `id text createdAt visibility author { ${userFields} } media { ${mediaFields} }`;
 const pageFields = 'pageInfo { hasNextPage endCursor }';
 
 export const endpoints: readonly Endpoint[] = [
@@ -122,8 +123,9 @@ export const endpoints: readonly Endpoint[] = [
       return pageOf(following, userOf);
     },
   },
-  follow('POST', 'follow', 'Follows a user.'),
-  follow('DELETE', 'unfollow', 'Ends a follow.'),
+  follow('POST', 'follow', 'Follows a user. A private account is asked: the answer then has "requested": true.'),
+  follow('DELETE', 'unfollow', 'Ends a follow, or a request.'),
+  ...lockEndpoints,
   {
     method: 'GET',
     path: '/tweet/:user_id',
@@ -140,7 +142,7 @@ export const endpoints: readonly Endpoint[] = [
   {
     method: 'POST',
     path: '/tweet/:user_id',
-    says: 'Writes something. With pictures in "media_ids" it needs no text.',
+    says: 'Writes something. Tweets for followers come with "visibility". With pictures in "media_ids" it needs no text.',
     signedIn: true,
     input: {
       tweet: { says: '1 to 500 characters, unless there are "media_ids".', required: true, unless: 'media_ids', example: 'Hello, sky' },
@@ -216,10 +218,10 @@ function follow(method: 'POST' | 'DELETE', mutation: 'follow' | 'unfollow', says
       const { handle } = await findUser(call, call.input['followee_id']!, 'handle');
       // The answer comes once lists and feeds have it.
       const data = await call.graphql(
-        `mutation ($input: FollowInput!) { ${mutation}(input: $input) { user { ${userFields} } userErrors { code message } } }`,
+        `mutation ($input: FollowInput!) { ${mutation}(input: $input) { user { viewerRequested ${userFields} } userErrors { code message } } }`,
         { input: { handle, commandId: call.commandId } },
       );
-      return userOf(data[mutation].user);
+      return { ...userOf(data[mutation].user), ...(data[mutation].user.viewerRequested && { requested: true }) };
     },
   };
 }
@@ -242,6 +244,13 @@ function userOf({ id, handle, avatar }: GraphqlData) {
   return { user_id: id as string, name: handle as string, avatar_url: avatar?.url as string | undefined };
 }
 
-function tweetOf({ id, text, createdAt, author, media }: GraphqlData) {
-  return { tweet_id: id as string, ...userOf(author), tweet: text as string, created_at: createdAt as string, media: media as object[] };
+function tweetOf({ id, text, createdAt, visibility, author, media }: GraphqlData) {
+  return {
+    tweet_id: id as string,
+    ...userOf(author),
+    tweet: text as string,
+    created_at: createdAt as string,
+    media: media as object[],
+    ...(visibility === 'FOLLOWERS' && { visibility: 'followers' }),
+  };
 }

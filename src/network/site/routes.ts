@@ -30,6 +30,7 @@ const policyOf = (mediaUrl: string | undefined) =>
 const places = [
   'everyone',
   'search',
+  'requests',
   'notifications',
   'bookmarks',
   'likes',

@@ -224,6 +224,22 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["UserFollowed",1,"9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21"]]]`,
     recordedOf({ type: 'UserFollowed', followeeId: otherId }),
   ],
+  AccountLocked: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["AccountLocked",1]]]`,
+    recordedOf({ type: 'AccountLocked' }),
+  ],
+  AccountUnlocked: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["AccountUnlocked",1]]]`,
+    recordedOf({ type: 'AccountUnlocked' }),
+  ],
+  FollowerAccepted: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["FollowerAccepted",1,"9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21"]]]`,
+    recordedOf({ type: 'FollowerAccepted', followerId: bob }),
+  ],
+  FollowerRemoved: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["FollowerRemoved",1,"9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21"]]]`,
+    recordedOf({ type: 'FollowerRemoved', followerId: bob }),
+  ],
   UserUnfollowed: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["UserUnfollowed",1,"9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21"]]]`,
     recordedOf({ type: 'UserUnfollowed', followeeId: otherId }),
@@ -427,6 +443,10 @@ describe('the codec', () => {
       AccountDeleted: [],
       UserRegistered: ['name', 'passwordHash'],
       UserFollowed: [],
+      AccountLocked: [],
+      AccountUnlocked: [],
+      FollowerAccepted: [],
+      FollowerRemoved: [],
       UserUnfollowed: [],
       UserBlocked: [],
       UserUnblocked: [],

@@ -1,6 +1,6 @@
 // Everything that the site asks of the API. A unit test holds each against the schema.
 
-export const person = `fragment Person on User { id handle name avatar { previewUrl } viewerFollows viewerBlocks viewerMutes }`;
+export const person = `fragment Person on User { id handle name avatar { previewUrl } locked viewerRequested viewerFollows viewerBlocks viewerMutes }`;
 
 export const post = `fragment Post on Post {
   id url text createdAt contentWarning sensitive language visibility isReply
@@ -91,7 +91,7 @@ const likes = 'post { id likeCount viewerLikes }';
 const reposts = 'post { id repostCount viewerReposted }';
 const bookmarks = 'post { id viewerBookmarked }';
 const pins = 'post { author { pinnedPosts { id } } }';
-const relation = 'user { handle viewerFollows viewerBlocks viewerMutes viewerMutesUntil followerCount }';
+const relation = 'user { handle locked viewerRequested viewerFollows viewerBlocks viewerMutes viewerMutesUntil followerCount }';
 
 export const mutations = {
   register: mutation('register', 'RegisterInput', 'token'),

@@ -21,7 +21,7 @@ export const gaps = signal(0);
 
 /** Did somebody write something? */
 export function isWritten({ kind }: Pick<Notification, 'kind'>): boolean {
-  return kind !== 'FOLLOW' && kind !== 'LIKE' && kind !== 'REPOST';
+  return !kind.startsWith('FOLLOW') && kind !== 'LIKE' && kind !== 'REPOST';
 }
 
 export function keepNotification(edge: NotificationEdge): NotificationEdge {

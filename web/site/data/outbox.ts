@@ -28,6 +28,7 @@ export interface Draft extends Audience {
   readonly text: string;
   readonly warning: string | null;
   readonly isUnlisted: boolean;
+  readonly isForFollowers?: boolean | undefined;
   readonly pictures?: readonly Attachment[];
 }
 
@@ -52,7 +53,7 @@ export interface Letter {
   readonly refusal?: string;
 }
 
-const emptyDraft: Draft = { text: '', warning: null, isUnlisted: false, pictures: [], whoMayAnswer: 'EVERYBODY', without: [] };
+const emptyDraft: Draft = { text: '', warning: null, isUnlisted: false, isForFollowers: undefined, pictures: [], whoMayAnswer: 'EVERYBODY', without: [] };
 const picturesMax = 4;
 const retryMs = 3_000;
 
@@ -71,7 +72,7 @@ export function keepDraft(about: string, draft: Partial<Draft>): void {
   const { [keyOf(about)]: before = emptyDraft, ...others } = drafts.peek();
   const next = { ...before, ...draft };
   // Who begins the text anew has not asked anybody back in.
-  const hasAudience = next.without?.length || (next.whoMayAnswer ?? 'EVERYBODY') !== 'EVERYBODY';
+  const hasAudience = next.isForFollowers || next.without?.length || (next.whoMayAnswer ?? 'EVERYBODY') !== 'EVERYBODY';
   drafts.value = isEmpty(next) && !hasAudience && draft.text !== undefined ? others : { ...others, [keyOf(about)]: next };
 }
 
@@ -112,7 +113,7 @@ export function post(about: string, input: Letter['input']): void {
 /** A letter that was refused has a draft of its own to write on: that of another post stays as it is. */
 export function rewrite({ commandId, input, pictures = [] }: Letter): void {
   const { text, contentWarning = null, visibility, whoMayAnswer, without } = input;
-  if (isEmpty(draftOf(commandId))) keepDraft(commandId, { text, pictures, whoMayAnswer, without, warning: contentWarning, isUnlisted: visibility === 'UNLISTED' });
+  if (isEmpty(draftOf(commandId))) keepDraft(commandId, { text, pictures, whoMayAnswer, without, warning: contentWarning, isUnlisted: visibility === 'UNLISTED', isForFollowers: visibility === 'FOLLOWERS' });
 }
 
 /** The draft, and the letter that it came from. */

@@ -31,6 +31,8 @@ export function isHidden(handle: string): boolean {
   return person !== null && (person.viewerMutes || person.viewerBlocks);
 }
 
+export const needsRequest = ({ locked, viewerFollows }: Person): boolean => locked === true && !viewerFollows;
+
 export function forgetPeople(): void {
   people.clear();
 }
@@ -43,10 +45,11 @@ const relations = {
 
 /** Shows at once, and is taken back if the server refuses. */
 export async function relate(relation: keyof typeof relations, handle: string): Promise<boolean> {
-  const { on, off, flag } = relations[relation];
+  const { on, off } = relations[relation];
   const known = personOf(handle);
   const before = known.peek();
   if (!before) return false;
+  const flag = relation === 'follow' && needsRequest(before) ? 'viewerRequested' : relations[relation].flag;
   const isOn = !before[flag];
   known.value = { ...before, [flag]: isOn, ...(relation === 'block' && isOn && { viewerFollows: false }) };
   try {

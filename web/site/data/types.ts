@@ -7,6 +7,8 @@ export interface Person extends PersonName {
   readonly id: string;
   readonly avatar: Pick<Media, 'previewUrl'> | null;
   readonly viewerFollows: boolean;
+  readonly locked?: boolean;
+  readonly viewerRequested?: boolean;
   readonly viewerBlocks: boolean;
   readonly viewerMutes: boolean;
   readonly viewerMutesUntil?: string | null;
@@ -40,7 +42,7 @@ export interface Post {
   readonly viewerMutedWords?: readonly string[];
   readonly sensitive: boolean;
   readonly language: string | null;
-  readonly visibility: 'PUBLIC' | 'UNLISTED';
+  readonly visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
   readonly isReply: boolean;
   readonly replyCount: number;
   readonly repostCount: number;
@@ -74,7 +76,7 @@ export interface Edge {
 
 export interface Notification {
   readonly id: string;
-  readonly kind: 'FOLLOW' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE';
+  readonly kind: 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE';
   readonly group: string | null;
   readonly isNew: boolean;
   readonly createdAt: string;

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { to } from '../../base/address.ts';
 import { t } from '../../base/texts.ts';
-import { personOf, relate } from '../data/people.ts';
+import { needsRequest, personOf, relate } from '../data/people.ts';
 import { viewer } from '../data/viewer.ts';
 import { mutedUntil } from '../peace/until.ts';
 import { Face } from '../pictures/face.tsx';
@@ -14,11 +14,13 @@ interface PersonRowProps {
   readonly bio?: string;
   /** Why they stand here. */
   readonly note?: ComponentChildren;
+  /** In the place of its button. */
+  readonly actions?: ComponentChildren;
   /** What the list is about, if not whom to follow. */
   readonly relation?: 'block' | 'mute' | undefined;
 }
 
-export function PersonRow({ handle, bio = '', note, relation }: PersonRowProps) {
+export function PersonRow({ handle, bio = '', note, actions, relation }: PersonRowProps) {
   const person = personOf(handle).value;
   if (!person) return null;
   return (
@@ -37,7 +39,7 @@ export function PersonRow({ handle, bio = '', note, relation }: PersonRowProps) 
           {bio !== '' && <Excerpt text={bio} />}
         </span>
       </a>
-      {relation ? <RelationButton handle={handle} relation={relation} /> : <FollowButton handle={handle} />}
+      {actions ?? (relation ? <RelationButton handle={handle} relation={relation} /> : <FollowButton handle={handle} />)}
     </article>
   );
 }
@@ -53,6 +55,8 @@ const relations = {
   mute: { flag: 'viewerMutes', on: t('Unmute'), off: t('Mute') },
 } as const;
 
+const request = { flag: 'viewerRequested', on: t('Requested'), off: t('Ask to follow') } as const;
+
 interface RelationButtonProps {
   readonly handle: string;
   readonly relation: keyof typeof relations;
@@ -62,7 +66,7 @@ interface RelationButtonProps {
 export function RelationButton({ handle, relation }: RelationButtonProps) {
   const person = personOf(handle).value;
   if (!person || viewer.value?.handle === handle) return null;
-  const { flag, on, off } = relations[relation];
+  const { flag, on, off } = relation === 'follow' && needsRequest(person) ? request : relations[relation];
   const text = person[flag] ? on : off;
   return (
     <button

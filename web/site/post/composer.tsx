@@ -6,6 +6,7 @@ import { attach, draftOf, keepDraft, post } from '../data/outbox.ts';
 import type { Attachment } from '../data/outbox.ts';
 import { postOf } from '../data/posts.ts';
 import { viewer } from '../data/viewer.ts';
+import { isForFollowers, ReadersChoice, ReadersNote } from '../locks/readers.tsx';
 import { Attachments, isPostable } from '../pictures/attachments.tsx';
 import { Choose, takePasted, useDrop } from '../pictures/choosing.tsx';
 import { Face } from '../pictures/face.tsx';
@@ -64,7 +65,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
     const language = languageOf(text, navigator.languages);
     post(about, {
       text: text.trim(),
-      visibility: isUnlisted ? 'UNLISTED' : 'PUBLIC',
+      visibility: isForFollowers(about) ? 'FOLLOWERS' : isUnlisted ? 'UNLISTED' : 'PUBLIC',
       ...(inReplyTo !== undefined && { inReplyTo }),
       ...(inReplyTo !== undefined && without.length > 0 && { without }),
       ...(inReplyTo === undefined && whoMayAnswer !== 'EVERYBODY' && { whoMayAnswer }),
@@ -168,9 +169,11 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
             {inReplyTo === undefined ? t('Post') : t('Reply')}
           </button>
         </footer>
+        <ReadersChoice about={about} />
         {inReplyTo === undefined && (isBegun || whoMayAnswer !== 'EVERYBODY') && (
           <RuleChoice rule={whoMayAnswer} onChange={(rule) => keepDraft(about, { whoMayAnswer: rule })} />
         )}
+        <ReadersNote about={about} />
       </div>
     </form>
   );

@@ -37,6 +37,7 @@ export function FocalPost({ post, joins, more }: { readonly post: Post; readonly
         <time dateTime={post.createdAt} dir="auto">
           {fullTime(post.createdAt)}
         </time>
+        {post.visibility === 'FOLLOWERS' && <span> · {t('Followers only')}</span>}
         {post.visibility === 'UNLISTED' && <span title={t('Not in public lists')}> · {t('Unlisted')}</span>}
       </p>
       <PostActions post={post} more={more} />

@@ -29,7 +29,13 @@ export function PostActions({ post, more }: { readonly post: Post; readonly more
   return (
     <div class="post-actions">
       <Action icon="reply" label={t('Reply')} count={post.replyCount} onClick={() => write(post.id)} />
-      <Action icon="repost" label={t('Repost')} count={post.repostCount} isOn={post.viewerReposted} onClick={act('repost')} />
+      <Action
+        icon="repost"
+        label={t('Repost')}
+        count={post.repostCount}
+        isOn={post.viewerReposted}
+        onClick={post.visibility === 'FOLLOWERS' ? undefined : act('repost')}
+      />
       <Action icon="heart" label={t('Like')} count={post.likeCount} isOn={post.viewerLikes} onClick={act('like')} />
       <Action icon="bookmark" label={t('Bookmark')} isOn={post.viewerBookmarked} onClick={act('bookmark')} />
       <Menu label={t('More')} items={() => [...menuOf(post), ...(more ? more() : leaving(post))]} />
@@ -42,7 +48,7 @@ interface ActionProps {
   readonly label: string;
   readonly count?: number;
   readonly isOn?: boolean;
-  readonly onClick: () => void;
+  readonly onClick: (() => void) | undefined;
 }
 
 function Action({ icon, label, count: number = 0, isOn, onClick }: ActionProps) {
@@ -52,6 +58,7 @@ function Action({ icon, label, count: number = 0, isOn, onClick }: ActionProps) 
       class={`post-action ${icon}`}
       aria-label={number > 0 ? `${label}, ${number}` : label}
       aria-pressed={isOn}
+      disabled={!onClick}
       onClick={onClick}
     >
       <Icon name={icon} filled={isOn === true && icon !== 'repost'} />
@@ -103,6 +110,15 @@ export function relationsTo(handle: string): readonly MenuItem[] {
       ? { icon: 'mute', text: t('Unmute @{handle}', { handle }), run: change('mute', t('You hear @{handle} again.', { handle })) }
       : { icon: 'mute', text: t('Mute @{handle}', { handle }), run: change('mute', t('@{handle} is muted, and is not told.', { handle })) },
     { icon: 'quiet', text: t('Mute for a time'), run: () => (muting.value = handle) },
+    ...(person?.followsViewer
+      ? [
+          {
+            icon: 'leave',
+            text: t('Remove follower'),
+            run: () => void import('../locks/followers.tsx').then(({ remove }) => remove(handle)),
+          } as const,
+        ]
+      : []),
     person?.viewerBlocks
       ? { icon: 'block', text: t('Unblock @{handle}', { handle }), run: change('block', t('@{handle} is no longer blocked.', { handle })) }
       : {

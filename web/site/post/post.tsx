@@ -7,6 +7,7 @@ import { pathOfPost, postOf } from '../data/posts.ts';
 import type { PersonName } from '../data/types.ts';
 import { Face } from '../pictures/face.tsx';
 import { Names } from '../lists/names.tsx';
+import { ClosedMark } from '../locks/readers.tsx';
 import { leadsTo } from '../router.ts';
 import { PostActions } from './post-actions.tsx';
 import type { MoreItems } from './post-actions.tsx';
@@ -80,6 +81,7 @@ export function PostRow({
             <Time at={post.createdAt} />
           </a>
         </header>
+        {post.visibility === 'FOLLOWERS' && <ClosedMark />}
         {folded > 0 && (
           <p class="post-answers">
             <Icon name="up" />

@@ -2,6 +2,7 @@ import { useEffect } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';
 import { draftOf, keepDraft } from '../data/outbox.ts';
+import { isForFollowers } from '../locks/readers.tsx';
 import { readTalk, talkOf } from './talk.ts';
 import type { WhoMayAnswer } from './talk.ts';
 import './audience.css';
@@ -55,7 +56,10 @@ export function Addressees({ to, about }: { readonly to: string; readonly about:
           {!without.includes(id) && <Icon name="close" />}
         </button>
       ))}
-      <span>{t('Add others with @')}</span>
+      <span>
+        {isForFollowers(about) && `${t('Followers only')} · `}
+        {t('Add others with @')}
+      </span>
     </div>
   );
 }

@@ -20,6 +20,7 @@ import { Head } from '../head.tsx';
 import { Names } from '../lists/names.tsx';
 import { PagedList } from '../lists/paged-list.tsx';
 import { useKept } from '../lists/use-kept.ts';
+import { RequestsLink } from '../locks/followers.tsx';
 import { change, changedAt, choices, loadChoices } from '../peace/choices.ts';
 import { openingQuery } from '../peace/documents.ts';
 import { Peace } from '../peace/peace.tsx';
@@ -32,6 +33,7 @@ import './notifications.css';
 
 const did = {
   FOLLOW: { icon: 'person', text: '{names} followed you::{count}' },
+  FOLLOW_REQUEST: { icon: 'person', text: '{names} asked to follow you::{count}' },
   LIKE: { icon: 'heart', text: '{names} liked your post::{count}' },
   REPOST: { icon: 'repost', text: '{names} reposted your post::{count}' },
 } as const;
@@ -78,6 +80,7 @@ export function Notifications() {
           </button>
         ))}
       </div>
+      <RequestsLink />
       {since.value === undefined ? (
         <div class="list-end">
           <Flying />
@@ -146,7 +149,7 @@ function NewsRow({ news }: { readonly news: News }) {
   const all = post && news.actors.length >= fullLine ? post[kind === 'LIKE' ? 'likeCount' : 'repostCount'] : 0;
   const count = Math.max(actors.length, all);
   const { icon, text } = did[kind];
-  const path = post ? pathOfPost(post) : `/@${actors[0]!.handle}`;
+  const path = post ? pathOfPost(post) : kind === 'FOLLOW_REQUEST' ? '/requests' : `/@${actors[0]!.handle}`;
   return (
     <article class={`news ${icon}`} {...leadsTo(path)}>
       <Icon name={icon} filled={icon === 'heart'} />

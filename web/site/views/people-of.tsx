@@ -6,7 +6,9 @@ import type { ListedPerson } from '../data/types.ts';
 import { Head } from '../head.tsx';
 import { useKept } from '../lists/use-kept.ts';
 import { PagedList } from '../lists/paged-list.tsx';
-import { PersonRow } from '../lists/person-row.tsx';
+import { FollowButton, PersonRow } from '../lists/person-row.tsx';
+import { isViewer } from '../data/viewer.ts';
+import { FollowerMenu } from '../locks/followers.tsx';
 import { Empty } from './empty.tsx';
 
 interface PersonEdge {
@@ -24,7 +26,7 @@ export function PeopleOf({ handle, list }: { readonly handle: string; readonly l
   return (
     <>
       <Head title={title} hasBack />
-      <PeopleList query={queries[list]} variables={{ handle }} label={title} />
+      <PeopleList query={queries[list]} variables={{ handle }} label={title} mayRemove={list === 'followers' && isViewer(handle)} />
     </>
   );
 }
@@ -33,18 +35,34 @@ interface PeopleListProps {
   readonly query: string;
   readonly variables?: object;
   readonly label: string;
+  readonly mayRemove?: boolean;
   readonly empty?: string;
   readonly relation?: 'block' | 'mute';
 }
 
-export function PeopleList({ query, variables, label, empty = t('Nobody yet'), relation }: PeopleListProps) {
+export function PeopleList({ query, variables, label, empty = t('Nobody yet'), relation, mayRemove }: PeopleListProps) {
   const list = useKept(query, () => createPaged<PersonEdge, ListedPerson>(query, variables, read));
   return (
     <PagedList
       label={label}
       list={list}
       keyOf={({ id }) => id}
-      show={({ id, handle, bio }) => <PersonRow key={id} handle={handle} bio={bio} relation={relation} />}
+      show={({ id, handle, bio }) => (
+        <PersonRow
+          key={id}
+          handle={handle}
+          bio={bio}
+          relation={relation}
+          actions={
+            mayRemove ? (
+              <>
+                <FollowerMenu handle={handle} />
+                <FollowButton handle={handle} />
+              </>
+            ) : undefined
+          }
+        />
+      )}
       empty={<Empty title={empty} />}
     />
   );

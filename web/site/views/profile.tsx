@@ -100,6 +100,12 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
       <p class="profile-handle">
         <bdi>@{handle}</bdi> {followsViewer && <span>{t('Follows you')}</span>}
       </p>
+      {profile.locked && (
+        <p class="profile-muted">
+          <Icon name="lock" />
+          <span>{t('Private account')}</span>
+        </p>
+      )}
       {!isOwn && viewerMutes && (
         <p class="profile-muted">
           <Icon name="mute" />

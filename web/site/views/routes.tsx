@@ -40,6 +40,7 @@ const open: Routes = {
 /** For whoever is signed in alone. */
 const own: Routes = {
   '/notifications': lazy(async () => (await import('./notifications.tsx')).Notifications),
+  '/requests': lazy(async () => (await import('../locks/followers.tsx')).Requests),
   '/moderation': Desk,
   '/moderation/case': Desk,
   '/moderation/people': Desk,

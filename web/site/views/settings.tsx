@@ -7,6 +7,7 @@ import { queries } from '../data/documents.ts';
 import { WaysIn } from '../keys/settings.tsx';
 import { viewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
+import { LockSettings } from '../locks/settings.tsx';
 import { ModerationLinks } from '../moderation/news.tsx';
 import { EmailSettings } from '../mail/settings.tsx';
 import { PushSettings } from '../phone/push-settings.tsx';
@@ -37,6 +38,7 @@ export function Settings() {
         <WaysIn onChanged={() => setChanges(changes + 1)} />
         <EmailSettings />
         <Sessions key={changes} />
+        <LockSettings />
         <PeaceSection />
         <MutedAndBlocked />
         <ModerationLinks />
