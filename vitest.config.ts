@@ -1,5 +1,6 @@
 import { createRequire } from 'node:module';
 import { configDefaults, defineConfig } from 'vitest/config';
+import { shortLived } from './test/support/short-lived.ts';
 
 // As Node itself resolves it: two copies of graphql in one process refuse each other's schemas.
 const alias = [{ find: /^graphql$/, replacement: createRequire(import.meta.url).resolve('graphql') }];
@@ -20,6 +21,7 @@ const project = (name: string, include: string, testTimeout: number, { exclude =
     include: [include],
     exclude: [...configDefaults.exclude, ...exclude],
     alias,
+    execArgv: shortLived,
     testTimeout,
     hookTimeout: testTimeout,
     // Files leave nothing behind, and to load the same modules anew for each takes a fifth of the time of all the tests.
@@ -28,11 +30,10 @@ const project = (name: string, include: string, testTimeout: number, { exclude =
   },
 });
 
-// Apart from `unit` they start real servers and processes, and mostly wait for them: two files at a time, also on two cores. `npm run test:core` has three,
-// which keep two cores busy; those of clusters look at times.
+// Apart from `unit` they start real servers and processes, and mostly wait for them: three files at a time keep two cores busy.
 export default defineConfig({
   test: {
-    maxWorkers: 2,
+    maxWorkers: 3,
     projects: [
       project('unit', 'test/unit/**/*.test.ts', 30_000),
       project('contracts', 'test/contracts/**/*.test.ts', 30_000),
@@ -40,7 +41,7 @@ export default defineConfig({
       project('integration', 'test/integration/**/*.test.ts', 60_000, { globalSetup }),
       project('e2e', 'test/e2e/**/*.test.ts', 120_000, { globalSetup }),
       project('cluster', ofClusters, 120_000, { exclude: [], globalSetup }),
-      // Within which time somebody else takes over is what it looks at: nothing else may run beside it.
+      // Within which time somebody else takes over is what it looks at: no other servers may run beside it.
       project('faults', 'test/faults/**/*.test.ts', 120_000, { exclude: [] }),
     ],
   },

@@ -22,7 +22,7 @@ export function startChild<Served extends Handlers>(
   options: { nodeOptions?: readonly string[]; onProgress?: (text: string) => void } = {},
 ): Child<Served> {
   const child = fork(script, {
-    execArgv: ['--import', 'tsx', ...(options.nodeOptions ?? [])],
+    execArgv: [...process.execArgv, ...(options.nodeOptions ?? [])],
     stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   });
   const waiting = new Map<number, { resolve: (value: never) => void; reject: (cause: Error) => void }>();

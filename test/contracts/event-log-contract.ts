@@ -8,6 +8,7 @@ import type { CommandId, LogId, StreamName, UserId } from '../../src/events/ids.
 import type { PostId } from '../../src/network/posts/events.ts';
 import { comparePositions, lastPositionOf } from '../../src/events/position.ts';
 import { limits } from '../../src/limits.ts';
+import { sized } from '../support/soak.ts';
 
 export interface EventLogCapabilities {
   /** Appends of the race of two writers, all streams together. */
@@ -38,7 +39,8 @@ const postId = '01928374-1234-7abc-8def-0123456789ab' as PostId;
 
 /** What every event log promises, whatever it stands on. */
 export function eventLogContract(name: string, createLog: () => Promise<LogUnderTest>, capabilities: EventLogCapabilities): void {
-  const { longStream, manyStreams, raceAppends } = capabilities;
+  const { longStream, manyStreams } = capabilities;
+  const raceAppends = sized(capabilities.raceAppends / 5, { soak: capabilities.raceAppends });
 
   describe(`${name} keeps the contract of the event log`, () => {
     let place: LogUnderTest;
@@ -384,7 +386,7 @@ export function eventLogContract(name: string, createLog: () => Promise<LogUnder
           let head: ExpectedVersion = 'no-stream';
           for (let n = 0; n < each; n += 1) {
             head = await log.append(streamOf(writer), head, commitOf(1 + (n % 3)));
-            if (n % 25 === 0) late.push(firstOf(log, everything));
+            if (sized(n === 12 * writer, { soak: n % 25 === 0 })) late.push(firstOf(log, everything));
           }
         };
         await Promise.all(numbersTo(writers).map(write));

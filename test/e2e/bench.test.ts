@@ -2,15 +2,11 @@ import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { bench, expectFigures } from '../support/bench-process.ts';
 
-test('every scenario of one machine runs, small, and gives a figure beside its target', { timeout: 240_000 }, () =>
-  expectFigures('import', 'replay', 'home', 'search', 'pictures', 'posts', 'latency', 'fan-out', 'social', 'memory', 'scaling'),
-);
+const peers = spawnSync('redis-server', ['--version']).status === 0 ? ['peers'] : [];
+if (peers.length === 0) console.warn('NO BENCH OF THE PEERS: it needs redis-server');
 
-const hasRedis = spawnSync('redis-server', ['--version']).status === 0;
-test.skipIf(!hasRedis)(
-  'the peers run, small, beside the same data (skipped where redis-server is not installed)',
-  { timeout: 240_000 },
-  () => expectFigures('peers'),
+test('every scenario of one machine runs, small, and gives a figure beside its target', { timeout: 240_000 }, () =>
+  expectFigures('import', 'replay', 'home', 'search', ...peers, 'pictures', 'posts', 'latency', 'fan-out', 'social', 'memory', 'scaling'),
 );
 
 test('an unknown scenario is refused with the names there are', async () => {

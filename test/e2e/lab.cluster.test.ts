@@ -4,8 +4,10 @@ import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { neutralEnvironment } from '../support/starling-process.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
+import { shortLived } from '../support/short-lived.ts';
 
 // The lab as a student runs it.
 
@@ -22,8 +24,8 @@ afterAll(() => directory?.remove());
 
 function lab(...given: string[]): Promise<{ exitCode: number; output: string }> {
   return new Promise((resolve) => {
-    const program = [join(root, 'node_modules/tsx/dist/cli.mjs'), join(root, 'test/lab/main.ts'), ...given];
-    const child = execFile(process.execPath, program, { cwd: root }, (_, stdout, stderr) =>
+    const program = [...shortLived, '--import', 'tsx', join(root, 'test/lab/main.ts'), ...given];
+    const child = execFile(process.execPath, program, { cwd: root, env: neutralEnvironment() }, (_, stdout, stderr) =>
       resolve({ exitCode: child.exitCode ?? 1, output: stdout + stderr }),
     );
   });

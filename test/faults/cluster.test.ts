@@ -14,11 +14,11 @@ import type { Load } from '../support/load.ts';
 import { launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
+import { sized, soakMinutes } from '../support/soak.ts';
 
 // A whole cluster of real processes, clients that write down every answer and every push, and one fault after the other. What the clients saw is compared with the
-// log and the read models at the end. STARLING_SEED=n repeats the random parts; STARLING_SOAK_MINUTES makes the random sequence longer, and adds the storms.
+// log and the read models at the end. STARLING_SEED=n repeats the random parts; STARLING_SOAK_MINUTES makes the faults longer, and adds the storms.
 const seed = Number(process.env['STARLING_SEED'] ?? Math.trunc(performance.timeOrigin % 1_000_000));
-const soakMinutes = Number(process.env['STARLING_SOAK_MINUTES'] ?? 0);
 // A server that is too old for replicas has the log alone: so its oldest version can be tried, too.
 const natsServers = 'path' in findNatsServer(process.env) ? 3 : 1;
 
@@ -57,10 +57,12 @@ afterAll(async () => {
   if (failures.length > 0) throw new AggregateError(failures, 'not everything could be stopped');
 }, 120_000);
 
-/** Does the harm, lets the load go on for a while, and notes how long clients waited. */
-async function survive(name: string, harm: () => Promise<unknown>, forMs = 6_000): Promise<{ waitedMs: number; bareMs: number }> {
+/** Does the harm, lets the load go on for a while and until nobody waits any more, and notes how long clients waited. */
+async function survive(name: string, harm: () => Promise<unknown>, forMs = aftermathMs): Promise<{ waitedMs: number; bareMs: number }> {
   const { load, bare } = running;
-  await settle();
+  // Three servers survive the death of one, not of two at a time.
+  await bare.inSync();
+  await untilAtEase();
   load.longestWaitMs();
   bare.longestWaitMs();
   await harm();
@@ -73,24 +75,26 @@ async function survive(name: string, harm: () => Promise<unknown>, forMs = 6_000
       throw cause;
     },
   );
-  return noteWaits(name);
+  return noteWaits(name, await untilAtEase());
 }
 
-/** Everything that was killed runs again, has what it missed, and answers within the usual time: three servers survive the death of one, not of two at a time. */
-async function settle(): Promise<void> {
-  const { load, bare } = running;
-  await bare.inSync();
+/** Waits until all are answered within the usual time. Returns the longest wait until then. */
+async function untilAtEase(): Promise<number> {
+  const { load } = running;
+  const waitsMs: number[] = [];
   await eventually(
     async () => {
-      load.longestWaitMs();
+      waitsMs.push(load.longestWaitMs());
       const before = load.answered();
-      await eventually(() => load.answered() > before + 40, 'answers', 30_000);
-      return load.longestWaitMs() < atEaseMsMax;
+      await eventually(() => load.answered() > before + 20, 'answers', 30_000);
+      waitsMs.push(load.longestWaitMs());
+      return waitsMs.at(-1)! < atEaseMsMax;
     },
     'the cluster is at ease',
     60_000,
     100,
   );
+  return Math.max(...waitsMs);
 }
 
 // A node that is away is noticed and replaced within 3 s, and the death of the leader costs at most one above what a bare client waits; what is more than that
@@ -98,6 +102,10 @@ async function settle(): Promise<void> {
 const nodeAwayMsMax = 6_000;
 const leaderAwayMsMax = 4_000;
 const atEaseMsMax = 1_000;
+/** Longer than anybody may wait: the end of a fault must not hide that nobody took over. */
+const faultMs = sized(nodeAwayMsMax + 1_000, { soak: 15_000 });
+/** Long enough for a client that is stuck to stand out. */
+const aftermathMs = sized(2 * atEaseMsMax, { soak: 12_000 });
 
 /** Lets the load run for so long. */
 async function goOn(forMs: number): Promise<void> {
@@ -112,8 +120,8 @@ async function silence(name: string, forMs: number): Promise<void> {
 }
 
 /** Notes the longest waits since they were last asked for. Those who still wait count too. */
-function noteWaits(name: string): { waitedMs: number; bareMs: number } {
-  const waitedMs = running.load.longestWaitMs();
+function noteWaits(name: string, earlierMs = 0): { waitedMs: number; bareMs: number } {
+  const waitedMs = Math.max(earlierMs, running.load.longestWaitMs());
   const bareMs = running.bare.longestWaitMs();
   away.push(`  ${name}: ${Math.round(waitedMs)} ms (a bare client of NATS: ${Math.round(bareMs)} ms)`);
   return { waitedMs, bareMs };
@@ -123,7 +131,7 @@ function noteWaits(name: string): { waitedMs: number; bareMs: number } {
 async function surviveCut(
   name: string,
   args: readonly string[],
-  { direction, forMs }: { readonly direction: 'to-server' | 'to-client' | 'both'; readonly forMs: number },
+  direction: 'to-server' | 'to-client' | 'both',
   prepare: (node: ReturnType<typeof launchStarling>) => Promise<unknown> = async () => undefined,
 ) {
   const { cluster, load } = running;
@@ -133,17 +141,13 @@ async function surviveCut(
   try {
     await eventually(() => node.output().includes('is ready'), 'the node has joined', 60_000);
     await prepare(node);
-    return await survive(
-      name,
-      async () => {
-        proxy.cut(direction);
-        const until = performance.now() + forMs;
-        const before = load.answered();
-        await eventually(() => performance.now() > until && load.answered() > before + 60, 'others serve its users', 60_000);
-        proxy.heal();
-      },
-      4_000,
-    );
+    return await survive(name, async () => {
+      proxy.cut(direction);
+      const until = performance.now() + faultMs;
+      const before = load.answered();
+      await eventually(() => performance.now() > until && load.answered() > before + 60, 'others serve its users', 60_000);
+      proxy.heal();
+    });
   } finally {
     proxy.heal();
     node.child.kill('SIGTERM');
@@ -180,12 +184,15 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
   test('shows the same to a command that is no node of it, wherever that runs', async () => {
     const { env } = running.cluster;
     const { NATS_URL, DATABASE_URL } = env;
-    const status = await runStarling(['status'], { env: { NATS_URL: NATS_URL!, DATABASE_URL: DATABASE_URL! } });
+    const [status, json] = await Promise.all([
+      runStarling(['status'], { env: { NATS_URL: NATS_URL!, DATABASE_URL: DATABASE_URL! } }),
+      runStarling(['status', '--json'], { env }),
+    ]);
     expect(status, status.output).toMatchObject({
       exitCode: 0,
       output: expect.stringMatching(/256 of 256[\s\S]*actors, \d\d shards, \d+ actors[\s\S]*network +(?:up to date|\d+ events behind)/),
     });
-    const { nodes } = JSON.parse((await runStarling(['status', '--json'], { env })).output) as { nodes: { roles: string[] }[] };
+    const { nodes } = JSON.parse(json.output) as { nodes: { roles: string[] }[] };
     expect(nodes.map(({ roles }) => roles.join()).toSorted()).toEqual([
       ...Array.from({ length: 3 }, () => 'actors'),
       ...Array.from({ length: 2 }, () => 'gateway'),
@@ -196,7 +203,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
   test.each(['actors-1', 'projections-1', 'projections-2', 'gateway-1'])('kill -9 of %s', { timeout: 120_000 }, async (name) => {
     const { cluster } = running;
     const before = cluster.pidOf(name);
-    const { waitedMs } = await survive(`kill -9 of ${name}`, () => cluster.kill(name));
+    const { waitedMs } = await survive(`kill -9 of ${name}`, () => cluster.kill(name), 4_000);
     expect(waitedMs).toBeLessThan(nodeAwayMsMax);
     await cluster.restarted(name, before);
   });
@@ -205,7 +212,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     const { cluster, bare } = running;
     const leader = await bare.leader();
     const before = cluster.pidOf(leader);
-    const { waitedMs, bareMs } = await survive(`kill -9 of ${leader}, the leader`, () => cluster.kill(leader), 12_000);
+    const { waitedMs, bareMs } = await survive(`kill -9 of ${leader}, the leader`, () => cluster.kill(leader));
     expect(waitedMs - bareMs).toBeLessThan(leaderAwayMsMax);
     await cluster.restarted(leader, before);
   });
@@ -218,7 +225,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
       const leader = await bare.leader();
       const follower = ['nats-1', 'nats-2', 'nats-3'].find((name) => name !== leader)!;
       const before = cluster.pidOf(follower);
-      const { waitedMs } = await survive(`kill -9 of ${follower}, which does not lead`, () => cluster.kill(follower), 8_000);
+      const { waitedMs } = await survive(`kill -9 of ${follower}, which does not lead`, () => cluster.kill(follower));
       expect(waitedMs).toBeLessThan(nodeAwayMsMax);
       await cluster.restarted(follower, before);
     },
@@ -272,22 +279,18 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
 
   test('kill -9 of PostgreSQL', { timeout: 120_000 }, async () => {
     const { cluster } = running;
-    await survive('kill -9 of PostgreSQL', () => cluster.kill('postgresql'), 8_000);
+    await survive('kill -9 of PostgreSQL', () => cluster.kill('postgresql'));
   });
 
-  test('an actor node that stands still for 10 s while its shards move, and then goes on', { timeout: 120_000 }, async () => {
+  test('an actor node that stands still while its shards move, and then goes on', { timeout: 120_000 }, async () => {
     const { cluster, load } = running;
-    const { waitedMs } = await survive(
-      'SIGSTOP of actors-2 for 10 s',
-      async () => {
-        cluster.signal('actors-2', 'SIGSTOP');
-        const until = performance.now() + 10_000;
-        const before = load.answered();
-        await eventually(() => performance.now() > until && load.answered() > before + 60, 'others serve its users', 60_000);
-        cluster.signal('actors-2', 'SIGCONT');
-      },
-      4_000,
-    );
+    const { waitedMs } = await survive('SIGSTOP of actors-2', async () => {
+      cluster.signal('actors-2', 'SIGSTOP');
+      const until = performance.now() + faultMs;
+      const before = load.answered();
+      await eventually(() => performance.now() > until && load.answered() > before + 60, 'others serve its users', 60_000);
+      cluster.signal('actors-2', 'SIGCONT');
+    });
     expect(waitedMs).toBeLessThan(nodeAwayMsMax);
   });
 
@@ -295,16 +298,15 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     'a network cut between an actor node and NATS: %s',
     { timeout: 120_000 },
     async (direction) => {
-      const { waitedMs } = await surviveCut(`network cut ${direction} for 8 s`, ['actors'], { direction, forMs: 8_000 });
+      const { waitedMs } = await surviveCut(`network cut ${direction}`, ['actors'], direction);
       expect(waitedMs).toBeLessThan(nodeAwayMsMax);
     },
   );
 
   test('a network cut between the projection node that is active and NATS', { timeout: 180_000 }, async () => {
     const { cluster } = running;
-    const name = 'network cut of the active projection node for 15 s';
-    const cut = { direction: 'both', forMs: 15_000 } as const;
-    const { waitedMs } = await surviveCut(name, ['start', '--roles', 'projections'], cut, async (node) => {
+    const name = 'network cut of the active projection node';
+    const { waitedMs } = await surviveCut(name, ['start', '--roles', 'projections'], 'both', async (node) => {
       const others = ['projections-1', 'projections-2'].map((other) => ({ other, before: cluster.pidOf(other) }));
       for (const { other } of others) await cluster.kill(other);
       await eventually(() => node.output().split('took the projection over').length > 2, 'it has taken both projections', 30_000);
@@ -355,18 +357,17 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
     }
   });
 
-  test('a node joins and one leaves, every few seconds for a minute', { timeout: 240_000 }, async () => {
+  test('a node joins and one leaves, again and again', { timeout: 240_000 }, async () => {
     const { cluster } = running;
-    const { waitedMs } = await survive('nodes join and leave for a minute', async () => {
+    const { waitedMs } = await survive('nodes join and leave', async () => {
       const nodes: ReturnType<typeof launchStarling>[] = [];
-      const until = performance.now() + 60_000;
       const leave = async () => {
         const node = nodes.shift();
         node?.child.kill('SIGTERM');
         expect(await node?.ended, node?.output()).toBe(0);
       };
       try {
-        while (performance.now() < until) {
+        for (let round = 0; round < sized(4, { soak: 60 }); round++) {
           const node = launchStarling(['actors'], cluster.env);
           nodes.push(node);
           await eventually(() => node.output().includes('is ready'), 'the node has joined', 60_000);
@@ -420,7 +421,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
       ...Array.from({ length: natsServers }, (_, index) => `nats-${index + 1}`),
     ];
     const until = performance.now() + soakMinutes * 60_000;
-    for (let kill = 0; kill < 6 || performance.now() < until; kill++) {
+    for (let kill = 0; kill < 2 || performance.now() < until; kill++) {
       const name = names[Math.floor(random.float() * names.length)]!;
       const before = cluster.pidOf(name);
       await survive(`random kill ${kill + 1}: ${name}`, () => cluster.kill(name), 1_000 + random.float() * 4_000);

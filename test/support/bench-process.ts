@@ -5,14 +5,16 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect } from 'vitest';
 import type { Result } from '../bench/harness.ts';
+import { neutralEnvironment } from './starling-process.ts';
 import { tempDir } from './temp-dir.ts';
+import { shortLived } from './short-lived.ts';
 
 const run = promisify(execFile);
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /** `npm run bench` with these arguments, without the build. */
 export const bench = (...args: string[]) =>
-  run(process.execPath, ['--import', 'tsx', 'test/bench/main.ts', ...args], { cwd: root, env: { ...process.env, NO_COLOR: '1' } });
+  run(process.execPath, [...shortLived, '--import', 'tsx', 'test/bench/main.ts', ...args], { cwd: root, env: neutralEnvironment() });
 
 /** Runs these scenarios, small: every one gives figures, on the terminal and in the files. */
 export async function expectFigures(...scenarios: readonly string[]): Promise<void> {

@@ -7,6 +7,7 @@ import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { endWithRunner } from './end-with-runner.ts';
 import { eventually } from './wait-for.ts';
+import { shortLived } from './short-lived.ts';
 
 const thisVersion = fileURLToPath(new URL('../../bin/starling.js', import.meta.url));
 
@@ -101,7 +102,7 @@ export async function runScripted(
   args: readonly string[],
   input = '',
 ): Promise<{ readonly exitCode: number | null; readonly results: string; readonly messages: string }> {
-  const child = spawn(process.execPath, [thisVersion, ...args], { env: neutralEnvironment(), stdio: 'pipe' });
+  const child = spawn(process.execPath, [...shortLived, thisVersion, ...args], { env: neutralEnvironment(), stdio: 'pipe' });
   endWithRunner(child);
   child.stdin.on('error', () => undefined).end(input);
   const [results, messages] = [text(child.stdout), text(child.stderr)];
@@ -111,7 +112,7 @@ export async function runScripted(
 
 /** Starts a command and leaves the rest to the caller. */
 export function launchStarling(args: readonly string[], env: Readonly<Record<string, string>> = {}, program = thisVersion, user?: number) {
-  const child: ChildProcess = spawn(process.execPath, [program, ...args], {
+  const child: ChildProcess = spawn(process.execPath, [...shortLived, program, ...args], {
     env: { ...neutralEnvironment(), ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
     ...(user !== undefined && { uid: user, gid: user }),

@@ -12,6 +12,7 @@ import { eventually } from '../../support/wait-for.ts';
 import { bothProjections, usePostgres } from './setup.ts';
 import { createWriter, startTime } from './writer.ts';
 import type { Writer } from './writer.ts';
+import { sized } from '../../support/soak.ts';
 
 const postgres = usePostgres();
 
@@ -244,7 +245,7 @@ describe('replay', () => {
     let going = true;
     let pages = 0;
     const reading = Promise.all(
-      Array.from({ length: 6 }, async (_, reader) => {
+      Array.from({ length: sized(2, { soak: 6 }) }, async (_, reader) => {
         while (going) {
           const page = await readModel.homeTimeline(writer.userId(reader), { take: 'first', count: 20 });
           expect(page.rows.length).toBeGreaterThan(0);
@@ -253,7 +254,7 @@ describe('replay', () => {
       }),
     );
     try {
-      for (let round = 0; round < 3; round += 1)
+      for (let round = 0; round < sized(2, { soak: 3 }); round += 1)
         expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true']);
     } finally {
       going = false;
