@@ -1,4 +1,5 @@
 import { logLevels } from './logger.ts';
+import { defaultRatesText } from './rate-settings.ts';
 
 /** What a node does. It can have any of them, or all. */
 export const roles = ['gateway', 'actors', 'projections'] as const;
@@ -75,6 +76,17 @@ export const settings = {
     placeholder: 'LIST',
     says: 'reverse proxies whose X-Forwarded-For is believed: addresses and networks such as 127.0.0.1,10.0.0.0/8 (default: none, and limits on log-ins then count a proxy as one client)',
   },
+  oidc: {
+    environment: 'STARLING_OIDC',
+    placeholder: 'URL',
+    says: 'an OpenID provider to log in by: https://CLIENT:SECRET@ISSUER?name=NAME; with &join=always its people can join whatever the way of joining is',
+  },
+  pushServices: {
+    environment: 'STARLING_PUSH_SERVICES',
+    flag: 'push-services',
+    placeholder: 'URLS',
+    says: 'Web Push services of your own network: http://push.internal:8082, several with commas between (default: public ones alone)',
+  },
   origins: {
     environment: 'STARLING_ORIGINS',
     flag: 'origins',
@@ -115,6 +127,13 @@ export const settings = {
     placeholder: 'DAYS',
     says: 'after which messages from outside are deleted (default 30)',
   },
+  rates: {
+    environment: 'STARLING_RATES',
+    flag: 'rates',
+    placeholder: 'LIST',
+    says: `what an account, and a new one, may do in an hour: on, off, or some of ${defaultRatesText} (default: these; without --public-url not for clients on this machine)`,
+  },
+  suggest: { environment: 'STARLING_SUGGEST', flag: 'suggest', placeholder: 'LIST', says: 'handles of people whom newcomers might follow' },
   timelineMemory: {
     environment: 'STARLING_TIMELINE_MEMORY',
     flag: 'timeline-memory',

@@ -1,9 +1,16 @@
 import { account, refusalOf } from './accounts/commands.ts';
+import { waysIn } from './accounts/ways-in.ts';
+import { passkeys } from './passkeys/commands.ts';
+import { identities } from './identities/commands.ts';
 import { blocks } from './blocks/commands.ts';
+import { filters } from './filters/commands.ts';
+import { privacy } from './privacy/commands.ts';
+import { heedingRates, rates } from './rates/commands.ts';
 import { follows } from './follows/commands.ts';
 import { posts } from './posts/commands.ts';
 import { threads } from './threads/commands.ts';
 import { reactions } from './reactions/commands.ts';
+import { moderation, reachesAbsent } from './moderation/commands.ts';
 import { reports } from './reports/commands.ts';
 import type { ActorState } from '../actors/decider.ts';
 import { deciderOf } from '../actors/decider.ts';
@@ -14,12 +21,19 @@ import { pins } from './pins/commands.ts';
 const concerns = [
   // Snapshots keep sets in this order, so a new concern goes to the end.
   account,
+  waysIn,
+  passkeys,
+  identities,
   follows,
   posts,
   threads,
   blocks,
+  filters,
+  privacy,
+  rates,
   reactions,
   reports,
+  moderation,
   pins,
 ] as const;
 type Concern = (typeof concerns)[number];
@@ -28,7 +42,9 @@ type Concern = (typeof concerns)[number];
 export type UserState = ActorState & AllOf<Concern['initial']>;
 type AllOf<Union> = (Union extends unknown ? (each: Union) => void : never) extends (all: infer All) => void ? All : never;
 
-export const decider = deciderOf<UserState>(concerns, refusalOf);
+export const decider = deciderOf<UserState>(concerns.map(heedingRates), (command, state) =>
+  reachesAbsent(command, state) ? undefined : refusalOf(command, state),
+);
 
 declare module '../registered.ts' {
   interface Registered {

@@ -1,6 +1,10 @@
 import { aboutEvents } from './about/events.ts';
 import { accountEvents } from './accounts/events.ts';
+import { passkeyEvents } from './passkeys/events.ts';
+import { identityEvents } from './identities/events.ts';
 import { blockEvents } from './blocks/events.ts';
+import { filterEvents } from './filters/events.ts';
+import { privacyEvents } from './privacy/events.ts';
 import { followEvents } from './follows/events.ts';
 import { postEvents } from './posts/events.ts';
 import { threadEvents } from './threads/events.ts';
@@ -15,8 +19,12 @@ import { pinEvents } from './pins/events.ts';
 
 const userEvents = {
   ...accountEvents,
+  ...passkeyEvents,
+  ...identityEvents,
   ...followEvents,
   ...blockEvents,
+  ...filterEvents,
+  ...privacyEvents,
   ...postEvents,
   ...threadEvents,
   ...reactionEvents,

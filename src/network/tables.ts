@@ -1,24 +1,30 @@
 import { projectionOf } from '../projections/tables/projection-of.ts';
 import { absences } from './accounts/absences.ts';
-import { blocks, mutes } from './blocks/tables.ts';
+import { blocks, muteEnds, mutes } from './blocks/tables.ts';
+import { filterTables } from './filters/tables.ts';
+import { privacy } from './privacy/table.ts';
+import { sanctions } from './suggestions/table.ts';
 import { accountChanges, endedRelations, entries } from './timelines/changes-tables.ts';
 import { departuresOf } from './accounts/departures.ts';
 import { hashtags, mentions, pictureUses, posts } from './posts/tables.ts';
 import { follows } from './follows/table.ts';
 import { notifications } from './notifications/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
+import { keptModerationTables, moderationTables } from './moderation/tables.ts';
 import { replies, threadTables } from './threads/table.ts';
-import { moderationTables } from './moderation/tables.ts';
 import { reports } from './reports/table.ts';
 import { postWords, userWords } from './search/tables.ts';
-import { proofsOfSessions } from './accounts/proof.ts';
-import { users } from './accounts/table.ts';
+import { challengesTable } from './accounts/challenges.ts';
+import { passkeys } from './passkeys/table.ts';
+import { identities } from './identities/table.ts';
+import { proofsOfSessions, recoveryCodes, users } from './accounts/table.ts';
 import type { Projection } from '../projections/projection.ts';
 import { live, tablesVersion } from './live-schema.ts';
 import type { NonEmpty } from '../events/event-log.ts';
 import { statisticsProjection } from '../projections/statistics/projection.ts';
 import { readMarksTable } from './notifications/read-marks.ts';
 import { joiningTables } from './joining/tables.ts';
+import { webPushTables } from './web-push/tables.ts';
 import { trackerTables } from './trackers/tables.ts';
 import { addressesTable } from './addresses/table.ts';
 import { mailTables } from './mail/tables.ts';
@@ -27,9 +33,16 @@ import { pins } from './pins/table.ts';
 
 const tables = [
   users,
+  recoveryCodes,
+  passkeys,
+  identities,
   absences,
   blocks,
   mutes,
+  muteEnds,
+  ...filterTables,
+  privacy,
+  sanctions,
   follows,
   posts,
   pictureUses,
@@ -70,10 +83,13 @@ export const projectionNames = projections.map(({ name }) => name);
 export const keptTables = [
   // A backup has those that `saved-tables.ts` names.
   proofsOfSessions,
+  challengesTable,
   readMarksTable,
   joiningTables,
+  keptModerationTables,
   trackerTables,
   addressesTable,
   mailTables,
+  webPushTables,
   uploadsTable,
 ];

@@ -30,13 +30,18 @@ export function claim(paths: readonly string[]): void {
 export const place = signal<Place>(read());
 history.scrollRestoration = 'manual';
 
-const doors = ['/login', '/join'];
+const doors = ['/login', '/join', '/forgot', '/reset', '/confirm', '/undo', '/recover', '/link', '/provider'];
 /** The last place that was no door. */
 let visited = '/';
 
 /** From a door to where one wanted to be. */
 export function enter(): void {
   if (doors.includes(place.peek().path)) go(visited, { replace: true });
+}
+
+/** Where to go on after a log-in that leaves the site. */
+export function wantedPath(): string {
+  return doors.includes(place.peek().path) ? visited : `${place.peek().path}${location.search}`;
 }
 
 export function go(path: string, { replace = false } = {}): void {

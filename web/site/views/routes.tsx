@@ -3,30 +3,50 @@ import { handleMeantBy } from '../../../src/words/handles.ts';
 import { t } from '../../base/texts.ts';
 import { lazy } from '../../parts/lazy.tsx';
 import { viewer } from '../data/viewer.ts';
+import { pass } from '../moderation/news.tsx';
 import { claim } from '../router.ts';
 import { Empty } from './empty.tsx';
 import { Profile } from './profile.tsx';
-import { Thread } from './thread.tsx';
 import { Everyone, Hashtag, Home, Saved } from './timelines.tsx';
 import { Welcome } from './welcome.tsx';
 
 type Routes = Readonly<Record<string, (props: object) => ComponentChildren>>;
 
 const Enter = lazy(async () => (await import('./enter.tsx')).Enter);
+const Desk = lazy(async () => (await import('../moderation/desk.tsx')).Desk);
+const Standing = lazy(async () => (await import('../moderation/standing.tsx')).StandingPage);
+const Thread = lazy(async () => (await import('./thread.tsx')).Thread);
+const AccountLink = lazy(async () => (await import('../mail/link.tsx')).AccountLink);
 const PeopleOf = lazy(async () => (await import('./people-of.tsx')).PeopleOf);
 
 const open: Routes = {
   '/': () => (viewer.value ? <Home /> : <Welcome />),
+  '/recover': lazy(async () => (await import('../keys/recover.tsx')).Recover),
+  '/forgot': lazy(async () => (await import('../mail/forgot.tsx')).Forgot),
+  '/reset': AccountLink,
+  '/confirm': AccountLink,
+  '/undo': AccountLink,
+  '/link': lazy(async () => (await import('../keys/login-link.tsx')).LoginLink),
+  '/provider': lazy(async () => (await import('../keys/from-provider.tsx')).FromProvider),
+  '/standing': () => (viewer.value || pass.value ? <Standing /> : viewOf('/login')),
   '/everyone': Everyone,
-  '/join': () => <Enter isNew />,
+  '/join': lazy(async () => (await import('../joining/join.tsx')).Join),
+  '/about': lazy(async () => (await import('../about/about.tsx')).AboutPage),
+  '/privacy': lazy(async () => (await import('../about/about.tsx')).PrivacyPage),
   '/search': lazy(async () => (await import('./search.tsx')).Search),
-  '/login': () => <Enter isNew={false} />,
+  '/login': Enter,
 };
 
 /** For whoever is signed in alone. */
 const own: Routes = {
   '/notifications': lazy(async () => (await import('./notifications.tsx')).Notifications),
+  '/moderation': Desk,
+  '/moderation/case': Desk,
+  '/moderation/people': Desk,
+  '/moderation/record': Desk,
   '/bookmarks': () => <Saved name="bookmarked" title={t('Bookmarks')} />,
+  '/settings/site': lazy(async () => (await import('../about/edit.tsx')).EditSite),
+  '/settings/joining': lazy(async () => (await import('../joining/manage.tsx')).ManageJoining),
   '/likes': () => <Saved name="liked" title={t('Likes')} />,
   '/settings': lazy(async () => (await import('./settings.tsx')).Settings),
 };

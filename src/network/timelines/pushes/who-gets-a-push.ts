@@ -7,6 +7,7 @@ import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { PushedPost, showsInHome, showsInPublic, showsOnProfile } from '../entry.ts';
 import type { FeedItem, TakenBack, Viewpoint } from '../entry.ts';
+import { changesMutedWords } from '../../filters/events.ts';
 import type { Happened } from '../follower.ts';
 import { SetsByKey } from '../memory/timeline-index.ts';
 import { NotificationEntry, Removal, Reset } from './items.ts';
@@ -23,7 +24,7 @@ export interface FeedEvent extends Pick<Happened, 'event' | 'user' | 'position'>
 export function feedEventOf({ event, user, position, posted }: Happened, namespace: string): FeedEvent {
   const items: FeedItem[] = notificationsOf(event, user, position, namespace);
   if (posted !== undefined) items.unshift(new PushedPost(posted));
-  else if (otherUserOf(event) !== undefined || changesAccount(event)) items.unshift(new Reset(position));
+  else if (otherUserOf(event) !== undefined || changesAccount(event) || changesMutedWords(event)) items.unshift(new Reset(position));
   return { event, user, position, items };
 }
 
@@ -45,7 +46,7 @@ function notificationsOf(event: DomainEvent, userId: UserId, position: Position,
 }
 
 /** Who is answered, mentioned or in the talk, each once. */
-function addresseesOf({ text, inReplyTo, details }: PostCreated, namespace: string): UserId[] {
+export function addresseesOf({ text, inReplyTo, details }: PostCreated, namespace: string): UserId[] {
   const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
   return [...new Set([...(inReplyTo ? [inReplyTo.authorId] : []), ...mentioned, ...(details?.to ?? [])])];
 }
@@ -204,7 +205,7 @@ export class Audiences {
   /** Returns whose timelines the event of `from` has changed. */
   relate(event: DomainEvent, from: UserId): UserId[] {
     const to = otherUserOf(event);
-    if (to === undefined) return [];
+    if (to === undefined) return changesMutedWords(event) ? [from] : [];
     for (const audience of this.#byViewer.get(from)) {
       const { timeline, view } = audience;
       const follows = event.type === 'UserFollowed' && !view.blocked.has(to) && !view.blockedBy.has(to);

@@ -1,0 +1,128 @@
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { findBrowser } from '../support/browser.ts';
+import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { password } from '../support/lived-in/people.ts';
+import { startPathProxy } from '../support/path-proxy.ts';
+import { runStarling, startStarling } from '../support/starling-process.ts';
+import type { StarlingProcess } from '../support/starling-process.ts';
+import { makeTempDir } from '../support/temp-dir.ts';
+import type { TempDir } from '../support/temp-dir.ts';
+import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import type { Window, Windows } from '../support/windows.ts';
+
+const chromium = await findBrowser();
+const phone = { viewport: { width: 390, height: 844 } };
+const name = 'Reed Lane School </title> $&';
+const description = 'Class 7b watches birds. "><img src=x onerror=alert(1)>';
+
+async function expectFit(window: Window): Promise<void> {
+  expect([...(await objectionsOfAxe(window)), ...window.complaints]).toEqual([]);
+  expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
+}
+
+const press = (window: Window, button: string) =>
+  window.getByRole('main').getByRole('button', { name: button, exact: true }).press('Enter');
+
+describe.skipIf(chromium === undefined)('a teacher opens a site (skipped without Chromium)', () => {
+  let directory: TempDir;
+  let proxy: Awaited<ReturnType<typeof startPathProxy>>;
+  let starling: StarlingProcess;
+  let windows: Windows;
+  let teacher: Window;
+  const tell = (...words: string[]) => runStarling([...words, '--data', join(directory.path, 'data')]);
+
+  beforeAll(async () => {
+    [directory, proxy, windows] = await Promise.all([makeTempDir('joining'), startPathProxy('/sky'), openWindows()]);
+    const dataDirectory = await makeLivedInData(join(directory.path, 'data'));
+    starling = await startStarling({ dataDirectory, args: ['--public-url', proxy.url, '--operators', 'ada'] });
+    proxy.forwardTo(starling.url);
+    teacher = await windows.open();
+    await teacher.goto(`${proxy.url}/settings`);
+    await teacher.locator('[name=username]').fill('ada');
+    await teacher.locator('[name=password]').fill(password);
+    await teacher.keyboard.press('Enter');
+  });
+  afterAll(async () => {
+    await windows?.close();
+    await starling?.stop();
+    await proxy?.close();
+    await directory?.remove();
+  });
+
+  test('its name and rules show at once, also without scripts and in previews', async () => {
+    await teacher.getByRole('link', { name: 'Edit the site' }).press('Enter');
+    const typed = {
+      'What the site is for': description,
+      Name: name,
+      Rules: '1. Be kind.\n2. Ask before you show a picture of somebody.',
+      Contact: 'ada@example.org',
+      Privacy: 'The server stands in room 4.',
+    };
+    for (const [label, text] of Object.entries(typed)) await teacher.getByLabel(label, { exact: true }).fill(text);
+    await expectFit(teacher);
+    await press(teacher, 'Save');
+    await teacher.getByText('Be kind.', { exact: true }).waitFor();
+    await expect.poll(() => teacher.title()).toContain(` · ${name}`);
+    await expectFit(teacher);
+
+    const reader = await windows.open({ javaScriptEnabled: false });
+    await reader.goto(`${proxy.url}/about`);
+    expect(await reader.locator('li').first().textContent()).toBe('Be kind.');
+    expect(await reader.locator('[property="og:site_name"]').getAttribute('content')).toBe(name);
+    expect(await reader.locator('[property="og:description"]').getAttribute('content')).toBe(description);
+    await reader.locator('a[href$=privacy]').click();
+    expect(await reader.locator('main').textContent()).toContain(typed.Privacy);
+  });
+
+  test('a pupil joins by the link, by keyboard, and takes the data along', async () => {
+    await teacher.goto(`${proxy.url}/settings/joining`);
+    await teacher.getByLabel('By invitation').press('Space');
+    await press(teacher, 'Save');
+    await teacher.getByLabel('How many people').fill('30');
+    await press(teacher, 'Make a link');
+    const link = (await teacher.locator('main code').textContent())!;
+
+    const pupil = await windows.open(phone);
+    await pupil.goto(`${proxy.url}/`);
+    await pupil.getByRole('heading', { name }).waitFor();
+    await pupil.getByRole('link', { name: 'Join', exact: true }).click();
+    await pupil.getByText('You need an invitation to join.').waitFor();
+    expect(await pupil.locator('main form').count()).toBe(0);
+    await pupil.goto(link);
+    await pupil.getByText('Be kind.').waitFor();
+    await expectFit(pupil);
+    for (const text of ['pia', 'Pia', password]) {
+      await pupil.keyboard.insertText(text);
+      await pupil.keyboard.press(text === password ? 'Enter' : 'Tab');
+    }
+    await pupil.getByRole('navigation', { name: 'Main' }).waitFor();
+    expect((await tell('invitation', 'list')).output).toContain('1 of 30 used');
+
+    await pupil.goto(`${proxy.url}/settings`);
+    const [saved] = await Promise.all([pupil.waitForEvent('download'), press(pupil, 'Export my data')]);
+    expect(saved.suggestedFilename()).toBe('pia.zip');
+    expect(await readFile(await saved.path(), 'latin1')).toMatch(/^PK[^]*index\.html/);
+    expect(await tell('user', 'export', 'pia', join(directory.path, 'pia.zip'))).toMatchObject({ exitCode: 0 });
+  });
+
+  test('a parent asks in Arabic, and is let in from a phone', async () => {
+    await tell('registration', 'approval');
+    const parent = await windows.open({ ...phone, locale: 'ar' });
+    await parent.goto(`${proxy.url}/join`);
+    for (const [field, text] of Object.entries({ reason: 'ابنتي في هذا الصف.', username: 'umm_pia', password }))
+      await parent.locator(`[name=${field}]`).fill(text);
+    await expectFit(parent);
+    await parent.keyboard.press('Enter');
+    await parent.getByText('طلبك بانتظار الموافقة').waitFor();
+
+    await teacher.setViewportSize(phone.viewport);
+    await teacher.reload();
+    await teacher.getByText('ابنتي في هذا الصف.').waitFor();
+    await expectFit(teacher);
+    await press(teacher, 'Let in');
+    await teacher.getByText('@umm_pia can log in now.').waitFor();
+    expect(await tell('verify')).toMatchObject({ exitCode: 0 });
+  });
+});
