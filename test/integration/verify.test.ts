@@ -229,16 +229,14 @@ describe('read models', () => {
     [`delete from starling.checkpoints where projection = 'network4'`, { noCheckpoint: 1 }],
     ['delete from starling.checkpoints', { noCheckpoint: 2 }],
   ];
+  const copyOfSmall = postgres.copiesOf(async () => (await smallNetwork()).writer.log);
   test.each(faults)('%s', async (sql, expected) => {
-    const { writer, last } = await smallNetwork();
-    const { database, reach, running } = await postgres.project(writer.log);
-    await reach(last);
-    for (const each of running) await each.stop();
+    const { log, database } = await copyOfSmall();
     await database.query({ text: sql.replaceAll('$9', `'${handleOf(9)}'`).replaceAll('$8', `'${handleOf(8)}'`) });
-    const report = await verify(writer.log, database);
+    const report = await verify(log, database);
     expect(report.sound).toBe(false);
     expect(faultsOf(report)).toEqual(expected);
-    if (/^delete from (?!starling)/.test(sql)) expect(await compareWithModel(writer.log, database)).not.toEqual([]);
+    if (/^delete from (?!starling)/.test(sql)) expect(await compareWithModel(log, database)).not.toEqual([]);
   });
 
   const marks: readonly (readonly [string, Partial<Record<FaultKind, number>>])[] = [
@@ -254,7 +252,7 @@ describe('read models', () => {
     ['update network4.notifications set undone = true', { rows: 3, notifications: 3 }],
     ['delete from network4.mentions', { rows: 1, notifications: 1, entriesForeign: 1, entriesInMemory: 2 }],
   ];
-  test.each(marks)('%s', async (sql, expected) => {
+  const copyOfMarked = postgres.copiesOf(async () => {
     const writer = createWriter();
     for (const user of [1, 2, 3]) await writer.register(user);
     await writer.post(1, 1, `with a #tag for @${handleOf(2)}`);
@@ -269,12 +267,13 @@ describe('read models', () => {
       [3, { type: 'UserFollowed', followeeId: writer.userId(1) }],
     ];
     for (const [user, event] of done) await writer.append(userStreamOf(writer.userId(user)), [event]);
-    const { database, reach, running } = await postgres.project(writer.log);
-    await reach((await writer.log.tail())!.position);
-    for (const each of running) await each.stop();
+    return writer.log;
+  });
+  test.each(marks)('%s', async (sql, expected) => {
+    const { log, database } = await copyOfMarked();
     await database.query({ text: sql });
-    expect(faultsOf(await verify(writer.log, database))).toEqual(expected);
-    expect((await compareWithModel(writer.log, database)).length > 0).toBe(sql !== 'select');
+    expect(faultsOf(await verify(log, database))).toEqual(expected);
+    expect((await compareWithModel(log, database)).length > 0).toBe(sql !== 'select');
   });
 
   test('of another log are refused', async () => {

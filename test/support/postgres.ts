@@ -16,8 +16,11 @@ export interface TestPostgres {
   readonly database: Database;
   readonly connection: EmbeddedPostgres['connection'];
   readonly server: EmbeddedPostgres;
-  /** A fresh and empty database, some 50 ms; `stop` closes it if nobody did before. */
-  createDatabase(options?: { poolSize?: number }): Promise<{ database: Database; target: Extract<DatabaseTarget, { host: string }> }>;
+  /** A fresh and empty database, some 50 ms, or a copy of a closed `template`; `stop` closes it if nobody did before. */
+  createDatabase(options?: {
+    poolSize?: number;
+    template?: string;
+  }): Promise<{ database: Database; target: Extract<DatabaseTarget, { host: string }> }>;
   /** Closes what was opened, stops the server and removes its files. */
   stop(): Promise<void>;
 }
@@ -39,12 +42,14 @@ export async function startTestPostgres({ asInstalled = false, own = false } = {
     database,
     connection: server.connection,
     server,
-    createDatabase: async (options = {}) => {
+    createDatabase: async ({ template = 'template0', ...options } = {}) => {
       const name = `${run}_${names.length + 1}`;
       names.push(name);
       // Copying by files costs a checkpoint; by the log of writes it is cheap for an empty template.
       const [version] = await database.query<{ number: number }>({ text: `select current_setting('server_version_num')::int as number` });
-      await database.query({ text: `create database ${name} template template0 ${version!.number >= 150_000 ? 'strategy wal_log' : ''}` });
+      await database.query({
+        text: `create database ${name} template ${template} ${version!.number >= 150_000 ? 'strategy wal_log' : ''}`,
+      });
       const target = { ...server.connection, database: name };
       const created = await openDatabase(target, { logger: silentLogger, ...options });
       opened.push(created);

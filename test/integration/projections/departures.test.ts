@@ -12,6 +12,7 @@ import type { Projected } from './setup.ts';
 import { createWriter, handleOf, postIdOf } from './writer.ts';
 import type { Writer } from './writer.ts';
 import { compareWithModel } from '../../support/model/verify-with-model.ts';
+import { sized } from '../../support/soak.ts';
 
 const postgres = usePostgres();
 
@@ -20,7 +21,7 @@ const isClean = async ({ database }: Projected) => !(await networkProjection.cle
 async function expectSound({ log }: Writer, projected: Projected) {
   await eventually(() => isClean(projected), 'the rows of deleted accounts are gone', 60_000);
   const { database } = projected;
-  expect(await compareWithModel(log, database)).toEqual([]);
+  expect(await compareWithModel(log, database, sized(50, { soak: Infinity }))).toEqual([]);
   const { projections } = await replay({ projections: bothProjections, log, database, clock: systemClock, logger: silentLogger });
   expect(projections.flatMap(({ tables }) => tables.filter(({ equal }) => !equal))).toEqual([]);
   expect(projections.map(({ outcome }) => outcome)).toEqual(['equal', 'equal']);

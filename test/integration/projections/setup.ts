@@ -39,7 +39,7 @@ export function usePostgres({ own = false } = {}) {
     return created;
   };
   const createDatabase = async () => (await createDatabaseAt()).database;
-  return {
+  const used = {
     get server() {
       return postgres.server;
     },
@@ -67,6 +67,27 @@ export function usePostgres({ own = false } = {}) {
     },
     cleanUp: (work: () => Promise<unknown>) => cleanUps.push(work),
   };
+  /** For many tests that each damage the same read models: these are projected once, and each call gives a copy on which nothing runs. */
+  const copiesOf = (write: () => Promise<EventLog>) => {
+    const make = async () => {
+      const log = await write();
+      const { database, target } = await postgres.createDatabase();
+      await migrate(database, keptTables);
+      const { reach, running } = await used.project(log, bothProjections, database);
+      await reach((await log.tail())!.position);
+      for (const each of running) await each.stop();
+      await database.close();
+      return { log, template: target.database };
+    };
+    let made: ReturnType<typeof make> | undefined;
+    return async () => {
+      const { log, template } = await (made ??= make());
+      const { database } = await postgres.createDatabase({ template });
+      cleanUps.push(() => database.close());
+      return { log, database };
+    };
+  };
+  return Object.assign(used, { copiesOf });
 }
 
 export interface Projected {

@@ -32,7 +32,8 @@ export async function verifyWithModel(log: EventLog, database: Database): Promis
   return [...faults.filter(({ count }) => count > 0), ...(await compareWithModel(log, database))];
 }
 
-export async function compareWithModel(log: EventLog, database: Database): Promise<Fault[]> {
+/** All rows are compared, and the pages of the first `viewersMax` users. */
+export async function compareWithModel(log: EventLog, database: Database, viewersMax = Infinity): Promise<Fault[]> {
   const findings = createFindings(5);
   const model = createNetworkModel(log.namespace, findings);
   const marks = createMarksModel(model);
@@ -49,7 +50,7 @@ export async function compareWithModel(log: EventLog, database: Database): Promi
     await fill(live, [model, marks]);
     await fill(statisticsProjection.schema, [statistics]);
     const comparing = { session, model, findings, logId: log.id, ...quiet };
-    const viewers = [...model.users.values()].flatMap(({ id, standing }) => (standing === 'there' ? [id] : []));
+    const viewers = [...model.users.values()].flatMap(({ id, standing }) => (standing === 'there' ? [id] : [])).slice(0, viewersMax);
     for (const compare of [compareUsers, compareFollows, comparePosts, compareSearch]) await compare(comparing);
     await compareReports(session, model.reports, findings);
     await compareMarks(comparing, marks);
