@@ -74,8 +74,8 @@ export const fullSizes: Sizes = {
 export const quickSizes: Sizes = {
   rounds: 1,
   importRounds: 1,
-  roundMs: 200,
-  warmUpMsMax: 200,
+  roundMs: 400,
+  warmUpMsMax: 1_000,
   connections: 16,
   commandsInFlight: 64,
   latencyMs: 1_000,
