@@ -4,6 +4,7 @@ import type { Session } from '../../projections/postgres/database.ts';
 import { doesFollow, isHidden } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';
 import { isLimited } from '../moderation/limited.ts';
+import { record } from '../moderation/record.ts';
 import { hasChosen } from '../privacy/table.ts';
 import { userColumns, userRow } from '../rows.ts';
 import type { UserColumns, UserRow } from '../rows.ts';
@@ -71,7 +72,7 @@ const never = [
   isHidden('$1', 'candidate.id'),
   `candidate.id in (select user_id from ${live}.reports where reporter_id = $1)`,
   isLimited('candidate.id'),
-  `exists (select from ${live}.moderation_record where user_id = candidate.id and at > $2 and measures && '{WARN,DELETE,LIMIT,SUSPEND}')`,
+  `exists (select from ${live}.${record.name} where user_id = candidate.id and at > $2 and measures && '{WARN,DELETE,LIMIT,SUSPEND}')`,
   hasChosen('candidate.id', 'notSuggested'),
   isIgnored,
 ].join(' or ');

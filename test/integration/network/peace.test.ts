@@ -105,14 +105,14 @@ describe('muted words', () => {
   });
 
   test('what cannot work is refused, and there is a limit', async () => {
-    const { attempt, does } = await person('picky');
+    const { id, attempt, does } = await person('picky');
     const refusalOf = async (word: string) => (await attempt('muteWord', `word: ${JSON.stringify(word)}`)).data.done.userErrors[0]?.code;
     for (const word of ['/a+/i', '.*', '(a+)+$', 'cat|dog', String.raw`\bcat`, 'idiot*'])
       expect(await refusalOf(word), word).toBe('word-is-expression');
     for (const word of ['', ' ', '?', '\u3164', 'a'.repeat(101), 'ﷺ'.repeat(100)]) expect(await refusalOf(word), word).toBe('word-invalid');
     expect((await attempt('muteWord', 'word: "a" seconds: 0')).errors[0]!.message).toContain('Leave it out');
-    const words = ['x', '猫', 'C++', '🤡', 'f*ck', ...Array.from({ length: 195 }, (_, number) => `word${number}`)];
-    for (const word of words) await does('muteWord', `word: "${word}"`);
+    await Promise.all(Array.from({ length: 195 }, (_, number) => system.node.commands.send(id, { type: 'MuteWord', word: `w${number}` })));
+    for (const word of ['x', '猫', 'C++', '🤡', 'f*ck']) await does('muteWord', `word: "${word}"`);
     expect(await refusalOf('more')).toBe('too-many-muted-words');
     await does('muteWord', 'word: "X" seconds: 9000');
   });
@@ -257,9 +257,14 @@ test('who is limited reaches followers alone, and is neither found nor suggested
     (await suggestedTo(other)).filter((each) => each.endsWith('trollkin')).length,
   ];
   async function decide(measure: string) {
-    const { moderation } = await gql(system.urls[0], '{ moderation { person(handle: "trollkin") { last: lastDecision } } }', {}, warden);
+    const { moderation } = await gql(
+      system.urls[0],
+      '{ moderation { case(handle: "trollkin") { person { last: lastDecision } } } }',
+      {},
+      warden,
+    );
     const document = `mutation ($last: ID) { decide(input: { handle: "trollkin", measures: [${measure}], words: "Stop", seen: $last }) { userErrors { code } } }`;
-    expect((await gql(system.urls[0], document, moderation.person, warden)).decide.userErrors).toEqual([]);
+    expect((await gql(system.urls[0], document, moderation.case.person, warden)).decide.userErrors).toEqual([]);
   }
   expect(await seen()).toEqual([1, 1, 1, 1, 1, 1]);
   await decide('LIMIT');
