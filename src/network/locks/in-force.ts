@@ -1,13 +1,13 @@
 import type { EventType } from '../../events/event-types.ts';
 import type { UserId } from '../../events/ids.ts';
-import type { Happened } from '../timelines/follower.ts';
+import type { Logged } from './queries.ts';
 
 // Memory and pushes know nothing of locks. They hear of a follow where it comes into force, and of an unfollow where it ends.
 
 export const changesFollowers: readonly EventType[] = ['FollowerAccepted', 'FollowerRemoved', 'AccountUnlocked'];
 
 /** `begun`: whose follows the event has begun. */
-export function asFollowsInForce(happened: Happened, begun: readonly UserId[] = []): Happened | Happened[] {
+export function asFollowsInForce<Happened extends Logged>(happened: Happened, begun: readonly UserId[] = []): Happened | Happened[] {
   const { event, user } = happened;
   switch (event.type) {
     case 'UserFollowed':

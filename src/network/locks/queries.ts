@@ -29,7 +29,7 @@ export function findLocks(session: Session, viewer: UserId | null, users: readon
   });
 }
 
-interface Logged {
+export interface Logged {
   readonly event: DomainEvent;
   readonly user: UserId;
   readonly position: Position;

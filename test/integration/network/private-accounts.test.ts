@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import { live } from '../../../src/network/live-schema.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
@@ -20,8 +21,9 @@ const now = async (person: Online, fields: string) => (await system.caughtUp(), 
 const sinceNow = async (person: Online) =>
   `since: "${(await now(person, 'publicTimeline { pageInfo { position } }')).publicTimeline.pageInfo.position}"`;
 const valuesOf = ({ edges }: { edges: readonly { node: object }[] }): string[] => edges.map(({ node }) => Object.values(node)[0]);
-const job = (name: string) =>
-  system.runJob({ job: name, arguments: {} }, { signal: new AbortController().signal, report: () => undefined });
+const context = { signal: new AbortController().signal, report: () => undefined };
+const verify = () =>
+  verifySystem({ log: system.node.log, database: system.node.readSide!.database }, { sample: { count: 10, seed: 1 } }, context);
 
 test('a request is told, waits, and opens the home when it is accepted; REST does the same', async () => {
   const [ada, bob] = await signUp(system.urls[0], 'ada', 'bob');
@@ -182,9 +184,9 @@ test('follows and requests are the same in any batches, applied twice, and after
     while (await networkProjection.cleanUp!.step(database, schema));
     expect(await rowsOf(schema)).toEqual(await rowsOf(live));
   }
-  expect(await job('verify')).toMatchObject({ sound: true });
-  expect(JSON.stringify(await job('replay'))).not.toMatch(/"outcome":"(?!equal)/);
+  expect(await verify()).toMatchObject({ sound: true });
+  expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, context))).not.toMatch(/"outcome":"(?!equal)/);
 
   await database.query({ text: `insert into ${live}.hashtags select 'so', id, place from ${live}.posts where closed limit 1` });
-  expect(JSON.stringify(await job('verify'))).toContain('is for followers, and open to all in hashtags');
+  expect(JSON.stringify(await verify())).toContain('is for followers, and open to all in hashtags');
 });
