@@ -71,7 +71,8 @@ describe.skipIf(chromium === undefined)('a talk of three, on phones and a screen
     await shows(maria, ...talk, 'Green, please');
     await maria.getByRole('link', { name: 'Notifications' }).click();
     await shows(maria, 'Green, please', 'I bring tea', 'At the pier');
-    expect(await gql(system.urls[0], '{ unreadNotifications }', {}, hiro.token)).toEqual({ unreadNotifications: 1 });
+    await hiro.goto(`${system.urls[0]}/notifications`);
+    await shows(hiro, 'And a surprise');
   });
 
   test('lines stand for what is deleted or hidden, and nothing moves above the reader', async () => {
