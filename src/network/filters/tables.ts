@@ -1,6 +1,5 @@
 import { table } from '../../projections/tables/table.ts';
 import { entitiesOf } from '../../words/entities.ts';
-import { isOpen } from '../posts/events.ts';
 import { patternOf, patternOfPost } from './patterns.ts';
 
 const mutedWords = table({
@@ -30,7 +29,7 @@ const postPatterns = table({
   key: ['post_id'],
   addedBy: {
     PostCreated: ({ postId, text, inReplyTo, details }) =>
-      isOpen(details) && (inReplyTo || details?.to || entitiesOf(text).handles.length > 0)
+      inReplyTo || details?.to || entitiesOf(text).handles.length > 0
         ? { post_id: postId, pattern: patternOfPost({ ...details, text }) }
         : [],
   },

@@ -97,6 +97,8 @@ test('liking, unliking and liking again tells once, and what was undone in a bre
   const live = await subscribe(ann);
   for (const type of ['PostLiked', 'PostUnliked', 'PostLiked'] as const) {
     await react(ben, type, postId, ann);
+    // A like that is taken back before the feed has read it is rightly not pushed.
+    await eventually(() => live.entries.length > 0, 'the first like is pushed');
     await system.caught();
   }
   await react(eve, 'PostLiked', postId, ann);

@@ -56,7 +56,8 @@ async function person(handle: string) {
 type Person = Awaited<ReturnType<typeof person>>;
 const people = <const Handles extends string[]>(...handles: Handles) =>
   Promise.all(handles.map(person)) as Promise<{ [At in keyof Handles]: Person }>;
-const nodesOf = ({ edges }: { edges: { node: { text: string; kind: string; actor: Person } }[] }) => edges.map(({ node }) => node);
+const nodesOf = ({ edges }: { edges: { node: { text: string; kind: string; actor: { handle: string } } }[] }) =>
+  edges.map(({ node }) => node);
 
 async function rest({ token }: Person, method: string, path: string, body?: Record<string, string>) {
   const sent = { method, headers: { authorization: `Bearer ${token}` }, ...(body && { body: new URLSearchParams(body) }) };
