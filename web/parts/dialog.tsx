@@ -32,7 +32,7 @@ export function Dialog({ title, onClose, children }: DialogProps) {
   return (
     <dialog class="dialog" ref={dialog} aria-label={title} onCancel={onLeave} onMouseDown={onLeave}>
       <div>
-        <header>
+        <header role="none">
           <h2>{title}</h2>
           <button class="round-button" type="button" aria-label={t('Close')} onClick={onClose}>
             <Icon name="close" />

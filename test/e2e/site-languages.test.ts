@@ -1,0 +1,163 @@
+import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { translatorOf } from '../../src/texts/catalogue.ts';
+import { findBrowser } from '../support/browser.ts';
+import { gql, register } from '../support/graphql-client.ts';
+import { startPathProxy } from '../support/path-proxy.ts';
+import { startPushService } from '../support/push-service.ts';
+import type { PushService } from '../support/push-service.ts';
+import { eventually } from '../support/wait-for.ts';
+import { startWholeSystem } from '../support/whole-system.ts';
+import type { WholeSystem } from '../support/whole-system.ts';
+import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import type { Window, Windows } from '../support/windows.ts';
+
+const chromium = await findBrowser({ full: true });
+
+test('scripts and styles of the first load have grown by less than 5 kB since the site was English alone', () => {
+  const bytesThen = 59_452;
+  const read = (file: string) => readFileSync(new URL(`../../dist/web/${file}`, import.meta.url), 'utf8');
+  const files = read('index.html').match(/[\w./-]+\.(?:js|css)(?=")/g)!;
+  expect(files.reduce((sum, file) => sum + gzipSync(read(file)).length, 0)).toBeLessThan(bytesThen + 5_000);
+});
+
+describe.skipIf(chromium === undefined)('the site in other languages and on a phone (skipped without Chromium)', () => {
+  let system: WholeSystem;
+  let service: PushService;
+  let proxy: Awaited<ReturnType<typeof startPathProxy>>;
+  let windows: Windows;
+  let friend: string;
+
+  beforeAll(async () => {
+    [service, proxy] = await Promise.all([startPushService(), startPathProxy('/sky')]);
+    const settings = { livedIn: true, pushServices: service.url, publicUrl: proxy.url, operators: '*' };
+    [system, windows] = await Promise.all([startWholeSystem(settings), openWindows()]);
+    proxy.forwardTo(system.urls[0]);
+    friend = (await register(system.urls[0], 'a_friend')).token;
+  });
+  afterAll(async () => {
+    await windows?.close();
+    await system?.stop();
+    await Promise.all([proxy?.close(), service?.close()]);
+  });
+
+  async function signUp(window: Window, handle: string): Promise<void> {
+    const { token } = await register(system.urls[0], handle);
+    await window.addInitScript(`localStorage['starling:/sky/:token'] ??= '"${token}"'`);
+  }
+  async function write(text: string): Promise<string> {
+    return (await gql(system.urls[0], `mutation { createPost(input: { text: "${text}" }) { post { url } } }`, {}, friend)).createPost.post
+      .url;
+  }
+
+  test('the browser chooses the language, or a stranger by keyboard; refusals follow, and no other language is loaded', async () => {
+    const window = await windows.open({ locale: 'de-AT', viewport: { width: 360, height: 800 } });
+    const loaded: string[] = [];
+    window.on('request', (request) => loaded.push(...(request.url().match(/(?<=assets\/)\w\w(?=-)/) ?? [])));
+    await window.goto(`${proxy.url}/login`);
+    await window.locator('[name=username]:focus').fill('a_friend');
+    await window.getByLabel('Passwort', { exact: true }).fill('not the password');
+    await window.keyboard.press('Enter');
+    await window.getByText('Nutzername oder Passwort ist falsch.').waitFor();
+    expect.soft(await window.evaluate('document.documentElement.scrollWidth')).toBe(360);
+    await window.getByRole('link', { name: 'Startseite' }).press('Enter');
+    await window.getByRole('button', { name: 'Sprache' }).press('Enter');
+    await window.getByText('von einem Sprachmodell').waitFor();
+    expect(await objectionsOfAxe(window)).toEqual([]);
+    await window.getByRole('button', { name: '日本語' }).press('Enter');
+    await window.locator('html[lang=ja]').getByRole('heading', { name: 'おかえりなさい' }).waitFor();
+    expect([loaded, window.complaints]).toEqual([['de', 'ja'], []]);
+  });
+
+  test('a language that cannot be loaded leaves English, and a view that cannot be loaded says so', async () => {
+    const window = await windows.open({ locale: 'fr' });
+    await window.route(/assets\/(fr|search)-/, (route) => route.abort());
+    await window.goto(`${proxy.url}/search`);
+    await window.getByText('It cannot be shown here at the moment.').waitFor();
+    await window.unrouteAll();
+    await window.getByRole('button', { name: 'Try again' }).click();
+    await window.getByText('Qui, quoi').waitFor();
+  });
+
+  test('in Arabic all runs from right to left and fits, at 390 and 1280 px, and axe finds nothing', async () => {
+    const window = await windows.open({ locale: 'ar' });
+    async function look(path: string, ready: string): Promise<void> {
+      await window.goto(new URL(path, `${proxy.url}/`).href);
+      await window.locator(`html[lang=ar][dir=rtl] ${ready}`).first().waitFor();
+      for (const width of [390, 1_280]) {
+        await window.setViewportSize({ width, height: 800 });
+        expect.soft(await window.evaluate('document.documentElement.scrollWidth'), path).toBeLessThanOrEqual(width);
+        expect.soft(await objectionsOfAxe(window)).toEqual([]);
+      }
+    }
+    await look('login', 'form');
+    await signUp(window, 'salma_k');
+    await look(await write('مرحبا @salma_k'), '.focal');
+    await look('@a_friend', '.post');
+    expect(await window.locator('.profile-handle :dir(ltr)').innerText()).toBe('@a_friend');
+    await look('settings', '.sessions li');
+    await look('machine-room', '.shards');
+    expect(window.complaints).toEqual([]);
+  });
+
+  test('the site has a manifest, and a push that one has chosen is shown until one logs out', async ({ onTestFinished }) => {
+    const whole = await openWindows({ full: true });
+    onTestFinished(() => whole.close());
+    const t = translatorOf('es');
+    const window = await whole.open({ locale: 'es', permissions: ['notifications'], viewport: { width: 390, height: 800 } });
+    const { webPushKey } = await gql(system.urls[0], '{ webPushKey }', {}, friend);
+    const device = service.newDevice(webPushKey);
+    const { endpoint, ...keys } = device.subscription;
+    // Chromium would subscribe at its maker's service. Ours takes its place, and the test carries its pushes into the browser.
+    await window.addInitScript(`
+      PushManager.prototype.subscribe = async ({ applicationServerKey }) =>
+        applicationServerKey === '${webPushKey}' && { toJSON: () => (${JSON.stringify({ endpoint, keys })}) };
+      navigator.setAppBadge = async (count) => (window.badge = count);`);
+    await signUp(window, 'pilar');
+    await window.goto(`${proxy.url}/settings`);
+    const browser = await window.context().newCDPSession(window);
+    const { errors, data } = await browser.send('Page.getAppManifest');
+    const { name, icons } = JSON.parse(data!);
+    expect([errors, name]).toEqual([[], 'Starling']);
+    const { installabilityErrors } = await browser.send('Page.getInstallabilityErrors');
+    expect(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito')).toEqual([]);
+    for (const { src, type } of icons) expect((await fetch(`${proxy.url}/${src}`)).headers.get('content-type')).toContain(type);
+
+    let registrationId = '';
+    browser.on(
+      'ServiceWorker.workerRegistrationUpdated',
+      ({ registrations }) => (registrationId ||= registrations[0]?.registrationId ?? ''),
+    );
+    await browser.send('ServiceWorker.enable');
+    await window.getByRole('button', { name: t('Turn push on') }).press('Enter');
+    await window.getByLabel(t('When somebody answers')).press('Space');
+    await window.locator('.push-settings [aria-busy=false]').waitFor();
+    const kept = await system.node.readSide!.database.query({ text: 'select subscription from starling.push_subscriptions' });
+    expect(kept).toMatchObject([{ subscription: { mentions: true, answers: false } }]);
+    // No badge can be read back, so what is set is noted.
+    const worker = await eventually(() => window.context().serviceWorkers()[0], 'the service worker runs');
+    await worker.evaluate(`
+      navigator.setAppBadge = async (count) => (self.badge = count);
+      const show = registration.showNotification.bind(registration);
+      void (self.isShown = new Promise((resolve) => (registration.showNotification = (...all) => show(...all).then(resolve))));`);
+    const url = await write('hola @pilar');
+    const pushed = await eventually(() => device.got[0], 'the service has the push');
+    await browser.send('ServiceWorker.deliverPushMessage', {
+      origin: new URL(proxy.url).origin,
+      registrationId,
+      data: JSON.stringify(pushed),
+    });
+    await worker.evaluate('self.isShown');
+    const shown = () =>
+      window.evaluate(
+        'navigator.serviceWorker.ready.then((worker) => worker.getNotifications()).then((all) => all.map((one) => [one.title, one.data]))',
+      );
+    await expect.poll(shown, { timeout: 10_000 }).toEqual([['a_friend te mencionó', url]]);
+    expect(await worker.evaluate('self.badge')).toBe(1);
+    await expect.poll(() => window.evaluate('window.badge'), { timeout: 10_000 }).toBe(1);
+    await window.getByRole('button', { name: t('Log out'), exact: true }).click();
+    await expect.poll(shown, { timeout: 10_000 }).toEqual([]);
+    expect([await window.evaluate('window.badge'), window.complaints]).toEqual([0, []]);
+  });
+});
