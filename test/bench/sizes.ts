@@ -84,7 +84,7 @@ export const quickSizes: Sizes = {
   peers: { few: 5, many: 200, readers: 2, cpuMs: 400 },
   photo: { width: 800, height: 600 },
   social: { likes: 500, reposts: 100, replies: 50 },
-  index: { users: 10_000, followsPerUser: 50 },
+  index: { users: 2_000, followsPerUser: 50 },
   memory: { posts: 1_000, passivated: 1_000 },
   fanOutPosts: 2,
   scaling: { users: [10, 100], rounds: 1, roundMs: 200, connections: 4, sessionsMax: 100 },
