@@ -66,7 +66,7 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
     await window.getByText('von einem Sprachmodell').waitFor();
     expect(await objectionsOfAxe(window)).toEqual([]);
     await window.getByRole('button', { name: '日本語' }).press('Enter');
-    await window.locator('html[lang=ja]').getByRole('heading', { name: 'おかえりなさい' }).waitFor();
+    await window.locator('html[lang=ja]').getByRole('heading', { name: 'いま飛び交う声' }).waitFor();
     expect([loaded, window.complaints]).toEqual([['de', 'ja'], []]);
   });
 

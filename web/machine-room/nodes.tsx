@@ -1,6 +1,6 @@
 import { t } from '../base/texts.ts';
 import type { Node } from './data.ts';
-import { figure, hueOf } from './figures.ts';
+import { hueOf } from './figures.ts';
 
 const shardCount = 256;
 

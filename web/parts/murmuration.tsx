@@ -146,17 +146,17 @@ function createBirds(amount: number): Bird[] {
 
 /** Slow waves bend the disc like a cloth: neighbours stay neighbours, as in the real thing. */
 function placeOf({ u, v, depth }: Bird, time: number, startled: number): [x: number, y: number] {
-  const t = time * 0.32;
+  const age = time * 0.32;
   const since = time - startled;
   const wave = since < 3 ? Math.exp(-since * 1.6) * Math.sin(9 * since - 5 * Math.hypot(u, v)) * 0.16 : 0;
-  const turn = 0.5 * Math.sin(t * 0.7) + 0.9 * v * Math.sin(t * 0.9 + 1);
+  const turn = 0.5 * Math.sin(age * 0.7) + 0.9 * v * Math.sin(age * 0.9 + 1);
   const cos = Math.cos(turn);
   const sin = Math.sin(turn);
-  const bentU = u + 0.34 * Math.sin(2.3 * v + t * 1.7) + 0.14 * Math.sin(4.1 * v - t * 2.3 + depth);
-  const bentV = v * (0.62 + 0.3 * Math.sin(t + 1.9 * u)) + 0.3 * Math.sin(2.1 * u - t * 1.3);
+  const bentU = u + 0.34 * Math.sin(2.3 * v + age * 1.7) + 0.14 * Math.sin(4.1 * v - age * 2.3 + depth);
+  const bentV = v * (0.62 + 0.3 * Math.sin(age + 1.9 * u)) + 0.3 * Math.sin(2.1 * u - age * 1.3);
   // In heights of the picture, around its middle.
-  const x = 0.16 * Math.sin(t * 0.8) + (0.5 + wave) * (bentU * cos - bentV * sin);
-  const y = 0.35 + 0.04 * Math.sin(t * 1.1 + 2) + (0.22 + wave) * (bentU * sin * 0.7 + bentV * cos);
+  const x = 0.16 * Math.sin(age * 0.8) + (0.5 + wave) * (bentU * cos - bentV * sin);
+  const y = 0.35 + 0.04 * Math.sin(age * 1.1 + 2) + (0.22 + wave) * (bentU * sin * 0.7 + bentV * cos);
   return [x, y];
 }
 
