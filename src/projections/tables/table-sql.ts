@@ -46,7 +46,7 @@ export function rowSets(rows: readonly Row[]): RowSet[] {
 
 export function statementOf(schema: SchemaName, table: Table, verb: string, sql: string, { columns, rows }: RowSet): Statement {
   return {
-    name: `${schema} ${verb} ${table.name} ${numbersOf(table, columns).join()}`,
+    name: `${schema} ${verb} ${table.name} ${signsOf(table, columns)}`,
     text: inSchema(sql, schema),
     values: columns.map((column) => {
       const values = rows.map((row) => row[column]!);
@@ -55,9 +55,9 @@ export function statementOf(schema: SchemaName, table: Table, verb: string, sql:
   };
 }
 
-/** Stand for columns in names, which PostgreSQL cuts after 63 bytes. */
-export function numbersOf(table: Table, columns: readonly string[]): number[] {
-  return columns.map((column) => Object.keys(table.columns).indexOf(column));
+/** One sign for each column, for names, which PostgreSQL cuts after 63 bytes. */
+function signsOf(table: Table, columns: readonly string[]): string {
+  return columns.map((column) => Object.keys(table.columns).indexOf(column).toString(36)).join('');
 }
 
 /** New rows start with counts of what is there: what counts may have come first. */
@@ -182,7 +182,7 @@ export function createAppend(schema: SchemaName, table: Table): Append {
     rows: ({ removed, added }) => [
       ...addedSet(table, added).map((set) => statementOf(schema, table, 'append', addSql(table, set.columns, []), set)),
       ...rowSets(removed).flatMap((set) => {
-        const name = `removed_${table.name}_${numbersOf(table, set.columns).join('_')}`;
+        const name = `removed_${table.name}_${signsOf(table, set.columns)}`;
         const columns = set.columns.map((column) => `${column} ${typeOf(table, column)}`);
         noted.set(name, set.columns);
         return [
