@@ -13,6 +13,10 @@ export interface StarlingSettings {
   readonly origins?: string;
   /** An OpenID provider, as `STARLING_OIDC`. */
   readonly oidc?: string;
+  /** An SMTP server, as `STARLING_MAIL`. */
+  readonly mail?: string;
+  readonly operators?: string;
+  readonly rates?: string;
   readonly publicUrl?: string;
   readonly trustProxy?: string;
 }

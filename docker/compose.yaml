@@ -98,6 +98,11 @@ services:
       STARLING_PORT: '8080'
       STARLING_TRUST_PROXY: ${TRUST_PROXY:-172.31.243.2}
       STARLING_MEDIA: ${MEDIA:-/pictures}
+      STARLING_PUBLIC_URL: ${PUBLIC_URL:-}
+      STARLING_OPERATORS: ${OPERATORS:-}
+      STARLING_MAIL: ${MAIL:-}
+      STARLING_OIDC: ${OIDC:-}
+      STARLING_RATES: ${RATES:-}
     volumes: ['media:/pictures']
     # Uploads wait here on their way to S3.
     tmpfs: ['/tmp:size=256m,mode=1777']
