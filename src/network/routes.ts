@@ -6,17 +6,19 @@ import { readSchemaText } from './schema.ts';
 import { addSiteRoutes } from './site/routes.ts';
 import { addGraphiqlRoutes } from './site/graphiql.ts';
 import { addManifestRoute } from './site/manifest.ts';
+import { mastodonRoutes } from './mastodon/routes.ts';
 import { mediaRoutes } from './media/routes.ts';
 
 /** What the network serves beside GraphQL. `site`: the folder of the pages that were built. */
 export function networkRoutes(services: NetworkServices, site?: string, mediaUrl?: string): Routes {
-  return async (app, { answerOperation, admit, ready }) => {
+  return async (app, { answerOperation, admit, ready, askerOf }) => {
     app.get('/graphql/schema.graphql', (_, reply) => reply.type('text/plain; charset=utf-8').send(readSchemaText()));
     addGraphiqlRoutes(app);
     await app.register(exportRoutes(services));
     addManifestRoute(app, services.about);
     await addRestRoutes(app, { services, answerOperation, admit, ready });
     await app.register(mediaRoutes(services));
+    await app.register(mastodonRoutes(services, { admit, askerOf }));
     await addSiteRoutes(app, { folder: site, about: services.about, ask: answerOperation, admit, publicUrl: services.publicUrl, mediaUrl });
   };
 }

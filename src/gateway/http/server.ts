@@ -4,13 +4,13 @@ import type { GraphQLFormattedError, GraphQLSchema } from 'graphql';
 import type { Clock } from '../../clock.ts';
 import { limits } from '../../limits.ts';
 import { Admission } from './admission.ts';
-import type { TrustedProxies } from './asker.ts';
-import type { GatewayServices } from '../context.ts';
+import type { AskingRequest, TrustedProxies } from './asker.ts';
+import type { Asker, GatewayServices } from '../context.ts';
 import { badUserInput } from '../errors.ts';
 import { addGraphqlRoute } from './graphql-route.ts';
 import { listenFailure } from './listening.ts';
 import { connectionsPossible } from './open-files.ts';
-import { Origins } from './asker.ts';
+import { HttpAsker, Origins } from './asker.ts';
 import type { AnswerOperation } from './graphql-route.ts';
 import type { AddressInfo, Socket } from 'node:net';
 import type { FastifyInstance, FastifyReply, RouteShorthandOptions, onRequestHookHandler } from 'fastify';
@@ -33,6 +33,7 @@ export type Routes = (
     readonly answerOperation: AnswerOperation;
     /** Lets a request wait its turn, or refuses it when too many do. */
     readonly admit: onRequestHookHandler;
+    readonly askerOf: (request: AskingRequest) => Asker;
     readonly ready: () => Promise<Readiness>;
   },
 ) => Promise<void>;
@@ -91,7 +92,8 @@ export async function createGateway(services: GatewayServices, options: GatewayO
   let stopping = false;
   const ready = async (): Promise<Readiness> => (stopping ? { ready: false, details: { stopping } } : options.ready());
   addOperatingRoutes(app, services, ready);
-  await options.routes?.(app, { answerOperation, admit, ready });
+  const asking = { trustedProxies: options.trustedProxies, publicUrl: services.publicUrl };
+  await options.routes?.(app, { answerOperation, admit, ready, askerOf: (request) => new HttpAsker(request, asking) });
   await app.ready();
   app.server.maxConnections = connectionsPossible();
   const attached = options.attach?.(app.server);

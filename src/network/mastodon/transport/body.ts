@@ -1,0 +1,81 @@
+import type { IncomingMessage } from 'node:http';
+import type { Readable } from 'node:stream';
+import { finished } from 'node:stream/promises';
+import { Busboy } from '@fastify/busboy';
+import { readText } from '../../../gateway/http/bodies.ts';
+import { isRecord } from '../../../json.ts';
+import { limits } from '../../../limits.ts';
+import { MediaRefused } from '../../../media/picture.ts';
+import { fieldsOf } from './params.ts';
+import type { Field } from './params.ts';
+import { Refusal } from './refusal.ts';
+
+type TakeFile = (name: string, file: Readable) => Promise<string>;
+
+/** An avatar and a header. */
+const filesMax = 2;
+
+const broken = () => new Refusal(400, 'The body is no complete multipart form.');
+
+/** JSON, multipart, and all else as a urlencoded form. @throws {Refusal} */
+export async function readBody(request: IncomingMessage, takeFile?: TakeFile): Promise<Field[]> {
+  const { 'content-type': type = '', 'content-length': length = '0', 'transfer-encoding': chunked } = request.headers;
+  if (length === '0' && chunked === undefined) return [];
+  // The client has left while its token was looked up, and no event would tell of that any more.
+  if (request.destroyed) throw new Refusal(400, 'The body broke off.');
+  if (/^multipart\/form-data/i.test(type)) return readMultipart(request, type, takeFile);
+  const text = await readText(request);
+  const isJson = text.startsWith('{') || (text !== '' && /^application\/json/i.test(type));
+  return isJson ? fieldsOf(parseJson(text)) : [...new URLSearchParams(text)];
+}
+
+function parseJson(text: string): object {
+  try {
+    const value: unknown = JSON.parse(text) ?? {};
+    if (isRecord(value)) return value;
+  } catch {
+    // Said below.
+  }
+  throw new Refusal(400, 'The body is not a JSON object.');
+}
+
+async function readMultipart(request: IncomingMessage, type: string, takeFile: TakeFile | undefined): Promise<Field[]> {
+  const form = parserOf(type);
+  const fields: Field[] = [];
+  const files: Readable[] = [];
+  const taking: Promise<unknown>[] = [];
+  let bytesLeft = limits.bodyBytesMax + (takeFile ? filesMax * limits.mediaBytesMax : 0);
+  try {
+    await new Promise((resolve, reject) => {
+      const tooLarge = () => reject(new Refusal(413, 'The form is too large, or has too many parts.'));
+      const brokeOff = () => reject(broken());
+      form.on('field', (name = '', value, _, isCut) => (isCut ? tooLarge() : fields.push([name, value])));
+      form.on('file', (name = '', file, fileName) => {
+        files.push(file.on('error', brokeOff).on('limit', () => reject(new MediaRefused('media-file-too-large'))));
+        // So browsers send a field in which no file was chosen.
+        if (fileName === '') file.resume();
+        else if (takeFile === undefined) reject(new Refusal(422, 'No file is taken here. Upload pictures to /api/v2/media.'));
+        else taking.push(takeFile(name, file).then((value) => fields.push([name, value]), reject));
+      });
+      form.on('filesLimit', tooLarge).on('partsLimit', tooLarge).on('error', brokeOff);
+      form.on('finish', () => void Promise.all(taking).then(resolve));
+      request.on('data', (chunk: Buffer) => (bytesLeft -= chunk.length) < 0 && tooLarge());
+      finished(request).catch(brokeOff);
+      request.pipe(form);
+    });
+    return fields;
+  } finally {
+    // Browsers read no answer before they have sent all.
+    request.unpipe(form).resume();
+    for (const file of files) file.destroy();
+  }
+}
+
+function parserOf(type: string) {
+  try {
+    const bounds = { files: filesMax, parts: 64, fileSize: limits.mediaBytesMax, fieldSize: 2 * limits.mediaDescriptionBytesMax };
+    return new Busboy({ headers: { 'content-type': type }, limits: bounds });
+  } catch {
+    throw broken();
+  }
+}
