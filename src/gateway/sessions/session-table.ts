@@ -2,30 +2,32 @@ import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import { placeText } from '../../events/position.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import type { Opening, OwnSession, SignedIn } from './sessions.ts';
+import type { AppGrant, Opening, OwnSession, SignedIn } from './sessions.ts';
 
 export interface FoundSession extends SignedIn {
   /** Milliseconds since the epoch, some time ago at the most. */
   readonly usedAt: number;
 }
 
+type Columns = { token_hash: Buffer; app: AppGrant | null; used_at: string };
+
 /** The statements on the table `starling.sessions`. It holds hashes of tokens, which are the ids of sessions. */
 export function createSessionTable(database: Database, isEnded = 'false') {
   return {
-    async insert({ sessionId, userId, expiresAt }: SignedIn, createdAt: number, { place, device }: Opening): Promise<void> {
+    async insert({ sessionId, userId, expiresAt }: SignedIn, createdAt: number, { place, device, app }: Opening): Promise<void> {
       await database.query({
         name: 'open-session',
-        text: 'insert into starling.sessions (token_hash, user_id, created_at, expires_at, place, device) values ($1, $2, $3, $4, $5, $6)',
-        values: [hashOf(sessionId), userId, createdAt, expiresAt, place ?? null, device ?? null],
+        text: 'insert into starling.sessions (token_hash, user_id, created_at, expires_at, place, device, app) values ($1, $2, $3, $4, $5, $6, $7)',
+        values: [hashOf(sessionId), userId, createdAt, expiresAt, place ?? null, device ?? null, app ? JSON.stringify(app) : null],
       });
     },
 
     /** In the order of the ids; null for each that has ended. */
     async find(sessionIds: readonly string[]): Promise<(FoundSession | null)[]> {
-      const rows = await database.query<{ token_hash: Buffer; user_id: UserId; expires_at: string; place: string | null; used_at: string }>(
+      const rows = await database.query<Columns & { user_id: UserId; expires_at: string; place: string | null }>(
         {
           name: 'find-session',
-          text: `select token_hash, user_id, expires_at, place, coalesce(last_used_at, created_at) as used_at from starling.sessions
+          text: `select token_hash, user_id, expires_at, place, app, coalesce(last_used_at, created_at) as used_at from starling.sessions
           where token_hash = any($1::bytea[]) and not ${isEnded}`,
           values: [sessionIds.map((sessionId) => hashOf(sessionId))],
         },
@@ -35,7 +37,7 @@ export function createSessionTable(database: Database, isEnded = 'false') {
         const row = found.get(sessionId);
         if (row === undefined) return null;
         const times = { expiresAt: Number(row.expires_at), usedAt: Number(row.used_at) };
-        return { userId: row.user_id, sessionId, place: row.place ?? undefined, ...times };
+        return { userId: row.user_id, sessionId, place: row.place ?? undefined, app: row.app ?? undefined, ...times };
       });
     },
 
@@ -50,15 +52,16 @@ export function createSessionTable(database: Database, isEnded = 'false') {
     },
 
     async list(userId: UserId, now: number): Promise<OwnSession[]> {
-      const rows = await database.query<{ token_hash: Buffer; device: string | null; created_at: string; used_at: string }>({
+      const rows = await database.query<Columns & { device: string | null; created_at: string }>({
         name: 'list-sessions',
-        text: `select token_hash, device, created_at, coalesce(last_used_at, created_at) as used_at from starling.sessions
+        text: `select token_hash, device, app, created_at, coalesce(last_used_at, created_at) as used_at from starling.sessions
           where user_id = $1 and expires_at > $2 and not ${isEnded} order by used_at desc, token_hash`,
         values: [userId, now],
       });
       return rows.map((row) => ({
         sessionId: row.token_hash.toString('base64url'),
         device: row.device,
+app: row.app ?? undefined,
         createdAt: Number(row.created_at),
         lastUsedAt: Number(row.used_at),
       }));

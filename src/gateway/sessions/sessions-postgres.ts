@@ -20,7 +20,10 @@ const sessionsRememberedMs = 60_000;
 /** How exactly a user is told when a session was last used. More would cost a statement more often. */
 const lastUsedResolutionMs = 3_600_000;
 
-const tokenPattern = /^st_[A-Za-z0-9_-]{43}$/;
+/** Those of apps begin with `sa_`. So gateways of earlier versions, which know no scopes, refuse them. */
+const tokenPattern = /^s[ta]_[A-Za-z0-9_-]{43}$/;
+
+const never = Number.MAX_SAFE_INTEGER;
 
 /** Sessions in PostgreSQL. A gateway remembers good ones for as long as it surely hears of every session that ends. */
 export function createPostgresSessions(ports: {
@@ -85,9 +88,10 @@ export function createPostgresSessions(ports: {
 
   return {
     async open(userId, opening = {}) {
-      const token = `st_${Buffer.from(random.bytes(32)).toString('base64url')}`;
+      const { app } = opening;
+const token = `${app ? 'sa' : 'st'}_${Buffer.from(random.bytes(32)).toString('base64url')}`;
       const now = clock.now();
-      const session = { userId, sessionId: sessionIdOf(token), expiresAt: now + limits.sessionMs };
+      const session = { userId, sessionId: sessionIdOf(token), expiresAt: app ? never : now + limits.sessionMs, app };
       await table.insert(session, now, opening);
       return { token, session };
     },
@@ -147,9 +151,16 @@ const bearerPattern = /^bearer +([\x21-\x7e]{1,200}) *$/i;
 
 /**
  * The session that an `Authorization` header opens; null without a header. @throws UNAUTHENTICATED for a token that opens none: an answer as if nobody
- * had signed in would hide from a client that its session has ended.
+ * had signed in would hide from a client that its session has ended. @throws FORBIDDEN for the token of an app.
  */
 export async function findSession(sessions: Sessions, authorization: string | undefined | null): Promise<SignedIn | null> {
+  const session = await findScopedSession(sessions, authorization);
+  if (session?.app) throw apiError('FORBIDDEN', 'The token of an app opens only the API for apps. Log in to get one for this API.');
+  return session;
+}
+
+/** The same for callers that hold an app to its scopes. */
+export async function findScopedSession(sessions: Sessions, authorization: string | undefined | null): Promise<SignedIn | null> {
   if (authorization === undefined || authorization === null || authorization === '') return null;
   const token = bearerPattern.exec(authorization)?.[1];
   const session = token === undefined ? null : await sessions.find(token);

@@ -9,6 +9,14 @@ export interface SignedIn {
   readonly expiresAt: number;
   /** The place of the log where it was opened, as far as that is known. */
   readonly place?: string | undefined;
+  readonly app?: AppGrant | undefined;
+}
+
+/** The app that holds a session, and what its user has allowed it. */
+export interface AppGrant {
+  readonly id: string;
+  readonly name: string;
+  readonly scopes: readonly string[];
 }
 
 /** Where and how a session is opened. */
@@ -17,12 +25,15 @@ export interface Opening {
   readonly place?: string;
   /** In few words. */
   readonly device?: string | null;
+  /** Such a session lasts until it is ended: apps renew none. */
+  readonly app?: AppGrant | undefined;
 }
 
 /** A session as its user sees it. Times are milliseconds since the epoch. */
 export interface OwnSession {
   readonly sessionId: string;
   readonly device: string | null;
+  readonly app?: AppGrant | undefined;
   readonly createdAt: number;
   readonly lastUsedAt: number;
 }

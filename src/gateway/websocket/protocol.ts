@@ -116,7 +116,7 @@ async function signIn(services: GatewayServices, client: Client, params: Connect
     client.forgetSession = services.sessions.onEnd(session, () => client.socket.close(CloseCode.Forbidden, 'Forbidden'));
     return true;
   } catch (error) {
-    if (hasCode(error, 'UNAUTHENTICATED')) return false;
+    if (hasCode(error, 'UNAUTHENTICATED') || hasCode(error, 'FORBIDDEN')) return false;
     throw error;
   }
 }

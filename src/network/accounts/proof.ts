@@ -12,6 +12,7 @@ import { confirmPassword } from './check-password.ts';
  * @throws UNAUTHENTICATED @throws RATE_LIMITED
  */
 export async function demandProof(context: Context, password?: string | null, field = 'password'): Promise<Payload | undefined> {
+  if (context.session?.app) return refused('proof-needed');
   if (typeof password === 'string')
     return (await confirmPassword(context, password)) ? undefined : refused('wrong-credentials', 'input', field);
   const { database, clock } = context.services;

@@ -11,7 +11,7 @@ import { checkPassword } from './check-password.ts';
 import { whyNotLoggedIn } from '../joining/applicants.ts';
 import type { Credentials } from './queries.ts';
 import { deviceOf } from '../../gateway/sessions/device.ts';
-import type { OwnSession } from '../../gateway/sessions/sessions.ts';
+import type { AppGrant, OwnSession } from '../../gateway/sessions/sessions.ts';
 
 interface LoginInput {
   readonly handle: string;
@@ -96,8 +96,9 @@ export function signIn(
   { services, asker }: Pick<Context, 'services' | 'asker'>,
   userId: UserId,
   place: string,
+  app?: AppGrant,
 ): Pick<SessionPayload, 'userId' | 'session'> {
-  const opened = services.sessions.open(userId, { place, device: deviceOf(asker.userAgent) });
+  const opened = services.sessions.open(userId, { place, device: app?.name ?? deviceOf(asker.userAgent), app });
   const session = opened.then(({ token, session: { expiresAt } }) => ({ token, expiresAt }));
   // The fields that await it tell the error. The account is there all the same.
   session.catch(() => undefined);

@@ -1,0 +1,45 @@
+import { hash } from 'node:crypto';
+import type { UserId } from '../../events/ids.ts';
+import { limits } from '../../limits.ts';
+import { challengesOf } from '../accounts/challenges.ts';
+import { findCredentials } from '../accounts/queries.ts';
+import { signIn } from '../accounts/sessions-api.ts';
+import { waitForLogTail } from '../context.ts';
+import type { Context } from '../context.ts';
+import type { AppRequest } from './request.ts';
+
+const codes = challengesOf<Omit<AppRequest, 'state'> & { userId: UserId; sessionId: string }>('OAuth', limits.appCodeMs);
+
+export interface Granted {
+  readonly token: string;
+  readonly scopes: readonly string[];
+}
+
+interface Claim {
+  readonly code: string;
+  readonly appId: string;
+  readonly redirectUri: string | undefined;
+  readonly verifier: string | undefined;
+}
+
+/** The viewer allows what the app has asked for. */
+export function makeCode(context: Context, { app, redirectUri, challenge }: AppRequest): Promise<string> {
+  const { userId, sessionId } = context.session!;
+  return codes.make(context, { app, redirectUri, challenge, userId, sessionId });
+}
+
+/** Uses the code up, also when the claim is wrong. */
+export async function redeemCode(context: Context, { code, appId, redirectUri, verifier }: Claim): Promise<Granted | undefined> {
+  const { services } = context;
+  await waitForLogTail(services);
+  const allowed = await codes.take(context, code);
+  if (allowed?.app.id !== appId || allowed.redirectUri !== redirectUri) return undefined;
+  // A verifier without a challenge means that somebody has taken the challenge out (RFC 9700, 4.8).
+  if (allowed.challenge !== (verifier === undefined ? null : hash('sha256', verifier, 'base64url'))) return undefined;
+  // In this order: what ends sessions either has ended the one that made the code, or comes after this place.
+  const credentials = await findCredentials(services.database, allowed.userId, 'id');
+  const sessions = await services.sessions.list(allowed.userId);
+  if (credentials === null || !sessions.some(({ sessionId }) => sessionId === allowed.sessionId)) return undefined;
+  const { token } = await signIn(context, allowed.userId, credentials.sessionsFrom, allowed.app).session!;
+  return { token: token!, scopes: allowed.app.scopes };
+}
