@@ -184,6 +184,13 @@ export const limits = {
   challengeMs: 15 * 60_000,
   /** Such log-ins that one address has begun and not finished. Each view of the log-in page is one. */
   challengesPerAddressMax: 2_000,
+  /** How long an app has to fetch its token, once it is allowed. */
+  appCodeMs: 10 * 60_000,
+  /** Apps, and tokens without a user, that one address may make within the window of log-ins. */
+  appsPerAddressMax: 100,
+  /** Characters of an app's name, and of all its addresses. */
+  appNameLengthMax: 60,
+  appAddressesLengthMax: 2_000,
   /** A window of time, and failed log-ins in it from one address at one handle, at one handle, and from one address: it takes many to lock somebody out. */
   logInWindowMs: 15 * 60_000,
   logInAttemptsPerHandleMax: 10,

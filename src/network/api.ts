@@ -4,6 +4,7 @@ import { joining } from './joining/api.ts';
 import { accounts } from './accounts/api.ts';
 import { waysIn } from './accounts/ways-in-api.ts';
 import { passkeys } from './passkeys/api.ts';
+import { oauth } from './oauth/api.ts';
 import { identities } from './identities/api.ts';
 import { blocks } from './blocks/api.ts';
 import { filters } from './filters/api.ts';
@@ -64,6 +65,7 @@ const resolvers: readonly Resolvers[] = [
   sessions,
   waysIn,
   passkeys,
+  oauth,
   identities,
   statistics,
   suggestions,

@@ -1,6 +1,7 @@
 import type { Routes } from '../gateway/http/server.ts';
 import type { NetworkServices } from './context.ts';
 import { exportRoutes } from './export/routes.ts';
+import { oauthRoutes } from './oauth/routes.ts';
 import { addRestRoutes } from './rest/routes.ts';
 import { readSchemaText } from './schema.ts';
 import { addSiteRoutes } from './site/routes.ts';
@@ -18,7 +19,7 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
     addManifestRoute(app, services.about);
     await addRestRoutes(app, { services, answerOperation, admit, ready });
     await app.register(mediaRoutes(services));
-    await app.register(mastodonRoutes(services, { admit, askerOf }));
+    await app.register(mastodonRoutes(services, { admit, askerOf }, oauthRoutes));
     await addSiteRoutes(app, { folder: site, about: services.about, ask: answerOperation, admit, publicUrl: services.publicUrl, mediaUrl });
   };
 }

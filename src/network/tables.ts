@@ -16,6 +16,7 @@ import { reports } from './reports/table.ts';
 import { postWords, userWords } from './search/tables.ts';
 import { challengesTable } from './accounts/challenges.ts';
 import { passkeys } from './passkeys/table.ts';
+import { oauthTables } from './oauth/tables.ts';
 import { identities } from './identities/table.ts';
 import { proofsOfSessions, recoveryCodes, users } from './accounts/table.ts';
 import type { Projection } from '../projections/projection.ts';
@@ -86,6 +87,7 @@ export const keptTables = [
   // A backup has those that `saved-tables.ts` names.
   proofsOfSessions,
   challengesTable,
+  oauthTables,
   readMarksTable,
   joiningTables,
   keptModerationTables,

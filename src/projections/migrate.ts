@@ -28,6 +28,12 @@ const sessionDetails: KeptTables = {
     add column if not exists last_used_at bigint`,
 };
 
+const sessionApps: KeptTables = {
+  name: 'apps of sessions',
+  schema: 'starling',
+  sql: 'alter table starling.sessions add column if not exists app jsonb',
+};
+
 /**
  * Brings the shared schema `starling` up to date, all or nothing, one process at a time.
  * @throws {Error} with the cure, when a newer Starling has been here, or when a migration is not the one that ran.
@@ -63,7 +69,7 @@ export async function migrate(database: Database, kept: readonly KeptTables[] = 
         );
       }
     }
-    await addKept(session, [sessionDetails, ...kept]);
+    await addKept(session, [sessionDetails, sessionApps, ...kept]);
     if (newest < known) await giveToOwner(session, 'starling');
   });
 }

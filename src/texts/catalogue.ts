@@ -6,6 +6,7 @@ import { locksTexts } from './catalogue/locks.ts';
 import { keysTexts } from './catalogue/keys.ts';
 import { mailTexts } from './catalogue/mail.ts';
 import { moderationTexts } from './catalogue/moderation.ts';
+import { oauthTexts } from './catalogue/oauth.ts';
 import { peaceTexts } from './catalogue/peace.ts';
 import { peopleTexts } from './catalogue/people.ts';
 import { phoneTexts } from './catalogue/phone.ts';
@@ -29,6 +30,7 @@ export const catalogue = {
   ...keysTexts,
   ...mailTexts,
   ...moderationTexts,
+  ...oauthTexts,
   ...peaceTexts,
   ...peopleTexts,
   ...phoneTexts,

@@ -81,6 +81,8 @@ export function createPostgresAttemptLimits(ports: { database: Database; clock: 
 
     register: (address) => count([counter(limits.registrationsPerAddressMax, 'register', networkOf(address))]),
 
+    app: (address) => count([counter(limits.appsPerAddressMax, 'app', networkOf(address))]),
+
     report: (userId) => count([counter(limits.reportsPerUserMax, 'report', userId)]),
   };
 }

@@ -22,6 +22,8 @@ export interface AttemptLimits {
   notTried(handle: string, address: string): Promise<void>;
   /** Counts an account that is about to be opened. */
   register(address: string): Promise<Attempt>;
+  /** Counts an app that registers, or asks for a token of its own. */
+  app(address: string): Promise<Attempt>;
   /** Counts a report that this user is about to send. */
   report(userId: UserId): Promise<Attempt>;
   /** Has the operator left registration open? */

@@ -24,14 +24,12 @@ export function createSessionTable(database: Database, isEnded = 'false') {
 
     /** In the order of the ids; null for each that has ended. */
     async find(sessionIds: readonly string[]): Promise<(FoundSession | null)[]> {
-      const rows = await database.query<Columns & { user_id: UserId; expires_at: string; place: string | null }>(
-        {
-          name: 'find-session',
-          text: `select token_hash, user_id, expires_at, place, app, coalesce(last_used_at, created_at) as used_at from starling.sessions
+      const rows = await database.query<Columns & { user_id: UserId; expires_at: string; place: string | null }>({
+        name: 'find-session',
+        text: `select token_hash, user_id, expires_at, place, app, coalesce(last_used_at, created_at) as used_at from starling.sessions
           where token_hash = any($1::bytea[]) and not ${isEnded}`,
-          values: [sessionIds.map((sessionId) => hashOf(sessionId))],
-        },
-      );
+        values: [sessionIds.map((sessionId) => hashOf(sessionId))],
+      });
       const found = new Map(rows.map((row) => [row.token_hash.toString('base64url'), row]));
       return sessionIds.map((sessionId) => {
         const row = found.get(sessionId);
@@ -61,7 +59,7 @@ export function createSessionTable(database: Database, isEnded = 'false') {
       return rows.map((row) => ({
         sessionId: row.token_hash.toString('base64url'),
         device: row.device,
-app: row.app ?? undefined,
+        app: row.app ?? undefined,
         createdAt: Number(row.created_at),
         lastUsedAt: Number(row.used_at),
       }));

@@ -89,7 +89,7 @@ export function createPostgresSessions(ports: {
   return {
     async open(userId, opening = {}) {
       const { app } = opening;
-const token = `${app ? 'sa' : 'st'}_${Buffer.from(random.bytes(32)).toString('base64url')}`;
+      const token = `${app ? 'sa' : 'st'}_${Buffer.from(random.bytes(32)).toString('base64url')}`;
       const now = clock.now();
       const session = { userId, sessionId: sessionIdOf(token), expiresAt: app ? never : now + limits.sessionMs, app };
       await table.insert(session, now, opening);

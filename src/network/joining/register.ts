@@ -1,5 +1,6 @@
 import { placeText } from '../../events/position.ts';
 import { isLongEnough } from '../../gateway/sessions/passwords.ts';
+import type { AppGrant } from '../../gateway/sessions/sessions.ts';
 import { allowAttempt, checkPassword } from '../accounts/check-password.ts';
 import { parseName, readHandle } from '../accounts/names.ts';
 import { signIn } from '../accounts/sessions-api.ts';
@@ -23,8 +24,12 @@ interface RegisterInput {
   readonly commandId?: string | null;
 }
 
-/** Signing up with a password. */
-export async function register(_: unknown, { input }: { input: RegisterInput }, context: Context): Promise<SessionPayload> {
+/** Signing up with a password. `app`: gets the session. */
+export async function register(
+  _: unknown,
+  { input, app }: { input: RegisterInput; app?: AppGrant },
+  context: Context,
+): Promise<SessionPayload> {
   const { services } = context;
   const { password, invitation, reason, commandId } = input;
   checkStorable(password, 'password');
@@ -61,5 +66,5 @@ export async function register(_: unknown, { input }: { input: RegisterInput }, 
     place = credentials.sessionsFrom;
   }
   await greet(services, userId, { handle, mailbox });
-  return { ...payloadOf(result, 'handle'), ...signIn(context, userId, place) };
+  return { ...payloadOf(result, 'handle'), ...signIn(context, userId, place, app) };
 }

@@ -32,7 +32,8 @@ export const appRoutes = [
     const { context, params } = call;
     const app = await findAppToken(context, bearerOf(call));
     if (!app) throw invalidToken();
-    if (!covers(app.scopes, 'write:accounts')) throw new Refusal(403, 'This action is outside the authorized scopes: it needs "write:accounts".');
+    if (!covers(app.scopes, 'write:accounts'))
+      throw new Refusal(403, 'This action is outside the authorized scopes: it needs "write:accounts".');
     if (!params.flag('agreement')) throw invalidField('agreement', 'ERR_ACCEPTED', 'The rules have to be accepted.');
     const input = {
       handle: params.text('username') ?? '',
@@ -50,7 +51,10 @@ export const appRoutes = [
 
 function parseApp(params: Params): Omit<App, 'id'> {
   const { appNameLengthMax, appAddressesLengthMax } = limits;
-  const name = params.text('client_name')?.replaceAll(/[\s\p{Cc}\p{Bidi_Control}]+/gu, ' ').trim();
+  const name = params
+    .text('client_name')
+    ?.replaceAll(/[\s\p{Cc}\p{Bidi_Control}]+/gu, ' ')
+    .trim();
   if (!name || name.length > appNameLengthMax) throw invalid(`"client_name" has 1 to ${appNameLengthMax} characters.`);
   const website = params.text('website') ?? null;
   const redirectUris = params.list('redirect_uris').flatMap((text) => text.match(/\S+/g) ?? []);

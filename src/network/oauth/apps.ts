@@ -45,7 +45,10 @@ export async function makeAppToken(context: GatewayContext, { id, scopes }: AppG
   const { attempts, database } = context.services;
   allowAttempt(await attempts.app(context.asker.address));
   const token = `sc_${newSecret(context)}`;
-  await database.query({ text: 'insert into starling.app_tokens values ($1, $2, $3)', values: [hashOf(token), id, JSON.stringify(scopes)] });
+  await database.query({
+    text: 'insert into starling.app_tokens values ($1, $2, $3)',
+    values: [hashOf(token), id, JSON.stringify(scopes)],
+  });
   return token;
 }
 

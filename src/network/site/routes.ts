@@ -117,6 +117,7 @@ export async function addSiteRoutes(
   await app.register(async (site) => {
     site.addHook('onRequest', leaveSlashOut);
     for (const place of places) site.get(`/${place}`, show).get(`/${place}/:part`, show);
+    site.get('/oauth/authorize', show);
     site.get('/about', (request, reply) => send(request, reply, 200, aboutPage));
     site.get('/privacy', (request, reply) => send(request, reply, 200, privacyPage));
     for (const list of ['followers', 'following']) site.get(`/@:handle/${list}`, show);

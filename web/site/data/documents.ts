@@ -67,7 +67,7 @@ export const queries = {
     people: search(text: $text, type: USERS, first: 3) { edges { node { ... on User { ...Person bio followsViewer } } } }
     hashtags: search(text: $text, type: HASHTAGS, first: 3) { edges { node { ... on Hashtag { tag } } } }
   } ${person}`,
-  sessions: `{ sessions { id device createdAt lastUsedAt current } }`,
+  sessions: `{ sessions { id device app { name scopes } createdAt lastUsedAt current } }`,
   notificationsBegin: `{ page: notifications(first: 0) { pageInfo { position } } }`,
 } as const;
 

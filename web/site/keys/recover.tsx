@@ -3,7 +3,7 @@ import { t } from '../../base/texts.ts';
 import { Form } from '../../parts/form.tsx';
 import { PasswordField } from '../../parts/password-field.tsx';
 import { say } from '../../parts/toast.tsx';
-import { go } from '../router.ts';
+import { enter } from '../router.ts';
 import { call } from './data.ts';
 import { Door } from './parts.tsx';
 import { offerRecoveryCode } from './recovery-code.tsx';
@@ -37,7 +37,7 @@ export function Recover() {
 
 async function recover(entered: object): Promise<void> {
   const session = await call<{ token: string }>('recoverAccount', entered);
-  go('/', { replace: true });
+  enter();
   token.value = session.token;
   say(t('Your password is changed. All other sessions have ended.'));
   await offerRecoveryCode();

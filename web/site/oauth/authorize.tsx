@@ -35,13 +35,18 @@ export function Authorize() {
   const [request, setRequest] = useState<Request | Error>();
   useEffect(() => {
     heedForceLogin();
-    void ask<{ appRequest: Request }>(queries.appRequest, { query: location.search }).then(({ appRequest }) => setRequest(appRequest), setRequest);
+    void ask<{ appRequest: Request }>(queries.appRequest, { query: location.search }).then(
+      ({ appRequest }) => setRequest(appRequest),
+      setRequest,
+    );
   }, []);
   if (request === undefined) return <Flying />;
   if (request instanceof Error)
     return (
       <Door title={t('That did not work')}>
-        <p role="alert" dir="auto">{request.message}</p>
+        <p role="alert" dir="auto">
+          {request.message}
+        </p>
       </Door>
     );
   if (viewer.value && token.value !== passedOver.value) return <Permission {...request} handle={viewer.value.handle} />;

@@ -33,7 +33,9 @@ const subjects: Readonly<Record<string, string>> = {
 /** What its scopes let an app do, in words. */
 export function powersOf({ scopes }: App): string[] {
   const below = (prefix: string) =>
-    new Intl.ListFormat(locale).format(scopes.filter((scope) => scope.startsWith(prefix)).map((scope) => subjects[scope.slice(prefix.length)] ?? scope));
+    new Intl.ListFormat(locale).format(
+      scopes.filter((scope) => scope.startsWith(prefix)).map((scope) => subjects[scope.slice(prefix.length)] ?? scope),
+    );
   const [read, written] = [below('read:'), below('write:')];
   return [
     ...scopes.filter((scope) => !scope.includes(':')).map((scope) => coarse[scope] ?? scope),

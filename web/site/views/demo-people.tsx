@@ -9,7 +9,7 @@ import { keepPerson } from '../data/people.ts';
 import type { Person } from '../data/types.ts';
 import { logIn } from '../data/viewer.ts';
 import { Face } from '../pictures/face.tsx';
-import { go } from '../router.ts';
+import { enter } from '../router.ts';
 import './enter.css';
 
 /** Some of those who live in a system that was started with `--demo`, and the password that they all have. */
@@ -35,7 +35,7 @@ export function DemoPeople() {
   if (!people.value?.length) return null;
   const borrow = (handle: string) => () =>
     void logIn(handle, password)
-      .then(() => go('/'))
+      .then(enter)
       .catch((error: unknown) => say((error as ApiError).message));
   return (
     <section class="demo-people" aria-label={t('Try it as somebody of the demo')}>

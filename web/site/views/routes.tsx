@@ -27,6 +27,7 @@ const open: Routes = {
   '/confirm': AccountLink,
   '/undo': AccountLink,
   '/link': lazy(async () => (await import('../keys/login-link.tsx')).LoginLink),
+  '/oauth/authorize': lazy(async () => (await import('../oauth/authorize.tsx')).Authorize),
   '/provider': lazy(async () => (await import('../keys/from-provider.tsx')).FromProvider),
   '/standing': () => (viewer.value || pass.value ? <Standing /> : viewOf('/login')),
   '/everyone': Everyone,

@@ -11,11 +11,14 @@ import { send } from '../data/mutate.ts';
 import { hasWritten, throwAllAway } from '../data/outbox.ts';
 import { logOut, logOutEverywhere, viewer } from '../data/viewer.ts';
 import { offerProviderLogout } from '../keys/provider.tsx';
+import { powersOf } from '../oauth/powers.ts';
+import type { App } from '../oauth/powers.ts';
 import { go } from '../router.ts';
 
 interface Session {
   readonly id: string;
   readonly device: string | null;
+  readonly app: App | null;
   readonly createdAt: string;
   readonly lastUsedAt: string;
   readonly current: boolean;
@@ -44,7 +47,8 @@ export function Sessions() {
         {sessions.map((session) => (
           <li key={session.id}>
             <span>
-              <b>{session.device ?? t('Unknown device')}</b>
+              <b>{session.app ? t('App: {name}', { name: session.app.name }) : (session.device ?? t('Unknown device'))}</b>
+              {session.app && <small>{powersOf(session.app).join(' · ')}</small>}
               <small>{session.current ? t('This one') : rich('Last used: {time}', { time: <Time at={session.lastUsedAt} /> })}</small>
             </span>
             {!session.current && (

@@ -1,6 +1,7 @@
-import { findSession } from '../../../gateway/sessions/sessions-postgres.ts';
+import { findScopedSession } from '../../../gateway/sessions/sessions-postgres.ts';
 import type { SignedIn } from '../../../gateway/sessions/sessions.ts';
 import type { NetworkServices } from '../../context.ts';
+import { covers } from '../../oauth/scopes.ts';
 import type { Route, Scope } from '../route.ts';
 import { invalidToken, Refusal } from './refusal.ts';
 
@@ -11,7 +12,7 @@ export async function signIn(
   authorization: string | undefined,
 ): Promise<SignedIn | null> {
   if (scope === null) return null;
-  const session = await findSession(sessions, authorization);
+  const session = await findScopedSession(sessions, authorization);
   if (session === null && !open) throw invalidToken();
   if (session !== null && !allows(session, scope))
     throw new Refusal(403, `This action is outside the authorized scopes: it needs "${scope}".`);
@@ -19,11 +20,6 @@ export async function signIn(
 }
 
 /** A session of the site has no scopes, and may do everything. */
-export function allows({ scopes }: SignedIn & { readonly scopes?: readonly string[] | null | undefined }, needed: Scope): boolean {
-  const covers = (granted: string) =>
-    granted === needed ||
-    needed.startsWith(`${granted}:`) ||
-    (granted === 'follow' && /:(?:follows|blocks|mutes)$/.test(needed)) ||
-    (needed === 'profile' && (granted === 'read' || granted === 'read:accounts'));
-  return scopes?.some(covers) ?? true;
+export function allows({ app }: SignedIn, needed: Scope): boolean {
+  return app === undefined || covers(app.scopes, needed);
 }
