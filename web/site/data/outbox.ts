@@ -26,6 +26,8 @@ interface Audience {
 
 export interface Draft extends Audience {
   readonly text: string;
+  /** The texts of the posts that follow in a thread. */
+  readonly further?: readonly string[];
   readonly warning: string | null;
   readonly isUnlisted: boolean;
   readonly isForFollowers?: boolean | undefined;
@@ -49,11 +51,13 @@ export interface Letter {
     readonly language?: string;
   };
   readonly pictures?: readonly Attachment[];
+  /** The rest of a thread. Each post has its id from the start, so that two tabs send the same. */
+  readonly further?: readonly { readonly commandId: string; readonly text: string }[];
   /** Why the server refuses it. Its author decides what becomes of it. */
   readonly refusal?: string;
 }
 
-const emptyDraft: Draft = { text: '', warning: null, isUnlisted: false, isForFollowers: undefined, pictures: [], whoMayAnswer: 'EVERYBODY', without: [] };
+const emptyDraft: Draft = { text: '', further: [], warning: null, isUnlisted: false, isForFollowers: undefined, pictures: [], whoMayAnswer: 'EVERYBODY', without: [] };
 const picturesMax = 4;
 const retryMs = 3_000;
 
@@ -91,8 +95,8 @@ export function attach(about: string, files: readonly File[]): string | undefine
   return fitting.length < files.length ? tooLarge : undefined;
 }
 
-export function isEmpty({ text, warning, pictures = [] }: Draft): boolean {
-  return text.trim() === '' && !warning && pictures.length === 0;
+export function isEmpty({ text, further = [], warning, pictures = [] }: Draft): boolean {
+  return [text, ...further].join('').trim() === '' && !warning && pictures.length === 0;
 }
 
 function draftsOf(handle: string): Draft[] {
@@ -104,16 +108,17 @@ function keyOf(about: string): string {
 }
 
 export function post(about: string, input: Letter['input']): void {
-  const letter = { commandId: newCommandId(), author: viewer.peek()!.handle, input, pictures: draftOf(about).pictures ?? [] };
+  const further = (draftOf(about).further ?? []).flatMap((text) => (text.trim() ? { commandId: newCommandId(), text: text.trim() } : []));
+  const letter = { commandId: newCommandId(), author: viewer.peek()!.handle, input, further, pictures: draftOf(about).pictures ?? [] };
   letters.value = [...letters.peek(), letter];
   throwAway(about);
   void deliverWithPictures(letter);
 }
 
 /** A letter that was refused has a draft of its own to write on: that of another post stays as it is. */
-export function rewrite({ commandId, input, pictures = [] }: Letter): void {
+export function rewrite({ commandId, input, further = [], pictures = [] }: Letter): void {
   const { text, contentWarning = null, visibility, whoMayAnswer, without } = input;
-  if (isEmpty(draftOf(commandId))) keepDraft(commandId, { text, pictures, whoMayAnswer, without, warning: contentWarning, isUnlisted: visibility === 'UNLISTED', isForFollowers: visibility === 'FOLLOWERS' });
+  if (isEmpty(draftOf(commandId))) keepDraft(commandId, { further: further.map((next) => next.text), text, pictures, whoMayAnswer, without, warning: contentWarning, isUnlisted: visibility === 'UNLISTED', isForFollowers: visibility === 'FOLLOWERS' });
 }
 
 /** The draft, and the letter that it came from. */
@@ -176,11 +181,11 @@ async function deliver(): Promise<void> {
   for (let letter; (letter = unsent().find(inputOf));) {
     try {
       const { post: posted } = await send<{ post: Post | null }>(mutations.createPost, { input: inputOf(letter) });
-      drop(letter.commandId);
+      advance(letter, posted);
       if (!posted) continue;
       keepPost(posted);
       if (posted.inReplyTo) takeAnswer(posted);
-      say(t("Posted."), { text: t("View"), href: to(pathOfPost(posted)) });
+      if (!letter.further?.length) say(t("Posted."), { text: t("View"), href: to(pathOfPost(posted)) });
     } catch (error) {
       if (token.peek() === null) break;
       const { code, isPassing, message, retryAfterMs = retryMs } = error as ApiError;
@@ -194,6 +199,21 @@ async function deliver(): Promise<void> {
     }
   }
   isDelivering = false;
+}
+
+/** The next post of a thread takes the place of the one that is posted. That is one write: a reload finds either. */
+function advance({ commandId, author, input, further: [next, ...further] = [] }: Letter, posted: Post | null): void {
+  if (!next) return drop(commandId);
+  const { visibility, contentWarning, language } = input;
+  const shared = { visibility, ...(contentWarning && { contentWarning }), ...(language && { language }) };
+  const following: Letter = {
+    commandId: next.commandId,
+    author,
+    input: { ...shared, text: next.text, ...(posted && { inReplyTo: posted.id }) },
+    further,
+    ...(!posted && { refusal: t('What you answered is gone. This becomes a post of its own.') }),
+  };
+  letters.value = letters.peek().map((letter) => (letter.commandId === commandId ? following : letter));
 }
 
 function keysOf({ pictures = [] }: Letter | Draft): string[] {

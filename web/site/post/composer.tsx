@@ -1,7 +1,10 @@
-import type { RefObject } from 'preact';
 import { useEffect, useId, useRef, useState } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';
+import { Counter } from '../compose/counter.tsx';
+import { FurtherPosts } from '../compose/further-posts.tsx';
+import { excessAt } from '../compose/parts.ts';
+import { TextField } from '../compose/text-field.tsx';
 import { attach, draftOf, keepDraft, post } from '../data/outbox.ts';
 import type { Attachment } from '../data/outbox.ts';
 import { postOf } from '../data/posts.ts';
@@ -14,9 +17,6 @@ import { Addressees, RuleChoice, ruleSays } from '../talk/audience.tsx';
 import { talkOf } from '../talk/talk.ts';
 import { languageOf } from './language.ts';
 import './composer.css';
-
-const graphemesMax = 500;
-const graphemes = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
 
 interface ComposerProps {
   /** The id of the post that is answered. */
@@ -31,7 +31,7 @@ interface ComposerProps {
 
 /** What is typed is kept with each key, and sent until the server has it. */
 export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = false, onPosted, onApart }: ComposerProps) {
-  const { text, warning, isUnlisted, pictures = [], whoMayAnswer = 'EVERYBODY', without = [] } = draftOf(about);
+  const { text, further = [], warning, isUnlisted, pictures = [], whoMayAnswer = 'EVERYBODY', without = [] } = draftOf(about);
   const talk = inReplyTo === undefined ? undefined : talkOf(inReplyTo);
   const isClosed = talk?.viewerMayAnswer === false;
   const isBegun = text.trim() !== '' || pictures.length > 0;
@@ -39,8 +39,8 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
   const form = useRef<HTMLFormElement>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
-  const left = graphemesMax - [...graphemes.segment(text)].length;
-  const canPost = isBegun && !isClosed && left >= 0 && pictures.every(isPostable);
+  const fits = [text, ...further].every((each) => excessAt(each) === undefined);
+  const canPost = isBegun && !isClosed && fits && pictures.every(isPostable);
   const onFiles = (files: readonly File[]) => {
     setLeftOut(attach(about, files));
     if (!form.current!.contains(document.activeElement)) field.current?.focus();
@@ -51,7 +51,6 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
     keepDraft(about, { pictures: changed });
   };
   const isDropping = useDrop(form, onFiles);
-  useGrowth(field, text);
   useEffect(() => {
     if (!isFocused) return;
     field.current?.focus();
@@ -121,15 +120,13 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
             onInput={(event) => keepDraft(about, { warning: event.currentTarget.value })}
           />
         )}
-        <textarea
-          ref={field}
-          rows={1}
-          dir={text === '' ? undefined : 'auto'}
-          aria-label={label}
-          aria-describedby={`${id}-left`}
-          placeholder={label}
-          value={text}
-          onInput={(event) => keepDraft(about, { text: event.currentTarget.value })}
+        <TextField
+          field={field}
+          label={label}
+          describedBy={`${id}-left`}
+          inReplyTo={inReplyTo}
+          text={text}
+          onText={(typed) => keepDraft(about, { text: typed })}
         />
         <Attachments pictures={pictures} onChange={onPictures} />
         {leftOut && (
@@ -137,6 +134,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
             {leftOut}
           </p>
         )}
+        <FurtherPosts about={about} inReplyTo={inReplyTo} />
         {inReplyTo !== undefined && <Addressees to={inReplyTo} about={about} />}
         {isClosed && (
           <p class="answers-closed">
@@ -164,9 +162,9 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
             isOn={isUnlisted}
             onClick={() => keepDraft(about, { isUnlisted: !isUnlisted })}
           />
-          <Counter id={`${id}-left`} left={left} />
+          <Counter id={`${id}-left`} text={text} />
           <button class="button main small" type="submit" aria-disabled={!canPost}>
-            {inReplyTo === undefined ? t('Post') : t('Reply')}
+            {further.length > 0 ? t('Post all') : inReplyTo === undefined ? t('Post') : t('Reply')}
           </button>
         </footer>
         <ReadersChoice about={about} />
@@ -202,32 +200,4 @@ function Toggle(props: {
       <Icon name={props.icon} />
     </button>
   );
-}
-
-/** A ring that fills. The number comes when it matters. */
-function Counter({ id, left }: { readonly id: string; readonly left: number }) {
-  const part = Math.min(1, (graphemesMax - left) / graphemesMax);
-  const state = left < 0 ? 'over' : left <= 50 ? 'near' : '';
-  return (
-    <span class={`counter ${state}`}>
-      <span id={id} class={left <= 50 ? '' : 'unseen'}>
-        <bdi dir="ltr">{left}</bdi>
-        <span class="unseen"> {t('characters left')}</span>
-      </span>
-      <svg viewBox="0 0 24 24" aria-hidden="true">
-        <circle cx="12" cy="12" r="9" />
-        <circle cx="12" cy="12" r="9" pathLength={100} stroke-dasharray={`${part * 100} 100`} transform="rotate(-90 12 12)" />
-      </svg>
-    </span>
-  );
-}
-
-/** As high as its text. */
-function useGrowth(field: RefObject<HTMLTextAreaElement | null>, text: string): void {
-  useEffect(() => {
-    const { current } = field;
-    if (!current || CSS.supports('field-sizing', 'content')) return;
-    current.style.height = 'auto';
-    current.style.height = `${current.scrollHeight}px`;
-  }, [field, text]);
 }

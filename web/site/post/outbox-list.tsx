@@ -22,13 +22,14 @@ function Waiting({ letter }: { readonly letter: Letter }) {
   const { commandId, author, input, refusal } = letter;
   const draft = draftOf(commandId);
   const { text, pictures = [] } = isEmpty(draft) ? { ...letter, ...input } : draft;
+  const further = (isEmpty(draft) ? letter.further?.map((next) => next.text) : draft.further) ?? [];
   const delay = pictures.map(({ key }) => uploadOf(key)).find((upload) => upload.state === 'waiting');
   return (
     <article class={`post waiting${refusal === undefined ? '' : ' refused'}`}>
       <Face handle={author} />
       <div>
         <p class="post-text" dir="auto">
-          {text}
+          {[text, ...further].join('\n\n')}
         </p>
         {pictures.length > 0 && (
           <div class="thumbnails">

@@ -1,14 +1,10 @@
 import { signal } from '@preact/signals';
-import { useEffect, useState } from 'preact/hooks';
-import { t } from '../../base/texts.ts';
-import { Dialog } from '../../parts/dialog.tsx';
+import { token } from '../../base/api.ts';
+import { lazy } from '../../parts/lazy.tsx';
 import { rewrite } from '../data/outbox.ts';
 import type { Letter } from '../data/outbox.ts';
-import { isThere, postOf } from '../data/posts.ts';
 import { viewer } from '../data/viewer.ts';
 import { go } from '../router.ts';
-import { Composer } from './composer.tsx';
-import { PostText } from './post-text.tsx';
 
 interface Writing {
   /** The id of the post that is answered. */
@@ -18,7 +14,7 @@ interface Writing {
 }
 
 /** What is written in the dialog. */
-const writing = signal<Writing | null>(null);
+export const writing = signal<Writing | null>(null);
 
 /** Opens the dialog to write in. Whoever is signed out is asked to come in first. */
 export function write(to?: string): void {
@@ -37,47 +33,14 @@ export function writeApart(about: string): void {
   writing.value = { about };
 }
 
+// What one writes with is loaded only for who is signed in, and then at once: it must be there when the connection breaks.
+const load = () => Promise.all([import('./composer.tsx'), import('./outbox-list.tsx'), import('./writing-dialog.tsx')]);
+if (token.peek() !== null) load().catch(() => undefined);
+
+export const Composer = lazy(async () => (await load())[0].Composer, { isQuiet: true });
+export const Outbox = lazy(async () => (await load())[1].Outbox, { isQuiet: true });
+const LoadedDialog = lazy(async () => (await load())[2].WritingDialog, { isQuiet: true });
+
 export function WritingDialog() {
-  if (!writing.value || !viewer.value) return null;
-  const { to, about } = writing.value;
-  const close = () => (writing.value = null);
-  if (to !== undefined) return <Answer to={to} about={about} onClose={close} />;
-  return (
-    <Dialog title={t('Write a post')} onClose={close}>
-      <Composer about={about} isFocused onPosted={close} />
-    </Dialog>
-  );
-}
-
-interface AnswerProps {
-  readonly to: string;
-  readonly about: string | undefined;
-  readonly onClose: () => void;
-}
-
-function Answer({ to, about, onClose }: AnswerProps) {
-  const [isGone, setGone] = useState(false);
-  useEffect(() => {
-    // Refused, perhaps because what it answers is no longer there. Nor may it be known yet, after a reload.
-    if (about !== undefined) void isThere(to).then((isFound) => setGone(!isFound));
-  }, [to, about]);
-  const post = postOf(to).value;
-  if (isGone) {
-    return (
-      <Dialog title={t('Write a post')} onClose={onClose}>
-        <p class="answered">{t('What you answered is gone. This becomes a post of its own.')}</p>
-        <Composer about={about} isFocused onPosted={onClose} />
-      </Dialog>
-    );
-  }
-  return (
-    <Dialog title={post ? t('Reply to {name}', { name: post.author.name }) : t('Reply')} onClose={onClose}>
-      {post && (
-        <blockquote class="answered">
-          <PostText post={post} />
-        </blockquote>
-      )}
-      <Composer inReplyTo={to} about={about} onApart={writeApart} isFocused onPosted={onClose} />
-    </Dialog>
-  );
+  return viewer.value ? <LoadedDialog /> : null;
 }

@@ -1,0 +1,22 @@
+import shortcodes from 'emojibase-data/en/shortcodes/github.json';
+
+const all = Object.entries<string | string[]>(shortcodes).map(([hexcode, names]) => ({ emoji: emojiOf(hexcode), names: [names].flat() }));
+
+/** Those with a word in a name that begins so: first where it is the first word, and the shortest first. */
+export function findEmoji(typed: string): { readonly emoji: string; readonly name: string }[] {
+  const start = typed.toLowerCase();
+  const byFit = (one: string, other: string) =>
+    Number(other.startsWith(start)) - Number(one.startsWith(start)) || one.length - other.length;
+  return all
+    .flatMap(({ emoji, names }) => {
+      const [name] = names.filter((each) => `_${each}`.includes(`_${start}`)).toSorted(byFit);
+      return name === undefined ? [] : { emoji, name };
+    })
+    .toSorted((one, other) => byFit(one.name, other.name));
+}
+
+/** Old symbols such as the heart are drawn as text unless a variation selector follows. */
+function emojiOf(hexcode: string): string {
+  const emoji = String.fromCodePoint(...hexcode.split('-').map((digits) => Number.parseInt(digits, 16)));
+  return /^\P{Emoji_Presentation}$/u.test(emoji) ? `${emoji}\ufe0f` : emoji;
+}
