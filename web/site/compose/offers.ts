@@ -1,6 +1,6 @@
 import { fold } from '../../../src/words/fold.ts';
 import { ask } from '../../base/api.ts';
-import { t } from '../../base/texts.ts';
+import { locale, t } from '../../base/texts.ts';
 import { keepPerson } from '../data/people.ts';
 import type { Person } from '../data/types.ts';
 import { isViewer } from '../data/viewer.ts';
@@ -43,7 +43,10 @@ async function people(text: string, answered: string | undefined, signal: AbortS
 async function hashtags(text: string, signal: AbortSignal): Promise<Offer[]> {
   if (text === '') return [];
   const { search } = await ask<Found<{ tag: string; postCount: number }>>(hashtagsQuery, { text, first: offersMax }, signal);
-  return search.edges.map(({ node }) => ({ text: `#${node.tag}`, note: t('{count} post|{count} posts', { count: node.postCount }) }));
+  return search.edges.map(({ node }) => ({
+    text: `#${node.tag}`,
+    note: t('{number} post|{number} posts::{count}', { count: node.postCount, number: node.postCount.toLocaleString(locale) }),
+  }));
 }
 
 async function emojis(typed: string): Promise<Offer[]> {

@@ -3,6 +3,7 @@ import { t } from '../../base/texts.ts';
 import { fullTime } from '../../parts/time.tsx';
 import type { Post } from '../data/types.ts';
 import { Face } from '../pictures/face.tsx';
+import { WhoReacted } from '../reactions/who-reacted.tsx';
 import { FollowButton } from '../lists/person-row.tsx';
 import { PostActions } from './post-actions.tsx';
 import type { MoreItems } from './post-actions.tsx';
@@ -41,6 +42,7 @@ export function FocalPost({ post, joins, more }: { readonly post: Post; readonly
         {post.visibility === 'UNLISTED' && <span title={t('Not in public lists')}> · {t('Unlisted')}</span>}
       </p>
       <PostActions post={post} more={more} />
+      <WhoReacted post={post} />
     </article>
   );
 }

@@ -7,9 +7,8 @@ import type { Timeline } from '../data/timeline.ts';
 import { Head } from '../head.tsx';
 import { hasFollowedNearby, PeopleNearby } from '../lists/nearby.tsx';
 import { TimelineView } from '../lists/timeline-view.tsx';
-import { Composer } from '../post/composer.tsx';
 import { AddressPrompt } from '../mail/prompt.tsx';
-import { Outbox } from '../post/outbox-list.tsx';
+import { Composer, Outbox } from '../post/writing.tsx';
 import { place } from '../router.ts';
 import { Empty } from './empty.tsx';
 
