@@ -1,0 +1,43 @@
+import { isAway } from '../blocks/hidden.ts';
+import { live } from '../live-schema.ts';
+import type { Picture } from '../media/picture.ts';
+import { isReadable } from '../messages/rules.ts';
+import { html } from '../site/html.ts';
+import { linkedText } from '../site/linked-text.ts';
+import { pagesOf } from './pages.ts';
+import { batchesOf, linesOf } from './part.ts';
+import type { ExportedFile, Source } from './part.ts';
+import { imageOf, imageTagOf } from './pictures.ts';
+
+interface Message {
+  readonly conversation: string;
+  readonly at: number;
+  readonly from: string;
+  readonly to: readonly string[];
+  readonly text: string;
+  readonly media: readonly Picture[];
+}
+
+const select = `
+  select got.place, got.conversation, sent_at::float8 as at, text, media::json,
+    (select handle from ${live}.users where users.id = got.sender) as "from",
+    array(select handle from ${live}.users
+      where users.id = any(mine.people::uuid[]) and users.id <> got.sender and not ${isAway('users.id')} order by handle) as "to"
+  from ${live}.deliveries got join ${live}.messages on messages.id = got.message_id
+    join ${live}.conversations mine on (mine.user_id, mine.id) = (got.user_id, got.conversation)
+  where got.user_id = $1 and (got.sender = $1 or ${isReadable})`;
+
+/** Sent and received. Not in the outbox, from which an import would publish them. */
+export async function* messages(source: Source): AsyncGenerator<ExportedFile> {
+  const all = () => batchesOf<Message>(source, select);
+  if ((await all().next()).done) return;
+  const times = new Intl.DateTimeFormat(source.language, { dateStyle: 'medium', timeStyle: 'long', timeZone: 'UTC' });
+  const show = ({ from, to, at, text, media }: Message) =>
+    html`<p><bdi dir="ltr">@${from} → ${to.map((handle) => `@${handle}`).join(', ')}</bdi> · ${times.format(at)}</p>
+      <p dir="auto">${linkedText(text, source.publicUrl)}</p>
+      ${media.map((picture) => imageTagOf(source, picture))}`;
+  yield* pagesOf(source, 'messages', source.t('Messages'), all(), show);
+  const lineOf = ({ conversation, at, from, to, text, media }: Message) =>
+    JSON.stringify({ conversation, at: new Date(at), from, to, text, pictures: media.flatMap((picture) => imageOf(source, picture) ?? []) });
+  yield { name: 'messages.ndjson', content: linesOf(all(), lineOf) };
+}

@@ -1,0 +1,23 @@
+import { doesFollow, isBlocked, isHidden } from '../blocks/hidden.ts';
+import type { UserSql } from '../blocks/hidden.ts';
+import { live } from '../live-schema.ts';
+import { isLimited } from '../moderation/limited.ts';
+
+// Who gets what, as SQL. `got` is a row of `deliveries`, and `mine` one of `conversations`.
+//
+// - A block hides the messages of the two from each other, while it lasts.
+// - Who is muted, or limited and not followed, is not heard: the messages stand in their conversation, and neither list it, count nor notify.
+// - A conversation is a request until oneself or somebody whom one follows has written in it. Requests stand apart, and do not notify.
+
+export const isReadable = `not ${isBlocked('got.user_id', 'got.sender')}`;
+
+export function hears(user: UserSql, sender: UserSql): string {
+  return `(${user} = ${sender} or not ${isHidden(user, sender)} and (not ${isLimited(sender)} or ${doesFollow(user, sender)}))`;
+}
+
+export const deliveriesOfMine = `${live}.deliveries got where got.user_id = mine.user_id and got.conversation = mine.id`;
+
+/** The last message of each person in `mine` who is heard. It costs the same, however much the others have written. */
+export const voices = `unnest(mine.people::uuid[]) person (id)
+  cross join lateral (select got.place from ${deliveriesOfMine} and got.sender = person.id order by got.place desc limit 1) said
+  where ${hears('mine.user_id', 'person.id')}`;

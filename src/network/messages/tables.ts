@@ -1,0 +1,94 @@
+import type { UserId } from '../../events/ids.ts';
+import { table } from '../../projections/tables/table.ts';
+import { wasDeleted } from '../accounts/absences.ts';
+import { conversationIdOf } from './events.ts';
+import type { ConversationId } from './events.ts';
+
+/** From where to where each block has lasted. So what crossed one is the same, however the log is cut into batches. */
+const blockSpans = table({
+  name: 'block_spans',
+  columns: { blocker: 'uuid not null', blocked: 'uuid not null', place: 'bigint not null', ended: 'bigint' },
+  key: ['blocker', 'blocked', 'place'],
+  addedBy: { UserBlocked: ({ blockedId }, { user }) => ({ blocker: user, blocked: blockedId, ended: null }) },
+  removedBy: { UserUnblocked: ({ blockedId }, { user }) => ({ blocker: user, blocked: blockedId }) },
+  keepsRemovedIn: 'ended',
+});
+
+/** A row for each person in each. */
+const conversations = table({
+  name: 'conversations',
+  columns: { user_id: 'uuid not null', id: 'uuid not null', place: 'bigint not null', people: 'text[] not null' },
+  key: ['user_id', 'id'],
+  indexes: { conversations_by_id: '(id)' },
+  addedBy: { MessageSent: ({ to }, { user }) => forEach([user, ...to], (id) => ({ id, people: [user, ...to].join(' ') })) },
+  unless: wasDeleted('new.user_id'),
+  removedBy: { AccountDeleted: (_, { user }) => ({ user_id: user }) },
+});
+
+/** What was written and not deleted. It is read through `deliveries`. */
+const messages = table({
+  name: 'messages',
+  columns: {
+    id: 'uuid not null',
+    place: 'bigint not null',
+    sender: 'uuid not null',
+    // Milliseconds since the epoch.
+    sent_at: 'bigint not null',
+    text: 'text not null',
+    // As JSON.
+    media: 'text not null',
+  },
+  key: ['id'],
+  uniqueIndexes: { messages_by_place: '(place)' },
+  indexes: { messages_by_sender: '(sender, place)' },
+  addedBy: {
+    MessageSent: ({ messageId: id, text, media = [] }, { user, time }) => ({ id, sender: user, sent_at: time, text, media: JSON.stringify(media) }),
+  },
+  removedBy: {
+    MessageDeleted: ({ messageId }) => ({ id: messageId }),
+    AccountDeleted: (_, { user }) => ({ sender: user }),
+  },
+  appendedByReplay: true,
+});
+
+/** Who got which message: its sender, and those of the others with whom there was no block at its place in the log. */
+const deliveries = table({
+  name: 'deliveries',
+  columns: {
+    message_id: 'uuid not null',
+    user_id: 'uuid not null',
+    place: 'bigint not null',
+    conversation: 'uuid not null',
+    sender: 'uuid not null',
+  },
+  key: ['message_id', 'user_id'],
+  indexes: { deliveries_to: '(user_id, conversation, place)', deliveries_from: '(sender, user_id, conversation, place)' },
+  addedBy: {
+    MessageSent: ({ messageId, to }, { user }) => forEach([user, ...to], (conversation) => ({ message_id: messageId, conversation, sender: user })),
+  },
+  unless: `${wasDeleted('new.user_id')} or exists (select from schema.block_spans span
+    where ((blocker, blocked) = (new.user_id, new.sender) or (blocker, blocked) = (new.sender, new.user_id))
+      and span.place < new.place and (ended is null or ended > new.place))`,
+  removedBy: {
+    MessageDeleted: ({ messageId }) => ({ message_id: messageId }),
+    AccountDeleted: (_, { user }) => [{ user_id: user }, { sender: user }],
+  },
+  appendedByReplay: true,
+});
+
+/** Where the log has each message, so that deleting one destroys no evidence. It holds no text. */
+const sentMessages = table({
+  name: 'sent_messages',
+  columns: { id: 'uuid not null', place: 'bigint not null', conversation: 'uuid not null', sender: 'uuid not null' },
+  key: ['id'],
+  indexes: { sent_messages_by: '(sender)' },
+  addedBy: { MessageSent: ({ messageId: id, to }, { user }) => ({ id, conversation: conversationIdOf([user, ...to]), sender: user }) },
+  appendedByReplay: true,
+});
+
+export const messageTables = [blockSpans, conversations, messages, deliveries, sentMessages];
+
+function forEach<Row>(people: readonly UserId[], rowOf: (id: ConversationId) => Row) {
+  const row = rowOf(conversationIdOf(people));
+  return people.map((person) => ({ ...row, user_id: person }));
+}
