@@ -11,6 +11,10 @@ export const limits = {
   mutedWordsMax: 200,
   /** Characters of one. */
   mutedWordLengthMax: 100,
+  /** Graphemes of a message. Its bytes are limited as those of a post. */
+  messageGraphemesMax: 2_000,
+  /** People in a conversation of messages, with who began it. */
+  conversationPeopleMax: 8,
   /** Posts that a user may pin. */
   pinsMax: 5,
   /** People who are told of an answer because they are in the talk, besides those whom it answers or mentions. */

@@ -9,6 +9,8 @@ const defaults = {
   /** Posts to one person who neither follows the writer nor has written back within the hour. */
   unanswered: [30, 10],
   follows: [400, 100],
+  /** Until somebody answers in a conversation, they count as `mentions` and `unanswered` too. */
+  messages: [1_200, 300],
 } satisfies Record<string, Rate>;
 export type RateName = keyof typeof defaults;
 

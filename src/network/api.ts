@@ -32,6 +32,7 @@ import { readSchemaText } from './schema.ts';
 import { addresses } from './addresses/api.ts';
 import { mail } from './mail/api.ts';
 import { reset } from './reset/api.ts';
+import { messages } from './messages/api.ts';
 import { media } from './media/api.ts';
 import { pins } from './pins/api.ts';
 
@@ -49,6 +50,7 @@ const resolvers: readonly Resolvers[] = [
   machineRoom,
   mail,
   media,
+  messages,
   moderation,
   decisions,
   standing,

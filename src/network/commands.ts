@@ -12,6 +12,8 @@ import { posts } from './posts/commands.ts';
 import { threads } from './threads/commands.ts';
 import { reactions } from './reactions/commands.ts';
 import { moderation, reachesAbsent } from './moderation/commands.ts';
+import { messages } from './messages/commands.ts';
+import type { MessageId } from './messages/events.ts';
 import { reports } from './reports/commands.ts';
 import type { ActorState } from '../actors/decider.ts';
 import { deciderOf } from '../actors/decider.ts';
@@ -37,6 +39,7 @@ const concerns = [
   reports,
   moderation,
   pins,
+  messages,
 ] as const;
 type Concern = (typeof concerns)[number];
 
@@ -52,6 +55,6 @@ declare module '../registered.ts' {
   interface Registered {
     command: NonNullable<ReturnType<Concern['commands'][number]['parse']>>;
     rejection: Concern['rejections'][number];
-    made: { readonly postId?: PostId };
+    made: { readonly postId?: PostId; readonly messageId?: MessageId };
   }
 }

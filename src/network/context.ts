@@ -27,6 +27,7 @@ import type { TrackerStore } from './trackers/store.ts';
 import type { GatewayContext, GatewayServices } from '../gateway/context.ts';
 import type { Source, SourceName } from './trackers/message.ts';
 import type { ReadMarks } from './notifications/read-marks.ts';
+import type { MessageWatchers } from './messages/watchers.ts';
 import type { Mail } from './mail/mail.ts';
 import type { MachineRoom } from './machine-room/machine-room.ts';
 import type { Pictures } from './media/pictures.ts';
@@ -41,6 +42,7 @@ export interface NetworkServices extends GatewayServices {
   readonly suggested?: readonly Handle[] | undefined;
   readonly liveFeed: LiveFeed;
   readonly mail: Mail;
+  readonly messageWatchers: MessageWatchers;
   readonly pictures: Pictures;
   readonly readMarks: ReadMarks;
   /** Has what was reported, also after it was changed or deleted. */

@@ -11,6 +11,7 @@ import { postEvents } from './posts/events.ts';
 import { threadEvents } from './threads/events.ts';
 import { reactionEvents } from './reactions/events.ts';
 import { moderationEvents } from './moderation/events.ts';
+import { messageEvents } from './messages/events.ts';
 import { reportEvents } from './reports/events.ts';
 import { machineEvents } from '../events/event-types.ts';
 import type { EventOf, EventTypes } from '../events/event-types.ts';
@@ -31,6 +32,7 @@ const userEvents = {
   ...threadEvents,
   ...reactionEvents,
   ...reportEvents,
+  ...messageEvents,
   ...moderationEvents,
   ...pinEvents,
 };

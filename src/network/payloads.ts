@@ -2,6 +2,7 @@ import type { Rejection } from '../actors/decider.ts';
 import { limits } from '../limits.ts';
 import { keywordLengthMax, keywordsMax } from './trackers/matcher.ts';
 import type { CommandId } from '../events/ids.ts';
+import { messageRefusals } from './messages/commands.ts';
 import { moderationRefusals } from './moderation/refusals.ts';
 import type { Position } from '../events/position.ts';
 import { badUserInput } from '../gateway/errors.ts';
@@ -16,6 +17,7 @@ const rejectionMessages = {
   'too-many-passkeys': 'You have too many passkeys. Remove one first.',
   'account-suspended': 'This account is suspended.',
   ...moderationRefusals,
+  ...messageRefusals,
   'cannot-follow-self': 'Nobody can follow themselves.',
   'cannot-block-self': 'Nobody can block themselves.',
   'cannot-mute-self': 'Nobody can mute themselves.',
@@ -55,6 +57,7 @@ export const userErrorMessages = {
   'identity-taken': 'This identity belongs to another account here. Unlink it there first.',
   'proof-needed': 'Confirm that it is you first, or log in again.',
   'wrong-credentials': 'Handle or password are wrong.',
+  'conversation-not-found': 'You have no such conversation.',
   'media-not-found': 'You have no such picture, or it was not used for a day. Upload it again.',
   'word-invalid': `A muted word has a letter, digit or emoji, and at most ${limits.mutedWordLengthMax} characters.`,
   'word-is-expression': 'Regular expressions and wildcards do not work here. Mute each word or phrase by itself.',

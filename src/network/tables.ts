@@ -12,6 +12,8 @@ import { notifications } from './notifications/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
 import { keptModerationTables, moderationTables } from './moderation/tables.ts';
 import { replies, threadTables } from './threads/table.ts';
+import { conversationMarksTable } from './messages/marks.ts';
+import { messageTables } from './messages/tables.ts';
 import { reports } from './reports/table.ts';
 import { postWords, userWords } from './search/tables.ts';
 import { challengesTable } from './accounts/challenges.ts';
@@ -56,6 +58,7 @@ const tables = [
   pins,
   notifications,
   reports,
+  ...messageTables,
   ...moderationTables,
   entries,
   endedRelations,
@@ -87,6 +90,7 @@ export const keptTables = [
   proofsOfSessions,
   challengesTable,
   readMarksTable,
+  conversationMarksTable,
   joiningTables,
   keptModerationTables,
   trackerTables,

@@ -23,6 +23,8 @@ import { networkRoutes } from '../network/routes.ts';
 import type { NetworkServices } from '../network/context.ts';
 import { startWebPush } from '../network/web-push/web-push.ts';
 import { startTimelines } from '../network/timelines/start.ts';
+import { sweepMarks } from '../network/messages/marks.ts';
+import { MessageWatchers } from '../network/messages/watchers.ts';
 import { startMail } from '../network/mail/mail.ts';
 import { startPictures } from '../network/media/pictures.ts';
 import { startSweeper } from '../network/media/sweeper.ts';
@@ -42,11 +44,15 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   stack.push('ends of mutes', startEndingMutes(ports));
   const rates = startRates(ports, config);
   stack.push('rates', () => rates.stop());
+  const messageWatchers = new MessageWatchers(ports);
+  stack.push('watchers of messages', () => messageWatchers.close());
+  stack.push('sweeper of marks', sweepMarks(ports));
   const bytesMax = config.timelineMemoryMb * 1024 ** 2;
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
     readModel,
     bytesMax,
+    messageWatchers,
     mutedWords,
     throughput,
     sessions,
@@ -69,6 +75,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     readModel: shareReads(readModel),
     liveFeed,
     mail,
+    messageWatchers,
     pictures,
     timelinePages,
     mutedWords,

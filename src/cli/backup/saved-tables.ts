@@ -13,6 +13,7 @@ const tables = [
   { name: 'starling.addresses', by: 'user_id' },
   { name: 'starling.push_keys', by: 'single' },
   { name: 'starling.read_marks', by: 'user_id' },
+  { name: 'starling.conversation_marks', by: 'user_id, conversation' },
   { name: 'starling.standing_marks', by: 'user_id' },
   { name: 'trackers.sources', by: 'type, name' },
   { name: 'trackers.trackers', by: 'number' },

@@ -98,7 +98,7 @@ async function reportOf(node: Node, typed: string): Promise<ReportRow> {
 async function textAt({ log }: Node, place: string): Promise<string | null> {
   const position = positionOf(log.id, place);
   const event = (await log.commitAt(position))?.events[position.index];
-  return event?.type === 'PostCreated' && event.text !== '' ? event.text : null;
+  return (event?.type === 'PostCreated' || event?.type === 'MessageSent') && event.text !== '' ? event.text : null;
 }
 
 function forPrograms(report: ListedReport) {
@@ -113,9 +113,10 @@ function forPrograms(report: ListedReport) {
 function describe(report: ListedReport): string[] {
   const { id, reportedAt, closedAt, reporter, user, userDeleted, postId, postText, deletedText } = report;
   const who = `${user ?? 'a user who is gone'}${userDeleted ? ', who has left' : ''}`;
-  const what = postId === null ? who : `a post of ${who}`;
+  const kind = report.isMessage ? 'message' : 'post';
+  const what = postId === null ? who : `a ${kind} of ${who}`;
   const text = postText === null ? `(deleted) ${onOneLine(deletedText ?? '')}`.trim() : onOneLine(postText).trim() || '(none)';
-  const post = postId === null ? [] : [`  post     ${postId}`, `  text     ${text}`];
+  const post = postId === null ? [] : [`  ${kind.padEnd(8)} ${postId}`, `  text     ${text}`];
   return [
     `${id}  ${closedAt === null ? 'open' : `closed ${minuteOf(closedAt)} UTC`}`,
     `  ${minuteOf(reportedAt)} UTC: ${reporter ?? 'a user who is gone'} reports ${what}`,
@@ -127,9 +128,10 @@ function describe(report: ListedReport): string[] {
 }
 
 /** A node of an earlier version tells of none. */
-function describePictures({ postText, postPictures = [] }: Partial<ListedReport>): string[] {
+function describePictures({ postText, isMessage, postPictures = [] }: Partial<ListedReport>): string[] {
   if (postPictures.length === 0) return [];
   const count = counted(postPictures.length, 'picture');
   if (postText === null) return [`  had      ${count}`];
+  if (isMessage) return [`  has      ${count}, shown at /moderation`];
   return [`  has      ${count}`, ...postPictures.map((id) => `           /media/${id}/original`)];
 }

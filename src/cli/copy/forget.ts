@@ -3,6 +3,7 @@ import { eventTypes } from '../../network/events.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import type { ReportId, ReportMade } from '../../network/reports/events.ts';
 import type { DecisionId } from '../../network/moderation/events.ts';
+import { asReported } from '../../network/messages/events.ts';
 import { userStreamOf } from '../../events/ids.ts';
 import type { PostId } from '../../network/posts/events.ts';
 import type { StreamName } from '../../events/ids.ts';
@@ -15,6 +16,7 @@ import { faces } from '../../network/accounts/events.ts';
 
 /** As things are at the end of the log. */
 interface Deleted {
+  /** And messages. */
   readonly posts: ReadonlySet<PostId>;
   /** Streams of accounts that were deleted. */
   readonly accounts: ReadonlySet<StreamName>;
@@ -37,6 +39,7 @@ export async function forgetDeleted(log: EventLog, { signal, report }: JobContex
     for (const { stream, commit, events } of batch)
       for (const [index, event] of events.entries()) {
         if (event.type === 'PostDeleted') posts.add(event.postId);
+        if (event.type === 'MessageDeleted') posts.add(asReported(event.messageId));
         if (event.type === 'AccountDeleted') accounts.add(stream);
         if (event.type === 'ReportMade') openReports.set(event.reportId, event);
         if (event.type === 'ReportClosed') openReports.delete(event.reportId);
@@ -84,6 +87,11 @@ function personalFieldsOf({ posts, accounts, formerFaces, openReports }: Deleted
   const isKept = (stream: StreamName, event: DomainEvent) =>
     event.type === 'ReportMade' || reportedAccounts.has(stream) || (event.type === 'PostCreated' && reportedPosts.has(event.postId));
   return ({ stream, commit }, event, index) => {
+    if (event.type === 'MessageSent') {
+      // A report of its sender does not keep it: moderators could not read it anyway.
+      const id = asReported(event.messageId);
+      return (accounts.has(stream) || posts.has(id)) && !reportedPosts.has(id) ? eventTypes.MessageSent.personal : undefined;
+    }
     const isDeleted = accounts.has(stream) || (event.type === 'PostCreated' && posts.has(event.postId));
     if (!isDeleted) {
       if (event.type !== 'ProfileChanged' || isKept(stream, event)) return undefined;

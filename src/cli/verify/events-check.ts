@@ -18,6 +18,7 @@ interface User {
 export function createEventsCheck(namespace: string, findings: Findings): { visit(commit: RecordedCommit): void } {
   const users = new Map<UserId, User>();
   const authors = new Map<PostId, User>();
+  const senders = new Map<string, User>();
   const reports = new Set<ReportId>();
   let openRun: RunId | undefined;
 
@@ -60,6 +61,14 @@ export function createEventsCheck(namespace: string, findings: Findings): { visi
         return false;
       case 'ReportMade':
         reports.add(event.reportId);
+        return false;
+      case 'MessageSent':
+        if (senders.has(event.messageId)) return 'gives the id of another message';
+        senders.set(event.messageId, user);
+        return !event.to.every((other) => other !== id && users.has(other)) && 'goes to who is no other user';
+      case 'MessageDeleted':
+        if (senders.get(event.messageId) !== user) return 'deletes what is no message of the user';
+        senders.delete(event.messageId);
         return false;
       case 'ReportClosed':
         return !reports.has(event.reportId) && 'closes a report that is none';

@@ -32,8 +32,12 @@ export function createMediaCheck(address: StoreAddress, findings: Findings) {
         if (event.type === 'PostCreated' && event.details?.media) show(`post ${event.postId}`, event.details.media);
         if (event.type === 'PostDeleted') uses.get(stream)?.delete(`post ${event.postId}`);
         if (event.type === 'AccountDeleted') uses.delete(stream);
-        if (event.type === 'ReportMade')
-          evidence.set(`report ${event.reportId}`, uses.get(userStreamOf(event.userId))?.get(`post ${event.postId}`) ?? []);
+        if (event.type === 'MessageSent' && event.media) show(`message ${event.messageId}`, event.media);
+        if (event.type === 'MessageDeleted') uses.get(stream)?.delete(`message ${event.messageId}`);
+        if (event.type === 'ReportMade') {
+          const shown = uses.get(userStreamOf(event.userId));
+          evidence.set(`report ${event.reportId}`, shown?.get(`post ${event.postId}`) ?? shown?.get(`message ${event.postId}`) ?? []);
+        }
         if (event.type === 'ModerationDecided') for (const id of event.reportIds) evidence.delete(`report ${id}`);
         if (event.type === 'ReportClosed') evidence.delete(`report ${event.reportId}`);
         if (event.type === 'ProfileChanged')

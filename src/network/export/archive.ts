@@ -1,6 +1,7 @@
 import type { Readable } from 'node:stream';
 import { translatorOf } from '../../texts/catalogue.ts';
 import { account, firstPage } from './account.ts';
+import { messages } from './messages.ts';
 import { style } from './pages.ts';
 import type { ExportedFile, Part, Source } from './part.ts';
 import { people } from './people.ts';
@@ -14,6 +15,7 @@ const parts: readonly Part[] = [
   pictures,
   posts,
   marks,
+  messages,
   people,
   account,
 ];

@@ -27,7 +27,7 @@ const select = `
     join ${live}.conversations mine on (mine.user_id, mine.id) = (got.user_id, got.conversation)
   where got.user_id = $1 and (got.sender = $1 or ${isReadable})`;
 
-/** Sent and received. Not in the outbox, from which an import would publish them. */
+/** Sent and received, with one's own pictures. Not in the outbox, from which an import would publish them. */
 export async function* messages(source: Source): AsyncGenerator<ExportedFile> {
   const all = () => batchesOf<Message>(source, select);
   if ((await all().next()).done) return;
@@ -38,6 +38,13 @@ export async function* messages(source: Source): AsyncGenerator<ExportedFile> {
       ${media.map((picture) => imageTagOf(source, picture))}`;
   yield* pagesOf(source, 'messages', source.t('Messages'), all(), show);
   const lineOf = ({ conversation, at, from, to, text, media }: Message) =>
-    JSON.stringify({ conversation, at: new Date(at), from, to, text, pictures: media.flatMap((picture) => imageOf(source, picture) ?? []) });
+    JSON.stringify({
+      conversation,
+      at: new Date(at),
+      from,
+      to,
+      text,
+      pictures: media.flatMap((picture) => imageOf(source, picture) ?? []),
+    });
   yield { name: 'messages.ndjson', content: linesOf(all(), lineOf) };
 }

@@ -18,7 +18,8 @@ export async function* pictures(source: Source): AsyncGenerator<ExportedFile> {
 
 async function* shownPictures(source: Source): AsyncGenerator<Picture> {
   for (const face of [source.user.avatar, source.user.header]) if (face) yield face;
-  const select = `select place, media::json from ${live}.posts where author_id = $1 and media is not null`;
+  const select = `select place, media::json from ${live}.posts where author_id = $1 and media is not null
+    union all select place, media::json from ${live}.messages where sender = $1 and media <> '[]'`;
   for await (const rows of batchesOf<{ media: Picture[] }>(source, select)) yield* rows.flatMap(({ media }) => media);
 }
 

@@ -5,6 +5,9 @@ import type { Activity, ActivityKind, Stage, StageSums } from '../../meters/acti
 /** Figures are about this time. */
 const windowMs = 10_000;
 
+/** Among few people, even the moment of a message says who wrote it. */
+const privateTypes = new Set(['SendMessage', 'DeleteMessage', 'messageChanges']);
+
 export interface ActivityRate {
   readonly kind: ActivityKind;
   readonly type: string;
@@ -47,7 +50,7 @@ export class Activities {
           amounts.set(type, (amounts.get(type) ?? 0) + count - (first.counts[kind][type] ?? 0));
       }
       return [...amounts]
-        .filter(([, amount]) => amount > 0)
+        .filter(([type, amount]) => amount > 0 && !privateTypes.has(type))
         .map(([type, amount]) => ({ kind, type, perSecond: (amount * 1_000) / windowMs }))
         .toSorted((a, b) => b.perSecond - a.perSecond);
     });

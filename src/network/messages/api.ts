@@ -67,7 +67,9 @@ export const messages = {
     viewerMayWrite: mayWrite,
     async readMarks({ shownMarks }: ConversationRow, _: unknown, { loaders, services }: Context) {
       const users = await Promise.all(shownMarks.map(({ userId }) => loaders.users.load(userId)));
-      return shownMarks.flatMap(({ place }, at) => (users[at] ? { user: users[at], upTo: numberOf(positionOf(services.logId, place)) } : []));
+      return shownMarks.flatMap(({ place }, at) =>
+        users[at] ? { user: users[at], upTo: numberOf(positionOf(services.logId, place)) } : [],
+      );
     },
   },
 

@@ -46,7 +46,8 @@ const sendMessage: CommandEntry<SendMessage, MessagesState, Refusal> = {
   topic: ({ messageId }) => messageId,
   decide({ messageId, to, text, media, standing }, state) {
     if (standing === 'closed') return reject('conversation-closed');
-    if (Buffer.byteLength(text) > limits.postBytesMax || hasMoreGraphemes(text, limits.messageGraphemesMax)) return reject('message-too-long');
+    if (Buffer.byteLength(text) > limits.postBytesMax || hasMoreGraphemes(text, limits.messageGraphemesMax))
+      return reject('message-too-long');
     if (!media && !isVisible(text)) return reject('message-empty');
     return hasSent(state, messageId) ? accept() : accept({ type: 'MessageSent', messageId, to, text, ...(media && { media }) });
   },

@@ -64,14 +64,21 @@ const columns = `mine.id, mine.place, mine.muted, mine.is_request as "isRequest"
     where shown is not null and ${isReachable}
       and not ${hasChosen('person.id', 'hidesReadMarks')} and not ${hasChosen('mine.user_id', 'hidesReadMarks')}) as "shownMarks"`;
 
-export function readConversations({ database, logId }: Reads, viewer: UserId, requests: boolean, range: PageRange): Promise<Page<ConversationRow>> {
+export function readConversations(
+  { database, logId }: Reads,
+  viewer: UserId,
+  requests: boolean,
+  range: PageRange,
+): Promise<Page<ConversationRow>> {
   const list: List = {
     name: requests ? 'message requests' : 'conversations',
     schema: live,
     with: `listed as materialized (${listed('$3', requests)}),`,
     entries: (condition) => `select * from listed where ${condition}`,
   };
-  return readPage<ConversationRow, ConversationRow>(database, logId, list, { columns, from: 'mine', toRow: (_, row) => row }, range, [viewer]);
+  return readPage<ConversationRow, ConversationRow>(database, logId, list, { columns, from: 'mine', toRow: (_, row) => row }, range, [
+    viewer,
+  ]);
 }
 
 export async function countUnread(database: Session, viewer: UserId, requests: boolean): Promise<number> {

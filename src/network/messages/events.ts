@@ -24,7 +24,8 @@ export const messageEvents = {
     generation: 4,
     personal: ['text', 'media'],
     toFields: ({ messageId, to, text, media = [] }) => [messageId, to, text, ...media],
-    fits: ([messageId, to, text, ...media]) => isId(messageId) && Array.isArray(to) && to.every(isId) && isText(text) && media.every(isPicture),
+    fits: ([messageId, to, text, ...media]) =>
+      isId(messageId) && Array.isArray(to) && to.every(isId) && isText(text) && media.every(isPicture),
     fromFields: ([messageId, to, text, ...media]) => ({ type: 'MessageSent', messageId, to, text, ...(media.length > 0 && { media }) }),
   }),
 

@@ -38,7 +38,8 @@ const rows: Rows<Columns, MessageRow> = {
 const list: List = {
   name: 'messages',
   schema: live,
-  entries: (condition) => `select * from ${live}.deliveries got where user_id = $4 and conversation = owner.id and ${isReadable} and ${condition}`,
+  entries: (condition) =>
+    `select * from ${live}.deliveries got where user_id = $4 and conversation = owner.id and ${isReadable} and ${condition}`,
 };
 
 export function readMessages(
@@ -51,7 +52,11 @@ export function readMessages(
 }
 
 /** Undefined unless the viewer may read it. */
-export async function findMessage({ database, logId }: Reads, viewer: UserId, wanted: MessageId | Position): Promise<MessageRow | undefined> {
+export async function findMessage(
+  { database, logId }: Reads,
+  viewer: UserId,
+  wanted: MessageId | Position,
+): Promise<MessageRow | undefined> {
   const [column, value] = typeof wanted === 'string' ? ['id', wanted] : ['place', placeText(wanted)];
   const [found] = await database.query<Columns>({
     name: `message by ${column}`,

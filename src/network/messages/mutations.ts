@@ -30,12 +30,21 @@ export const messageMutations = {
     // The block may have ended a moment ago.
     if (conversation && !mayWrite(conversation)) conversation = await waitForLogTail(services).then(find);
     if (conversation === undefined) return refused(input.to ? 'user-not-found' : 'conversation-not-found', 'input', named);
-    if ((input.media?.length ?? 0) > limits.mediaPerPostMax) throw badUserInput(`A message has at most ${limits.mediaPerPostMax} pictures.`);
+    if ((input.media?.length ?? 0) > limits.mediaPerPostMax)
+      throw badUserInput(`A message has at most ${limits.mediaPerPostMax} pictures.`);
     const media = await claimForPost(context, input.media ?? []);
-    if (!media.every((picture) => picture !== undefined)) return refused('media-not-found', 'input', 'media', String(media.indexOf(undefined)));
+    if (!media.every((picture) => picture !== undefined))
+      return refused('media-not-found', 'input', 'media', String(media.indexOf(undefined)));
     const messageId = newTimedId(services.clock, services.random) as MessageId;
     const standing = standingOf(conversation, viewerId);
-    const command = { type: 'SendMessage', messageId, to: conversation.otherIds, text, standing, ...(media.length > 0 && { media }) } as const;
+    const command = {
+      type: 'SendMessage',
+      messageId,
+      to: conversation.otherIds,
+      text,
+      standing,
+      ...(media.length > 0 && { media }),
+    } as const;
     const result = await sendCommand(context, command, input.commandId);
     return { ...payloadOf(result, standing === 'closed' ? named : 'text'), ...(result.accepted && { messageId: result.messageId }) };
   },

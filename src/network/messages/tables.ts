@@ -42,7 +42,13 @@ const messages = table({
   uniqueIndexes: { messages_by_place: '(place)' },
   indexes: { messages_by_sender: '(sender, place)' },
   addedBy: {
-    MessageSent: ({ messageId: id, text, media = [] }, { user, time }) => ({ id, sender: user, sent_at: time, text, media: JSON.stringify(media) }),
+    MessageSent: ({ messageId: id, text, media = [] }, { user, time }) => ({
+      id,
+      sender: user,
+      sent_at: time,
+      text,
+      media: JSON.stringify(media),
+    }),
   },
   removedBy: {
     MessageDeleted: ({ messageId }) => ({ id: messageId }),
@@ -64,7 +70,8 @@ const deliveries = table({
   key: ['message_id', 'user_id'],
   indexes: { deliveries_to: '(user_id, conversation, place)', deliveries_from: '(sender, user_id, conversation, place)' },
   addedBy: {
-    MessageSent: ({ messageId, to }, { user }) => forEach([user, ...to], (conversation) => ({ message_id: messageId, conversation, sender: user })),
+    MessageSent: ({ messageId, to }, { user }) =>
+      forEach([user, ...to], (conversation) => ({ message_id: messageId, conversation, sender: user })),
   },
   unless: `${wasDeleted('new.user_id')} or exists (select from schema.block_spans span
     where ((blocker, blocked) = (new.user_id, new.sender) or (blocker, blocked) = (new.sender, new.user_id))

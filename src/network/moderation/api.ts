@@ -9,6 +9,7 @@ import type { Case, Person } from './cases.ts';
 import { isStrike } from './events.ts';
 import { isClosedToModerator } from '../posts/closed-evidence.ts';
 import { asEvidence, findEvidence, profileAt, readAbove } from './evidence.ts';
+import type { Evidence } from './evidence.ts';
 import { admitUpToDate, personCalled } from './input.ts';
 import { findDecision, findLastDecision, readHistory, readOpenAppeals, readRecord, readTold } from './record.ts';
 import type { RecordEntry } from './record.ts';
@@ -86,6 +87,10 @@ export const moderation = {
       postId && !userDeleted ? findEvidence(services, postId) : null,
     appealable: ({ decisionId, measures, appeal, isBygone }: RecordEntry) =>
       decisionId !== null && isStrike(measures) && appeal === null && !isBygone,
+  },
+
+  Evidence: {
+    isMessage: ({ isMessage }: Evidence) => isMessage ?? false,
   },
 
   EvidencePicture: {

@@ -5,6 +5,9 @@ import { parseUserId } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
 import type { AccountState } from '../accounts/commands.ts';
+import { hasSent } from '../messages/commands.ts';
+import type { MessagesState } from '../messages/commands.ts';
+import { parseMessageId } from '../messages/events.ts';
 import type { PostsState } from '../posts/commands.ts';
 import { parsePostId } from '../posts/events.ts';
 import { parseReportId } from '../reports/events.ts';
@@ -29,7 +32,7 @@ interface ModerationState {
 }
 
 const rejections = ['already-decided', 'cannot-appeal', 'account-deleted', 'post-not-found'] as const;
-type State = ModerationState & AccountState & PostsState;
+type State = ModerationState & AccountState & PostsState & MessagesState;
 type Entry<Type extends string, Fields> = CommandEntry<{ readonly type: Type } & Readonly<Fields>, State, (typeof rejections)[number]>;
 
 const common = { format: 6, topic: () => undefined };
@@ -55,14 +58,16 @@ const decide: Entry<'Decide', Decided & { seen: DecisionId | null }> = {
     if (seen !== (state.moderated.lastDecision ?? null)) return reject('already-decided');
     // Reports outlive an account, and can still be closed.
     if (state.standing === 'deleted' && measures.length > 0) return reject('account-deleted');
-    if (postId && !state.posts?.has(postId) && !state.deletedPosts?.has(postId)) return reject('post-not-found');
+    if (postId && !state.posts?.has(postId) && !state.deletedPosts?.has(postId) && !hasSent(state, postId)) return reject('post-not-found');
     return accept({ ...decided, type: 'ModerationDecided' }, ...effectsOf(decided, state));
   },
 };
 
-function effectsOf({ postId, measures }: Decided, { posts, standing, moderated: { limitedBy } }: State): UserEvent[] {
+function effectsOf({ postId, measures }: Decided, { posts, messages, standing, moderated: { limitedBy } }: State): UserEvent[] {
   const events: UserEvent[] = [];
   if (measures.includes('DELETE') && postId && posts?.has(postId)) events.push({ type: 'PostDeleted', postId, byOperator: true });
+  if (measures.includes('DELETE') && postId && messages?.has(postId))
+    events.push({ type: 'MessageDeleted', messageId: parseMessageId(postId)! });
   if (measures.includes('LIMIT') && !limitedBy) events.push({ type: 'AccountLimited' });
   if (measures.includes('UNLIMIT') && limitedBy) events.push({ type: 'AccountUnlimited' });
   if (measures.includes('SUSPEND') && standing === 'active') events.push({ type: 'AccountSuspended' });

@@ -21,6 +21,7 @@ export interface Evidence {
   readonly handle: Handle;
   readonly deleted: boolean;
   readonly closed?: boolean;
+  readonly isMessage?: true;
   readonly createdAt: number;
   readonly text: string;
   readonly contentWarning: string | undefined;
@@ -38,8 +39,9 @@ export async function findEvidence(sources: Sources, id: PostId): Promise<Eviden
       from ${live}.entries join ${live}.users on users.id = owner_id where post_id = $1 and not reposted`,
     values: [id],
   });
-  const event = found && (await eventAt(sources, found.place));
-  if (found === undefined || event?.type !== 'PostCreated') return undefined;
+  if (found === undefined) return findReportedMessage(sources, id);
+  const event = await eventAt(sources, found.place);
+  if (event?.type !== 'PostCreated') return undefined;
   const { text, details, inReplyTo, time } = event;
   // The sweeper spares no others.
   const pictures = found.deleted && !found.reported ? [] : (details?.media ?? []);
@@ -52,6 +54,31 @@ export async function findEvidence(sources: Sources, id: PostId): Promise<Eviden
     contentWarning: details?.contentWarning,
     pictures,
     inReplyTo: inReplyTo?.postId,
+  };
+}
+
+/** Only one that was reported, and nothing of what stands around it. */
+async function findReportedMessage(sources: Sources, id: PostId): Promise<Evidence | undefined> {
+  const [found] = await sources.database.query<Pick<Evidence, 'authorId' | 'handle' | 'deleted'> & { place: string; waits: boolean }>({
+    text: `select sent.place, sender as "authorId", handle, not exists (select from ${live}.messages where id = $1) as deleted, closed_at is null as waits
+      from ${live}.sent_messages sent join ${live}.users on users.id = sender join ${live}.reports on (user_id, post_id) = (sender, sent.id)
+      where sent.id = $1 order by waits desc limit 1`,
+    values: [id],
+  });
+  const event = found && (await eventAt(sources, found.place));
+  if (found === undefined || event?.type !== 'MessageSent') return undefined;
+  const { text, time: createdAt, media = [] } = event;
+  const pictures = found.deleted && !found.waits ? [] : media;
+  return {
+    ...found,
+    postId: id,
+    isMessage: true,
+    closed: true,
+    createdAt,
+    text,
+    pictures,
+    contentWarning: undefined,
+    inReplyTo: undefined,
   };
 }
 

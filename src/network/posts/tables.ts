@@ -63,13 +63,13 @@ export const pictureUses = table({
     place: 'bigint not null',
     ended: 'bigint',
     owner: 'uuid not null',
-    // The post, or the user.
+    // The post, the message, or the user.
     shown_by: 'uuid not null',
     purpose: 'text not null',
     open: 'boolean not null',
   },
   key: ['id', 'place'],
-  indexes: { picture_uses_shown_by: '(shown_by)' },
+  indexes: { picture_uses_shown_by: '(shown_by)', picture_uses_of: '(owner, purpose)' },
   addedBy: {
     PostCreated: ({ postId, details }, { user }) =>
       details?.media?.map(({ id }) => ({ id, ended: null, owner: user, shown_by: postId, purpose: 'post', open: isOpen(details) })) ?? [],
@@ -77,11 +77,14 @@ export const pictureUses = table({
       faces.flatMap((purpose) =>
         event[purpose] ? { id: event[purpose].id, ended: null, owner: user, shown_by: user, purpose, open: true } : [],
       ),
+    MessageSent: ({ messageId, media = [] }, { user }) =>
+      media.map(({ id }) => ({ id, ended: null, owner: user, shown_by: messageId, purpose: 'message', open: false })),
   },
   removedBy: {
     PostDeleted: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
     ProfileChanged: (event, { user }) => faces.filter((face) => event[face] !== undefined).map((purpose) => ({ shown_by: user, purpose })),
-    AccountDeleted: (_, { user }) => ({ shown_by: user }),
+    MessageDeleted: ({ messageId }, { user }) => ({ shown_by: messageId, owner: user }),
+    AccountDeleted: (_, { user }) => [{ shown_by: user }, { owner: user, purpose: 'message' }],
   },
   keepsRemovedIn: 'ended',
 });

@@ -1,7 +1,7 @@
 import { defineEvent, isId } from '../../events/event-types.ts';
 
 /** Each is off at first. */
-export const privacyChoices = ['strangersApart', 'notSuggested'] as const;
+export const privacyChoices = ['strangersApart', 'notSuggested', 'hidesReadMarks'] as const;
 export type PrivacyChoice = (typeof privacyChoices)[number];
 
 export type PrivacyChosen = { readonly type: 'PrivacyChosen'; readonly choice: PrivacyChoice; readonly on: boolean };

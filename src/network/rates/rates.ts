@@ -33,6 +33,7 @@ const refusals: Record<RateName, (max: number) => string> = {
   posts: (max) => `Your account may post or repost ${max} times an hour.`,
   mentions: (max) => `Your account may mention or answer ${max} people an hour.`,
   unanswered: (max) => `Your account may write ${max} times an hour to somebody who neither follows nor answers you.`,
+  messages: (max) => `Your account may send ${max} messages an hour.`,
   follows: (max) => `Your account may follow ${max} people an hour.`,
 };
 
@@ -100,6 +101,11 @@ const pairOf = (from: UserId, to: UserId): string => `${from} ${to}`;
 
 function chargesOf(command: Command, user: UserId, namespace: string): Charge[] {
   const charge = (rate: RateName, amount = 1) => ({ rate, key: `${rate} ${user}`, amount });
+  const unanswered = (to: UserId): Charge => ({ rate: 'unanswered', key: pairOf(user, to), amount: 1, to });
+  if (command.type === 'SendMessage') {
+    const { to, standing } = command;
+    return [charge('messages'), ...(standing === 'answered' ? [] : [charge('mentions', to.length), ...to.map(unanswered)])];
+  }
   if (command.type !== 'CreatePost') return [charge(command.type === 'FollowUser' ? 'follows' : 'posts')];
   // A longer text is refused anyway.
   const { handles } = entitiesOf(command.text.slice(0, limits.postBytesMax));
@@ -108,6 +114,6 @@ function chargesOf(command: Command, user: UserId, namespace: string): Charge[] 
   told.delete(user);
   // The others in a talk do not count. But who answers only their own posts would reach them again and again with one mention.
   const listeners = (command.inReplyTo?.authorId === user && command.details?.to) || [];
-  const each = [...new Set([...told, ...listeners])].map((to): Charge => ({ rate: 'unanswered', key: pairOf(user, to), amount: 1, to }));
+  const each = [...new Set([...told, ...listeners])].map(unanswered);
   return [charge('posts'), ...(told.size > 0 ? [charge('mentions', told.size)] : []), ...each];
 }

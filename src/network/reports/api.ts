@@ -11,6 +11,8 @@ import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import type { Payload } from '../payloads.ts';
 import { allowAttempt } from '../accounts/check-password.ts';
 import { findOther, findPost, readHandle } from '../accounts/names.ts';
+import { asReported, parseMessageId } from '../messages/events.ts';
+import { findSender } from '../messages/messages.ts';
 import { readOpenReports } from '../moderation/cases.ts';
 import { wasMeantFor } from '../posts/closed-evidence.ts';
 import { findEvidence } from '../moderation/evidence.ts';
@@ -18,6 +20,7 @@ import { tellStaff } from '../moderation/tell.ts';
 
 interface ReportInput {
   readonly postId?: string | null;
+  readonly messageId?: string | null;
   readonly author?: string | null;
   readonly handle?: string | null;
   readonly reason: string;
@@ -47,15 +50,21 @@ export const reports = {
 
 /** Who, or whose post, is reported; or why nobody is. @throws BAD_USER_INPUT unless the input names exactly one. */
 async function findReported(
-  { postId, author, handle }: ReportInput,
+  { postId, messageId, author, handle }: ReportInput,
   context: Context,
 ): Promise<{ readonly userId: UserId; readonly postId?: PostId } | Payload> {
+  if (typeof messageId === 'string') {
+    if ((postId ?? handle) != null) throw badUserInput('A report of a message has "messageId" alone, without "postId" and "handle".');
+    const id = parseMessageId(messageId);
+    const userId = id && (await findSender(context.services.database, viewerOf(context), id));
+    return id && userId ? { userId, postId: asReported(id) } : refused('message-not-found', 'input', 'messageId');
+  }
   if (typeof postId === 'string' && typeof handle !== 'string') {
     const post = await findPost(postId, context);
     if (post !== undefined) return { userId: post.author.id, postId: post.id };
     const id = parsePostId(postId);
     const gone = id && author && (await findEvidence(context.services, id));
-    return gone && gone.handle === readHandle(author) && (await wasMeantFor(gone, context))
+    return gone && !gone.isMessage && gone.handle === readHandle(author) && (await wasMeantFor(gone, context))
       ? { userId: gone.authorId, postId: id }
       : refused('post-not-found', 'input', 'postId');
   }

@@ -7,7 +7,7 @@ import { isTimedId, newTimedId } from '../../events/ids.ts';
 
 // What users tell the operators of others. Both stand in the stream of who reported.
 
-/** `userId`: who is reported, or the author of the post that is. */
+/** `userId`: who is reported, or the author of the post that is. `postId` may name a message. */
 export type ReportMade = {
   readonly type: 'ReportMade';
   readonly reportId: ReportId;

@@ -18,6 +18,8 @@ export interface ReportRow {
   readonly user: Handle | null;
   readonly userDeleted: boolean;
   readonly postId: PostId | null;
+  /** Then all that is said of a post here is about a message. */
+  readonly isMessage: boolean;
   /** Null also when the post is gone. */
   readonly postText: string | null;
   /** The ids of its pictures, also of a post that is gone. */
@@ -33,12 +35,15 @@ export const isDeleted = (user: string) =>
 /** A float8 arrives as a number, a bigint as text. */
 const reportColumns = `reports.id, reported_at::float8 as "reportedAt", closed_at::float8 as "closedAt", reason,
   reporter_id as "reporterId", reporter.handle as reporter, reported.handle as "user", ${isDeleted('reported.id')} as "userDeleted",
-  reports.post_id as "postId", posts.text as "postText", created.place as "postPlace",
+  reports.post_id as "postId", sent.id is not null as "isMessage",
+  coalesce(posts.text, messages.text) as "postText", coalesce(created.place, sent.place) as "postPlace",
   array(select uses.id from ${live}.picture_uses uses where shown_by = reports.post_id order by uses.id) as "postPictures"
   from ${live}.reports
     left join ${live}.users reporter on reporter.id = reporter_id and not ${isDeleted('reporter.id')}
     left join ${live}.users reported on reported.id = reports.user_id
     left join ${live}.posts on posts.id = reports.post_id and not ${isDeleted('posts.author_id')}
+    left join ${live}.messages on messages.id = reports.post_id
+    left join ${live}.sent_messages sent on sent.id = reports.post_id
     left join ${live}.entries created on created.post_id = reports.post_id and not reposted`;
 
 /** Open ones first, and of each kind the newest first. */

@@ -40,6 +40,7 @@ const places = [
   'tags',
   'moderation',
   'standing',
+  'messages',
   'forgot',
   'reset',
   'confirm',

@@ -94,6 +94,8 @@ const matters: ReadonlySet<EventType> = new Set([
   ...endsSessions,
   'PostLiked',
   'PostUnliked',
+  'MessageSent',
+  'MessageDeleted',
 ]);
 
 /** With so many commits waiting for the live feed, the log is read no further. */

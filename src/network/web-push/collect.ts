@@ -1,5 +1,7 @@
 import type { Clock } from '../../clock.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
+import type { DomainEvent } from '../../events/event-types.ts';
+import type { UserId } from '../../events/ids.ts';
 import { comparePositions, lastPositionOf, placeText, positionOf } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
@@ -23,7 +25,7 @@ export async function beginCollecting(database: Session, tail: Position | undefi
   });
 }
 
-/** Queues a push for each device that a new post may concern. Returns whether there are subscriptions at all. */
+/** Queues a push for each device that a new post or message may concern. Returns whether there are subscriptions at all. */
 export async function collect(ports: Ports, signal: AbortSignal): Promise<boolean> {
   const { log, database } = ports;
   const [found] = await database.query<{ place: string | null }>({
@@ -60,9 +62,7 @@ async function advance(
   const recent = commits.filter(({ time }) => time > clock.now() - pushLifeSeconds * 1_000);
   const told = recent.flatMap(({ commit, events }) =>
     events.flatMap((event, index) =>
-      event.type === 'PostCreated'
-        ? addresseesOf(event, log.namespace).map((user) => ({ user, place: placeText({ logId: log.id, commit, index }) }))
-        : [],
+      concernedBy(event, log.namespace).map((user) => ({ user, place: placeText({ logId: log.id, commit, index }) })),
     ),
   );
   const moved = await database.query({
@@ -76,4 +76,9 @@ async function advance(
     values: [log.id, placeText(from), placeText(to), plainArray(told.map(({ user }) => user)), plainArray(told.map(({ place }) => place))],
   });
   return moved.length > 0;
+}
+
+function concernedBy(event: DomainEvent, namespace: string): readonly UserId[] {
+  if (event.type === 'MessageSent') return event.to;
+  return event.type === 'PostCreated' ? addresseesOf(event, namespace) : [];
 }

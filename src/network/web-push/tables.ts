@@ -37,6 +37,7 @@ export interface Subscription {
   readonly auth: string;
   readonly mentions: boolean;
   readonly answers: boolean;
+  readonly messages: boolean;
   readonly language: Language;
   /** Our address, as that device knows it. */
   readonly site: string;

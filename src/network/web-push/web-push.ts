@@ -7,6 +7,7 @@ import type { Translate } from '../../texts/catalogue.ts';
 import { languageNames } from '../../texts/text.ts';
 import type { Language } from '../../texts/text.ts';
 import type { AboutSite } from '../about/about.ts';
+import { pushOfMessage } from '../messages/push.ts';
 import { collect } from './collect.ts';
 import { messageAbout, payloadOf } from './message.ts';
 import type { PushMessage, Reads } from './message.ts';
@@ -93,6 +94,7 @@ export function startWebPush(ports: Ports, ownServices: readonly string[]): WebP
       const position = positionOf(log.id, push.place);
       if (!(await caughtUp.waitFor(['network'], position, pauseMs, true))) return postpone(database, push);
       message = await messageAbout(ports, { recipient, position }, subscription, translatorOf(language));
+      if (subscription.messages) message ??= await pushOfMessage(database, recipient, position, translatorOf(language));
     }
     if (message === undefined) return finish(database, push);
     const { contact } = await about.read();

@@ -144,7 +144,14 @@ describe.concurrent('Web Push', () => {
   test('a service is told the contact of the site, and is not called if its name leads to loopback', async () => {
     const keys = makeKeys();
     const device = service.newDevice(keys.publicKey);
-    const subscription = { ...device.subscription, mentions: true, answers: true, language: 'en', site: system.urls[0] } as const;
+    const subscription = {
+      ...device.subscription,
+      mentions: true,
+      answers: true,
+      messages: true,
+      language: 'en',
+      site: system.urls[0],
+    } as const;
     const sending = { keys, contact: 'Write to ama@school.example.', ownServices: [service.url], signal: AbortSignal.timeout(20_000) };
     await send(subscription, '{}', sending);
     expect(device.subject).toBe('mailto:ama@school.example');

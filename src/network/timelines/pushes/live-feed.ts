@@ -30,6 +30,7 @@ export type PostStream = LiveStream<PushedPost>;
 export interface LiveFeedPorts extends Pick<FollowerPorts, 'log' | 'readModel' | 'caughtUp' | 'clock' | 'mutedWords'> {
   /** Told the way of new posts. */
   readonly posts?: Pick<PostTraces, 'add'>;
+  readonly messageWatchers?: { hear(events: readonly FeedEvent[]): Promise<void> };
   readonly metrics: Metrics;
 }
 
@@ -96,7 +97,15 @@ export class LiveFeed {
   }
 
   /** What changes in a thread from now on. */
-  async threadChanges(viewerId: UserId | null, threadId: PostId): Promise<LiveStream<FeedItem>> {
+  threadChanges(viewerId: UserId | null, threadId: PostId): Promise<LiveStream<FeedItem>> {
+    return this.watch('threadChanges', (stream, position) => {
+      this.#threads.join(stream, threadId, viewerId, position);
+      return () => this.#threads.leave(stream, threadId, viewerId);
+    });
+  }
+
+  /** A subscription from now on, which another part feeds. `join` returns what ends that. */
+  async watch(field: string, join: (stream: LiveStream<FeedItem>, position: Position) => () => void): Promise<LiveStream<FeedItem>> {
     await this.started;
     // What came before the feed began is never pushed, so it must be there to be read.
     await this.#follower.waitForReadModel(this.#position);
@@ -105,13 +114,13 @@ export class LiveFeed {
     const stream = new LiveStream<FeedItem>({
       onEnd: () => {
         this.#streams.delete(stream);
-        this.#threads.leave(stream, threadId, viewerId);
-        subscribers.dec({ field: 'threadChanges' });
+        leave();
+        subscribers.dec({ field });
       },
     });
     this.#streams.add(stream);
-    subscribers.inc({ field: 'threadChanges' });
-    this.#threads.join(stream, threadId, viewerId, this.#position);
+    subscribers.inc({ field });
+    const leave = join(stream, this.#position);
     return stream;
   }
 
@@ -176,6 +185,7 @@ export class LiveFeed {
       await this.#takeEntries(wanted, happened, taken);
       await this.#load(wanted);
       await this.#loadRemovals(events);
+      await this.#ports.messageWatchers?.hear(events);
       if (this.#follower.isClosed) return;
     }
     // From here on the events count as delivered. A hand-over that ends in a pause of `#deliver` takes all of them from its recording.
