@@ -5,6 +5,7 @@ import { joiningTexts } from './catalogue/joining.ts';
 import { locksTexts } from './catalogue/locks.ts';
 import { keysTexts } from './catalogue/keys.ts';
 import { mailTexts } from './catalogue/mail.ts';
+import { messagesTexts } from './catalogue/messages.ts';
 import { moderationTexts } from './catalogue/moderation.ts';
 import { peaceTexts } from './catalogue/peace.ts';
 import { peopleTexts } from './catalogue/people.ts';
@@ -28,6 +29,7 @@ export const catalogue = {
   ...locksTexts,
   ...keysTexts,
   ...mailTexts,
+  ...messagesTexts,
   ...moderationTexts,
   ...peaceTexts,
   ...peopleTexts,

@@ -37,8 +37,10 @@ export interface Happened {
   readonly measures?: readonly (keyof typeof measureSentences)[];
 }
 
-type Sentence = (typeof kindSentences)[Happened['kind']] | (typeof measureSentences)[keyof typeof measureSentences];
+type About = { readonly post?: { readonly isMessage?: boolean } | null | undefined };
+type Sentence = 'Message deleted' | (typeof kindSentences)[Happened['kind']] | (typeof measureSentences)[keyof typeof measureSentences];
 
-export function headlineOf({ kind, measures = [] }: Happened, t: (text: Sentence) => string): string {
-  return measures.map((measure) => t(measureSentences[measure])).join(' · ') || t(kindSentences[kind]);
+export function headlineOf({ kind, measures = [], post }: Happened & About, t: (text: Sentence) => string): string {
+  const sentences = post?.isMessage ? ({ ...measureSentences, DELETE: 'Message deleted' } as const) : measureSentences;
+  return measures.map((measure) => t(sentences[measure])).join(' · ') || t(kindSentences[kind]);
 }

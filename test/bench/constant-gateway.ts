@@ -62,6 +62,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     operators: new Operators([], log.namespace),
     sessions,
     pictures: {} as NetworkServices['pictures'],
+    messageWatchers: {} as NetworkServices['messageWatchers'],
     webPush: {} as NetworkServices['webPush'],
     readMarks: createReadMarks(database),
     trackers: {} as TrackerStore,

@@ -49,7 +49,8 @@ export const decisions = {
       if ('userErrors' in result) return result;
       if (result.accepted && suspends) await services.sessions.endAll(person.id, result.position);
       if (result.accepted && !result.repeated) {
-        await tellPerson(services, person.id, { kind: 'DECISION', ...measured });
+        const post = postId ? await findEvidence(services, postId) : undefined;
+        await tellPerson(services, person.id, { kind: 'DECISION', ...measured, post });
         await tellReporters(
           services,
           reports.map(({ reporterId }) => reporterId),

@@ -3,6 +3,7 @@ import type { Translate } from '../../texts/catalogue.ts';
 import type { NetworkServices } from '../context.ts';
 import { outcomeOf } from './events.ts';
 import type { Measure } from './events.ts';
+import type { Evidence } from './evidence.ts';
 import { staffOf } from './roles.ts';
 import { headlineOf, outcomeSentences } from '../../texts/moderation.ts';
 import type { Happened } from '../../texts/moderation.ts';
@@ -15,7 +16,11 @@ export interface Tellers extends Pick<NetworkServices, 'logger'> {
 }
 
 /** Several measures are one message. */
-export async function tellPerson(services: Tellers, user: UserId, told: Happened & { rule?: string; words?: string }): Promise<void> {
+export async function tellPerson(
+  services: Tellers,
+  user: UserId,
+  told: Happened & { rule?: string; words?: string; post?: Evidence | undefined },
+): Promise<void> {
   const { kind, measures, rule, words } = told;
   if (kind === 'DECISION' && measures?.length === 0) return;
   await tell(services, [user], 'standing', (t) => [

@@ -122,6 +122,7 @@ export async function startSystem(
     pushCounts: {} as PushCounts,
     sessions: options.sessions?.(sessions) ?? sessions,
     pictures: await startPictures({ ...ports, log, database }, {}),
+    messageWatchers: {} as NetworkServices['messageWatchers'],
     webPush: { push: async () => undefined, publicKey: async () => '', ownServices: [], wake() {}, async close() {} },
     readMarks: createReadMarks(counted),
     trackers: createTrackerStore(counted),

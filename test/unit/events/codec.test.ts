@@ -134,6 +134,14 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PostUnpinned",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
     recordedOf({ type: 'PostUnpinned', postId }),
   ],
+  MessageSent: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["MessageSent",1,"${postId}",["you"],"hi"]]]`,
+    recordedOf({ type: 'MessageSent', messageId: postId as never, to: ['you' as never], text: 'hi' }),
+  ],
+  MessageDeleted: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["MessageDeleted",1,"${postId}"]]]`,
+    recordedOf({ type: 'MessageDeleted', messageId: postId as never }),
+  ],
   ReportMade: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ReportMade",1,"019a8c5e-2222-7222-8222-222222222222","9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21",null,"spam"]]]`,
     recordedOf({ type: 'ReportMade', reportId, userId: otherId, reason: 'spam' }),
@@ -472,6 +480,8 @@ describe('the codec', () => {
       PostPinned: [],
       PostUnpinned: [],
       CommandNoted: [],
+      MessageSent: ['text', 'media'],
+      MessageDeleted: [],
       SiteDescribed: [],
       RunStarted: [],
       RunEnded: [],
