@@ -13,6 +13,7 @@ import type { StarlingProcess } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { gql, register } from '../support/graphql-client.ts';
+import { online } from '../support/people-online.ts';
 import { postPictures, upload } from '../support/pictures.ts';
 
 // The released version and this one in one cluster, as real processes, while clients write, read what they wrote, and are pushed. In the end all that they were
@@ -114,10 +115,19 @@ test('nodes of the released version are replaced one by one, and one goes back, 
   await replace(1, 'present');
   await replace(1, 'released');
   await replace(1, 'present');
+  // Their actors live on old and new nodes.
+  const shy = await Promise.all(
+    [1, 2, 3, 4, 5, 6].map(async (number) => online(nodes[0]!.url, '', (await register(url, `shy${number}`)).token)),
+  );
+  const whisper = (person: (typeof shy)[number]) => person.post('psst', { visibility: 'FOLLOWERS' });
+  await Promise.all(
+    shy.flatMap((person) => [whisper(person), person.act('lockAccount')]).map((tried) => expect(tried).rejects.toThrow('OVERLOADED')),
+  );
   await replace(2, 'present');
 
   await load.finish();
   await system.expectSound(load, ['released', 'present']);
+  for (const person of shy) expect(await whisper(person)).toMatchObject({ visibility: 'FOLLOWERS' });
 });
 
 /** How many shards each node serves that serves any. */

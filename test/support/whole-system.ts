@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { runNode } from '../../src/cli/run-node.ts';
 import { readConfig } from '../../src/config.ts';
 import { silentLogger } from '../../src/logger.ts';
+import type { Logger } from '../../src/logger.ts';
 import type { Node } from '../../src/node/node.ts';
 import { createShutdownStack } from '../../src/node/shutdown-stack.ts';
 import { startGateway } from '../../src/node/start-gateway.ts';
@@ -26,12 +27,13 @@ export interface WholeSystem {
 /** Everything that `starling start` runs, in this process, wired as there; and a second gateway beside it. `livedIn`: with the people of `lived-in/people.ts`. */
 export async function startWholeSystem({
   livedIn = false,
+  logger = silentLogger,
   ...settings
-}: NonNullable<Parameters<typeof readConfig>[0]> & { readonly livedIn?: boolean } = {}): Promise<WholeSystem> {
+}: NonNullable<Parameters<typeof readConfig>[0]> & { readonly livedIn?: boolean; readonly logger?: Logger } = {}): Promise<WholeSystem> {
   const folder = await makeTempDir('whole');
-  const data = await (livedIn ? makeLivedInData : makeFreshData)(join(folder.path, 'data'));
+  const data = settings.data ?? (await (livedIn ? makeLivedInData : makeFreshData)(join(folder.path, 'data')));
   const config = readConfig({ ...settings, data, port: '0' }, {}, false);
-  const { node, runJob, stop } = await runNode(config, config.roles, silentLogger);
+  const { node, runJob, stop } = await runNode(config, config.roles, logger);
   const readSide = node.readSide!;
   const stack = createShutdownStack(silentLogger);
   const cluster = {

@@ -23,7 +23,7 @@ const sinceNow = async (person: Online) =>
 const valuesOf = ({ edges }: { edges: readonly { node: object }[] }): string[] => edges.map(({ node }) => Object.values(node)[0]);
 const context = { signal: new AbortController().signal, report: () => undefined };
 const verify = () =>
-  verifySystem({ log: system.node.log, database: system.node.readSide!.database }, { sample: { count: 10, seed: 1 } }, context);
+  verifySystem({ log: system.node.log, database: system.node.readSide!.database }, { sample: { users: 10, seed: 1 } }, context);
 
 test('a request is told, waits, and opens the home when it is accepted; REST does the same', async () => {
   const [ada, bob] = await signUp(system.urls[0], 'ada', 'bob');

@@ -178,6 +178,20 @@ export async function liveForAMonth({ namespace, random, clock, passwordHash, se
     await send(called('asha').id, { type: 'CloseReport', reportId: settled, byOperator: true });
   }
 
+  /** With a follower from before, one who was accepted, one who was refused, and one who waits. */
+  async function goPrivate(): Promise<void> {
+    const thalia = called('thalia');
+    const [accepted, refused, waiting] = people
+      .filter((other) => other !== thalia && !other.isAway && !other.follows.has(thalia))
+      .slice(-3);
+    await follow(called('nikos'), thalia);
+    await act(thalia, { type: 'ChangeLock', locked: true });
+    for (const other of [accepted, refused, waiting]) await follow(other!, thalia);
+    await act(thalia, { type: 'AcceptFollower', followerId: accepted!.id });
+    await act(thalia, { type: 'RemoveFollower', followerId: refused!.id });
+    await write(thalia, 'Μόνο για φίλους @petros #πουλιά');
+  }
+
   const occasions: Readonly<Record<number, () => Promise<void>>> = {
     1: moveIn,
     6: talk,
@@ -198,4 +212,5 @@ export async function liveForAMonth({ namespace, random, clock, passwordHash, se
     for (const person of people) if (!person.isAway) await doSomething(person);
     clock.pass(dayMs);
   }
+  await goPrivate();
 }

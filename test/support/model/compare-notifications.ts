@@ -43,7 +43,7 @@ function holds({ users, posts }: NetworkModel, recipient: UserId, { kind, actor,
   const { blocked, blockedBy, muted } = users.get(recipient)!;
   if (blocked.has(actor) || blockedBy.has(actor) || muted.has(actor)) return false;
   if (users.get(actor)!.standing !== 'there') return false;
-  if (postId === null) return users.get(actor)!.followees.has(recipient);
+  if (postId === null) return users.get(actor)!.followees.has(recipient) || users.get(recipient)!.requests?.has(actor) === true;
   const post = posts.get(postId);
   if (post === undefined) return false;
   if (kind === 'LIKE') return post.likes.has(actor);

@@ -122,7 +122,7 @@ function depart({ rows, network }: State, user: UserId): void {
 
 function createPost(state: State, author: UserId, event: Extract<UserEvent, { type: 'PostCreated' }>, place: string): void {
   const { postId, text, inReplyTo, details } = event;
-  if (details?.visibility !== 'unlisted') for (const { key } of entitiesOf(text).hashtags) add(state.rows.hashtags, postId, key, place);
+  if (details?.visibility === undefined) for (const { key } of entitiesOf(text).hashtags) add(state.rows.hashtags, postId, key, place);
   const answered = inReplyTo?.authorId;
   if (answered !== undefined) tell(state, answered, { kind: 'REPLY', actor: author, postId, place });
   for (const user of details?.to ?? []) tell(state, user, { kind: 'CONVERSATION', actor: author, postId, place });

@@ -14,6 +14,8 @@ export interface ModelUser {
   /** Who is away is seen by nobody. */
   standing: 'there' | 'suspended' | 'deleted';
   followers: number;
+  /** While the account is locked. */
+  requests?: Map<UserId, When> | undefined;
   readonly followees: Map<UserId, { readonly place: string; readonly time: number }>;
   /** Follows that a block has ended, or kept from beginning. The user's actor does not know, and may still end them. */
   readonly lostFollows: Set<UserId>;

@@ -64,6 +64,19 @@ function applyEvent(state: State, id: UserId, event: UserEvent, when: When): str
     case 'UserUnfollowed':
       if (endFollow(state, user, event.followeeId)) return undefined;
       return user.lostFollows.delete(event.followeeId) ? undefined : 'ends a follow that is none';
+    case 'AccountLocked':
+      user.requests = new Map();
+      return undefined;
+    case 'AccountUnlocked':
+      for (const follower of user.requests?.keys() ?? []) admit(state, user, follower);
+      return (user.requests = undefined);
+    case 'FollowerAccepted':
+      return admit(state, user, event.followerId);
+    case 'FollowerRemoved': {
+      const follower = state.users.get(event.followerId)!;
+      if (endFollow(state, follower, id)) follower.lostFollows.add(id);
+      return undefined;
+    }
     case 'UserBlocked':
       return block(state, user, event.blockedId);
     case 'UserUnblocked':
@@ -170,15 +183,23 @@ function follow(state: State, user: ModelUser, followee: UserId, when: When): st
     return undefined;
   }
   user.lostFollows.delete(followee);
+  if (state.users.get(followee)?.requests?.set(user.id, when)) return undefined;
   user.followees.set(followee, when);
   countFollower(state, followee, 1);
   return undefined;
 }
 
+function admit(state: State, user: ModelUser, follower: UserId): undefined {
+  const asked = user.requests?.get(follower);
+  if (!user.requests?.delete(follower) || isDeleted(state, follower)) return;
+  state.users.get(follower)!.followees.set(user.id, asked!);
+  countFollower(state, user.id, 1);
+}
+
 function endFollow(state: State, user: ModelUser, followee: UserId): boolean {
   const ended = user.followees.delete(followee);
   if (ended) countFollower(state, followee, -1);
-  return ended;
+  return ended || state.users.get(followee)?.requests?.delete(user.id) === true;
 }
 
 function block(state: State, user: ModelUser, otherId: UserId): string | undefined {

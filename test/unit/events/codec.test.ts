@@ -234,11 +234,11 @@ const version1: Record<
   ],
   FollowerAccepted: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["FollowerAccepted",1,"9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21"]]]`,
-    recordedOf({ type: 'FollowerAccepted', followerId: bob }),
+    recordedOf({ type: 'FollowerAccepted', followerId: otherId }),
   ],
   FollowerRemoved: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["FollowerRemoved",1,"9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21"]]]`,
-    recordedOf({ type: 'FollowerRemoved', followerId: bob }),
+    recordedOf({ type: 'FollowerRemoved', followerId: otherId }),
   ],
   UserUnfollowed: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["UserUnfollowed",1,"9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21"]]]`,

@@ -145,6 +145,11 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
   };
 
   const readModel = {
+    // Nobody is locked here.
+    followsBegun: async (events: readonly { user: UserId; position: Position }[]) => ({
+      position: events.at(-1)!.position,
+      followers: events.map(({ user }) => [user]),
+    }),
     postsAsOf: (ids: readonly PostId[]) => {
       counts.postsAsOf += 1;
       return ask(() => {
