@@ -15,6 +15,7 @@ import { makeResetLink } from '../reset/link.ts';
 import { readOpenReports } from './cases.ts';
 import { parseDecisionId } from './events.ts';
 import type { DecisionId } from './events.ts';
+import { findEvidence } from './evidence.ts';
 import { admitUpToDate, parseMeasures, parseWords, personCalled, requireWords } from './input.ts';
 import type { MeasuresInput } from './input.ts';
 import { findAnswer, findLastDecision } from './record.ts';
