@@ -5,6 +5,7 @@ import { joiningTexts } from './catalogue/joining.ts';
 import { locksTexts } from './catalogue/locks.ts';
 import { keysTexts } from './catalogue/keys.ts';
 import { mailTexts } from './catalogue/mail.ts';
+import { messagesTexts } from './catalogue/messages.ts';
 import { moderationTexts } from './catalogue/moderation.ts';
 import { oauthTexts } from './catalogue/oauth.ts';
 import { peaceTexts } from './catalogue/peace.ts';
@@ -29,6 +30,7 @@ export const catalogue = {
   ...locksTexts,
   ...keysTexts,
   ...mailTexts,
+  ...messagesTexts,
   ...moderationTexts,
   ...oauthTexts,
   ...peaceTexts,

@@ -15,6 +15,7 @@ import { makeResetLink } from '../reset/link.ts';
 import { readOpenReports } from './cases.ts';
 import { parseDecisionId } from './events.ts';
 import type { DecisionId } from './events.ts';
+import { findEvidence } from './evidence.ts';
 import { admitUpToDate, parseMeasures, parseWords, personCalled, requireWords } from './input.ts';
 import type { MeasuresInput } from './input.ts';
 import { findAnswer, findLastDecision } from './record.ts';
@@ -49,7 +50,8 @@ export const decisions = {
       if ('userErrors' in result) return result;
       if (result.accepted && suspends) await services.sessions.endAll(person.id, result.position);
       if (result.accepted && !result.repeated) {
-        await tellPerson(services, person.id, { kind: 'DECISION', ...measured });
+        const post = postId ? await findEvidence(services, postId) : undefined;
+        await tellPerson(services, person.id, { kind: 'DECISION', ...measured, post });
         await tellReporters(
           services,
           reports.map(({ reporterId }) => reporterId),
