@@ -91,7 +91,8 @@ test('the token of an app opens no other face', async () => {
   const token = await (await newApp(url)).logIn(ada);
   expect((await askAsApp(url, 'POST /graphql', token, { query: '{ viewer { id } }' })).body.errors[0].extensions.code).toBe('FORBIDDEN');
   const headers = { authorization: `Bearer ${token}` };
-  for (const path of ['/export', '/rest/user']) expect((await fetch(`${url}${path}`, { headers })).status, path).toBe(403);
+  expect((await fetch(`${url}/export`, { headers })).status).toBe(403);
+  expect((await fetch(`${url}/rest/session`, { method: 'DELETE', headers })).status).toBe(403);
   expect((await fetch(`${url}/media`, { method: 'POST', headers, body: new FormData() })).status).toBe(403);
   const socket = new WebSocket(`${url}/graphql`, 'graphql-transport-ws');
   socket.on('open', () => socket.send(JSON.stringify({ type: 'connection_init', payload: headers })));
