@@ -4,6 +4,7 @@ import { joining } from './joining/api.ts';
 import { accounts } from './accounts/api.ts';
 import { waysIn } from './accounts/ways-in-api.ts';
 import { passkeys } from './passkeys/api.ts';
+import { oauth } from './oauth/api.ts';
 import { identities } from './identities/api.ts';
 import { blocks } from './blocks/api.ts';
 import { filters } from './filters/api.ts';
@@ -32,6 +33,7 @@ import { readSchemaText } from './schema.ts';
 import { addresses } from './addresses/api.ts';
 import { mail } from './mail/api.ts';
 import { reset } from './reset/api.ts';
+import { messages } from './messages/api.ts';
 import { media } from './media/api.ts';
 import { pins } from './pins/api.ts';
 
@@ -49,6 +51,7 @@ const resolvers: readonly Resolvers[] = [
   machineRoom,
   mail,
   media,
+  messages,
   moderation,
   decisions,
   standing,
@@ -64,6 +67,7 @@ const resolvers: readonly Resolvers[] = [
   sessions,
   waysIn,
   passkeys,
+  oauth,
   identities,
   statistics,
   suggestions,
