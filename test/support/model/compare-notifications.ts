@@ -20,7 +20,8 @@ export async function compareNotifications(
     const { rows } = await readNotifications(session, logId, recipient, { take: 'first', count: limits.pageSizeMax });
     const whose = `notifications of ${model.users.get(recipient)!.handle}`;
     for (const { kind, actor, postId, position } of rows) {
-      const name = nameOf({ kind, actor: actor.id, postId, place: placeOf(position).toString() });
+      const waits = kind === 'FOLLOW_REQUEST' && model.users.get(recipient)!.requests?.has(actor.id);
+      const name = nameOf({ kind: waits ? 'FOLLOW' : kind, actor: actor.id, postId, place: placeOf(position).toString() });
       if (!expected.delete(name)) findings.found('notifications', `${whose}: ${name}: too many, or twice`);
     }
     for (const name of expected) findings.found('notifications', `${whose}: ${name}: missing`);

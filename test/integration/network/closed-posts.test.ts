@@ -1,0 +1,138 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { execFileSync } from 'node:child_process';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { userIdOf, userStreamOf } from '../../../src/events/ids.ts';
+import type { Handle } from '../../../src/events/ids.ts';
+import { comparePositions } from '../../../src/events/position.ts';
+import { newPostId } from '../../../src/network/posts/events.ts';
+import { createReadModel } from '../../../src/network/read-model.ts';
+import { Follower } from '../../../src/network/timelines/follower.ts';
+import { LiveFeed } from '../../../src/network/timelines/pushes/live-feed.ts';
+import { tokenOf } from '../../support/lived-in/log-in.ts';
+import { online, signUp } from '../../support/people-online.ts';
+import type { Online } from '../../support/people-online.ts';
+import { download, upload } from '../../support/pictures.ts';
+import { startPushService } from '../../support/push-service.ts';
+import type { PushService } from '../../support/push-service.ts';
+import { tempDir } from '../../support/temp-dir.ts';
+import { eventually } from '../../support/wait-for.ts';
+import { startWholeSystem } from '../../support/whole-system.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+
+let system: WholeSystem;
+let service: PushService;
+let wren: Online, friend: Online, warden: Online;
+beforeAll(async () => {
+  service = await startPushService();
+  system = await startWholeSystem({ livedIn: true, operators: 'iris', pushServices: service.url });
+  [wren, friend] = await signUp(system.urls[0], 'wren', 'friend');
+  warden = online(system.urls[0], 'iris', await tokenOf(system.urls[0], 'iris'));
+  await friend.act('follow', 'handle: "wren"');
+});
+afterAll(async () => {
+  await system?.stop();
+  await service?.close();
+});
+
+const closed = { visibility: 'FOLLOWERS' };
+const idOf = ({ handle }: Online) => userIdOf(handle as Handle, system.node.log.namespace);
+const sees = async (reader: Online, { id }: { id: string }) => (await reader.ask(`{ post(id: "${id}") { id } }`)).post !== null;
+
+test('an answer is closed by default, and seen by whom it answers; outsiders can do nothing, and nobody reposts', async () => {
+  const post = await wren.post('psst', closed);
+  const answer = await friend.post('I hear', { inReplyTo: post.id });
+  expect([answer.visibility, await sees(wren, answer), await sees(warden, answer)]).toEqual(['FOLLOWERS', true, false]);
+  const loud = await friend.post('aloud', { inReplyTo: post.id, visibility: 'PUBLIC' });
+  const around = await warden.ask(
+    `{ post(id: "${loud.id}") { inReplyTo { id } ancestors { id } linesAbove { post { id } } } user(handle: "wren") { postCount } }`,
+  );
+  expect(around).toEqual({ post: { inReplyTo: null, ancestors: [], linesAbove: [{ post: null }] }, user: { postCount: 1 } });
+  for (const person of [wren, friend]) expect(await person.act('repost', `id: "${post.id}"`)).toBe('post-closed');
+  for (const mutation of ['like', 'repost', 'bookmark', 'pin', 'deletePost', 'hideAnswer', 'leaveThread'])
+    expect(await warden.act(mutation, `id: "${answer.id}"`), mutation).toBe('post-not-found');
+  await expect(warden.post('me too', { inReplyTo: post.id })).rejects.toThrow('post-not-found');
+});
+
+test('who takes a handle later was not mentioned, and an unknown visibility is closed', async () => {
+  const { log, clock, random } = system.node;
+  const stream = userStreamOf(idOf(friend));
+  const details = { visibility: 'unheard-of' as 'followers' };
+  await log.append(stream, await log.head(stream), {
+    time: clock.now(),
+    events: [{ type: 'PostCreated', postId: newPostId(clock, random), text: 'psst @typo', details }],
+  });
+  const [late] = await signUp(system.urls[0], 'typo');
+  const read = async (person: Online) =>
+    JSON.stringify(await person.ask('{ user(handle: "friend") { posts { edges { node { text } } } } }'));
+  expect(await read(late)).not.toContain('psst');
+  expect(await read(friend)).toContain('psst');
+});
+
+test('its pictures need a signed link, which ends with the post', async () => {
+  const { id, media } = await wren.post('', { ...closed, media: [{ id: (await upload(system.urls[0], wren.token!)).id }] });
+  const { url } = media[0]!;
+  expect(await download(url)).toMatchObject({ status: 200, headers: { 'cache-control': expect.stringContaining('private') } });
+  expect((await download(url.split('?')[0]!)).status).toBe(404);
+  await wren.act('deletePost', `id: "${id}"`);
+  await expect.poll(async () => (await download(url)).status).toBe(404);
+});
+
+test('a phone gets it only where it is meant', async () => {
+  const device = service.newDevice((await warden.ask('{ webPushKey }')).webPushKey);
+  const answer = await wren.post('so', { inReplyTo: (await warden.post('well?')).id });
+  const input = { ...device.subscription, mentions: true, answers: true };
+  await warden.ask('mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { userErrors { code } } }', { input });
+  await wren.post('about them', { ...closed, inReplyTo: answer.id });
+  await wren.post('to @iris', closed);
+  await eventually(() => device.got.length, 'a push');
+  expect(device.got.map(({ body }) => body)).toEqual(['to @iris']);
+});
+
+test('a moderator reads it once a reader has reported it, and nothing closed above it', async () => {
+  const { id } = await wren.post('rude', { inReplyTo: (await wren.post('psst', closed)).id });
+  const read = async () =>
+    (await warden.ask(`{ moderation { case(handle: "wren", postId: "${id}") { post { text } above { text } } } }`)).moderation.case;
+  const report = `postId: "${id}", author: "wren", reason: "rude"`;
+  expect(await warden.act('report', report)).toBe('post-not-found');
+  expect(await read()).toEqual({ post: null, above: [] });
+  await friend.act('report', report);
+  await expect.poll(read).toEqual({ post: { text: 'rude' }, above: [] });
+});
+
+test('it stays closed through an export and an import, which locks the account', async () => {
+  const folder = await tempDir('closed');
+  const archive = await download(`${system.urls[0]}/export`, { headers: { authorization: `Bearer ${wren.token}` } });
+  await writeFile(join(folder, 'all.zip'), archive.bytes);
+  execFileSync('unzip', ['-q', 'all.zip'], { cwd: folder });
+  await writeFile(join(folder, 'posts.csv'), 'text,visibility\npsst,private\nso,public\n');
+  for (const [author, file, postCount] of [
+    ['moved', 'outbox.json', 6],
+    ['tabled', 'posts.csv', 2],
+  ] as const) {
+    await system.runJob(
+      { job: 'import', arguments: { posts: join(folder, file), author } },
+      { signal: new AbortController().signal, report: () => undefined },
+    );
+    await system.caughtUp();
+    const { user } = await friend.ask(`{ user(handle: "${author}") { locked postCount posts { edges { node { text } } } } }`);
+    expect(user).toEqual({ locked: true, postCount, posts: { edges: [{ node: { text: 'so' } }] } });
+  }
+});
+
+test.each(['unfollow', 'removeFollower', 'block'])('what waits for a slow client is not sent after %s', async (ending) => {
+  const { node } = system;
+  const ports = { ...node, ...node.readSide!, readModel: createReadModel(node.readSide!.database, node.log.id), bytesMax: 0 };
+  const feed = new LiveFeed(ports, new Follower(ports));
+  onTestFinished(() => feed.close());
+  const end = async () => (await node.log.tail())!.position;
+  await friend.act('follow', 'handle: "wren"');
+  // Nobody takes anything from them.
+  const streams = [feed.homeTimeline(idOf(friend), await end()), feed.userTimeline(idOf(friend), idOf(wren), await end())];
+  const waiting = () => streams.flatMap((stream) => [...stream.waiting()]).length;
+  await wren.post('psst', closed);
+  await expect.poll(waiting).toBe(2);
+  await (ending === 'unfollow' ? friend.act(ending, 'handle: "wren"') : wren.act(ending, 'handle: "friend"'));
+  await eventually(async () => comparePositions(feed.position, await end()) >= 0, 'the feed has it');
+  expect(waiting()).toBe(0);
+});
