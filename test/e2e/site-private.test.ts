@@ -53,7 +53,9 @@ test.skipIf((await findBrowser()) === undefined)('two friends talk in private, a
   await robin.getByPlaceholder('Reply to wren').fill('I will not tell');
   await expectUsable(robin);
   await wren.goto(`${url}/@wren`);
-  await wren.locator('.post-time').click();
+  // The server renders its page for nobody, and finds nothing.
+  await wren.goto(new URL((await wren.locator('.post-time').getAttribute('href'))!, url).href);
+  await wren.getByRole('article', { name: 'Post by wren' }).waitFor();
   await robin.keyboard.press('Control+Enter');
   await wren.getByRole('article', { name: 'I will not tell' }).getByText('Followers only').waitFor();
 

@@ -91,6 +91,7 @@ function createModel() {
 const seed = Number(process.env['STARLING_SEED'] ?? 1);
 const weights = {
   post: 7,
+  editPost: 2,
   deletePost: 1,
   follow: 8,
   unfollow: 2,
@@ -156,7 +157,11 @@ test(`in a random history SQL, memory and pushes agree with the model (seed ${se
     const other = pick(people.filter((each) => each !== one)).handle;
     const own = posts.find(({ author }) => author === one.handle);
     if (operation === 'post') await write(one, pick(['PUBLIC', 'FOLLOWERS', undefined]), pick([other, undefined]));
-    else if (operation === 'deletePost') {
+    else if (operation === 'editPost') {
+      if (own === undefined) continue;
+      own.named = own.named === other ? undefined : other;
+      await one.act(operation, `id: "${own.id}", text: "anew ${own.named ? `@${other}` : ''}"`);
+    } else if (operation === 'deletePost') {
       await one.act(operation, `id: "${own?.id}"`);
       posts = posts.filter((post) => post !== own);
     } else if ((await one.act(operation, operation.endsWith('Account') ? '' : `handle: "${other}"`)) === undefined)

@@ -35,6 +35,7 @@ export interface ModelPost {
   readonly createdAt: number;
   readonly inReplyTo: PostId | null;
   readonly parentAuthor: UserId | null;
+  readonly isPublic: boolean;
   readonly mentioned: readonly UserId[];
   readonly text: string;
   readonly likes: Set<UserId>;

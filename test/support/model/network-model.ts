@@ -149,7 +149,18 @@ function createPost(state: State, author: ModelUser, event: EventOf<'PostCreated
   const parent = { inReplyTo: inReplyTo?.postId ?? null, parentAuthor: inReplyTo?.authorId ?? null };
   const marks = { likes: new Set<UserId>(), reposters: new Set<UserId>(), replies: 0 };
   const known = mentioned.filter((user) => state.users.has(user));
-  const post = { id, author: author.id, commit, place, createdAt: time, ...parent, mentioned: known, text: digestOf(text), ...marks };
+  const post = {
+    id,
+    author: author.id,
+    commit,
+    place,
+    createdAt: time,
+    ...parent,
+    isPublic: !event.details?.visibility,
+    mentioned: known,
+    text: digestOf(text),
+    ...marks,
+  };
   state.posts.set(id, post);
   author.posts.set(id, post);
   const answered = inReplyTo && state.posts.get(inReplyTo.postId);

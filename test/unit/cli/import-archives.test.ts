@@ -109,7 +109,7 @@ describe('an outbox of Mastodon', () => {
     orderedItems,
   });
 
-  it('gives its owner the public posts as text', async () => {
+  it('gives its owner the posts as text, but for those to single people', async () => {
     const link =
       '<a href="https://wool.example/a/b"><span class="invisible">https://</span><span class="ellipsis">wool.example/a</span><span class="invisible">/b</span></a>';
     const mention = '<span class="h-card"><a href="https://far.example/@hiro" class="u-url mention">@<span>hiro</span></a></span>';
@@ -122,6 +122,7 @@ describe('an outbox of Mastodon', () => {
       note(1, '<p>Wool &amp; tea</p>', { summary: 'knitting', sensitive: true, contentMap: { en: '' } }),
       note(3, '<p>for friends</p>', { to: [`${actor}/followers`] }),
       note(4, ''),
+      note(5, '<p>for one</p>', { to: ['https://far.example/users/followers'] }),
       { type: 'Announce', actor, published: '2024-05-05T08:00:00Z', object: 'https://far.example/1' },
     ];
     expect(await read({ 'outbox.json': outbox(...items) })).toEqual({
@@ -134,6 +135,7 @@ describe('an outbox of Mastodon', () => {
           `${actor}/statuses/1`,
           { visibility: 'unlisted' },
         ],
+        ['greta_knits', '2024-05-03T08:00:00.000Z', 'for friends', { visibility: 'followers' }],
       ],
       leftOut: [1, 1, 1],
     });
