@@ -84,7 +84,7 @@ describe.each([null, 'nora', 'ada', 'ben', 'hiro', 'wei'])('%s sees', (handle) =
     const posts = await allPages((range) => readModel.publicTimeline(viewer?.id ?? null, range));
     expect(posts.map(({ id }) => id)).toEqual(
       [...model.posts.values()]
-        .filter(isShown)
+        .filter((post) => post.isPublic && isShown(post))
         .map(({ id }) => id)
         .toReversed(),
     );
