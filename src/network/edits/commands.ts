@@ -1,0 +1,54 @@
+import { accept, parsed, reject, storableText } from '../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../actors/decider.ts';
+import { limits } from '../../limits.ts';
+import { parseDetails, rejectionOfPostText } from '../posts/commands.ts';
+import type { PostsState } from '../posts/commands.ts';
+import { parsePostId } from '../posts/events.ts';
+import type { PostId } from '../posts/events.ts';
+import type { PostEdited } from './events.ts';
+
+// An actor knows no texts. So the gateway makes the new version of the last one, and the actor checks by its number that this was the last.
+
+interface EditsState {
+  editCounts: Record<PostId, number> | null;
+}
+
+export type EditPost = Omit<Required<PostEdited>, 'type'> & {
+  readonly type: 'EditPost';
+  /** A hash of what the author asked for. The rest depends on the version before. */
+  readonly asked: string;
+  readonly changesNothing: boolean;
+};
+
+const rejections = ['post-not-found', 'post-empty', 'post-too-long', 'too-many-edits', 'edited-meanwhile'] as const;
+
+const editPost: CommandEntry<EditPost, EditsState & PostsState, (typeof rejections)[number]> = {
+  type: 'EditPost',
+  format: 6,
+  parse(body) {
+    const { number, asked, formerHandles } = body;
+    const postId = parsed(body['postId'], parsePostId);
+    const text = parsed(body['text'], storableText);
+    const details = parseDetails(body['details']);
+    if (!postId || text === undefined || !details || typeof number !== 'number' || typeof asked !== 'string') return undefined;
+    if (!Array.isArray(formerHandles) || !formerHandles.every((handle) => parsed(handle, storableText))) return undefined;
+    return { type: 'EditPost', postId, number, text, details, formerHandles, asked, changesNothing: body['changesNothing'] === true };
+  },
+  wish: ({ postId, asked }) => [postId, asked],
+  topic: ({ postId }) => postId,
+  decide({ postId, number, text, details, formerHandles, changesNothing }, state) {
+    if (!state.posts?.has(postId)) return reject('post-not-found');
+    if (number !== (state.editCounts?.[postId] ?? 0) + 1) return reject('edited-meanwhile');
+    if (changesNothing) return accept();
+    const rejection = rejectionOfPostText(text);
+    if (rejection !== undefined && !(rejection === 'post-empty' && details.media)) return reject(rejection);
+    return number > limits.editsMax ? reject('too-many-edits') : accept({ type: 'PostEdited', postId, number, text, details, formerHandles });
+  },
+};
+
+const changes: Changes<EditsState> = {
+  PostEdited: (state, { postId, number }) => void ((state.editCounts ??= {})[postId] = number),
+  PostDeleted: (state, { postId }) => void delete state.editCounts?.[postId],
+};
+
+export const edits = { initial: { editCounts: null } as EditsState, rejections, commands: [editPost], changes } as const;

@@ -1,0 +1,53 @@
+import { defineEvent, isId, isText } from '../../events/event-types.ts';
+import { userIdOf } from '../../events/ids.ts';
+import type { Handle, UserId } from '../../events/ids.ts';
+import { entitiesOf } from '../../words/entities.ts';
+import { areDetails } from '../posts/events.ts';
+import type { PostDetails, PostId } from '../posts/events.ts';
+import type { PostRow } from '../rows.ts';
+
+/** The whole new content. */
+export type PostEdited = {
+  readonly type: 'PostEdited';
+  readonly postId: PostId;
+  /** 1 for the first edit of a post. */
+  readonly number: number;
+  readonly text: string;
+  /** `visibility` never changes. It is said again, so that no reader has to look it up. */
+  readonly details?: Pick<PostDetails, 'contentWarning' | 'sensitive' | 'language' | 'media' | 'visibility'>;
+  /** Whom the text before it mentioned: they are not told again. */
+  readonly formerHandles?: readonly string[];
+};
+
+export const editEvents = {
+  PostEdited: defineEvent<PostEdited, [PostId, number, string, PostDetails | null, readonly string[] | null]>({
+    version: 1,
+    generation: 4,
+    personal: ['text', 'details', 'formerHandles'],
+    toFields: ({ postId, number, text, details = null, formerHandles = null }) => [postId, number, text, details, formerHandles],
+    fits: ([postId, number, text, details, handles, ...rest]) =>
+      isId(postId) && Number.isInteger(number) && isText(text) && (details === null || areDetails(details)) &&
+      (handles === null || (Array.isArray(handles) && handles.every(isText))) && rest.length === 0,
+    fromFields: ([postId, number, text, details, formerHandles]) => ({
+      type: 'PostEdited', postId, number, text, ...(details && { details }), ...(formerHandles && { formerHandles }),
+    }),
+  }),
+};
+
+type Texts = Pick<PostEdited, 'text' | 'formerHandles'>;
+
+/** Those that come into the text, and those that leave it. */
+export function changedHandles({ text, formerHandles = [] }: Texts): string[] {
+  const { handles } = entitiesOf(text);
+  return [...handles.filter((each) => !formerHandles.includes(each)), ...formerHandles.filter((each) => !handles.includes(each))];
+}
+
+export function newlyMentioned({ text, formerHandles = [] }: Texts, namespace: string): UserId[] {
+  return entitiesOf(text).handles.flatMap((handle) => (formerHandles.includes(handle) ? [] : userIdOf(handle as Handle, namespace)));
+}
+
+/** As the read model has it. */
+export function rowAfterEdit({ media: _, ...row }: PostRow, { text, details, number }: PostEdited, time: number): PostRow {
+  const { contentWarning = null, sensitive = false, language = null, media } = details ?? {};
+  return { ...row, text, contentWarning, sensitive, language, ...(media && { media }), edited: { at: time, count: number } };
+}

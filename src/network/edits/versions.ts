@@ -1,0 +1,50 @@
+import type { EventLog } from '../../events/event-log.ts';
+import { positionOf } from '../../events/position.ts';
+import type { Session } from '../../projections/postgres/database.ts';
+import { live } from '../live-schema.ts';
+import { timeOfPost } from '../posts/events.ts';
+import type { PostDetails, PostId } from '../posts/events.ts';
+
+// Former texts stand in the log alone. So nothing is stored twice, and a copy that forgets a post forgets them all.
+
+interface Sources {
+  readonly database: Session;
+  readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt'>;
+}
+
+export interface Version extends PostDetails {
+  readonly text: string;
+  readonly createdAt: number;
+}
+
+/** The newest first, also of a deleted post. None if it was never edited. */
+export async function readVersions(sources: Sources, post: PostId, count: number | null = null): Promise<Version[]> {
+  const edits = `select place from ${live}.post_edits where post_id = $1`;
+  const found = await sources.database.query<{ place: string }>({
+    name: 'versions',
+    text: `${edits} union all select place from ${live}.entries where post_id = $1 and not reposted and exists (${edits})
+      order by place desc limit $2`,
+    values: [post, count],
+  });
+  return (await Promise.all(found.map(({ place }) => versionAt(sources, place)))).filter((version) => version !== undefined);
+}
+
+/** The edit in force at the first open report, else at the last report, else now. Undefined: the post as it was written. */
+export async function findReportedEdit(sources: Sources, post: PostId, author: string): Promise<Version | undefined> {
+  const [found] = await sources.database.query<{ place: string }>({
+    name: 'reported-edit',
+    text: `select place from ${live}.post_edits where post_id = $1 and (place < (
+        select coalesce(min(place) filter (where closed_at is null), max(place)) from ${live}.reports where user_id = $2 and post_id = $1)
+      ) is not false order by place desc limit 1`,
+    values: [post, author],
+  });
+  return found && versionAt(sources, found.place);
+}
+
+async function versionAt({ evidenceLog: log }: Sources, place: string): Promise<Version | undefined> {
+  const position = positionOf(log.id, place);
+  const commit = await log.commitAt(position);
+  const event = commit?.events[position.index];
+  if (!commit || (event?.type !== 'PostCreated' && event?.type !== 'PostEdited')) return undefined;
+  return { ...event.details, text: event.text, createdAt: event.type === 'PostEdited' ? commit.time : timeOfPost(event.postId, commit.time) };
+}

@@ -1,0 +1,58 @@
+import DataLoader from 'dataloader';
+import { connectionOf, pageRange } from '../../gateway/connections.ts';
+import type { PageArguments } from '../../gateway/connections.ts';
+import { sendCommand, viewerOf } from '../../gateway/context.ts';
+import { findPost } from '../accounts/names.ts';
+import { createPageLoader } from '../context.ts';
+import type { Context } from '../context.ts';
+import { payloadOf, refused } from '../payloads.ts';
+import { parsePostId } from '../posts/events.ts';
+import type { PostDetails, PostId } from '../posts/events.ts';
+import { postEdge } from '../rows.ts';
+import type { PostRow } from '../rows.ts';
+import { findQuoteStates, readQuotes } from './queries.ts';
+
+export const quotes = {
+  Mutation: {
+    async revokeQuote(_: unknown, { input }: { input: { id: string; commandId?: string | null } }, context: Context) {
+      viewerOf(context);
+      const post = await findPost(input.id, context);
+      if (!post?.quotedId) return refused(post ? 'not-quoted' : 'post-not-found', 'input', 'id');
+      const result = await sendCommand(context, { type: 'RevokeQuote', postId: post.id, quotedId: post.quotedId }, input.commandId);
+      return { ...payloadOf(result, 'id'), ...(result.accepted && { postId: post.id }) };
+    },
+  },
+
+  Post: {
+    quote: ({ id, quotedId }: PostRow, _: unknown, context: Context) => (quotedId ? loadQuote(id, quotedId, context) : null),
+
+    async quotes({ id }: PostRow, args: PageArguments, { services: { database, logId }, loaders, viewerId }: Context) {
+      const kind = `quotes/${id}`;
+      const pages = loaders.once('quotes', () =>
+        createPageLoader((posts: readonly PostId[], range) => readQuotes(database, logId, viewerId, posts, range)),
+      );
+      return connectionOf(await pages.load(id, pageRange(args, kind, logId)), logId, (row) => postEdge(kind, row));
+    },
+  },
+};
+
+async function loadQuote(id: PostId, quotedId: PostId, { loaders, services, viewerId }: Context) {
+  const states = loaders.once('quote states', () => new DataLoader((posts: readonly PostId[]) => findQuoteStates(services.database, viewerId, posts)));
+  const [state, post] = await Promise.all([states.load(id), loaders.posts.load(quotedId)]);
+  if (state !== 'SHOWN') return { state };
+  return post && !post.closed ? { state, post } : { state: 'UNAVAILABLE' };
+}
+
+/** With a `refusal` and a `quote`, only a command that is a repeated one is accepted. */
+interface Quoted {
+  readonly quote?: PostDetails['quote'];
+  readonly refusal?: 'post-not-found' | 'post-closed';
+}
+
+/** What a new post quotes. */
+export async function findQuoted(id: string, context: Context): Promise<Quoted> {
+  const post = await findPost(id, context);
+  if (post) return post.closed ? { refusal: 'post-closed' } : { quote: { postId: post.id, authorId: post.author.id } };
+  const postId = parsePostId(id);
+  return { refusal: 'post-not-found', quote: postId && { postId, authorId: viewerOf(context) } };
+}
