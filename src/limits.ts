@@ -11,6 +11,12 @@ export const limits = {
   mutedWordsMax: 200,
   /** Characters of one. */
   mutedWordLengthMax: 100,
+  /** Edits of one post. */
+  editsMax: 50,
+  /** Options of a poll. */
+  pollOptionsMax: 4,
+  /** Graphemes of one option. */
+  pollOptionGraphemesMax: 50,
   /** Posts that a user may pin. */
   pinsMax: 5,
   /** People who are told of an answer because they are in the talk, besides those whom it answers or mentions. */

@@ -12,6 +12,9 @@ import { suggestions } from './suggestions/api.ts';
 import { follows } from './follows/api.ts';
 import { locks } from './locks/api.ts';
 import { node, typeOfNode } from './node-api.ts';
+import { edits } from './edits/api.ts';
+import { polls } from './polls/api.ts';
+import { quotes } from './quotes/api.ts';
 import { posts } from './posts/api.ts';
 import { notifications } from './notifications/api.ts';
 import { reactions } from './reactions/api.ts';
@@ -56,6 +59,9 @@ const resolvers: readonly Resolvers[] = [
   notifications,
   pins,
   posts,
+  edits,
+  polls,
+  quotes,
   privacy,
   reactions,
   reports,

@@ -9,6 +9,9 @@ import { heedingRates, rates } from './rates/commands.ts';
 import { follows } from './follows/commands.ts';
 import { locks } from './locks/commands.ts';
 import { posts } from './posts/commands.ts';
+import { edits } from './edits/commands.ts';
+import { polls } from './polls/commands.ts';
+import { quotes } from './quotes/commands.ts';
 import { threads } from './threads/commands.ts';
 import { reactions } from './reactions/commands.ts';
 import { moderation, reachesAbsent } from './moderation/commands.ts';
@@ -37,6 +40,9 @@ const concerns = [
   reports,
   moderation,
   pins,
+  edits,
+  quotes,
+  polls,
 ] as const;
 type Concern = (typeof concerns)[number];
 

@@ -8,6 +8,9 @@ import { privacyEvents } from './privacy/events.ts';
 import { followEvents } from './follows/events.ts';
 import { lockEvents } from './locks/events.ts';
 import { postEvents } from './posts/events.ts';
+import { editEvents } from './edits/events.ts';
+import { pollEvents } from './polls/events.ts';
+import { quoteEvents } from './quotes/events.ts';
 import { threadEvents } from './threads/events.ts';
 import { reactionEvents } from './reactions/events.ts';
 import { moderationEvents } from './moderation/events.ts';
@@ -28,6 +31,9 @@ const userEvents = {
   ...filterEvents,
   ...privacyEvents,
   ...postEvents,
+  ...editEvents,
+  ...quoteEvents,
+  ...pollEvents,
   ...threadEvents,
   ...reactionEvents,
   ...reportEvents,

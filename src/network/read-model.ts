@@ -16,6 +16,8 @@ import { findRunsById, readRuns, readTotals } from '../projections/statistics/qu
 import { projections } from './tables.ts';
 import { positionsOf } from '../projections/runner/checkpoints.ts';
 import type { WantedPost } from './posts/queries.ts';
+import { findHomesWith, findLastEdited } from './edits/queries.ts';
+import { findToldOfPost } from './notifications/post-news.ts';
 
 // The queries that several subjects share. Rows are plain and immutable; times are milliseconds since the epoch.
 // `viewer` is who looks, null for nobody: what a block or mute hides from the viewer is left out.
@@ -33,6 +35,9 @@ export function createReadModel(database: Database, logId: LogId) {
     postIdAt: findPostIdAt.bind(null, database),
     postsAsOf: findPostsToPush.bind(null, database, logId),
     postsOfAllAsOf: findPostsOfAll.bind(null, database, logId),
+    lastEdited: findLastEdited.bind(null, database),
+    homesWith: findHomesWith.bind(null, database),
+    toldOfPost: findToldOfPost.bind(null, database),
     countsOfPosts: findPostCounts.bind(null, database),
     repostsAsOf: findReposts.bind(null, database, logId),
     mentions: findMentions.bind(null, database),

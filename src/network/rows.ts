@@ -5,6 +5,7 @@ import type { Rows } from '../projections/pages.ts';
 import type { CursorKind } from '../gateway/connections.ts';
 import { Edge } from '../gateway/connections.ts';
 import type { Picture } from './media/picture.ts';
+import type { Poll } from './polls/poll.ts';
 import type { Position } from '../events/position.ts';
 import { live } from './live-schema.ts';
 
@@ -35,6 +36,10 @@ export interface PostRow extends PostCounts {
   /** For followers. It is `unlisted` too. */
   readonly closed?: true;
   readonly media?: readonly Picture[];
+  readonly edited?: { readonly at: number; readonly count: number };
+  /** Also when the quote is revoked. */
+  readonly quotedId?: PostId;
+  readonly poll?: Poll;
   /** Its author is limited. Only rows that are read for pushes say so. */
   readonly limited?: true;
   /** Where it stands in the list that was read, if that is not the place of the post itself: it was reposted, liked or bookmarked there. */
@@ -110,12 +115,16 @@ export interface PostColumns extends UserColumns, PostCountColumns {
   readonly unlisted: boolean;
   readonly closed: boolean;
   readonly media: string | null;
+  readonly edited_at: string | null;
+  readonly edit_count: number | null;
+  readonly quoted_id: PostId | null;
+  readonly poll: string | null;
 }
 
 /** Of a post from `post`, an alias, and its author from `users`. */
 export const postColumns = `post.id as post_id, post.text, post.created_at as post_created_at, post.place as post_place,
   post.in_reply_to, post.parent_author_id, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media,
-  ${postCountColumns}, ${userColumns}`;
+  post.edited_at, post.edit_count, post.quoted_id, post.poll, ${postCountColumns}, ${userColumns}`;
 
 export function postRow(logId: LogId, found: PostColumns): PostRow {
   return {
@@ -132,6 +141,9 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     unlisted: found.unlisted,
     ...(found.closed && { closed: true }),
     ...postCounts(found),
+    ...(found.edit_count !== null && { edited: { at: Number(found.edited_at), count: found.edit_count } }),
+    ...(found.quoted_id !== null && { quotedId: found.quoted_id }),
+    ...(found.poll !== null && { poll: JSON.parse(found.poll) as Poll }),
     ...(found.media !== null && { media: JSON.parse(found.media) as Picture[] }),
   };
 }

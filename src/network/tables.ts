@@ -9,6 +9,10 @@ import { hashtags, mentions, pictureUses, posts } from './posts/tables.ts';
 import { heedingLocks, lockTables } from './locks/tables.ts';
 import { follows } from './follows/table.ts';
 import { notifications } from './notifications/table.ts';
+import { postNews } from './notifications/post-news.ts';
+import { postEdits } from './edits/table.ts';
+import { pollTables } from './polls/tables.ts';
+import { quotes } from './quotes/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
 import { keptModerationTables, moderationTables } from './moderation/tables.ts';
 import { replies, threadTables } from './threads/table.ts';
@@ -52,6 +56,10 @@ const tables = [
   mentions,
   likes,
   reposts,
+  postEdits,
+  quotes,
+  ...pollTables,
+  postNews,
   bookmarks,
   pins,
   notifications,

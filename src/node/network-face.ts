@@ -4,6 +4,7 @@ import type { GatewayServices } from '../gateway/context.ts';
 import { createAbout } from '../network/about/about.ts';
 import { sweepJoining } from '../network/joining/tables.ts';
 import { MachineRoom } from '../network/machine-room/machine-room.ts';
+import { startEndingPolls } from '../network/polls/ends.ts';
 import { startEnds } from '../network/moderation/ends.ts';
 import { createReadMarks } from '../network/notifications/read-marks.ts';
 import { startEndingMutes } from '../network/filters/ends.ts';
@@ -82,6 +83,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     provider: config.oidc && createProvider(config.oidc, config.origins, ports.logger),
     trackerSources: createSources(config.sources, ports),
   };
+  stack.push('ends of polls', startEndingPolls(services));
   stack.push('ends of measures', startEnds(services));
   // A rate would miss the first event of a series that does not begin with 0.
   for (const field of ['homeTimeline', 'userTimeline', 'publicTimeline', 'hashtagTimeline', 'throughput']) {

@@ -54,7 +54,9 @@ export const listReportsJob = job('list-reports', filter, async (node, { onlyOpe
   const { reports: found, open, closed } = await listReports(database, { onlyOpen, after, count: count + 1 });
   const reports: ListedReport[] = [];
   for (const { postPlace, ...report } of found.slice(0, count)) {
-    const deletedText = postPlace === null || report.postText !== null ? null : await textAt(node, postPlace);
+    const reported = postPlace === null ? null : await textAt(node, postPlace);
+    const deletedText = report.postText === null ? reported : null;
+    if (report.postText !== null) report.postText = reported ?? '';
     reports.push({ ...report, deletedText });
   }
   return { reports, open, closed, next: found.length > count ? reports.at(-1)!.id : null };
@@ -94,11 +96,11 @@ async function reportOf(node: Node, typed: string): Promise<ReportRow> {
   throw new JobFailed('REPORT_NOT_FOUND', `there is no report ${JSON.stringify(typed)}: "starling report list" shows their ids`);
 }
 
-/** What a post said when it was written. Null where a copy of the log has forgotten it. */
+/** What a post said when it was reported. Null where a copy of the log has forgotten it. */
 async function textAt({ log }: Node, place: string): Promise<string | null> {
   const position = positionOf(log.id, place);
   const event = (await log.commitAt(position))?.events[position.index];
-  return event?.type === 'PostCreated' && event.text !== '' ? event.text : null;
+  return (event?.type === 'PostCreated' || event?.type === 'PostEdited') && event.text !== '' ? event.text : null;
 }
 
 function forPrograms(report: ListedReport) {

@@ -82,9 +82,9 @@ function personalFieldsOf({ posts, accounts, formerFaces, openReports }: Deleted
   const reportedAccounts = new Set(reports.filter(({ postId }) => postId === undefined).map(({ userId }) => userStreamOf(userId)));
   // Reports themselves stay: operators keep what they were told, also by somebody who has left.
   const isKept = (stream: StreamName, event: DomainEvent) =>
-    event.type === 'ReportMade' || reportedAccounts.has(stream) || (event.type === 'PostCreated' && reportedPosts.has(event.postId));
+    event.type === 'ReportMade' || reportedAccounts.has(stream) || (isVersion(event) && reportedPosts.has(event.postId));
   return ({ stream, commit }, event, index) => {
-    const isDeleted = accounts.has(stream) || (event.type === 'PostCreated' && posts.has(event.postId));
+    const isDeleted = accounts.has(stream) || (isVersion(event) && posts.has(event.postId));
     if (!isDeleted) {
       if (event.type !== 'ProfileChanged' || isKept(stream, event)) return undefined;
       const former = faces.filter((face) => formerFaces.has(`${commit} ${index} ${face}`));
@@ -95,6 +95,8 @@ function personalFieldsOf({ posts, accounts, formerFaces, openReports }: Deleted
     return personal.includes('passwordHash') ? ['passwordHash'] : undefined;
   };
 }
+
+const isVersion = (event: DomainEvent) => event.type === 'PostCreated' || event.type === 'PostEdited';
 
 function withoutDeleted(commit: RecordedCommit, toForget: FieldsToForget): RecordedCommit {
   const fields = commit.events.map((event, index) => toForget(commit, event, index));

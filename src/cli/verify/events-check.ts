@@ -54,6 +54,9 @@ export function createEventsCheck(namespace: string, findings: Findings): { visi
         if (authors.has(event.postId)) return 'gives the id of another post';
         authors.set(event.postId, user);
         return false;
+      case 'PostEdited':
+      case 'PollEnded':
+        return authors.get(event.postId) !== user && 'changes what is no post of the user';
       case 'PostDeleted':
         if (authors.get(event.postId) !== user || user.deleted) return 'deletes what is no post of the user';
         authors.delete(event.postId);

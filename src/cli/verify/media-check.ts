@@ -30,6 +30,7 @@ export function createMediaCheck(address: StoreAddress, findings: Findings) {
       };
       for (const event of events) {
         if (event.type === 'PostCreated' && event.details?.media) show(`post ${event.postId}`, event.details.media);
+        if (event.type === 'PostEdited') show(`post ${event.postId}`, event.details?.media ?? []);
         if (event.type === 'PostDeleted') uses.get(stream)?.delete(`post ${event.postId}`);
         if (event.type === 'AccountDeleted') uses.delete(stream);
         if (event.type === 'ReportMade')

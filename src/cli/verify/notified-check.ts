@@ -31,6 +31,8 @@ export function createNotifiedCheck(
   const toldTo = new Map<UserId, Map<string, Told>>();
   const gone = new Set<UserId | PostId | null>();
   const deleted = new Set<UserId>();
+  /** Places of edits and of ends of polls. Whom they tell is not judged. */
+  const news = new Set<string>();
   const unsure = new Set<string>();
   const threads = new Map<PostId | null, PostId | null>();
   const threadOf = (post: PostId | null) => threads.get(post) ?? post;
@@ -44,13 +46,15 @@ export function createNotifiedCheck(
       if (recipient !== actor && !told?.has(key)) told?.set(key, { actor, postId, place });
     };
     if (event.type === 'UserRegistered' && subscribed.has(actor)) toldTo.set(actor, new Map());
+    if (event.type === 'PostEdited' || event.type === 'PollEnded') news.add(place);
     if (event.type === 'UserFollowed') tell(event.followeeId, null);
     if (event.type === 'PostLiked' || event.type === 'PostReposted') tell(event.authorId, event.postId);
     if (event.type === 'PostCreated') {
       if (event.inReplyTo) tell(event.inReplyTo.authorId, event.postId);
+      if (event.details?.quote) tell(event.details.quote.authorId, event.postId);
       for (const other of event.details?.to ?? []) tell(other, event.postId);
       // Of a closed answer they are told only while they follow its author.
-      if (event.details?.to && !isOpen(event.details)) unsure.add(`${actor} ${event.postId}`);
+      if ((event.details?.to ?? event.details?.quote) && !isOpen(event.details)) unsure.add(`${actor} ${event.postId}`);
       if (event.inReplyTo) threads.set(event.postId, threadOf(event.inReplyTo.postId));
       for (const handle of entitiesOf(event.text).handles) tell(userIdOf(handle as Handle, namespace), event.postId);
     }
@@ -63,7 +67,7 @@ export function createNotifiedCheck(
     if (event.type === 'AccountSuspended' || event.type === 'AccountDeleted') gone.add(user);
     if (event.type === 'AccountRestored') gone.delete(user);
     if (event.type === 'AccountDeleted') deleted.add(user);
-    if (event.type === 'PostUnliked' || event.type === 'RepostUndone') unsure.add(`${user} ${event.postId}`);
+    if (event.type === 'PostEdited' || event.type === 'PostUnliked' || event.type === 'RepostUndone') unsure.add(`${user} ${event.postId}`);
     if (event.type === 'UserUnfollowed') unsure.add(`${user} ${event.followeeId}`);
     if (event.type === 'FollowerRemoved') unsure.add(`${event.followerId} ${user}`);
     if (event.type === 'UserMuted') unsure.add(`${event.mutedId} ${user}`);
@@ -79,7 +83,7 @@ export function createNotifiedCheck(
       const what = `${name}: notification at ${place}`;
       const before = notified[index - 1];
       if (seen.has(place)) findings.found('pushesDoubled', what);
-      else if (!told.has(place)) findings.found('pushesForeign', `${what}, which the log does not explain`);
+      else if (!told.has(place) && !news.has(place)) findings.found('pushesForeign', `${what}, which the log does not explain`);
       else if (since !== undefined && comparePositions(position, since) <= 0)
         findings.found('pushesForeign', `${what}, from before "since"`);
       else if (before !== undefined && comparePositions(position, before) < 0) findings.found('pushesUnordered', what);

@@ -39,7 +39,7 @@ const found = `
   select * from (
     (select 'PostDeleted' as type, $1::uuid as user_id, id as about, null::uuid as author_id from oldest
       where ${['likes', 'reposts', 'bookmarks'].map((table) => `not exists (select from schema.${table} where post_id = id)`).join(' and ')}
-      and not exists (select from schema.notifications where about = id and kind not in ('REPLY', 'CONVERSATION')))
+      and not exists (select from schema.notifications where about = id and kind not in ('REPLY', 'CONVERSATION', 'QUOTE')))
     union ${marks('PostUnliked', 'likes')}
     union ${marks('RepostUndone', 'reposts')}
     union ${marks('BookmarkRemoved', 'bookmarks')}

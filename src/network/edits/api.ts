@@ -42,7 +42,8 @@ export const edits = {
       if (postId === undefined) return refused('post-not-found', 'input', 'id');
       for (let tries = 1; ; tries += 1) {
         const payload = await tryEdit(postId, input, context);
-        if (payload.userErrors[0]?.code !== 'edited-meanwhile' || tries === triesMax) return { ...payload, ...(payload.position && { postId }) };
+        if (payload.userErrors[0]?.code !== 'edited-meanwhile' || tries === triesMax)
+          return { ...payload, ...(payload.position && { postId }) };
       }
     },
   },
@@ -52,7 +53,11 @@ export const edits = {
       if (ids && ids.length > limits.pageSizeMax) throw badUserInput(`"ids" takes up to ${limits.pageSizeMax} posts.`);
       const { liveFeed, readModel } = context.services;
       const viewer = ids ? context.viewerId : viewerOf(context);
-      return liveFeed.posts.watch(viewer, ids?.flatMap((id) => parsePostId(id) ?? []), readModel);
+      return liveFeed.posts.watch(
+        viewer,
+        ids?.flatMap((id) => parsePostId(id) ?? []),
+        readModel,
+      );
     },
   },
 
@@ -83,7 +88,12 @@ async function tryEdit(postId: PostId, input: EditInput, context: Context): Prom
   // Also without a post: only the actor knows whether the command is a repeated one.
   const content = post ? await contentOf(input, post, context) : { text: '', details: {} };
   if ('userErrors' in content) return content;
-  const edit = { postId, ...content, number: post ? (post.edited?.count ?? 0) + 1 : 0, formerHandles: entitiesOf(post?.text ?? '').handles };
+  const edit = {
+    postId,
+    ...content,
+    number: post ? (post.edited?.count ?? 0) + 1 : 0,
+    formerHandles: entitiesOf(post?.text ?? '').handles,
+  };
   const after = post && rowAfterEdit(post, { type: 'PostEdited', ...edit }, 0);
   const changesNothing = isDeepStrictEqual({ ...post, edited: null }, { ...after, edited: null });
   const result = await sendCommand(context, { type: 'EditPost', ...edit, changesNothing, asked: hashOf(input) }, input.commandId);

@@ -42,7 +42,9 @@ const editPost: CommandEntry<EditPost, EditsState & PostsState, (typeof rejectio
     if (changesNothing) return accept();
     const rejection = rejectionOfPostText(text);
     if (rejection !== undefined && !(rejection === 'post-empty' && details.media)) return reject(rejection);
-    return number > limits.editsMax ? reject('too-many-edits') : accept({ type: 'PostEdited', postId, number, text, details, formerHandles });
+    return number > limits.editsMax
+      ? reject('too-many-edits')
+      : accept({ type: 'PostEdited', postId, number, text, details, formerHandles });
   },
 };
 

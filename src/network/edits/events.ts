@@ -26,10 +26,19 @@ export const editEvents = {
     personal: ['text', 'details', 'formerHandles'],
     toFields: ({ postId, number, text, details = null, formerHandles = null }) => [postId, number, text, details, formerHandles],
     fits: ([postId, number, text, details, handles, ...rest]) =>
-      isId(postId) && Number.isInteger(number) && isText(text) && (details === null || areDetails(details)) &&
-      (handles === null || (Array.isArray(handles) && handles.every(isText))) && rest.length === 0,
+      isId(postId) &&
+      Number.isInteger(number) &&
+      isText(text) &&
+      (details === null || areDetails(details)) &&
+      (handles === null || (Array.isArray(handles) && handles.every(isText))) &&
+      rest.length === 0,
     fromFields: ([postId, number, text, details, formerHandles]) => ({
-      type: 'PostEdited', postId, number, text, ...(details && { details }), ...(formerHandles && { formerHandles }),
+      type: 'PostEdited',
+      postId,
+      number,
+      text,
+      ...(details && { details }),
+      ...(formerHandles && { formerHandles }),
     }),
   }),
 };

@@ -46,5 +46,9 @@ async function versionAt({ evidenceLog: log }: Sources, place: string): Promise<
   const commit = await log.commitAt(position);
   const event = commit?.events[position.index];
   if (!commit || (event?.type !== 'PostCreated' && event?.type !== 'PostEdited')) return undefined;
-  return { ...event.details, text: event.text, createdAt: event.type === 'PostEdited' ? commit.time : timeOfPost(event.postId, commit.time) };
+  return {
+    ...event.details,
+    text: event.text,
+    createdAt: event.type === 'PostEdited' ? commit.time : timeOfPost(event.postId, commit.time),
+  };
 }

@@ -17,10 +17,13 @@ export function patternOf(text: string): string {
 export interface Written {
   readonly text: string;
   readonly contentWarning?: string | null;
+  readonly poll?: { readonly options: readonly string[] };
   readonly media?: readonly { readonly description?: string }[];
 }
 
 /** Two spaces stand between its parts, so no phrase reaches from one into the next. */
-export function patternOfPost({ text, contentWarning, media = [] }: Written): string {
-  return [text, contentWarning, ...media.map(({ description }) => description)].map((part) => (part ? patternOf(part) : '')).join('');
+export function patternOfPost({ text, contentWarning, media = [], poll }: Written): string {
+  return [text, contentWarning, ...(poll?.options ?? []), ...media.map(({ description }) => description)]
+    .map((part) => (part ? patternOf(part) : ''))
+    .join('');
 }

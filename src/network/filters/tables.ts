@@ -29,11 +29,12 @@ const postPatterns = table({
   key: ['post_id'],
   addedBy: {
     PostCreated: ({ postId, text, inReplyTo, details }) =>
-      inReplyTo || details?.to || entitiesOf(text).handles.length > 0
+      inReplyTo || details?.to || details?.quote || entitiesOf(text).handles.length > 0
         ? { post_id: postId, pattern: patternOfPost({ ...details, text }) }
         : [],
+    PostEdited: ({ postId, text, details }) => ({ post_id: postId, pattern: patternOfPost({ ...details, text }) }),
   },
-  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
 });
 

@@ -2,6 +2,7 @@ import type { EventLog } from '../../events/event-log.ts';
 import type { Handle, UserId } from '../../events/ids.ts';
 import { positionOf } from '../../events/position.ts';
 import type { Session } from '../../projections/postgres/database.ts';
+import { findReportedEdit } from '../edits/versions.ts';
 import { live } from '../live-schema.ts';
 import type { Picture } from '../media/picture.ts';
 import { isOpen, timeOfPost } from '../posts/events.ts';
@@ -40,16 +41,18 @@ export async function findEvidence(sources: Sources, id: PostId): Promise<Eviden
   });
   const event = found && (await eventAt(sources, found.place));
   if (found === undefined || event?.type !== 'PostCreated') return undefined;
-  const { text, details, inReplyTo, time } = event;
+  const { details, inReplyTo, time } = event;
+  const shown = (await findReportedEdit(sources, id, found.authorId)) ?? { ...details, text: event.text };
+  const text = [shown.text, ...(details?.poll?.options ?? [])].join('\n○ ');
   // The sweeper spares no others.
-  const pictures = found.deleted && !found.reported ? [] : (details?.media ?? []);
+  const pictures = found.deleted && !found.reported ? [] : (shown.media ?? []);
   return {
     ...found,
     postId: id,
     closed: !isOpen(details),
     createdAt: timeOfPost(id, time),
     text,
-    contentWarning: details?.contentWarning,
+    contentWarning: shown.contentWarning,
     pictures,
     inReplyTo: inReplyTo?.postId,
   };

@@ -8,9 +8,16 @@ import { live } from '../live-schema.ts';
 import type { PostId } from '../posts/events.ts';
 
 /** An event does not name whom it tells. So it gives one row, of which `completedBy` makes one for each of them. */
-const toAll = (kind: string) => ({ postId }: { readonly postId: PostId }, { user, time, place }: EventAbout) => ({
-  post_id: postId, recipient: user, cause: String(place), kind, actor: user, notified_at: time,
-});
+const toAll =
+  (kind: string) =>
+  ({ postId }: { readonly postId: PostId }, { user, time, place }: EventAbout) => ({
+    post_id: postId,
+    recipient: user,
+    cause: String(place),
+    kind,
+    actor: user,
+    notified_at: time,
+  });
 
 /** Who reposted or quoted a post is told of its next edit; who voted in a poll, and its author, of its end. */
 export const postNews = table({

@@ -15,11 +15,21 @@ import { isHushed } from '../threads/rules.ts';
 import { Edge } from '../../gateway/connections.ts';
 import { hasMutedWord } from '../filters/queries.ts';
 import { hasRequested } from '../locks/queries.ts';
-import { isInside } from '../posts/may-see.ts';
+import { isInside, isMeantFor } from '../posts/may-see.ts';
 import { isLimited } from '../moderation/limited.ts';
 import { hasChosen } from '../privacy/table.ts';
 
-export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE';
+export type NotificationKind =
+  | 'FOLLOW'
+  | 'FOLLOW_REQUEST'
+  | 'MENTION'
+  | 'REPLY'
+  | 'CONVERSATION'
+  | 'REPOST'
+  | 'LIKE'
+  | 'QUOTE'
+  | 'EDIT'
+  | 'POLL';
 
 export interface NotificationRow {
   readonly recipient: UserId;
@@ -75,17 +85,30 @@ const events = (
         and not (${isWritten} and ${hasMutedWord(recipient, 'notifications.about')})
         and not ${isHushed(recipient, 'notifications.kind', 'notifications.about', 'notifications.place')} and ${condition})
     union all
-    (select mentions.place, 'MENTION', posts.author_id, posts.id, posts.created_at
+    (select mentions.place, 'MENTION', posts.author_id, posts.id,
+        coalesce((select edited_at from ${live}.post_edits where post_edits.place = mentions.place), posts.created_at)
       from (select place, post_id from ${live}.mentions
         where handle = (select handle from ${live}.users where id = ${recipient})
+          and not exists (select from ${live}.notifications quoted where (quoted.recipient, quoted.place) = (${recipient}, mentions.place) offset 0)
           -- Not in one's own post; and an answer that also mentions its receiver is an answer.
           and exists (select from ${live}.posts where posts.id = post_id and author_id <> ${recipient}
             and parent_author_id is distinct from ${recipient} and not ${hides('posts.author_id')}
             and ${belongs(list, recipient, 'posts.author_id')} and not ${hasMutedWord(recipient, 'posts.id')}
-            and not ${isHushed(recipient, "'MENTION'", 'posts.id', 'posts.place')})
+            and not ${isHushed(recipient, "'MENTION'", 'posts.id', 'mentions.place')})
           and ${condition}) mentions
       join ${live}.posts on posts.id = mentions.post_id)
+    ${list === 'ALL' ? `union all (${newsFor(recipient, hides)} and ${condition})` : ''}
   ) events where ${condition}`;
+
+/** The recipient took part, so it is never a stranger's. Once for each post, and an edit that mentions the recipient is a mention. */
+const newsFor = (recipient: UserSql, hides: (other: UserSql) => string): string => `
+  select place, kind, actor, post_id, notified_at from ${live}.post_news news
+  where news.recipient = ${recipient} and not ${hides('news.actor')} and not ${hasMutedWord(recipient, 'news.post_id')}
+    and (select ${isMeantFor(recipient)} from ${live}.posts where posts.id = news.post_id)
+    and not exists (select from ${live}.post_news first where (first.post_id, first.recipient, first.kind) = (news.post_id, news.recipient, news.kind)
+      and (first.place, first.cause) < (news.place, news.cause) offset 0)
+    and not exists (select from ${live}.mentions join ${live}.users using (handle)
+      where (mentions.post_id, mentions.place, users.id) = (news.post_id, news.place, news.recipient) offset 0)`;
 
 /** Of the recipient `$3`. */
 const listOf = (list: NotificationList, exceptGroups?: '$4'): List => ({

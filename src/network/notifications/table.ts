@@ -32,11 +32,14 @@ export const notifications = table({
     PostReposted: ({ postId, authorId }, { user, time }) =>
       authorId === user ? [] : { ...notified(authorId, 'REPOST', user, postId), notified_at: time, undone: false },
     PostCreated(event, { user, time }) {
-      const { postId, inReplyTo } = event;
-      if (inReplyTo === undefined) return [];
-      const tell = (recipient: UserId, kind: string) => ({ ...notified(recipient, kind, user, postId), notified_at: time, undone: false });
-      const others = othersToldOf(event, user).map((other) => tell(other, 'CONVERSATION'));
-      return inReplyTo.authorId === user ? others : [tell(inReplyTo.authorId, 'REPLY'), ...others];
+      const { postId, inReplyTo, details } = event;
+      if (inReplyTo === undefined && details?.quote === undefined) return [];
+      // One event tells one user one thing: the last of these.
+      const kinds = new Map(othersToldOf(event, user).map((other) => [other, 'CONVERSATION']));
+      if (details?.quote) kinds.set(details.quote.authorId, 'QUOTE');
+      if (inReplyTo) kinds.set(inReplyTo.authorId, 'REPLY');
+      kinds.delete(user);
+      return [...kinds].map(([recipient, kind]) => ({ ...notified(recipient, kind, user, postId), notified_at: time, undone: false }));
     },
   },
   // A like that stands in the log after the end of its post tells nobody.

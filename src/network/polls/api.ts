@@ -50,7 +50,9 @@ export const polls = {
 };
 
 function loadTally(id: PostId, { loaders, services, viewerId }: Context) {
-  return loaders.once('tallies', () => new DataLoader((posts: readonly PostId[]) => findTallies(services.database, viewerId, posts))).load(id);
+  return loaders
+    .once('tallies', () => new DataLoader((posts: readonly PostId[]) => findTallies(services.database, viewerId, posts)))
+    .load(id);
 }
 
 function parseChoices(typed: readonly number[], { options, multiple }: Poll): number[] {
@@ -61,7 +63,8 @@ function parseChoices(typed: readonly number[], { options, multiple }: Poll): nu
 
 /** Of a new post. @throws BAD_USER_INPUT */
 export function parsePoll({ options, seconds, multiple, hidesTotals }: PollInput, clock: Clock): Poll {
-  if (seconds < pollSecondsMin || seconds > pollSecondsMax) throw badUserInput(`"seconds" is ${pollSecondsMin} to ${pollSecondsMax}, 31 days.`);
+  if (seconds < pollSecondsMin || seconds > pollSecondsMax)
+    throw badUserInput(`"seconds" is ${pollSecondsMin} to ${pollSecondsMax}, 31 days.`);
   const poll = {
     options: options.map((text) => text.trim().replace(/\s+/g, ' ').normalize()),
     endsAt: Math.round(clock.now()) + seconds * 1_000,
@@ -70,5 +73,7 @@ export function parsePoll({ options, seconds, multiple, hidesTotals }: PollInput
     ...(hidesTotals && { hidesTotals }),
   };
   if (isFitPoll(poll)) return poll;
-  throw badUserInput(`A poll has 2 to ${limits.pollOptionsMax} different options, each of 1 to ${limits.pollOptionGraphemesMax} characters.`);
+  throw badUserInput(
+    `A poll has 2 to ${limits.pollOptionsMax} different options, each of 1 to ${limits.pollOptionGraphemesMax} characters.`,
+  );
 }

@@ -52,4 +52,9 @@ const changes: Changes<PollsState> = {
   PollVoted: (state, { postId }) => (state.votedIn ??= new IdSet()).add(postId),
 };
 
-export const polls = { initial: { openPolls: undefined, votedIn: undefined } as PollsState, rejections, commands: [vote, endPoll], changes } as const;
+export const polls = {
+  initial: { openPolls: undefined, votedIn: undefined } as PollsState,
+  rejections,
+  commands: [vote, endPoll],
+  changes,
+} as const;

@@ -27,7 +27,10 @@ export function isFitPoll({ options, imported }: Poll): boolean {
     text.length <= optionLengthMax && isStorable(text) && isVisible(text) && !hasMoreGraphemes(text, limits.pollOptionGraphemesMax);
   const counts = imported ? [imported.voters, imported.votes].flat() : [];
   return (
-    options.length >= 2 && options.length <= limits.pollOptionsMax && options.every(isOption) && new Set(options).size === options.length &&
+    options.length >= 2 &&
+    options.length <= limits.pollOptionsMax &&
+    options.every(isOption) &&
+    new Set(options).size === options.length &&
     counts.every((count) => Number.isInteger(count) && count >= 0 && count <= importedVotesMax)
   );
 }

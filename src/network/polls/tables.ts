@@ -18,7 +18,9 @@ const polls = table({
   addedBy: {
     // Nobody is told of the end of one that was imported after it.
     PostCreated: ({ postId, details }, { user, time, place }) =>
-      details?.poll ? { post_id: postId, author_id: user, ends_at: details.poll.endsAt, ended: details.poll.endsAt <= time ? place : null } : [],
+      details?.poll
+        ? { post_id: postId, author_id: user, ends_at: details.poll.endsAt, ended: details.poll.endsAt <= time ? place : null }
+        : [],
   },
   changedBy: { PollEnded: ({ postId }, { place }) => ({ post_id: postId, ended: place }) },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
@@ -39,7 +41,10 @@ const votes = table({
   indexes: { votes_by_user: '(user_id, place)' },
   addedBy: {
     PollVoted: ({ postId, choices = [] }, { user, time }) => ({
-      post_id: postId, user_id: user, voted_at: time, choices: choices.reduce((bits, choice) => bits | (1 << choice), 0),
+      post_id: postId,
+      user_id: user,
+      voted_at: time,
+      choices: choices.reduce((bits, choice) => bits | (1 << choice), 0),
     }),
   },
   unless: `not exists (select from schema.polls where polls.post_id = new.post_id

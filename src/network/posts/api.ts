@@ -13,6 +13,9 @@ import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import type { Payload } from '../payloads.ts';
 import { claimForPost } from '../media/api.ts';
 import type { MediaInput } from '../media/api.ts';
+import { parsePoll } from '../polls/api.ts';
+import type { PollInput } from '../polls/api.ts';
+import { findQuoted } from '../quotes/api.ts';
 import { addresseesOfAnswer } from '../threads/addressees.ts';
 import type { AnswerRule } from '../threads/events.ts';
 import { loadStanding } from '../threads/standing.ts';
@@ -29,6 +32,8 @@ interface CreatePostInput {
   readonly language?: string | null;
   readonly visibility?: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS' | null;
   readonly media?: readonly MediaInput[] | null;
+  readonly quote?: string | null;
+  readonly poll?: PollInput | null;
   readonly commandId?: string | null;
 }
 
@@ -77,6 +82,10 @@ export const posts = {
       const { inReplyTo, to, closed, refusal } = await findTalk(input, context);
       if (refusal && !inReplyTo) return refused(refusal, 'input', 'inReplyTo');
       if (to?.length) details = { ...details, to };
+      if (input.poll) details = { ...details, poll: parsePoll(input.poll, context.services.clock) };
+      const quoted = typeof input.quote === 'string' ? await findQuoted(input.quote, context) : undefined;
+      if (quoted?.quote) details = { ...details, quote: quoted.quote };
+      else if (quoted?.refusal) return refused(quoted.refusal, 'input', 'quote');
       if (input.media?.length) {
         const media = await claimForPost(context, input.media);
         if (!media.every((picture) => picture !== undefined))
@@ -91,10 +100,11 @@ export const posts = {
         ...(inReplyTo && { inReplyTo }),
         ...(details && { details }),
         ...(input.visibility === 'PUBLIC' ? { closed: false } : closed && { closed }),
+        ...(quoted?.refusal && { quotesNothing: true as const }),
       } as const;
       const result = await sendCommand(context, command, input.commandId);
       if (!result.accepted && result.rejection === 'post-not-found')
-        return { commandId: result.commandId, ...refused(refusal ?? result.rejection, 'input', 'inReplyTo') };
+        return { commandId: result.commandId, ...refused(refusal ?? result.rejection, 'input', refusal ? 'inReplyTo' : 'quote') };
       if (!result.accepted) return payloadOf(result, 'text');
       return { ...payloadOf(result, 'text'), ...(result.postId ? { postId: result.postId } : {}) };
     },
@@ -121,7 +131,14 @@ export const posts = {
 };
 
 /** What the author adds to the text; undefined for a plain post. @throws BAD_USER_INPUT */
-function detailsOf({ contentWarning, sensitive, language, visibility, whoMayAnswer, inReplyTo }: CreatePostInput): PostDetails | undefined {
+export function detailsOf({
+  contentWarning,
+  sensitive,
+  language,
+  visibility,
+  whoMayAnswer,
+  inReplyTo,
+}: CreatePostInput): PostDetails | undefined {
   const answers = (whoMayAnswer?.toLowerCase() ?? 'everybody') as AnswerRule;
   if (answers !== 'everybody' && typeof inReplyTo === 'string')
     throw badUserInput('The first post of a thread says who may answer: leave that out of an answer.');

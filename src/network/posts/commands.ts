@@ -9,6 +9,7 @@ import { accept, isStorable, parsed, reject, storableText } from '../../actors/d
 import type { Changes, CommandEntry } from '../../actors/decider.ts';
 import { isRecord } from '../../json.ts';
 import { formatOfOperators, parseOperated } from '../operated.ts';
+import { isFitPoll, wishOfPoll } from '../polls/poll.ts';
 import type { LockState } from '../locks/commands.ts';
 import { IdSet } from '../../actors/id-set.ts';
 import { fitIntoPost } from '../media/picture.ts';
@@ -32,6 +33,8 @@ export type CreatePost = {
   readonly details?: PostDetails;
   /** Where the details name no visibility: is it for followers? Without this it is, if the account is locked. */
   readonly closed?: boolean;
+  /** What it quotes is gone: only a command that is a repeated one is accepted. */
+  readonly quotesNothing?: true;
 };
 export type DeletePost = { readonly type: 'DeletePost'; readonly postId: PostId; readonly authorId: UserId } & Operated;
 
@@ -46,7 +49,7 @@ const createPost: Entry<CreatePost> = {
   type: 'CreatePost',
   format: 3,
   newerFormat: ({ details, closed }) =>
-    closed || !isOpen(details) ? 6 : details && (details.media || details.to || details.answers || !isBuilt(details) ? 6 : 4),
+    closed || !isOpen(details) ? 6 : details && (details.media || details.to || details.answers || details.quote || details.poll ? 6 : 4),
   parse(body) {
     const postId = parsed(body['postId'], parsePostId);
     const text = parsed(body['text'], storableText);
@@ -55,7 +58,15 @@ const createPost: Entry<CreatePost> = {
     if (!postId || text === undefined || (body['inReplyTo'] !== undefined && !inReplyTo) || (body['details'] !== undefined && !details))
       return undefined;
     const closed = typeof body['closed'] === 'boolean' && { closed: body['closed'] };
-    return { type: 'CreatePost', postId, text, ...closed, ...(inReplyTo && { inReplyTo }), ...(details && { details }) };
+    return {
+      type: 'CreatePost',
+      postId,
+      text,
+      ...closed,
+      ...(body['quotesNothing'] === true && { quotesNothing: true }),
+      ...(inReplyTo && { inReplyTo }),
+      ...(details && { details }),
+    };
   },
   wish({ text, inReplyTo, details }) {
     const plain = [text, inReplyTo?.postId ?? null];
@@ -63,10 +74,12 @@ const createPost: Entry<CreatePost> = {
     if (details === undefined || Object.keys(details).join() === 'to') return plain;
     const { contentWarning = null, sensitive = null, language = null, visibility = null } = details;
     const pictures = details.media?.map(({ id, description = null, focus }) => [id, description, focus?.x ?? null, focus?.y ?? null]) ?? [];
-    return [...plain, contentWarning, sensitive, language, visibility, ...pictures, ...(details.answers ? [details.answers] : [])];
+    const more = [details.answers, details.quote?.postId, details.poll && wishOfPoll(details.poll)].filter((each) => each !== undefined);
+    return [...plain, contentWarning, sensitive, language, visibility, ...pictures, ...more];
   },
   topic: ({ postId }) => postId,
-  decide({ postId, text, inReplyTo, details: given, closed }, state) {
+  decide({ postId, text, inReplyTo, details: given, closed, quotesNothing }, state) {
+    if (quotesNothing) return reject('post-not-found');
     const details: PostDetails | undefined = (closed ?? state.locked) ? { visibility: 'followers', ...given } : given;
     if (inReplyTo !== undefined && inReplyTo.authorId === undefined) return reject('post-not-found');
     const rejection = rejectionOfPostText(text);
@@ -106,9 +119,10 @@ function parseParent(body: unknown): CreatePost['inReplyTo'] {
   return postId && authorId && { postId, authorId };
 }
 
-function parseDetails(details: unknown): PostDetails | undefined {
+export function parseDetails(details: unknown): PostDetails | undefined {
   if (!areDetails(details) || !isBuilt(details)) return undefined;
-  const { contentWarning = '', language = '', media, to = [] } = details;
+  const { contentWarning = '', language = '', media, to = [], quote, poll } = details;
+  if ((quote && !parseParent(quote)) || (poll && !isFitPoll(poll))) return undefined;
   if (to.length > limits.addresseesMax || !to.every((id) => parseUserId(id))) return undefined;
   if (contentWarning.length > limits.postBytesMax || language.length > languageLengthMax) return undefined;
   return isStorable(contentWarning) && isStorable(language) && (!media || fitIntoPost(media)) ? details : undefined;
@@ -116,7 +130,7 @@ function parseDetails(details: unknown): PostDetails | undefined {
 
 /** Events can say more than is carried out so far. To drop such a wish could make a closed post public. */
 function isBuilt(details: PostDetails): boolean {
-  return (isOpen(details) || details.visibility === 'followers') && !(details.quote ?? details.poll);
+  return isOpen(details) || details.visibility === 'followers';
 }
 
 /** Why a text cannot be a post, or undefined when it can. The cheap questions come first, so that a megabyte costs no more than a line. */

@@ -5,6 +5,7 @@ import type { Branded, UserId } from '../../events/ids.ts';
 import { isRecord } from '../../json.ts';
 import { isPicture } from '../media/picture.ts';
 import type { Picture } from '../media/picture.ts';
+import type { Poll } from '../polls/poll.ts';
 import type { Clock } from '../../clock.ts';
 import type { Random } from '../../random.ts';
 import { isTimedId, newTimedId } from '../../events/ids.ts';
@@ -18,6 +19,9 @@ export type PostCreated = {
   readonly details?: PostDetails;
 };
 
+/** What a new post and an edit both say. */
+export type PostContent = Pick<PostCreated, 'postId' | 'text' | 'details'>;
+
 /** What an author may add to a post. Each is there only if it says something. */
 export interface PostDetails {
   readonly contentWarning?: string;
@@ -27,10 +31,8 @@ export interface PostDetails {
   /** Ask `isPublic` or `isOpen`, so that a value which nobody thought of is closed. */
   readonly visibility?: 'unlisted' | 'followers';
   readonly media?: readonly Picture[];
-  // No command says `quote`, `poll` or `followers` yet. They are in the format so that clusters are upgraded once.
   readonly quote?: { readonly postId: PostId; readonly authorId: UserId };
-  /** `endsAt`: milliseconds since the epoch. */
-  readonly poll?: { readonly options: readonly string[]; readonly endsAt: number; readonly multiple?: true; readonly hidesTotals?: true };
+  readonly poll?: Poll;
   /** Who takes part in the conversation, without being named in the text. */
   readonly to?: readonly UserId[];
   /** Who may answer, if not everybody. */

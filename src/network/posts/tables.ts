@@ -1,6 +1,9 @@
 import { table } from '../../projections/tables/table.ts';
 import { faces } from '../accounts/events.ts';
 import { isOpen, isPublic } from './events.ts';
+import type { PostContent } from './events.ts';
+import type { EventAbout } from '../../projections/tables/table.ts';
+import { changedHandles } from '../edits/events.ts';
 import { entitiesOf } from '../../words/entities.ts';
 
 /** What people have written and not deleted. */
@@ -25,6 +28,10 @@ export const posts = table({
     closed: 'boolean not null',
     // As JSON.
     media: 'text',
+    poll: 'text',
+    quoted_id: 'uuid',
+    edited_at: 'bigint',
+    edit_count: 'int',
     reply_count: 'count',
     repost_count: 'count',
     like_count: 'count',
@@ -46,6 +53,22 @@ export const posts = table({
       unlisted: !isPublic(details),
       closed: !isOpen(details),
       media: details?.media ? JSON.stringify(details.media) : null,
+      poll: details?.poll ? JSON.stringify(details.poll) : null,
+      quoted_id: details?.quote?.postId ?? null,
+      edited_at: null,
+      edit_count: null,
+    }),
+  },
+  changedBy: {
+    PostEdited: ({ postId, number, text, details }, { time }) => ({
+      id: postId,
+      text,
+      content_warning: details?.contentWarning ?? null,
+      sensitive: details?.sensitive ?? false,
+      language: details?.language ?? null,
+      media: details?.media ? JSON.stringify(details.media) : null,
+      edited_at: time,
+      edit_count: number,
     }),
   },
   removedBy: {
@@ -54,6 +77,9 @@ export const posts = table({
   countedIn: { 'users.post_count': 'author_id' },
   appendedByReplay: true,
 });
+
+const picturesOf = ({ postId, details }: PostContent, { user }: EventAbout) =>
+  details?.media?.map(({ id }) => ({ id, ended: null, owner: user, shown_by: postId, purpose: 'post', open: isOpen(details) })) ?? [];
 
 /** Which post or profile shows a picture, or once did. It decides who gets the files, and when they go. */
 export const pictureUses = table({
@@ -71,20 +97,24 @@ export const pictureUses = table({
   key: ['id', 'place'],
   indexes: { picture_uses_shown_by: '(shown_by)' },
   addedBy: {
-    PostCreated: ({ postId, details }, { user }) =>
-      details?.media?.map(({ id }) => ({ id, ended: null, owner: user, shown_by: postId, purpose: 'post', open: isOpen(details) })) ?? [],
+    PostCreated: picturesOf,
+    PostEdited: picturesOf,
     ProfileChanged: (event, { user }) =>
       faces.flatMap((purpose) =>
         event[purpose] ? { id: event[purpose].id, ended: null, owner: user, shown_by: user, purpose, open: true } : [],
       ),
   },
   removedBy: {
+    PostEdited: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
     PostDeleted: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
     ProfileChanged: (event, { user }) => faces.filter((face) => event[face] !== undefined).map((purpose) => ({ shown_by: user, purpose })),
     AccountDeleted: (_, { user }) => ({ shown_by: user }),
   },
   keepsRemovedIn: 'ended',
 });
+
+const hashtagsOf = ({ postId, text, details }: PostContent) =>
+  isPublic(details) ? entitiesOf(text).hashtags.map(({ key }) => ({ tag: key, post_id: postId })) : [];
 
 /** Hashtags of public posts: an unlisted one stands in no timeline of a hashtag. */
 export const hashtags = table({
@@ -96,13 +126,16 @@ export const hashtags = table({
   },
   key: ['post_id', 'tag'],
   indexes: { hashtags_by_tag: '(tag, place)' },
-  addedBy: {
-    PostCreated: ({ postId, text, details }) =>
-      !isPublic(details) ? [] : entitiesOf(text).hashtags.map(({ key }) => ({ tag: key, post_id: postId })),
-  },
-  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  addedBy: { PostCreated: hashtagsOf, PostEdited: hashtagsOf },
+  // Those of an edit stand where their post does.
+  completedBy: 'select tag, post_id, posts.place from batch join schema.posts on posts.id = post_id',
+  completedAfterLoad: 'place in (select place from schema.post_edits)',
+  removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
 });
+
+const mentionsOf = ({ postId, text }: PostContent) =>
+  entitiesOf(text).handles.map((handle, number) => ({ post_id: postId, handle, number }));
 
 /** Who is mentioned in which post, by handle, if the user existed by then. */
 export const mentions = table({
@@ -117,9 +150,15 @@ export const mentions = table({
   key: ['post_id', 'handle'],
   indexes: { mentions_by_handle: '(handle, place)' },
   addedBy: {
-    PostCreated: ({ postId, text }) => entitiesOf(text).handles.map((handle, number) => ({ post_id: postId, handle, number })),
+    PostCreated: mentionsOf,
+    // One that stays keeps its place, so nobody is told twice.
+    PostEdited: (edit) => mentionsOf(edit).filter(({ handle }) => !edit.formerHandles?.includes(handle)),
   },
+  changedBy: { PostEdited: mentionsOf },
   unless: 'not exists (select from schema.users where users.handle = new.handle and users.place < new.place)',
-  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  removedBy: {
+    PostEdited: (edit) => changedHandles(edit).map((handle) => ({ post_id: edit.postId, handle })),
+    PostDeleted: ({ postId }) => ({ post_id: postId }),
+  },
   appendedByReplay: true,
 });

@@ -37,7 +37,10 @@ export const quotes = {
 };
 
 async function loadQuote(id: PostId, quotedId: PostId, { loaders, services, viewerId }: Context) {
-  const states = loaders.once('quote states', () => new DataLoader((posts: readonly PostId[]) => findQuoteStates(services.database, viewerId, posts)));
+  const states = loaders.once(
+    'quote states',
+    () => new DataLoader((posts: readonly PostId[]) => findQuoteStates(services.database, viewerId, posts)),
+  );
   const [state, post] = await Promise.all([states.load(id), loaders.posts.load(quotedId)]);
   if (state !== 'SHOWN') return { state };
   return post && !post.closed ? { state, post } : { state: 'UNAVAILABLE' };

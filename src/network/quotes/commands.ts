@@ -29,4 +29,9 @@ const revokeQuote: CommandEntry<RevokeQuote, QuotesState & PostsState, 'not-quot
 
 const changes: Changes<QuotesState> = { QuoteRevoked: (state, { postId }) => (state.revokedQuotes ??= new IdSet()).add(postId) };
 
-export const quotes = { initial: { revokedQuotes: undefined } as QuotesState, rejections: ['not-quoted'], commands: [revokeQuote], changes } as const;
+export const quotes = {
+  initial: { revokedQuotes: undefined } as QuotesState,
+  rejections: ['not-quoted'],
+  commands: [revokeQuote],
+  changes,
+} as const;

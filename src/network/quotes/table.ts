@@ -3,7 +3,13 @@ import { table } from '../../projections/tables/table.ts';
 /** Quotes that are not revoked, also of posts that are gone. */
 export const quotes = table({
   name: 'quotes',
-  columns: { post_id: 'uuid not null', author_id: 'uuid not null', quoted_id: 'uuid not null', quoted_author_id: 'uuid not null', place: 'bigint not null' },
+  columns: {
+    post_id: 'uuid not null',
+    author_id: 'uuid not null',
+    quoted_id: 'uuid not null',
+    quoted_author_id: 'uuid not null',
+    place: 'bigint not null',
+  },
   key: ['post_id'],
   indexes: { quotes_of_post: '(quoted_id, place)' },
   addedBy: {

@@ -1,6 +1,7 @@
 import type { UserId } from '../../events/ids.ts';
 import { table } from '../../projections/tables/table.ts';
 import { isPublic } from '../posts/events.ts';
+import type { PostContent } from '../posts/events.ts';
 import { wordsOf } from '../../words/search-words.ts';
 
 // The words by which posts and people are found. All of one post stand in one row: a row for each word took three times as long to write, and four times
@@ -19,10 +20,8 @@ export const postWords = table({
   },
   key: ['post_id'],
   indexes: { post_words_by_word: `using gin (words) ${pendingWords}` },
-  addedBy: {
-    PostCreated: ({ postId, text, details }, { user }) =>
-      !isPublic(details) ? [] : { post_id: postId, words: [authorWord(user), ...wordsOf(visibleText(text, details))].join(' ') },
-  },
+  addedBy: { PostCreated: wordsOfPost },
+  changedBy: { PostEdited: wordsOfPost },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
 });
@@ -57,6 +56,10 @@ export const userWords = table({
 /** The author counts as a word of a post, so that `from:` is no case of its own. No text has such a word. */
 export function authorWord(author: UserId | null): string {
   return `@${author}`;
+}
+
+function wordsOfPost({ postId, text, details }: PostContent, { user }: { readonly user: UserId }) {
+  return isPublic(details) ? { post_id: postId, words: [authorWord(user), ...wordsOf(visibleText(text, details))].join(' ') } : [];
 }
 
 function visibleText(text: string, details: { readonly contentWarning?: string } | undefined): string {

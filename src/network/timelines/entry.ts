@@ -39,6 +39,8 @@ export function rowOfNewPost(
     likeCount: 0,
     ...(!isOpen(details) && { closed: true }),
     ...(details?.media && { media: details.media }),
+    ...(details?.quote && { quotedId: details.quote.postId }),
+    ...(details?.poll && { poll: details.poll }),
   };
 }
 
@@ -158,7 +160,7 @@ function hidesNobodyOf(post: Entry, view: Viewpoint, namespace: string): boolean
   return !post.people(namespace).some((id) => isHidden(id, view));
 }
 
-function isHidden(id: UserId, { blocked, blockedBy, muted }: Viewpoint): boolean {
+export function isHidden(id: UserId, { blocked, blockedBy, muted }: Viewpoint): boolean {
   return blocked.has(id) || blockedBy.has(id) || muted.has(id);
 }
 
@@ -166,7 +168,7 @@ function isHidden(id: UserId, { blocked, blockedBy, muted }: Viewpoint): boolean
 export interface TakenBack {
   /**
    * Did that happen after `position`? A post is named by its id, a repost by the post and who reposted it, a like in the same way behind "like", a relation
-   * by the two users, and an account by its user.
+   * by the two users, an account by its user, and what an edit replaces by the post behind "text".
    */
   since(position: Position, ...ids: readonly string[]): boolean;
 }
@@ -210,6 +212,7 @@ export class PushedPost implements FeedItem {
   heed(taken: TakenBack): void {
     const { position, postId, repost } = this;
     if (taken.since(position, postId) || (repost && taken.since(position, postId, repost.by))) this.entry = null;
+    else if (this.entry && taken.since(position, 'text', postId)) this.entry = undefined;
     // Who was suspended may be there again.
     else if (this.entry && (taken.since(position, this.ownerId) || taken.since(position, this.entry.row.author.id))) this.entry = undefined;
   }

@@ -81,7 +81,7 @@ interface Feed {
 
 const changesTimelines: ReadonlySet<EventType> = new Set([
   ...(['WordMuted', 'WordUnmuted'] as const),
-  ...(['PostCreated', 'PostDeleted', 'PostReposted', 'RepostUndone', 'ProfileChanged'] as const),
+  ...(['PostCreated', 'PostEdited', 'PostDeleted', 'PostReposted', 'RepostUndone', 'ProfileChanged'] as const),
   ...(['UserFollowed', 'UserUnfollowed', 'UserBlocked', 'UserUnblocked', 'UserMuted', 'UserUnmuted'] as const),
   ...(['AccountSuspended', 'AccountRestored', 'AccountDeleted', 'AccountLimited', 'AccountUnlimited'] as const),
 ]);
@@ -92,6 +92,8 @@ const matters: ReadonlySet<EventType> = new Set([
   ...changesThreads,
   ...changesFollowers,
   ...endsSessions,
+  'QuoteRevoked',
+  'PollEnded',
   'PostLiked',
   'PostUnliked',
 ]);
@@ -359,6 +361,7 @@ export class FollowedIndex {
     const read = await this.#follower.readRows(unknown, 'postsOfAllAsOf');
     for (const [at, happened] of events.entries()) {
       const { event, user, position, posted } = happened;
+      if (event.type === 'PostEdited') index.edit(event, happened.time);
       if (posted === undefined) index.apply(event, user, position);
       const row = posted && (made[at] ?? read.get(posted));
       if (row === undefined) continue;

@@ -4,6 +4,7 @@ import { comparePositions, lastPositionOf, placeText, positionOf } from '../../e
 import type { Position } from '../../events/position.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
+import { newlyMentioned } from '../edits/events.ts';
 import { addresseesOf } from '../timelines/pushes/who-gets-a-push.ts';
 import { pushLifeSeconds } from './queue.ts';
 
@@ -60,8 +61,11 @@ async function advance(
   const recent = commits.filter(({ time }) => time > clock.now() - pushLifeSeconds * 1_000);
   const told = recent.flatMap(({ commit, events }) =>
     events.flatMap((event, index) =>
-      event.type === 'PostCreated'
-        ? addresseesOf(event, log.namespace).map((user) => ({ user, place: placeText({ logId: log.id, commit, index }) }))
+      event.type === 'PostCreated' || event.type === 'PostEdited'
+        ? (event.type === 'PostEdited' ? newlyMentioned(event, log.namespace) : addresseesOf(event, log.namespace)).map((user) => ({
+            user,
+            place: placeText({ logId: log.id, commit, index }),
+          }))
         : [],
     ),
   );

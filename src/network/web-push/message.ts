@@ -37,16 +37,16 @@ export async function messageAbout(
 ): Promise<PushMessage | undefined> {
   const { recipient, position } = wanted;
   const [told] = (await readModel.notificationsAt([wanted])).notifications;
-  if (!told?.postId || !(told.kind === 'MENTION' ? mentions : answers)) return undefined;
+  if (!told?.postId || !(told.kind === 'MENTION' || told.kind === 'QUOTE' ? mentions : answers)) return undefined;
   const [post] = await readModel.postsById([{ id: told.postId, viewer: recipient }]);
   if (!post) return undefined;
   const { name, handle } = post.author;
   const [thread = post.id] = await readModel.threadIds([post.id]);
   return {
-    title: t(told.kind === 'MENTION' ? '{name} mentioned you' : '{name} answered', { name }),
+    title: t(told.kind === 'MENTION' ? '{name} mentioned you' : told.kind === 'QUOTE' ? '{name} quoted you' : '{name} answered', { name }),
     // A locked screen shows nothing that stands behind a warning.
     body: post.contentWarning || post.text || t('A picture|{count} pictures', { count: post.media?.length ?? 1 }),
-    path: `@${handle}/${numberOf(position)}`,
+    path: `@${handle}/${numberOf(post.position)}`,
     tag: thread,
     unread: await readModel.countNotifications(recipient, positionOrNull(position.logId, await readMarks.find(recipient)), unreadMax),
   };

@@ -3,7 +3,7 @@ import { userOfStream } from '../../events/ids.ts';
 import type { Session, Statement } from '../postgres/database.ts';
 import { placeOfEvent } from '../../events/position.ts';
 import type { Loader, Projection, SchemaName } from '../projection.ts';
-import { countAllSql, countsOf, createAppend, writeRows } from './table-sql.ts';
+import { completeSql, countAllSql, countsOf, createAppend, writeRows } from './table-sql.ts';
 import type { ByEvent, EventAbout, Row, RowChanges, Table } from './table.ts';
 import { sqlOf } from './table.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
@@ -49,7 +49,12 @@ function startLoad(schema: SchemaName, tables: readonly Table[], leaveOut: reado
         for (const statement of statements) await session.query(statement);
       };
     },
-    afterLoad: () => [...[...appends.values()].flatMap((append) => append.afterLoad()), ...leaveOut, ...countAllSql(countsOf(tables))],
+    afterLoad: () => [
+      ...[...appends.values()].flatMap((append) => append.afterLoad()),
+      ...leaveOut,
+      ...tables.flatMap(completeSql),
+      ...countAllSql(countsOf(tables)),
+    ],
   };
 }
 

@@ -88,13 +88,13 @@ export function removeSql({ name, key, keepsRemovedIn: ended }: Table, columns: 
   return `delete from schema.${name} using ${gone} where ${same.join(' and ')}`;
 }
 
-function changeSql(table: Table, columns: readonly string[]): string {
+function changeSql(table: Table, columns: readonly string[], rows = unnestSql(table, columns)): string {
   const { name, key } = table;
   const set = columns
     .filter((column) => column !== 'place' && !key.includes(column))
     .map((column) => `${column} = ${valueSql(table, column)}`);
   const same = key.map((column) => `${name}.${column} = new.${column}`);
-  return `update schema.${name} set ${set.join(', ')} from ${unnestSql(table, columns)} as new (${columns.join(', ')})
+  return `update schema.${name} set ${set.join(', ')} from ${rows} as new (${columns.join(', ')})
     where ${same.join(' and ')} and ${name}.place < new.place`;
 }
 
@@ -167,31 +167,45 @@ function sumSql(counts: readonly Count[], from: (count: Count) => string): strin
   return `select id, ${sums.join(', ')} from (${each.join(' union all ')}) each_count group by 1`;
 }
 
-// How a replay fills a large table: it only adds rows. What events remove is noted in a table beside, and taken out at the end.
+// How a replay fills a large table: it only adds rows. What events remove or change is noted in tables beside, and carried out at the end.
 
 export interface Append {
   /** Statements for one batch. */
   rows(changes: RowChanges): Statement[];
-  /** SQL that removes what was noted. */
+  /** SQL that carries out what was noted. */
   afterLoad(): string[];
 }
 
-export function createAppend(schema: SchemaName, table: Table): Append {
-  const noted = new Map<string, readonly string[]>();
+export function createAppend(schema: SchemaName, { completedBy: _, ...table }: Table): Append {
+  const noted = { removed: new Map<string, readonly string[]>(), changed: new Map<string, readonly string[]>() };
+  const key = table.key.join(', ');
+  const note = (verb: keyof typeof noted, rows: readonly Row[]) =>
+    rowSets(rows).flatMap((set) => {
+      const name = `${verb}_${table.name}_${signsOf(table, set.columns)}`;
+      const columns = set.columns.map((column) => `${column} ${typeOf(table, column)}`);
+      noted[verb].set(name, set.columns);
+      return [
+        { text: `create unlogged table if not exists ${schema}.${name} (${columns.join(', ')})` },
+        statementOf(schema, table, verb, `insert into schema.${name} select * from ${unnestSql(table, set.columns)}`, set),
+      ];
+    });
   return {
-    rows: ({ removed, added }) => [
+    rows: ({ removed, added, changed }) => [
       ...addedSet(table, added).map((set) => statementOf(schema, table, 'append', addSql(table, set.columns, []), set)),
-      ...rowSets(removed).flatMap((set) => {
-        const name = `removed_${table.name}_${signsOf(table, set.columns)}`;
-        const columns = set.columns.map((column) => `${column} ${typeOf(table, column)}`);
-        noted.set(name, set.columns);
-        return [
-          { text: `create unlogged table if not exists ${schema}.${name} (${columns.join(', ')})` },
-          statementOf(schema, table, 'note', `insert into schema.${name} select * from ${unnestSql(table, set.columns)}`, set),
-        ];
-      }),
+      ...note('removed', removed),
+      ...note('changed', changed),
     ],
-    afterLoad: () =>
-      [...noted].flatMap(([name, columns]) => [removeSql(table, columns, `schema.${name} gone`), `drop table schema.${name}`]),
+    afterLoad: () => [
+      ...[...noted.removed].map(([name, columns]) => removeSql(table, columns, `schema.${name} gone`)),
+      ...[...noted.changed].map(([name, columns]) =>
+        changeSql(table, columns, `(select distinct on (${key}) * from schema.${name} order by ${key}, place desc)`),
+      ),
+      ...[...noted.removed.keys(), ...noted.changed.keys()].map((name) => `drop table schema.${name}`),
+    ],
   };
+}
+
+export function completeSql({ name, completedBy, completedAfterLoad }: Table): string[] {
+  if (completedAfterLoad === undefined) return [];
+  return [`with batch as (delete from schema.${name} where ${completedAfterLoad} returning *) insert into schema.${name} ${completedBy}`];
 }

@@ -26,8 +26,10 @@ export interface Table<Columns extends ColumnTypes = ColumnTypes, Whole = Row, P
   readonly addedBy: ByEvent<Whole | readonly Whole[]>;
   /** SQL of a condition under which a row is left out; `new` is the row, and `schema.` stands before names of tables. */
   readonly unless?: string;
-  /** For columns that follow from older rows: a query that gives the new rows, from those in `batch`. Not with `appendedByReplay`. */
+  /** For columns that follow from older rows: a query that gives the new rows, from those in `batch`. */
   readonly completedBy?: string;
+  /** With `appendedByReplay`, a replay completes rows at its end: those that meet this condition. */
+  readonly completedAfterLoad?: string;
   /** Removes the rows with these values, if they are older than the event. */
   readonly removedBy?: ByEvent<Part | readonly Part[]>;
   /** Then no row is removed: this column, null at first, gets the place of the first event that would have removed it. */
@@ -40,7 +42,7 @@ export interface Table<Columns extends ColumnTypes = ColumnTypes, Whole = Row, P
    */
   readonly countedIn?: Readonly<Record<`${string}.${string}`, keyof Columns & string>>;
   /**
-   * For a table with many rows, whose events never add a row that is there already, nor change one. A replay then adds rows without looking for
+   * For a table with many rows, whose events never add a row that is there already, and whose changes all name the same columns. A replay then adds rows without looking for
    * earlier ones, and makes keys and indexes last: that takes half the time.
    */
   readonly appendedByReplay?: boolean;

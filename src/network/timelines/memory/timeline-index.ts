@@ -4,8 +4,9 @@ import type { PostId } from '../../posts/events.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { comparePositions, placeOfEvent } from '../../../events/position.ts';
 import type { PostRow, UserRow } from '../../rows.ts';
-import { changesOfProfile } from '../entry.ts';
-import type { Entry } from '../entry.ts';
+import { rowAfterEdit } from '../../edits/events.ts';
+import type { PostEdited } from '../../edits/events.ts';
+import { Entry, changesOfProfile } from '../entry.ts';
 import type { MostFollowed } from '../../search/most-followed.ts';
 import { FollowerCounts } from './follower-counts.ts';
 import { NumberSet } from './number-set.ts';
@@ -54,6 +55,14 @@ export class TimelineIndex {
   /** In the order of the log. */
   addPublic(entry: Entry): void {
     if (entry.repost === null && !entry.row.unlisted) this.publicEntries.add(everybody, entry);
+  }
+
+  /** Makes new entries, since each remembers what its text names. */
+  edit(event: PostEdited, time: number): void {
+    const edited = ({ row, repost }: Entry) => new Entry(rowAfterEdit(row, event, time), repost);
+    for (const each of [...this.entries.ofPost(event.postId)])
+      this.entries.replace(this.relations.numberOf(each.ownerId), each, edited(each));
+    for (const each of [...this.publicEntries.ofPost(event.postId)]) this.publicEntries.replace(everybody, each, edited(each));
   }
 
   /** Any other change than a new post or repost. */
@@ -152,6 +161,14 @@ export class EntryLists {
     this.#count += 1;
     this.#bytes += bytesOf(entry);
     this.#dropFrom(owner, owned);
+  }
+
+  replace(owner: number, old: Entry, entry: Entry): void {
+    const owned = this.#owned.get(owner)!;
+    owned[owned.indexOf(old)] = entry;
+    this.#ofPost.remove(old.postId, old);
+    this.#ofPost.add(entry.postId, entry);
+    this.#bytes += bytesOf(entry) - bytesOf(old);
   }
 
   remove(owner: number, entry: Entry): void {

@@ -59,6 +59,7 @@ export class NotificationEntry implements FeedItem {
       taken.since(position, actorId) ||
       taken.since(position, actorId, recipient) ||
       taken.since(position, recipient, actorId) ||
+      (postId !== null && taken.since(position, 'text', postId)) ||
       (postId !== null &&
         (taken.since(position, postId) || taken.since(position, postId, actorId) || taken.since(position, 'like', postId, actorId)));
     if (!isConcerned) return;

@@ -16,6 +16,8 @@ import { NotificationEntry, removalsOf } from './items.ts';
 import { Audiences, feedEventOf, shows, takenBackBy } from './who-gets-a-push.ts';
 import type { FeedEvent, Timeline } from './who-gets-a-push.ts';
 import type { PostId } from '../../posts/events.ts';
+import { newlyMentioned } from '../../edits/events.ts';
+import { PostWatchers } from '../../edits/watchers.ts';
 import { ThreadWatchers } from '../../threads/watchers.ts';
 
 // The subscriptions of one gateway. For each batch of the follower:
@@ -39,6 +41,7 @@ export const lateMs = 500;
 export class LiveFeed {
   /** Resolves when the feed knows the end of the log. Subscriptions wait for it. */
   readonly started: Promise<void>;
+  readonly posts: PostWatchers;
   readonly #ports: LiveFeedPorts;
   readonly #follower: Follower;
   /** All open subscriptions. They join the audiences once they have got what they missed. */
@@ -55,6 +58,7 @@ export class LiveFeed {
   constructor(ports: LiveFeedPorts, follower: Follower) {
     this.#ports = ports;
     this.#follower = follower;
+    this.posts = new PostWatchers(ports);
     this.#position = follower.position;
     this.#handOvers = new HandOvers({ ...ports, audiences: this.#audiences, recordings: this.#recordings, position: () => this.#position });
     this.started = follower.start({
@@ -62,7 +66,7 @@ export class LiveFeed {
       push: (batches) => this.#push(batches),
       fail: (damage) => {
         this.#damage = damage;
-        for (const stream of this.#streams) stream.fail(damage);
+        for (const stream of [...this.#streams, ...this.posts.streams]) stream.fail(damage);
       },
     });
   }
@@ -127,20 +131,26 @@ export class LiveFeed {
 
   /** Ends all subscriptions, and the follower. */
   async close(): Promise<void> {
-    for (const stream of this.#streams) stream.end();
+    for (const stream of [...this.#streams, ...this.posts.streams]) stream.end();
     await this.#follower.close();
   }
 
   /** A timeline decides which items come. */
   #subscribe<Item extends FeedItem>(field: string, timeline: Timeline, since: Position | undefined, counts: boolean): LiveStream<Item> {
     const { log, metrics, mutedWords } = this.#ports;
+    const isShown = (item: Item) => {
+      const audience = this.#audiences.find(timeline);
+      return !(item instanceof PushedPost) || audience === undefined || shows(audience, item, log.namespace);
+    };
     const stream = new LiveStream<Item>({
       load: (items) => this.#load(items),
-      hides: (item) => item instanceof PushedPost && timeline.kind !== 'user' && mutedWords?.hides(item.entry?.row, timeline.viewerId),
-      shows: (item) => {
-        const audience = this.#audiences.find(timeline);
-        return !(item instanceof PushedPost) || audience === undefined || shows(audience, item, log.namespace);
+      hides(item) {
+        if (!(item instanceof PushedPost)) return false;
+        // It may have been edited while it waited, and read again for another subscriber.
+        if (item.entry?.row.edited && !isShown(item)) return true;
+        return timeline.kind !== 'user' && mutedWords?.hides(item.entry?.row, timeline.viewerId);
       },
+      shows: isShown,
       onEnd: () => {
         this.#streams.delete(stream);
         if (counts) this.#streamsWithCounts -= 1;
@@ -167,10 +177,12 @@ export class LiveFeed {
     const { end } = batches.at(-1)!;
     // An earlier try has failed half-way: nothing may come twice.
     if (comparePositions(end, this.#position) <= 0) return;
+    await this.posts.push(batches);
     const happened = this.#streams.size === 0 ? [] : batches.flatMap((batch) => batch.events);
     const events = happened.map((each) => feedEventOf(each, log.namespace));
     const taken = takenBackBy(events);
     if (events.length > 0) {
+      await this.#addNews(events);
       const wanted = events.flatMap(({ items }) => items.filter((item) => this.#audiences.want(item)));
       await this.#pushToThreads(events);
       await this.#takeEntries(wanted, happened, taken);
@@ -203,6 +215,17 @@ export class LiveFeed {
           if (pause !== undefined) await pause;
         }
       }
+    }
+  }
+
+  /** Whom an edit or the end of a poll tells, the read model knows. */
+  async #addNews(events: readonly FeedEvent[]): Promise<void> {
+    const { log, readModel } = this.#ports;
+    for (const { event, user, position, items } of events) {
+      if (event.type !== 'PostEdited' && event.type !== 'PollEnded') continue;
+      const mentioned = event.type === 'PostEdited' ? newlyMentioned(event, log.namespace) : [];
+      for (const told of new Set([...mentioned, ...(await readModel.toldOfPost(event.postId, position))]))
+        items.push(new NotificationEntry(told, user, event.postId, position));
     }
   }
 

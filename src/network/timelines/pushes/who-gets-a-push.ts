@@ -5,8 +5,9 @@ import { comparePositions } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { PushedPost, isInside, showsInHome, showsInPublic, showsOnProfile } from '../entry.ts';
+import { PushedPost, isHidden, isInside, showsInHome, showsInPublic, showsOnProfile } from '../entry.ts';
 import type { FeedItem, TakenBack, Viewpoint } from '../entry.ts';
+import { changedHandles } from '../../edits/events.ts';
 import { changesMutedWords } from '../../filters/events.ts';
 import type { Happened } from '../follower.ts';
 import { SetsByKey } from '../memory/timeline-index.ts';
@@ -25,6 +26,7 @@ export function feedEventOf({ event, user, position, posted, request }: Happened
   const items: FeedItem[] = notificationsOf(request ?? event, user, position, namespace);
   if (posted !== undefined) items.unshift(new PushedPost(posted));
   else if (otherUserOf(event) !== undefined || changesAccount(event) || changesMutedWords(event)) items.unshift(new Reset(position));
+  else if (event.type === 'PostEdited') items.push(new Reset(position));
   return { event, user, position, items };
 }
 
@@ -45,10 +47,17 @@ function notificationsOf(event: DomainEvent, userId: UserId, position: Position,
   }
 }
 
-/** Who is answered, mentioned or in the talk, each once. */
+/** Who is answered, quoted, mentioned or in the talk, each once. */
 export function addresseesOf({ text, inReplyTo, details }: PostCreated, namespace: string): UserId[] {
   const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
-  return [...new Set([...(inReplyTo ? [inReplyTo.authorId] : []), ...mentioned, ...(details?.to ?? [])])];
+  return [
+    ...new Set([
+      ...(inReplyTo ? [inReplyTo.authorId] : []),
+      ...(details?.quote ? [details.quote.authorId] : []),
+      ...mentioned,
+      ...(details?.to ?? []),
+    ]),
+  ];
 }
 
 /** What a subscription shows. `viewerId` is null when nobody is signed in. */
@@ -149,6 +158,11 @@ export class Audiences {
         const { ownerId } = item.entry;
         for (const audience of this.#byOwner.get(ownerId))
           if (audience.timeline.kind === 'changes' && !audience.view.muted.has(ownerId)) yield [item, audience];
+      } else if (event.type === 'PostEdited') {
+        // A post goes from a home, or comes, with the mention of somebody who is hidden there.
+        const named = changedHandles(event).map((handle) => userIdOf(handle as Handle, namespace));
+        for (const audience of this.#byOwner.get(user))
+          if (audience.timeline.kind === 'changes' && named.some((id) => isHidden(id, audience.view))) yield [item, audience];
       } else if (changesAccount(event)) {
         // Reposts bring people to those who do not follow them. Accounts go so rarely that everybody may look again.
         for (const audience of [...this.#byTimeline.values()]) if (audience.timeline.kind === 'changes') yield [item, audience];
@@ -270,6 +284,7 @@ export function takenBackBy(events: readonly FeedEvent[]): TakenBack | undefined
     if (other !== undefined) note(position, user, other);
     else if (changesAccount(event)) note(position, user);
     else if (event.type === 'PostDeleted') note(position, event.postId);
+    else if (event.type === 'PostEdited') note(position, 'text', event.postId);
     else if (event.type === 'RepostUndone') note(position, event.postId, user);
     else if (event.type === 'PostUnliked') note(position, 'like', event.postId, user);
   }
