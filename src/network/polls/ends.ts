@@ -19,7 +19,7 @@ export function startEndingPolls(ports: Ports): () => Promise<void> {
   async function run(): Promise<void> {
     await clock.sleep(firstLookMs, signal);
     while (!signal.aborted) {
-      const nextMs = await endDue(ports, signal).catch((cause: unknown) => {
+      const nextMs = await endDuePolls(ports, signal).catch((cause: unknown) => {
         logger.warn({ error: String(cause) }, 'polls whose time is up could not be ended: the next try is in a minute');
         return Infinity;
       });
@@ -33,7 +33,7 @@ export function startEndingPolls(ports: Ports): () => Promise<void> {
 }
 
 /** Returns in how many milliseconds there is more to do. Actors of suspended accounts decide nothing. */
-async function endDue({ database, commands, clock }: Ports, signal: AbortSignal): Promise<number> {
+export async function endDuePolls({ database, commands, clock }: Omit<Ports, 'logger'>, signal: AbortSignal): Promise<number> {
   const open = await database.query<{ author: UserId; postId: PostId; due: number }>({
     text: `select author_id as author, post_id as "postId", ends_at::float8 as due from ${live}.polls
       where ended is null and not ${isAway('polls.author_id')} order by ends_at limit 100`,

@@ -1,0 +1,226 @@
+import { writeFile } from 'node:fs/promises';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { forgetDeleted } from '../../../src/cli/copy/forget.ts';
+import { systemClock } from '../../../src/clock.ts';
+import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
+import { userIdOf } from '../../../src/events/ids.ts';
+import type { Handle } from '../../../src/events/ids.ts';
+import { live } from '../../../src/network/live-schema.ts';
+import { endDuePolls } from '../../../src/network/polls/ends.ts';
+import type { PostId } from '../../../src/network/posts/events.ts';
+import { networkProjection } from '../../../src/network/tables.ts';
+import { tableSql } from '../../../src/projections/projection.ts';
+import type { SchemaName } from '../../../src/projections/projection.ts';
+import { inSchema } from '../../../src/projections/tables/table-sql.ts';
+import { online, signUp } from '../../support/people-online.ts';
+import type { Online } from '../../support/people-online.ts';
+import { download, upload } from '../../support/pictures.ts';
+import { startWholeSystem } from '../../support/whole-system.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+
+let system: WholeSystem;
+let ada: Online, bob: Online, cat: Online, dan: Online;
+beforeAll(async () => {
+  system = await startWholeSystem();
+  [ada, bob, cat, dan] = await signUp(system.urls[0], 'ada', 'bob', 'cat', 'dan');
+  bob = online(system.urls[1], 'bob', bob.token);
+  await bob.act('follow', 'handle: "ada"');
+  await send('dan', { type: 'MODERATOR' });
+});
+afterAll(() => system?.stop());
+
+type Id = { readonly id: string };
+const context = { signal: new AbortController().signal, report: () => undefined };
+const send = (handle: string, command: Parameters<WholeSystem['node']['commands']['send']>[1]) =>
+  system.node.commands.send(userIdOf(handle as Handle, system.node.log.namespace), command);
+const now = async (person: Online, field: string) => (await system.caughtUp(), (await person.ask(`{ it: ${field} }`)).it);
+const read = (person: Online, { id }: Id, fields: string) => now(person, `post(id: "${id}") { ${fields} }`);
+const edit = ({ id }: Id, input: string, person = ada) => person.act('editPost', `id: "${id}" ${input}`);
+const vote = (person: Online, { id }: Id, choices: string) => person.act('vote', `id: "${id}" choices: ${choices}`);
+const nodes = async (person: Online, list: string, fields: string) =>
+  (await now(person, `${list} { edges { node { ${fields} } } }`)).edges.map(({ node }: { node: object }) => node);
+const texts = async (person: Online, list: string) => (await nodes(person, list, '... on Post { text }')).flatMap(Object.values);
+const told = async (person: Online, { id }: Id) =>
+  (await nodes(person, 'notifications', 'id kind post { id }')).filter(({ post }: { post?: Id }) => post?.id === id);
+const since = async () => `since: "${(await now(ada, 'publicTimeline { pageInfo { position } }')).pageInfo.position}"`;
+const pushed = ({ entries }: { entries: readonly unknown[] }) => expect.poll(() => entries, { timeout: 10_000 });
+
+async function commitsOf(log: EventLog): Promise<RecordedCommit[]> {
+  const end = (await system.node.log.tail())!.position.commit;
+  const commits: RecordedCommit[] = [];
+  for await (const batch of log.subscribe('start', context.signal)) if (commits.push(...batch) >= end) break;
+  return commits;
+}
+
+test('an edited post keeps its place in every list, and its history', async () => {
+  const post = await ada.post('a sparow #wrong', { language: 'en', contentWarning: 'birds' });
+  await ada.post('later sparrow #right');
+  await edit(post, 'text: "a sparrow #right" contentWarning: null');
+  const lists = ['homeTimeline(first: 9)', 'homeTimeline(last: 9)', 'publicTimeline', 'hashtagTimeline(tag: "right")', 'search(text: "sparrow", type: POSTS)'];
+  for (const list of lists) expect(await texts(bob, list), list).toEqual(['later sparrow #right', 'a sparrow #right']);
+  for (const list of ['hashtagTimeline(tag: "wrong")', 'search(text: "sparow", type: POSTS)']) expect(await texts(bob, list)).toEqual([]);
+  expect(await read(cat, post, 'editedAt language sensitive edits { text contentWarning }')).toEqual({
+    editedAt: expect.any(String), language: 'en', sensitive: false,
+    edits: [{ text: 'a sparrow #right', contentWarning: null }, { text: 'a sparow #wrong', contentWarning: 'birds' }],
+  });
+});
+
+test('edits are refused with a reason, have one effect each, and lose nothing when they cross', async () => {
+  const post = await ada.post('secret one');
+  expect(await edit(post, 'text: "mine"', bob)).toBe('cannot-edit-others');
+  expect(await edit(post, 'text: " "')).toBe('post-empty');
+  expect(await edit(post, `text: "${'x'.repeat(501)}"`)).toBe('post-too-long');
+  expect(await edit(post, 'text: "secret one"')).toBeUndefined();
+  expect(await read(ada, post, 'editedAt edits { text }')).toEqual({ editedAt: null, edits: [] });
+  const once = 'text: "secret two" commandId: "once"';
+  await Promise.all([edit(post, once), edit(post, 'language: "de" commandId: "other"'), edit(post, 'contentWarning: "so"')]);
+  expect(await read(ada, post, 'text language contentWarning')).toEqual({ text: 'secret two', language: 'de', contentWarning: 'so' });
+  for (let number = 4; number <= 50; number += 1) expect(await edit(post, `text: "secret ${number}"`)).toBeUndefined();
+  expect(await edit(post, 'text: "more"')).toBe('too-many-edits');
+  expect(await edit(post, 'text: "more" commandId: "once"')).toBe('command-id-reused');
+  await ada.act('deletePost', `id: "${post.id}"`);
+  expect([await edit(post, once), await edit(post, 'text: "more"')]).toEqual([undefined, 'post-not-found']);
+  expect(JSON.stringify(await commitsOf(await forgetDeleted(system.node.log, context)))).not.toContain('secret');
+});
+
+test('who is newly mentioned is told, who stays is not told again, and who shared it is told once', async () => {
+  const post = await ada.post('hello @dan');
+  await bob.act('repost', `id: "${post.id}"`);
+  await bob.post('look', { quote: post.id });
+  const before = await told(dan, post);
+  const news = `notifications(${await since()}) { node { kind } }`;
+  const [toBob, toCat] = [bob.listen(news), cat.listen(news)];
+  await Promise.all([toBob.connected, toCat.connected]);
+  await edit(post, 'text: "hello @cat @dan"');
+  await pushed(toBob).toEqual([{ node: { kind: 'EDIT' } }]);
+  await pushed(toCat).toEqual([{ node: { kind: 'MENTION' } }]);
+  expect(await told(dan, post)).toEqual(before);
+  expect(await read(ada, post, 'mentions { handle }')).toEqual({ mentions: [{ handle: 'cat' }, { handle: 'dan' }] });
+  await edit(post, 'text: "hello @cat"');
+  expect([await told(dan, post), await told(bob, post)]).toMatchObject([[], [{ kind: 'EDIT' }]]);
+});
+
+test('the new text is pushed to who may see it, and to nobody else', async () => {
+  const [closed, open] = [await ada.post('for @cat', { visibility: 'FOLLOWERS' }), await ada.post('open')];
+  await edit(open, 'text: "missed"');
+  await bob.act('mute', 'handle: "dan"');
+  const [home, changes] = [bob.listen('postChanges { text }'), bob.listen(`homeTimelineChanges(${await since()}) { __typename }`)];
+  const [toCat, toDan] = [cat, dan].map((person) => person.listen(`postChanges(ids: ["${closed.id}", "${open.id}"]) { text }`));
+  for (const each of [toCat!, toDan!]) await pushed(each).toEqual([{ text: 'missed' }]);
+  await edit(closed, 'text: "for @dan #inner"');
+  await edit(open, 'text: "end"');
+  await pushed(toCat!).toEqual([{ text: 'missed' }, { text: 'end' }]);
+  await pushed(toDan!).toEqual([{ text: 'missed' }, { text: 'for @dan #inner' }, { text: 'end' }]);
+  await pushed(home).toContainEqual({ text: 'end' });
+  await pushed(changes).toEqual([{ __typename: 'TimelineReset' }]);
+  expect((await texts(bob, 'homeTimeline')).join()).not.toContain('for @');
+  expect(await read(cat, closed, 'edits { text }')).toBeNull();
+  for (const list of ['hashtagTimeline(tag: "inner")', 'search(text: "inner", type: POSTS)']) expect(await texts(ada, list)).toEqual([]);
+});
+
+test('pictures are described anew and taken out, and a report keeps what was reported', async () => {
+  const [kept, dropped] = [await upload(system.urls[0], ada.token!), await upload(system.urls[0], ada.token!)];
+  const post = await ada.post('kind', { media: [{ id: kept.id }] });
+  await edit(post, `text: "rude" media: [{ id: "${kept.id}", description: "a wren" }, { id: "${dropped.id}" }]`);
+  await cat.act('report', `postId: "${post.id}" reason: "rude"`);
+  await edit(post, `text: "" media: [{ id: "${kept.id}" }]`);
+  expect(await edit(post, 'media: [{ id: "none" }]')).toBe('media-not-found');
+  expect((await read(cat, post, 'edits { media { description } removedMediaCount }')).edits).toEqual([
+    { media: [{ description: 'a wren' }], removedMediaCount: 0 },
+    { media: [{ description: 'a wren' }], removedMediaCount: 1 },
+    { media: [{ description: null }], removedMediaCount: 0 },
+  ]);
+  const { url } = post.media[0]!;
+  expect([(await download(url)).status, (await download(url.replace(kept.id, dropped.id))).status]).toEqual([200, 404]);
+  const [{ post: evidence }] = (await now(dan, 'moderation { cases { post { text pictures { url } edits { text } } } }')).cases;
+  expect(evidence).toMatchObject({ text: 'rude', edits: [{ text: '' }, { text: 'rude' }, { text: 'kind' }] });
+  expect((await download(evidence.pictures[1].url)).status).toBe(200);
+});
+
+test('a quote shows its post until that is hidden, revoked or deleted', async () => {
+  const post = await ada.post('quotable');
+  const quote = (commandId: string) => cat.post('see @ada', { quote: post.id, commandId });
+  const [first, second] = [await quote('first'), await quote('second')];
+  const shown = async (which: Id) => Object.values((await read(bob, which, 'quote { state post { text } }')).quote);
+  expect(await shown(first)).toEqual(['SHOWN', { text: 'quotable' }]);
+  expect(await told(ada, first)).toMatchObject([{ kind: 'QUOTE' }]);
+  await ada.act('block', 'handle: "cat"');
+  expect(await shown(first)).toEqual(['UNAVAILABLE', null]);
+  await ada.act('unblock', 'handle: "cat"');
+  expect(await bob.act('revokeQuote', `id: "${first.id}"`)).toBe('not-quoted');
+  await ada.act('revokeQuote', `id: "${first.id}"`);
+  expect(await shown(first)).toEqual(['REVOKED', null]);
+  expect((await read(bob, post, 'quotes { edges { node { id } } }')).quotes.edges).toEqual([{ node: { id: second.id } }]);
+  await ada.act('deletePost', `id: "${post.id}"`);
+  expect(await shown(second)).toEqual(['UNAVAILABLE', null]);
+  expect(await quote('second')).toEqual(second);
+  await expect(quote('third')).rejects.toThrow('post-not-found');
+  const closed = await ada.post('not so', { visibility: 'FOLLOWERS' });
+  await expect(bob.post('see', { quote: closed.id })).rejects.toThrow('post-closed');
+  await expect(cat.post('see', { quote: closed.id })).rejects.toThrow('post-not-found');
+});
+
+test('a poll counts each voter once, until the log ends it', async () => {
+  const poll = { options: ['wren', 'robin'], seconds: 600, multiple: true, hidesTotals: true };
+  for (const wrong of [{ options: ['a'] }, { options: ['a', 'a '] }, { options: ['a', ''] }, { seconds: 59 }])
+    await expect(ada.post('?', { poll: { ...poll, ...wrong } })).rejects.toThrow(/2 to 4 different|31 days/);
+  const post = await ada.post('which?', { poll, commandId: 'poll' });
+  expect(await ada.post('which?', { poll, commandId: 'poll' })).toEqual(post);
+  for (const wrong of ['[]', '[2]', '[0, 0]']) await expect(vote(bob, post, wrong)).rejects.toThrow('from 0 to 1');
+  expect([await vote(bob, post, '[1, 0]'), await vote(bob, post, '[0]'), await vote(cat, post, '[1]')]).toEqual([undefined, 'already-voted', undefined]);
+  const result = async () => (await read(cat, post, 'poll { ended voterCount viewerChoices options { voteCount } }')).poll;
+  const endIn = (ms: number) =>
+    endDuePolls({ ...system.node, database: system.node.readSide!.database, clock: { ...systemClock, now: () => Date.now() + ms } }, context.signal);
+  await endIn(0);
+  expect(await result()).toEqual({ ended: false, voterCount: 2, viewerChoices: [1], options: [{ voteCount: null }, { voteCount: null }] });
+  await Promise.all([endIn(601_000), endIn(601_000)]);
+  expect(await vote(dan, post, '[0]')).toBe('poll-ended');
+  expect(await result()).toMatchObject({ ended: true, options: [{ voteCount: 1 }, { voteCount: 2 }] });
+  expect([await told(ada, post), await told(bob, post), await told(dan, post)]).toMatchObject([[{ kind: 'POLL' }], [{ kind: 'POLL' }], []]);
+  await send('cat', { type: 'DeleteAccount' });
+  expect(await read(bob, post, 'poll { voterCount }')).toEqual({ poll: { voterCount: 1 } });
+});
+
+test('a vote whose time in the log is after the end does not count, whatever the gateway believed', async () => {
+  const postId = '019a8c5e-7b1a-7c3d-8e4f-0123456789ab' as PostId;
+  const endsAt = Date.now() + 100;
+  await send('ada', { type: 'CreatePost', postId, text: 'quick', details: { poll: { options: ['a', 'b'], endsAt } } });
+  await expect.poll(Date.now).toBeGreaterThan(endsAt + 10);
+  await send('bob', { type: 'Vote', postId, choices: [0], isLate: false });
+  expect(await read(bob, { id: postId }, 'poll { voterCount }')).toEqual({ poll: { voterCount: 0 } });
+});
+
+test('polls and quotes come out of an export, and into an import', async () => {
+  const post = await dan.post('tea?', { poll: { options: ['yes', 'no'], seconds: 600 } });
+  await vote(dan, post, '[1]');
+  await edit(await dan.post('do vot', { quote: post.id }), 'text: "do vote"', dan);
+  await system.caughtUp();
+  const files = await exportOf(dan);
+  expect(JSON.parse(files['votes.json']!).orderedItems).toEqual([{ inReplyTo: post.url, choices: ['no'] }]);
+  expect(files['outbox.json']).toContain('"updated"');
+  const posts = system.node.directory.inside('outbox.json');
+  await writeFile(posts, files['outbox.json']!);
+  await system.runJob({ job: 'import', arguments: { posts, author: 'eve' } }, context);
+  expect(await nodes(ada, 'publicTimeline(first: 1)', 'text quote { post { author { handle } poll { options { voteCount } } } }')).toEqual([
+    { text: 'do vote', quote: { post: { author: { handle: 'eve' }, poll: { options: [{ voteCount: 0 }, { voteCount: 1 }] } } } },
+  ]);
+});
+
+test('all rows are the same in any batches, applied twice, and after a replay', async () => {
+  const { database } = system.node.readSide!;
+  const commits = await commitsOf(system.node.log);
+  await expect.poll(() => networkProjection.cleanUp!.isNeeded(database, live)).toBe(false);
+  const tables = ['posts', 'hashtags', 'mentions', 'post_words', 'picture_uses', 'quotes', 'votes', 'post_news'];
+  const rowsOf = (schema: string) => Promise.all(tables.map((table) => database.query({ text: `select * from ${schema}.${table} order by 1, 2, 3` })));
+  for (const size of [7, commits.length]) {
+    const schema = `batches${size}` as SchemaName;
+    await database.query({ text: inSchema(`create schema ${schema}; ${networkProjection.tables.map(tableSql).join(';')}`, schema) });
+    for (let at = 0; at < commits.length; at += size)
+      for (let time = 0; time < 2; time += 1) await networkProjection.write(database, schema, commits.slice(at, at + size));
+    while (await networkProjection.cleanUp!.step(database, schema));
+    expect(await rowsOf(schema)).toEqual(await rowsOf(live));
+  }
+  const before = await rowsOf(live);
+  expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, context))).not.toMatch(/"outcome":"(?!equal)/);
+  expect(await rowsOf(live)).toEqual(before);
+});
