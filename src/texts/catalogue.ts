@@ -2,6 +2,7 @@ import { aboutTexts } from './catalogue/about.ts';
 import { accountTexts } from './catalogue/account.ts';
 import { exportTexts } from './catalogue/export.ts';
 import { joiningTexts } from './catalogue/joining.ts';
+import { edits } from './catalogue/edits.ts';
 import { locksTexts } from './catalogue/locks.ts';
 import { keysTexts } from './catalogue/keys.ts';
 import { mailTexts } from './catalogue/mail.ts';
@@ -25,6 +26,7 @@ export const catalogue = {
   ...accountTexts,
   ...exportTexts,
   ...joiningTexts,
+  ...edits,
   ...locksTexts,
   ...keysTexts,
   ...mailTexts,

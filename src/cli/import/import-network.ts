@@ -128,7 +128,13 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
       wantedOf(post) {
         // What answers a post that was left out is a post like any other, as where the file does not have it.
         const answered = absent.has(post.answered?.author) ? undefined : post.answered;
-        return postCommand({ ...post, answered }, closedAuthors.has(post.author), commandIdOf, idOf);
+        const quote = post.quoted && !absent.has(post.quoted.author) && { postId: post.quoted.postId, authorId: idOf(post.quoted.author) };
+        return postCommand(
+          { ...post, answered, ...(quote && { details: { ...post.details, quote } }) },
+          closedAuthors.has(post.author),
+          commandIdOf,
+          idOf,
+        );
       },
       ...(hasIds(posts) && { inTurn: createTurns() }),
       ...(pictures && { isDone: ({ postId }) => pictures.written.has(postId), isSlow: ({ details }) => details?.media !== undefined }),
@@ -190,9 +196,11 @@ function postCommand(
   } as const;
   if (reposted !== undefined)
     return wanted(commandIdOf('repost', reposted.postId), { type: 'Repost', postId: reposted.postId, authorId: idOf(reposted.author) });
-  if (answered === undefined) return wanted(commandIdOf('post', postId), content);
+  // An older Starling has imported the same post without its quote or poll, which is another wish.
+  const key = (post.details?.quote ?? post.details?.poll) ? `${postId} whole` : postId;
+  if (answered === undefined) return wanted(commandIdOf('post', key), content);
   const inReplyTo = { postId: answered.postId, authorId: idOf(answered.author) };
-  return wanted(commandIdOf('answer', postId), { ...content, inReplyTo });
+  return wanted(commandIdOf('answer', key), { ...content, inReplyTo });
 }
 
 /** Posts are begun in the order of the file. An answer waits for the end of what it answers, which another actor writes. */

@@ -18,6 +18,7 @@ export interface LinkedPost extends ImportedPost {
   readonly line: number | undefined;
   /** Undefined where the file does not have that post. */
   readonly answered: ImportedPost | undefined;
+  readonly quoted: ImportedPost | undefined;
   readonly reposted: ImportedPost | undefined;
 }
 
@@ -30,10 +31,12 @@ export async function* withLinks(
     yield batch.map((post) => {
       const { id, answers, reposts, author, fingerprint, text, time, details, pictures, line } = post;
       const postId = importedPostId(handleOf(author), fingerprint, time);
-      const [answered, reposted] = [answers, reposts].map((other) => (other === undefined ? undefined : imported.get(other)));
+      const [answered, reposted, quoted] = [answers, reposts, post.quotes].map((other) =>
+        other === undefined ? undefined : imported.get(other),
+      );
       // Who likes a repost likes the post.
       if (id !== undefined) imported.set(id, reposted ?? { postId, author });
-      return { author, text, details, pictures: reposted ? undefined : pictures, line, postId, answered, reposted };
+      return { author, text, details, pictures: reposted ? undefined : pictures, line, postId, answered, reposted, quoted };
     });
   }
 }

@@ -10,6 +10,7 @@ export interface LinkColumns {
   readonly id: number;
   readonly answers: number;
   readonly reposts: number;
+  readonly quotes?: number;
 }
 
 /** What a row says: ids as the file has them. */
@@ -17,12 +18,14 @@ export interface Links {
   readonly id?: string;
   readonly answers?: string;
   readonly reposts?: string;
+  readonly quotes?: string;
 }
 
 const ofPost = '(?: ?(?:status|tweet|post|message|toot))?';
 const idName = /^(?:(?:post|tweet|status|message|toot) )?id(?: str)?$/;
 const answersName = new RegExp(`^(?:in reply to|reply to|replied to|parent)${ofPost}(?: id)?(?: str)?$`);
 const repostsName = new RegExp(`^(?:retweeted|retweet of|reposted|repost of|reblog of|reblogged)${ofPost}(?: id)?(?: str)?$`);
+const quotesName = new RegExp(`^(?:quoted|quote of)${ofPost}(?: id)?(?: str)?$`);
 
 /** Undefined unless the posts have ids. */
 export function linkColumns(header: Row): LinkColumns | undefined {
@@ -34,7 +37,8 @@ export function linkColumns(header: Row): LinkColumns | undefined {
       .replace(/[\s_.-]+/g, ' '),
   );
   const [id, answers, reposts] = [idName, answersName, repostsName].map((name) => names.findIndex((each) => name.test(each)));
-  return id === undefined || id < 0 ? undefined : { id, answers: answers!, reposts: reposts! };
+  const quotes = names.findIndex((each) => quotesName.test(each));
+  return id === undefined || id < 0 ? undefined : { id, answers: answers!, reposts: reposts!, ...(quotes >= 0 && { quotes }) };
 }
 
 /** The links in a row, or what is wrong with them. */
@@ -45,7 +49,9 @@ export function parseLinks(row: Row, columns: LinkColumns): Links | string {
     if (id !== undefined && isRounded(id)) return roundedNumber(id);
     if (id !== undefined) links[name] = id;
   }
-  return links;
+  // A quote of what does not stand above it is a post like any other.
+  const quotes = parseFileId(row[columns.quotes ?? -1]);
+  return quotes === undefined ? links : { ...links, quotes };
 }
 
 /** Of a post. Some programs have a word for none. */

@@ -5,6 +5,10 @@ import { live } from '../live-schema.ts';
 import type { Picture } from '../media/picture.ts';
 import { timeOfPost } from '../posts/events.ts';
 import type { PostId } from '../posts/events.ts';
+import type { Poll } from '../polls/poll.ts';
+import { resultOf, tallyOf } from '../polls/queries.ts';
+import type { Tally } from '../polls/queries.ts';
+import { questionOf } from '../polls/question.ts';
 import { html } from '../site/html.ts';
 import type { Content } from '../site/html.ts';
 import { hrefOf, linkedText } from '../site/linked-text.ts';
@@ -30,13 +34,20 @@ interface Post extends Entry {
   readonly unlisted: boolean;
   readonly closed: boolean;
   readonly media: Picture[] | null;
+  readonly edited_at: number | null;
+  readonly poll: Poll | null;
+  readonly tally: Tally | null;
+  readonly quoted: [handle: string, place: string] | null;
 }
 
 const other = `(${live}.posts other join ${live}.users author on author.id = other.author_id and ${maySee('$1', 'other')})`;
 const otherColumns = 'author.handle as other_handle, other.place as other_place';
 
 const ownPosts = `select post.id, post.place, post.created_at::float8 as time, ${otherColumns},
-    post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media::json
+    post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media::json,
+    post.edited_at::float8, post.poll::json, case when post.poll is not null then ${tallyOf('post.id', '$1')} end as tally,
+    (select array[author.handle, other.place::text] from ${live}.quotes join ${other} on other.id = quotes.quoted_id
+      where post.quoted_id is not null and quotes.post_id = post.id) as quoted
   from ${live}.posts post left join ${other} on other.id = post.in_reply_to where post.author_id = $1`;
 
 const marked = (table: string, time = 'mark.reacted_at') => `select mark.place, ${time}::float8 as time, ${otherColumns}
@@ -82,6 +93,12 @@ function shown(source: Source, post: Post, dates: Intl.DateTimeFormat): Content 
     answered && html` · <a href="${answered}">${source.t('An answer to @{handle}', { handle: post.other_handle! })}</a>`,
     post.content_warning && html`<p dir="auto"><strong>${post.content_warning}</strong></p>`,
     html`<p dir="auto">${linkedText(post.text, source.publicUrl)}</p>`,
+    post.tally &&
+      resultOf(post.poll!, post.tally).options.map(({ text, voteCount }) => html`<p dir="auto">${text}: ${String(voteCount ?? '?')}</p>`),
+    post.quoted &&
+      html`<p>
+        ❝ <a href="${urlOf(source, ...post.quoted)}"><bdi>@${post.quoted[0]}</bdi></a>
+      </p>`,
     post.media?.map((picture) => imageTagOf(source, picture)),
   ];
 }
@@ -104,6 +121,9 @@ function activityOf(source: Source, entry: Post | Entry): object {
     attributedTo: actor,
     ...sent,
     inReplyTo: otherUrlOf(source, entry),
+    ...(entry.edited_at !== null && { updated: new Date(entry.edited_at).toISOString() }),
+    ...(entry.quoted && { quote: urlOf(source, ...entry.quoted) }),
+    ...(entry.tally && questionOf(entry.poll!, entry.tally)),
     summary: entry.content_warning,
     sensitive: entry.sensitive,
     content,
@@ -118,7 +138,7 @@ function activityOf(source: Source, entry: Post | Entry): object {
   return { type: 'Create', ...activity, object };
 }
 
-const urlOf = ({ publicUrl, logId }: Source, handle: string, place: string) =>
+export const urlOf = ({ publicUrl, logId }: Source, handle: string, place: string) =>
   `${publicUrl}/@${handle}/${numberOf(positionOf(logId, place))}`;
 const otherUrlOf = (source: Source, entry: Entry) => entry.other_place && urlOf(source, entry.other_handle!, entry.other_place);
 const datesOf = ({ language }: Source) => new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'long', timeZone: 'UTC' });

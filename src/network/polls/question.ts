@@ -9,12 +9,19 @@ import type { Tally } from './queries.ts';
 export function questionOf(poll: Poll, tally: Tally): object {
   const { options, multiple, endsAt, ended, voterCount } = resultOf(poll, tally);
   const endTime = new Date(endsAt).toISOString();
-  const notes = options.map(({ text, voteCount }) => ({ type: 'Note', name: text, replies: { type: 'Collection', totalItems: voteCount } }));
+  const notes = options.map(({ text, voteCount }) => ({
+    type: 'Note',
+    name: text,
+    replies: { type: 'Collection', totalItems: voteCount },
+  }));
   return { type: 'Question', [multiple ? 'anyOf' : 'oneOf']: notes, endTime, ...(ended && { closed: endTime }), votersCount: voterCount };
 }
 
 /** Undefined for what is none, or could not be one here. `written`: when; one without an end has ended then. */
-export function pollOfQuestion({ oneOf, anyOf, endTime, closed, votersCount }: Readonly<Record<string, unknown>>, written: number): Poll | undefined {
+export function pollOfQuestion(
+  { oneOf, anyOf, endTime, closed, votersCount }: Readonly<Record<string, unknown>>,
+  written: number,
+): Poll | undefined {
   const [single, several] = [[oneOf].flat().filter(isRecord), [anyOf].flat().filter(isRecord)];
   const notes = several.length > 0 ? several : single;
   const votes = notes.map(({ replies }) => (isRecord(replies) ? Number(replies['totalItems'] ?? 0) : 0));

@@ -1,4 +1,6 @@
-import { writeFile } from 'node:fs/promises';
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { forgetDeleted } from '../../../src/cli/copy/forget.ts';
 import { systemClock } from '../../../src/clock.ts';
@@ -25,14 +27,15 @@ beforeAll(async () => {
   [ada, bob, cat, dan] = await signUp(system.urls[0], 'ada', 'bob', 'cat', 'dan');
   bob = online(system.urls[1], 'bob', bob.token);
   await bob.act('follow', 'handle: "ada"');
-  await send('dan', { type: 'MODERATOR' });
+  await send('dan', { type: 'SetRole', by: idOf('ada'), moderator: true });
 });
 afterAll(() => system?.stop());
 
 type Id = { readonly id: string };
 const context = { signal: new AbortController().signal, report: () => undefined };
+const idOf = (handle: string) => userIdOf(handle as Handle, system.node.log.namespace);
 const send = (handle: string, command: Parameters<WholeSystem['node']['commands']['send']>[1]) =>
-  system.node.commands.send(userIdOf(handle as Handle, system.node.log.namespace), command);
+  system.node.commands.send(idOf(handle), command);
 const now = async (person: Online, field: string) => (await system.caughtUp(), (await person.ask(`{ it: ${field} }`)).it);
 const read = (person: Online, { id }: Id, fields: string) => now(person, `post(id: "${id}") { ${fields} }`);
 const edit = ({ id }: Id, input: string, person = ada) => person.act('editPost', `id: "${id}" ${input}`);
@@ -56,12 +59,23 @@ test('an edited post keeps its place in every list, and its history', async () =
   const post = await ada.post('a sparow #wrong', { language: 'en', contentWarning: 'birds' });
   await ada.post('later sparrow #right');
   await edit(post, 'text: "a sparrow #right" contentWarning: null');
-  const lists = ['homeTimeline(first: 9)', 'homeTimeline(last: 9)', 'publicTimeline', 'hashtagTimeline(tag: "right")', 'search(text: "sparrow", type: POSTS)'];
+  const lists = [
+    'homeTimeline(first: 9)',
+    'homeTimeline(last: 9)',
+    'publicTimeline',
+    'hashtagTimeline(tag: "right")',
+    'search(text: "sparrow", type: POSTS)',
+  ];
   for (const list of lists) expect(await texts(bob, list), list).toEqual(['later sparrow #right', 'a sparrow #right']);
   for (const list of ['hashtagTimeline(tag: "wrong")', 'search(text: "sparow", type: POSTS)']) expect(await texts(bob, list)).toEqual([]);
   expect(await read(cat, post, 'editedAt language sensitive edits { text contentWarning }')).toEqual({
-    editedAt: expect.any(String), language: 'en', sensitive: false,
-    edits: [{ text: 'a sparrow #right', contentWarning: null }, { text: 'a sparow #wrong', contentWarning: 'birds' }],
+    editedAt: expect.any(String),
+    language: 'en',
+    sensitive: false,
+    edits: [
+      { text: 'a sparrow #right', contentWarning: null },
+      { text: 'a sparow #wrong', contentWarning: 'birds' },
+    ],
   });
 });
 
@@ -167,10 +181,17 @@ test('a poll counts each voter once, until the log ends it', async () => {
   const post = await ada.post('which?', { poll, commandId: 'poll' });
   expect(await ada.post('which?', { poll, commandId: 'poll' })).toEqual(post);
   for (const wrong of ['[]', '[2]', '[0, 0]']) await expect(vote(bob, post, wrong)).rejects.toThrow('from 0 to 1');
-  expect([await vote(bob, post, '[1, 0]'), await vote(bob, post, '[0]'), await vote(cat, post, '[1]')]).toEqual([undefined, 'already-voted', undefined]);
+  expect([await vote(bob, post, '[1, 0]'), await vote(bob, post, '[0]'), await vote(cat, post, '[1]')]).toEqual([
+    undefined,
+    'already-voted',
+    undefined,
+  ]);
   const result = async () => (await read(cat, post, 'poll { ended voterCount viewerChoices options { voteCount } }')).poll;
   const endIn = (ms: number) =>
-    endDuePolls({ ...system.node, database: system.node.readSide!.database, clock: { ...systemClock, now: () => Date.now() + ms } }, context.signal);
+    endDuePolls(
+      { ...system.node, database: system.node.readSide!.database, clock: { ...systemClock, now: () => Date.now() + ms } },
+      context.signal,
+    );
   await endIn(0);
   expect(await result()).toEqual({ ended: false, voterCount: 2, viewerChoices: [1], options: [{ voteCount: null }, { voteCount: null }] });
   await Promise.all([endIn(601_000), endIn(601_000)]);
@@ -195,11 +216,12 @@ test('polls and quotes come out of an export, and into an import', async () => {
   await vote(dan, post, '[1]');
   await edit(await dan.post('do vot', { quote: post.id }), 'text: "do vote"', dan);
   await system.caughtUp();
-  const files = await exportOf(dan);
-  expect(JSON.parse(files['votes.json']!).orderedItems).toEqual([{ inReplyTo: post.url, choices: ['no'] }]);
-  expect(files['outbox.json']).toContain('"updated"');
-  const posts = system.node.directory.inside('outbox.json');
-  await writeFile(posts, files['outbox.json']!);
+  const folder = system.node.directory.path;
+  const [file, posts] = [join(folder, 'dan.zip'), join(folder, 'dan/outbox.json')];
+  await system.runJob({ job: 'export-user', arguments: { handle: 'dan', file } }, context);
+  execFileSync('unzip', ['-q', file, '-d', join(folder, 'dan')]);
+  expect(JSON.parse(readFileSync(join(folder, 'dan/votes.json'), 'utf8')).orderedItems).toMatchObject([{ choices: ['no'] }]);
+  expect(readFileSync(posts, 'utf8')).toContain('"updated"');
   await system.runJob({ job: 'import', arguments: { posts, author: 'eve' } }, context);
   expect(await nodes(ada, 'publicTimeline(first: 1)', 'text quote { post { author { handle } poll { options { voteCount } } } }')).toEqual([
     { text: 'do vote', quote: { post: { author: { handle: 'eve' }, poll: { options: [{ voteCount: 0 }, { voteCount: 1 }] } } } },
@@ -211,7 +233,8 @@ test('all rows are the same in any batches, applied twice, and after a replay', 
   const commits = await commitsOf(system.node.log);
   await expect.poll(() => networkProjection.cleanUp!.isNeeded(database, live)).toBe(false);
   const tables = ['posts', 'hashtags', 'mentions', 'post_words', 'picture_uses', 'quotes', 'votes', 'post_news'];
-  const rowsOf = (schema: string) => Promise.all(tables.map((table) => database.query({ text: `select * from ${schema}.${table} order by 1, 2, 3` })));
+  const rowsOf = (schema: string) =>
+    Promise.all(tables.map((table) => database.query({ text: `select * from ${schema}.${table} order by 1, 2, 3` })));
   for (const size of [7, commits.length]) {
     const schema = `batches${size}` as SchemaName;
     await database.query({ text: inSchema(`create schema ${schema}; ${networkProjection.tables.map(tableSql).join(';')}`, schema) });

@@ -126,6 +126,22 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["BookmarkRemoved",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
     recordedOf({ type: 'BookmarkRemoved', postId }),
   ],
+  PostEdited: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PostEdited",1,"${postId}",2,"so",{"language":"en"},["ada"]]]]`,
+    recordedOf({ type: 'PostEdited', postId, number: 2, text: 'so', details: { language: 'en' }, formerHandles: ['ada'] }),
+  ],
+  QuoteRevoked: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["QuoteRevoked",1,"${postId}"]]]`,
+    recordedOf({ type: 'QuoteRevoked', postId }),
+  ],
+  PollVoted: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PollVoted",1,"${postId}",0,2]]]`,
+    recordedOf({ type: 'PollVoted', postId, choices: [0, 2] }),
+  ],
+  PollEnded: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PollEnded",1,"${postId}"]]]`,
+    recordedOf({ type: 'PollEnded', postId }),
+  ],
   PostPinned: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PostPinned",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
     recordedOf({ type: 'PostPinned', postId }),
@@ -467,6 +483,10 @@ describe('the codec', () => {
       AnswerUnhidden: [],
       ThreadLeft: [],
       ThreadRejoined: [],
+      PostEdited: ['text', 'details', 'formerHandles'],
+      QuoteRevoked: [],
+      PollVoted: ['choices'],
+      PollEnded: [],
       PostBookmarked: [],
       BookmarkRemoved: [],
       PostPinned: [],

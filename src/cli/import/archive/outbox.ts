@@ -1,4 +1,5 @@
 import type { PostDetails } from '../../../network/posts/events.ts';
+import { pollOfQuestion } from '../../../network/polls/question.ts';
 import { isRecord } from '../../../json.ts';
 import { textOfHtml } from '../../../network/trackers/sources/mastodon.ts';
 import type { JsonRecord } from '../text/records.ts';
@@ -27,13 +28,16 @@ export const outbox: ArchiveKind = {
     const text = textOfHtml(withAddresses(content));
     const media = mediaOf(object, beside);
     if (text === '' && !media.pictures) return pictureAlone;
-    const details = detailsOf(object);
+    const poll = pollOfQuestion(object, time);
+    const quotes = stringOf(object['quote'] ?? object['quoteUrl'] ?? object['quoteUri']);
+    const details = { ...detailsOf(object), ...(poll && { poll }) };
     if (details.contentWarning !== undefined && whyNoPost(details.contentWarning) !== undefined) return tooLong;
     return {
       id,
       text,
       time,
       ...media,
+      ...(quotes && { quotes }),
       ...(Object.keys(details).length > 0 && { details }),
       ...(typeof answers === 'string' && { answers }),
     };

@@ -32,8 +32,11 @@ export const twitter: ArchiveKind = {
     if (short === '' && !media.pictures) return pictureAlone;
     const whole = withAddresses(short, entities);
     const text = whyNoPost(whole) === undefined ? whole : short;
+    // A quote is a tweet that ends with the address of another.
+    const quotes = /https:\/\/(?:twitter|x)\.com\/\w+\/status\/(\d+)(?:\?\S*)?$/.exec(whole)?.[1];
     return {
       id,
+      ...(quotes && { quotes }),
       text,
       time,
       ...media,
