@@ -14,6 +14,7 @@ import { quoteEvents } from './quotes/events.ts';
 import { threadEvents } from './threads/events.ts';
 import { reactionEvents } from './reactions/events.ts';
 import { moderationEvents } from './moderation/events.ts';
+import { messageEvents } from './messages/events.ts';
 import { reportEvents } from './reports/events.ts';
 import { machineEvents } from '../events/event-types.ts';
 import type { EventOf, EventTypes } from '../events/event-types.ts';
@@ -37,6 +38,7 @@ const userEvents = {
   ...threadEvents,
   ...reactionEvents,
   ...reportEvents,
+  ...messageEvents,
   ...moderationEvents,
   ...pinEvents,
 };

@@ -16,10 +16,13 @@ import { quotes } from './quotes/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
 import { keptModerationTables, moderationTables } from './moderation/tables.ts';
 import { replies, threadTables } from './threads/table.ts';
+import { conversationMarksTable } from './messages/marks.ts';
+import { messageTables } from './messages/tables.ts';
 import { reports } from './reports/table.ts';
 import { postWords, userWords } from './search/tables.ts';
 import { challengesTable } from './accounts/challenges.ts';
 import { passkeys } from './passkeys/table.ts';
+import { oauthTables } from './oauth/tables.ts';
 import { identities } from './identities/table.ts';
 import { proofsOfSessions, recoveryCodes, users } from './accounts/table.ts';
 import type { Projection } from '../projections/projection.ts';
@@ -64,6 +67,7 @@ const tables = [
   pins,
   notifications,
   reports,
+  ...messageTables,
   ...moderationTables,
   entries,
   endedRelations,
@@ -94,7 +98,9 @@ export const keptTables = [
   // A backup has those that `saved-tables.ts` names.
   proofsOfSessions,
   challengesTable,
+  oauthTables,
   readMarksTable,
+  conversationMarksTable,
   joiningTables,
   keptModerationTables,
   trackerTables,

@@ -24,6 +24,8 @@ import { networkRoutes } from '../network/routes.ts';
 import type { NetworkServices } from '../network/context.ts';
 import { startWebPush } from '../network/web-push/web-push.ts';
 import { startTimelines } from '../network/timelines/start.ts';
+import { sweepMarks } from '../network/messages/marks.ts';
+import { MessageWatchers } from '../network/messages/watchers.ts';
 import { startMail } from '../network/mail/mail.ts';
 import { startPictures } from '../network/media/pictures.ts';
 import { startSweeper } from '../network/media/sweeper.ts';
@@ -43,11 +45,15 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   stack.push('ends of mutes', startEndingMutes(ports));
   const rates = startRates(ports, config);
   stack.push('rates', () => rates.stop());
+  const messageWatchers = new MessageWatchers(ports);
+  stack.push('watchers of messages', () => messageWatchers.close());
+  stack.push('sweeper of marks', sweepMarks(ports));
   const bytesMax = config.timelineMemoryMb * 1024 ** 2;
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
     readModel,
     bytesMax,
+    messageWatchers,
     mutedWords,
     throughput,
     sessions,
@@ -70,6 +76,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     readModel: shareReads(readModel),
     liveFeed,
     mail,
+    messageWatchers,
     pictures,
     timelinePages,
     mutedWords,

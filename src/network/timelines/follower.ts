@@ -96,6 +96,8 @@ const matters: ReadonlySet<EventType> = new Set([
   'PollEnded',
   'PostLiked',
   'PostUnliked',
+  'MessageSent',
+  'MessageDeleted',
 ]);
 
 /** With so many commits waiting for the live feed, the log is read no further. */

@@ -36,6 +36,8 @@ const did = {
   FOLLOW_REQUEST: { icon: 'person', text: '{names} asked to follow you::{count}' },
   LIKE: { icon: 'heart', text: '{names} liked your post::{count}' },
   REPOST: { icon: 'repost', text: '{names} reposted your post::{count}' },
+  EDIT: { icon: 'feather', text: '{names} edited a post that you shared' },
+  POLL: { icon: 'poll', text: 'A poll by {names} has ended' },
 } as const;
 
 const tabs = { ALL: t('All::notifications'), MENTIONS: t('Mentions'), STRANGERS: t('Strangers') };
