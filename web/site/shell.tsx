@@ -12,6 +12,7 @@ import { Face } from './pictures/face.tsx';
 import { Nearby } from './lists/nearby.tsx';
 import { ModerationNews, role, waiting } from './moderation/news.tsx';
 import { Muting } from './peace/muting.tsx';
+import { PostDialog } from './post/post-dialog.tsx';
 import { ReportDialog } from './post/report.tsx';
 import { write, WritingDialog } from './post/writing.tsx';
 import { place } from './router.ts';
@@ -38,6 +39,7 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
       </div>
       <WritingDialog />
       <Muting />
+      <PostDialog />
       <ReportDialog />
       <SessionEnded />
       <Connection />

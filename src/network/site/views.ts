@@ -37,6 +37,9 @@ interface Post {
   readonly sensitive: boolean;
   readonly media: readonly Picture[];
   readonly createdAt: string;
+  readonly editedAt: string | null;
+  readonly poll: { readonly options: readonly { readonly text: string }[] } | null;
+  readonly quote: { readonly post: { readonly url: string } | null } | null;
   readonly visibility: string;
   readonly author: Author;
 }
@@ -55,7 +58,8 @@ interface Profile extends Author {
 }
 
 const picture = '{ url previewUrl width height description }';
-const postFields = `url text contentWarning sensitive media ${picture} createdAt visibility author { name handle avatar ${picture} }`;
+const postFields = `url text contentWarning sensitive media ${picture} createdAt editedAt
+  poll { options { text } } quote { post { url } } visibility author { name handle avatar ${picture} }`;
 
 /** `/@HANDLE`, with `?after=CURSOR` for older posts. */
 export const profileView: View = {
@@ -120,7 +124,9 @@ export const postView: View = {
 
 function article(t: Translate, post: Post, repostedBy: Named | null = null): Html {
   const { author, contentWarning, createdAt, media } = post;
-  const text = post.text && html`<p class="text" dir="auto">${post.text}</p>`;
+  const words = [post.text, ...(post.poll?.options.map((option) => option.text) ?? [])].join('\n○ ');
+  const quoted = post.quote?.post?.url;
+  const text = [words && html`<p class="text" dir="auto">${words}</p>`, quoted && html`<p>❝ <a href="${quoted}">${quoted}</a></p>`];
   const pictures = media.map(
     (each) => html`<a href="${each.url}">${image(each, each.previewUrl, t('A picture without a description'))}</a>`,
   );
@@ -132,6 +138,7 @@ function article(t: Translate, post: Post, repostedBy: Named | null = null): Htm
     <p>
       ${face(author)} <a href="./@${author.handle}">${nameOf(author)}</a> ·
       <a href="./${path}"><time datetime="${createdAt}">${timeOf(createdAt)}</time></a>
+      ${post.editedAt && html`· ${t('Edited')} ${timeOf(post.editedAt)}`}
     </p>
     ${contentWarning === null && text}
     ${

@@ -2,10 +2,17 @@
 
 export const person = `fragment Person on User { id handle name avatar { previewUrl } locked viewerRequested viewerFollows viewerBlocks viewerMutes }`;
 
-export const post = `fragment Post on Post {
-  id url text createdAt contentWarning sensitive language visibility isReply
-  replyCount repostCount likeCount viewerLikes viewerReposted viewerBookmarked viewerMutedWords
+const words = 'text contentWarning sensitive editedAt viewerMutedWords';
+
+/** What may change of a post, besides its counts. */
+export const content = `${words} language
   media { url previewUrl width height animated description focus { x y } blurhash }
+  poll { options { text voteCount } multiple endsAt ended voterCount viewerChoices }
+  quote { state post { id url createdAt ${words} media { previewUrl description } author { handle name } } }`;
+
+export const post = `fragment Post on Post {
+  id url createdAt visibility isReply ${content}
+  replyCount repostCount likeCount viewerLikes viewerReposted viewerBookmarked
   inReplyTo { id url author { handle name } } author { ...Person }
 } ${person}`;
 

@@ -21,7 +21,7 @@ export const gaps = signal(0);
 
 /** Did somebody write something? */
 export function isWritten({ kind }: Pick<Notification, 'kind'>): boolean {
-  return !kind.startsWith('FOLLOW') && kind !== 'LIKE' && kind !== 'REPOST';
+  return ['MENTION', 'REPLY', 'CONVERSATION', 'QUOTE'].includes(kind);
 }
 
 export function keepNotification(edge: NotificationEdge): NotificationEdge {
@@ -67,7 +67,7 @@ function follow(): () => void {
           place = { after: cursor };
           unread.value += 1;
           arrived.value = [...arrived.peek(), keepNotification({ cursor, node: { ...node, isNew: true } })];
-          if (isWritten(node) && node.post?.inReplyTo) takeAnswer(node.post);
+          if (isWritten(node) && node.post?.inReplyTo && !node.post.editedAt) takeAnswer(node.post);
         }),
       onRefused: ({ code }) => {
         if (code.startsWith('CURSOR')) void run().then(recount).then(() => (gaps.value += 1));

@@ -10,7 +10,7 @@ import { keepFile } from './files.ts';
 import { newCommandId, send } from './mutate.ts';
 import { keepPost, pathOfPost, takeAnswer } from './posts.ts';
 import { pictureBytesMax, tooLarge } from './send-picture.ts';
-import type { Post } from './types.ts';
+import type { PollInput, Post } from './types.ts';
 import { keepOnlyUploads, upload, uploadAgain, uploadOf } from './uploads.ts';
 import { viewer } from './viewer.ts';
 import type { WhoMayAnswer } from '../talk/talk.ts';
@@ -24,7 +24,13 @@ interface Audience {
   readonly without?: readonly string[] | undefined;
 }
 
-export interface Draft extends Audience {
+/** They stay with the first post of a thread. */
+interface Extras {
+  readonly quote?: string | undefined;
+  readonly poll?: PollInput | undefined;
+}
+
+export interface Draft extends Audience, Extras {
   readonly text: string;
   /** The texts of the posts that follow in a thread. */
   readonly further?: readonly string[];
@@ -43,7 +49,7 @@ export interface Attachment {
 export interface Letter {
   readonly commandId: string;
   readonly author: string;
-  readonly input: Audience & {
+  readonly input: Audience & Extras & {
     readonly text: string;
     readonly inReplyTo?: string;
     readonly contentWarning?: string;
@@ -57,7 +63,7 @@ export interface Letter {
   readonly refusal?: string;
 }
 
-const emptyDraft: Draft = { text: '', further: [], warning: null, isUnlisted: false, isForFollowers: undefined, pictures: [], whoMayAnswer: 'EVERYBODY', without: [] };
+const emptyDraft: Draft = { quote: undefined, poll: undefined, text: '', further: [], warning: null, isUnlisted: false, isForFollowers: undefined, pictures: [], whoMayAnswer: 'EVERYBODY', without: [] };
 const picturesMax = 4;
 const retryMs = 3_000;
 
@@ -77,14 +83,14 @@ export function keepDraft(about: string, draft: Partial<Draft>): void {
   const next = { ...before, ...draft };
   // Who begins the text anew has not asked anybody back in.
   const hasAudience = next.isForFollowers || next.without?.length || (next.whoMayAnswer ?? 'EVERYBODY') !== 'EVERYBODY';
-  drafts.value = isEmpty(next) && !hasAudience && draft.text !== undefined ? others : { ...others, [keyOf(about)]: next };
+  drafts.value = isEmpty(next) && !hasAudience && !next.quote && !next.poll && draft.text !== undefined ? others : { ...others, [keyOf(about)]: next };
 }
 
 /** Adds pictures to a draft, and begins to send them. Says why if some were left out. */
-export function attach(about: string, files: readonly File[]): string | undefined {
+export function attach(about: string, files: readonly File[], picturesElsewhere = 0): string | undefined {
   const { pictures = [] } = draftOf(about);
   const fitting = files.filter(({ size }) => size <= pictureBytesMax);
-  const added = fitting.slice(0, picturesMax - pictures.length).map((file) => {
+  const added = fitting.slice(0, picturesMax - picturesElsewhere - pictures.length).map((file) => {
     const key = newCommandId();
     keepFile(key, file);
     void upload(key);
@@ -118,7 +124,7 @@ export function post(about: string, input: Letter['input']): void {
 /** A letter that was refused has a draft of its own to write on: that of another post stays as it is. */
 export function rewrite({ commandId, input, further = [], pictures = [] }: Letter): void {
   const { text, contentWarning = null, visibility, whoMayAnswer, without } = input;
-  if (isEmpty(draftOf(commandId))) keepDraft(commandId, { further: further.map((next) => next.text), text, pictures, whoMayAnswer, without, warning: contentWarning, isUnlisted: visibility === 'UNLISTED', isForFollowers: visibility === 'FOLLOWERS' });
+  if (isEmpty(draftOf(commandId))) keepDraft(commandId, { quote: input.quote, poll: input.poll, further: further.map((next) => next.text), text, pictures, whoMayAnswer, without, warning: contentWarning, isUnlisted: visibility === 'UNLISTED', isForFollowers: visibility === 'FOLLOWERS' });
 }
 
 /** The draft, and the letter that it came from. */

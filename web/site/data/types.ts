@@ -44,6 +44,9 @@ export interface Post {
   readonly language: string | null;
   readonly visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
   readonly isReply: boolean;
+  readonly editedAt?: string | null;
+  readonly quote?: Quote | null;
+  readonly poll?: Poll | null;
   readonly replyCount: number;
   readonly repostCount: number;
   readonly likeCount: number;
@@ -52,6 +55,32 @@ export interface Post {
   readonly viewerBookmarked: boolean;
   readonly inReplyTo: { readonly id: string; readonly url: string; readonly author: PersonName } | null;
   readonly author: Person;
+}
+
+export interface Quote {
+  readonly state: 'SHOWN' | 'REVOKED' | 'UNAVAILABLE';
+  readonly post: QuotedPost | null;
+}
+
+export interface QuotedPost extends Pick<Post, 'id' | 'url' | 'createdAt' | 'text' | 'contentWarning' | 'sensitive' | 'editedAt' | 'viewerMutedWords'> {
+  readonly media: readonly Pick<Media, 'previewUrl' | 'description'>[];
+  readonly author: PersonName;
+}
+
+export interface Poll {
+  readonly options: readonly { readonly text: string; readonly voteCount: number | null }[];
+  readonly multiple: boolean;
+  readonly endsAt: string;
+  readonly ended: boolean;
+  readonly voterCount: number;
+  readonly viewerChoices: readonly number[];
+}
+
+export interface PollInput {
+  readonly options: readonly string[];
+  readonly seconds: number;
+  readonly multiple?: boolean;
+  readonly hidesTotals?: boolean;
 }
 
 export interface Media {
@@ -76,7 +105,7 @@ export interface Edge {
 
 export interface Notification {
   readonly id: string;
-  readonly kind: 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE';
+  readonly kind: 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE' | 'QUOTE' | 'EDIT' | 'POLL';
   readonly group: string | null;
   readonly isNew: boolean;
   readonly createdAt: string;

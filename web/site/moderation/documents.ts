@@ -3,13 +3,14 @@ import type { Happened, outcomeSentences } from '../../../src/texts/moderation.t
 export type Role = 'OPERATOR' | 'MODERATOR' | null;
 export type Measure = NonNullable<Happened['measures']>[number];
 
-const evidence = '{ postId handle createdAt text contentWarning deleted pictures { url description } }';
+const evidence = '{ postId handle createdAt text contentWarning deleted pictures { url description } edits { text contentWarning createdAt } }';
 export interface Evidence {
   readonly postId: string;
   readonly handle: string;
   readonly createdAt: string;
   readonly text: string;
   readonly contentWarning: string | null;
+  readonly edits: readonly Pick<Evidence, 'text' | 'contentWarning' | 'createdAt'>[];
   readonly deleted: boolean;
   readonly pictures: readonly { readonly url: string; readonly description: string | null }[];
 }

@@ -44,6 +44,14 @@ export function Quoted({ post }: { readonly post: Evidence }) {
         {post.deleted && <span class="mod-tag grave">{t('Post deleted')}</span>}
       </p>
       <Words text={[post.contentWarning, post.text].filter(Boolean).join('\n')} />
+      {post.edits.length > 0 && (
+        <details>
+          <summary>{t('Versions')}</summary>
+          {post.edits.map(({ text, contentWarning, createdAt }, at) => (
+            <Words key={at} text={[fullTime(createdAt), contentWarning, text].filter(Boolean).join('\n')} />
+          ))}
+        </details>
+      )}
       {post.pictures.length > 0 && (
         <details>
           <summary>{t('Pictures: {count}', { count: post.pictures.length })}</summary>

@@ -13,6 +13,8 @@ import { isForFollowers, ReadersChoice, ReadersNote } from '../locks/readers.tsx
 import { Attachments, isPostable } from '../pictures/attachments.tsx';
 import { Choose, takePasted, useDrop } from '../pictures/choosing.tsx';
 import { Face } from '../pictures/face.tsx';
+import { filledPoll, isFitPoll, PollOfDraft, PollToggle } from '../polls/draft.tsx';
+import { QuoteOfDraft } from '../quotes/draft.tsx';
 import { Addressees, RuleChoice, ruleSays } from '../talk/audience.tsx';
 import { talkOf } from '../talk/talk.ts';
 import { languageOf } from './language.ts';
@@ -32,6 +34,7 @@ interface ComposerProps {
 /** What is typed is kept with each key, and sent until the server has it. */
 export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = false, onPosted, onApart }: ComposerProps) {
   const { text, further = [], warning, isUnlisted, pictures = [], whoMayAnswer = 'EVERYBODY', without = [] } = draftOf(about);
+  const { quote, poll } = draftOf(about);
   const talk = inReplyTo === undefined ? undefined : talkOf(inReplyTo);
   const isClosed = talk?.viewerMayAnswer === false;
   const isBegun = text.trim() !== '' || pictures.length > 0;
@@ -40,7 +43,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
   const fits = [text, ...further].every((each) => excessAt(each) === undefined);
-  const canPost = isBegun && !isClosed && fits && pictures.every(isPostable);
+  const canPost = isBegun && !isClosed && fits && pictures.every(isPostable) && (!poll || isFitPoll(poll));
   const onFiles = (files: readonly File[]) => {
     setLeftOut(attach(about, files));
     if (!form.current!.contains(document.activeElement)) field.current?.focus();
@@ -69,6 +72,8 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
       ...(inReplyTo !== undefined && without.length > 0 && { without }),
       ...(inReplyTo === undefined && whoMayAnswer !== 'EVERYBODY' && { whoMayAnswer }),
       ...(warning?.trim() && { contentWarning: warning.trim() }),
+      ...(quote && { quote }),
+      ...(poll && { poll: filledPoll(poll) }),
       ...(language !== undefined && { language }),
     });
     // On to the next one. On a phone, the keyboard would hide what was posted.
@@ -134,6 +139,8 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
             {leftOut}
           </p>
         )}
+        <PollOfDraft about={about} />
+        <QuoteOfDraft about={about} />
         <FurtherPosts about={about} inReplyTo={inReplyTo} />
         {inReplyTo !== undefined && <Addressees to={inReplyTo} about={about} />}
         {isClosed && (
@@ -155,6 +162,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
           <Choose class="round-button composer-camera" label={t('Take a picture')} from="camera" onFiles={onFiles}>
             <Icon name="camera" />
           </Choose>
+          <PollToggle about={about} />
           <Toggle icon="warning" label={t('Content warning')} isOn={warning !== null} onClick={toggleWarning} />
           <Toggle
             icon="quiet"

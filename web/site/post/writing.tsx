@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { token } from '../../base/api.ts';
 import { lazy } from '../../parts/lazy.tsx';
-import { rewrite } from '../data/outbox.ts';
+import { keepDraft, rewrite } from '../data/outbox.ts';
 import type { Letter } from '../data/outbox.ts';
 import { viewer } from '../data/viewer.ts';
 import { go } from '../router.ts';
@@ -20,6 +20,12 @@ export const writing = signal<Writing | null>(null);
 export function write(to?: string): void {
   if (viewer.peek()) writing.value = { to };
   else go('/join');
+}
+
+export function writeQuote(quote: string): void {
+  const about = `quote ${quote}`;
+  keepDraft(about, { quote });
+  writing.value = { about };
 }
 
 /** Opens it with what was refused. */
