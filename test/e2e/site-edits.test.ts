@@ -47,7 +47,9 @@ describe.skipIf((await findBrowser()) === undefined)('edits, quotes and polls, i
     await choose(wren, /frist/, 'Edit');
     await wren.getByLabel('Text', { exact: true }).fill('My first song');
     await wren.getByLabel('Description of picture 1').fill('The stage');
-    await wren.locator('dialog input[type=file]').setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer: sample('transparent.png') });
+    await wren
+      .locator('dialog input[type=file]')
+      .setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer: sample('transparent.png') });
     expect(await objectionsOfAxe(wren)).toEqual([]);
     await press(wren, 'Save');
     await robin.getByRole('link', { name: /My first song Edited.*The stage/ }).waitFor();
@@ -79,6 +81,9 @@ describe.skipIf((await findBrowser()) === undefined)('edits, quotes and polls, i
     await press(wren, 'Vote');
     await wren.getByRole('img', { name: 'Your vote' }).waitFor();
     await wren.getByText('When do we sing?').click();
-    await wren.getByRole('article', { name: /^Post by/ }).getByText('At dusk100%').waitFor();
+    await wren
+      .getByRole('article', { name: /^Post by/ })
+      .getByText('At dusk100%')
+      .waitFor();
   });
 });

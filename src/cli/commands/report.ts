@@ -100,11 +100,9 @@ async function reportOf(node: Node, typed: string): Promise<ReportRow> {
 async function textAt({ log }: Node, place: string): Promise<string | null> {
   const position = positionOf(log.id, place);
   const event = (await log.commitAt(position))?.events[position.index];
-<<<<<<< HEAD
-  return (event?.type === 'PostCreated' || event?.type === 'PostEdited') && event.text !== '' ? event.text : null;
-=======
-  return (event?.type === 'PostCreated' || event?.type === 'MessageSent') && event.text !== '' ? event.text : null;
->>>>>>> main
+  return (event?.type === 'PostCreated' || event?.type === 'PostEdited' || event?.type === 'MessageSent') && event.text !== ''
+    ? event.text
+    : null;
 }
 
 function forPrograms(report: ListedReport) {

@@ -87,16 +87,12 @@ function personalFieldsOf({ posts, accounts, formerFaces, openReports }: Deleted
   const isKept = (stream: StreamName, event: DomainEvent) =>
     event.type === 'ReportMade' || reportedAccounts.has(stream) || (isVersion(event) && reportedPosts.has(event.postId));
   return ({ stream, commit }, event, index) => {
-<<<<<<< HEAD
-    const isDeleted = accounts.has(stream) || (isVersion(event) && posts.has(event.postId));
-=======
     if (event.type === 'MessageSent') {
       // A report of its sender does not keep it: moderators could not read it anyway.
       const id = asReported(event.messageId);
       return (accounts.has(stream) || posts.has(id)) && !reportedPosts.has(id) ? eventTypes.MessageSent.personal : undefined;
     }
-    const isDeleted = accounts.has(stream) || (event.type === 'PostCreated' && posts.has(event.postId));
->>>>>>> main
+    const isDeleted = accounts.has(stream) || (isVersion(event) && posts.has(event.postId));
     if (!isDeleted) {
       if (event.type !== 'ProfileChanged' || isKept(stream, event)) return undefined;
       const former = faces.filter((face) => formerFaces.has(`${commit} ${index} ${face}`));

@@ -40,18 +40,12 @@ export async function findEvidence(sources: Sources, id: PostId): Promise<Eviden
       from ${live}.entries join ${live}.users on users.id = owner_id where post_id = $1 and not reposted`,
     values: [id],
   });
-<<<<<<< HEAD
-  const event = found && (await eventAt(sources, found.place));
-  if (found === undefined || event?.type !== 'PostCreated') return undefined;
-  const { details, inReplyTo, time } = event;
-  const shown = (await findReportedEdit(sources, id, found.authorId)) ?? { ...details, text: event.text };
-  const text = [shown.text, ...(details?.poll?.options ?? [])].join('\n○ ');
-=======
   if (found === undefined) return findReportedMessage(sources, id);
   const event = await eventAt(sources, found.place);
   if (event?.type !== 'PostCreated') return undefined;
-  const { text, details, inReplyTo, time } = event;
->>>>>>> main
+  const { details, inReplyTo, time } = event;
+  const shown = (await findReportedEdit(sources, id, found.authorId)) ?? { ...details, text: event.text };
+  const text = [shown.text, ...(details?.poll?.options ?? [])].join('\n○ ');
   // The sweeper spares no others.
   const pictures = found.deleted && !found.reported ? [] : (shown.media ?? []);
   return {

@@ -4,11 +4,7 @@ import type { CommandEntry } from '../../actors/decider.ts';
 // Only its actor knows whether a command is a repeated one, or changes nothing. So the gateway does not refuse what is over a rate: it marks it, and the
 // actor refuses it if it would record something new.
 
-<<<<<<< HEAD
-export const ratedTypes: ReadonlySet<string> = new Set(['CreatePost', 'EditPost', 'Repost', 'FollowUser']);
-=======
-export const ratedTypes: ReadonlySet<string> = new Set(['CreatePost', 'Repost', 'FollowUser', 'SendMessage']);
->>>>>>> main
+export const ratedTypes: ReadonlySet<string> = new Set(['CreatePost', 'EditPost', 'Repost', 'FollowUser', 'SendMessage']);
 
 type Entry = CommandEntry<{ readonly type: string; readonly overRate?: true }, unknown, string>;
 

@@ -101,16 +101,12 @@ const pairOf = (from: UserId, to: UserId): string => `${from} ${to}`;
 
 function chargesOf(command: Command, user: UserId, namespace: string): Charge[] {
   const charge = (rate: RateName, amount = 1) => ({ rate, key: `${rate} ${user}`, amount });
-<<<<<<< HEAD
-  if (command.type !== 'CreatePost' && command.type !== 'EditPost') return [charge(command.type === 'FollowUser' ? 'follows' : 'posts')];
-=======
   const unanswered = (to: UserId): Charge => ({ rate: 'unanswered', key: pairOf(user, to), amount: 1, to });
   if (command.type === 'SendMessage') {
     const { to, standing } = command;
     return [charge('messages'), ...(standing === 'answered' ? [] : [charge('mentions', to.length), ...to.map(unanswered)])];
   }
-  if (command.type !== 'CreatePost') return [charge(command.type === 'FollowUser' ? 'follows' : 'posts')];
->>>>>>> main
+  if (command.type !== 'CreatePost' && command.type !== 'EditPost') return [charge(command.type === 'FollowUser' ? 'follows' : 'posts')];
   // A longer text is refused anyway.
   const { handles } = entitiesOf(command.text.slice(0, limits.postBytesMax));
   const told = new Set(handles.map((handle) => userIdOf(handle as Handle, namespace)));
@@ -119,12 +115,7 @@ function chargesOf(command: Command, user: UserId, namespace: string): Charge[] 
   for (const other of [post?.inReplyTo, post?.details?.quote]) if (other?.authorId) told.add(other.authorId);
   told.delete(user);
   // The others in a talk do not count. But who answers only their own posts would reach them again and again with one mention.
-<<<<<<< HEAD
   const listeners = (post?.inReplyTo?.authorId === user && post.details?.to) || [];
-  const each = [...new Set([...told, ...listeners])].map((to): Charge => ({ rate: 'unanswered', key: pairOf(user, to), amount: 1, to }));
-=======
-  const listeners = (command.inReplyTo?.authorId === user && command.details?.to) || [];
   const each = [...new Set([...told, ...listeners])].map(unanswered);
->>>>>>> main
   return [charge('posts'), ...(told.size > 0 ? [charge('mentions', told.size)] : []), ...each];
 }

@@ -35,15 +35,11 @@ export const isDeleted = (user: string) =>
 /** A float8 arrives as a number, a bigint as text. */
 const reportColumns = `reports.id, reported_at::float8 as "reportedAt", closed_at::float8 as "closedAt", reason,
   reporter_id as "reporterId", reporter.handle as reporter, reported.handle as "user", ${isDeleted('reported.id')} as "userDeleted",
-<<<<<<< HEAD
-  reports.post_id as "postId", posts.text as "postText", 
-  coalesce((select max(place) from ${live}.post_edits where post_id = reports.post_id and place < reports.place), created.place) as "postPlace",
-  array(select distinct uses.id from ${live}.picture_uses uses where shown_by = reports.post_id order by uses.id) as "postPictures"
-=======
   reports.post_id as "postId", sent.id is not null as "isMessage",
-  coalesce(posts.text, messages.text) as "postText", coalesce(created.place, sent.place) as "postPlace",
-  array(select uses.id from ${live}.picture_uses uses where shown_by = reports.post_id order by uses.id) as "postPictures"
->>>>>>> main
+  coalesce(posts.text, messages.text) as "postText",
+  coalesce((select max(place) from ${live}.post_edits where post_id = reports.post_id and place < reports.place),
+    created.place, sent.place) as "postPlace",
+  array(select distinct uses.id from ${live}.picture_uses uses where shown_by = reports.post_id order by uses.id) as "postPictures"
   from ${live}.reports
     left join ${live}.users reporter on reporter.id = reporter_id and not ${isDeleted('reporter.id')}
     left join ${live}.users reported on reported.id = reports.user_id

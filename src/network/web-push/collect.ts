@@ -63,16 +63,7 @@ async function advance(
   const recent = commits.filter(({ time }) => time > clock.now() - pushLifeSeconds * 1_000);
   const told = recent.flatMap(({ commit, events }) =>
     events.flatMap((event, index) =>
-<<<<<<< HEAD
-      event.type === 'PostCreated' || event.type === 'PostEdited'
-        ? (event.type === 'PostEdited' ? newlyMentioned(event, log.namespace) : addresseesOf(event, log.namespace)).map((user) => ({
-            user,
-            place: placeText({ logId: log.id, commit, index }),
-          }))
-        : [],
-=======
       concernedBy(event, log.namespace).map((user) => ({ user, place: placeText({ logId: log.id, commit, index }) })),
->>>>>>> main
     ),
   );
   const moved = await database.query({
@@ -90,5 +81,6 @@ async function advance(
 
 function concernedBy(event: DomainEvent, namespace: string): readonly UserId[] {
   if (event.type === 'MessageSent') return event.to;
+  if (event.type === 'PostEdited') return newlyMentioned(event, namespace);
   return event.type === 'PostCreated' ? addresseesOf(event, namespace) : [];
 }

@@ -15,16 +15,15 @@ const command = (details: object) => ({ ...post(details), type: 'CreatePost' }) 
 const parse = (details: object) => entryOf(command(details), decider).parse(command(details));
 const readBack = (event: DomainEvent) =>
   decodeEnvelope([1, 'user', 0, null, 0, null, [encodeEvent(event, eventTypes)]], 1, eventTypes).events[0];
+const built = [{ visibility: 'followers' }, { poll: { options: ['a', 'b'], endsAt: 1 } }, { answers: 'nobody' }];
 const unbuilt = [
-  { visibility: 'followers' },
   { visibility: 'circle' },
   { quote: { postId, authorId: 'u' } },
-  { poll: { options: ['a', 'b'], endsAt: 1 } },
+  { poll: { options: ['a'], endsAt: 1 } },
   { to: ['u'] },
-  { answers: 'nobody' },
 ];
 
-test.each([{ media: [picture] }, ...unbuilt])('a post with %j is kept from older nodes', (details) => {
+test.each([{ media: [picture] }, ...built, ...unbuilt])('a post with %j is kept from older nodes', (details) => {
   expect(encodeEvent(post(details), eventTypes)).toEqual(['PostCreated', 3, postId, '', null, null, details]);
   expect(readBack(post(details))).toEqual(post(details));
   expect([generationOf(post(details), eventTypes), formatOf([{ command: command(details) }], decider)]).toEqual([4, 6]);
@@ -47,7 +46,7 @@ test('actors refuse what is not built or not known, instead of dropping it', () 
     { media: [{ ...picture, id: '..' }] },
     { media: Array.from({ length: 5 }, () => picture) },
   ];
-  expect([...unbuilt, ...wrong].filter(parse)).toEqual([]);
+  expect([...built, ...unbuilt, ...wrong].filter(parse)).toEqual(built);
 });
 
 test('a gateway of a cluster keeps pictures only where it is told, and never repeats the secret', () => {

@@ -35,6 +35,7 @@ function take(content: Content): void {
   for (const known of [content.id, ...watched].map(postOf)) {
     const post = known.peek();
     if (post?.id === content.id) known.value = { ...post, ...content };
-    else if (post?.quote?.post?.id === content.id) known.value = { ...post, quote: { ...post.quote, post: { ...post.quote.post, ...content } } };
+    else if (post?.quote?.post?.id === content.id)
+      known.value = { ...post, quote: { ...post.quote, post: { ...post.quote.post, ...content } } };
   }
 }

@@ -71,7 +71,11 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
         <TextField label={t('Text')} describedBy={counter} text={text} onText={(typed) => change({ text: typed })} />
         {media.length > 0 && <KeptPictures media={media} onChange={(kept) => change({ media: kept })} />}
         <Attachments pictures={pictures} onChange={(changed) => keepDraft(about, { pictures: changed })} />
-        {leftOut && <p class="wrong" role="alert">{leftOut}</p>}
+        {leftOut && (
+          <p class="wrong" role="alert">
+            {leftOut}
+          </p>
+        )}
         <footer role="none">
           <Choose class="round-button" label={t('Add pictures')} from="many" onFiles={onFiles}>
             <Icon name="picture" />
@@ -81,13 +85,22 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
       </div>
       <label class="field">
         <span>{t('Content warning')}</span>
-        <input class="input" dir="auto" value={contentWarning ?? ''} onInput={(event) => change({ contentWarning: event.currentTarget.value })} />
+        <input
+          class="input"
+          dir="auto"
+          value={contentWarning ?? ''}
+          onInput={(event) => change({ contentWarning: event.currentTarget.value })}
+        />
       </label>
       <label class="field">
         <span>{t('Language')}</span>
         <select class="input" value={language ?? ''} onChange={(event) => change({ language: event.currentTarget.value || null })}>
           <option value="">{t('Not stated')}</option>
-          {languages.map((tag) => <option key={tag} value={tag}>{nameOf(tag)}</option>)}
+          {languages.map((tag) => (
+            <option key={tag} value={tag}>
+              {nameOf(tag)}
+            </option>
+          ))}
         </select>
       </label>
       <p class="editor-note">{t('Earlier versions stay readable. To take something back, delete the post.')}</p>
@@ -104,12 +117,24 @@ function KeptPictures({ media, onChange }: { readonly media: readonly Picture[];
     <ol class="attachments" aria-label={t('Pictures')}>
       {media.map((picture, at) => (
         <li key={picture.id}>
-          <div class="thumbnail" data-state="done"><img src={picture.previewUrl} alt="" /></div>
-          <textarea rows={2} dir="auto" aria-label={t('Description of picture {number}', { number: at + 1 })}
-            placeholder={t('Describe it for those who cannot see it')} value={picture.description ?? ''}
-            onInput={(event) => onChange(media.with(at, { ...picture, description: event.currentTarget.value }))} />
+          <div class="thumbnail" data-state="done">
+            <img src={picture.previewUrl} alt="" />
+          </div>
+          <textarea
+            rows={2}
+            dir="auto"
+            aria-label={t('Description of picture {number}', { number: at + 1 })}
+            placeholder={t('Describe it for those who cannot see it')}
+            value={picture.description ?? ''}
+            onInput={(event) => onChange(media.with(at, { ...picture, description: event.currentTarget.value }))}
+          />
           <div class="attachment-tools">
-            <button class="round-button" type="button" aria-label={t('Remove picture {number}', { number: at + 1 })} onClick={(event) => remove(at, event.currentTarget)}>
+            <button
+              class="round-button"
+              type="button"
+              aria-label={t('Remove picture {number}', { number: at + 1 })}
+              onClick={(event) => remove(at, event.currentTarget)}
+            >
               <Icon name="close" />
             </button>
           </div>

@@ -22,9 +22,13 @@ export function VersionsDialog(props: PostDialogProps) {
         {post.edits.map((version, at) => (
           <li key={at}>
             <time dateTime={version.createdAt}>{fullTime(version.createdAt)}</time>
-            {version.contentWarning === null ? <Content {...version} /> : (
+            {version.contentWarning === null ? (
+              <Content {...version} />
+            ) : (
               <details>
-                <summary><bdi>{version.contentWarning}</bdi></summary>
+                <summary>
+                  <bdi>{version.contentWarning}</bdi>
+                </summary>
                 <Content {...version} />
               </details>
             )}
@@ -39,10 +43,13 @@ export function VersionsDialog(props: PostDialogProps) {
 function Content({ text, language, media, removedMediaCount }: Version) {
   return (
     <>
-      <p class="post-text" dir="auto" lang={language ?? undefined}>{text}</p>
+      <p class="post-text" dir="auto" lang={language ?? undefined}>
+        {text}
+      </p>
       {media.map(({ previewUrl, description }) => (
         <a key={previewUrl} href={previewUrl} target="_blank" rel="noreferrer">
-          <Icon name="picture" /><bdi>{description ?? t('A picture without a description')}</bdi>
+          <Icon name="picture" />
+          <bdi>{description ?? t('A picture without a description')}</bdi>
         </a>
       ))}
       {removedMediaCount > 0 && <small>{t('Pictures that are not shown: {number}', { number: removedMediaCount })}</small>}

@@ -3,7 +3,8 @@ import type { Happened, outcomeSentences } from '../../../src/texts/moderation.t
 export type Role = 'OPERATOR' | 'MODERATOR' | null;
 export type Measure = NonNullable<Happened['measures']>[number];
 
-const evidence = '{ postId handle createdAt text contentWarning deleted pictures { url description } edits { text contentWarning createdAt } }';
+const evidence =
+  '{ postId handle createdAt text contentWarning deleted pictures { url description } edits { text contentWarning createdAt } }';
 export interface Evidence {
   readonly postId: string;
   readonly handle: string;

@@ -8,7 +8,14 @@ const optionsMax = 4;
 const graphemesMax = 50;
 const graphemes = new Intl.Segmenter();
 const secondsOf = { minute: 60, hour: 3_600, day: 86_400 };
-const durations = [[5, 'minute'], [1, 'hour'], [6, 'hour'], [1, 'day'], [3, 'day'], [7, 'day']] as const;
+const durations = [
+  [5, 'minute'],
+  [1, 'hour'],
+  [6, 'hour'],
+  [1, 'day'],
+  [3, 'day'],
+  [7, 'day'],
+] as const;
 
 /** Without the fields that were left empty. */
 export function filledPoll(poll: PollInput): PollInput {
@@ -17,7 +24,11 @@ export function filledPoll(poll: PollInput): PollInput {
 
 export function isFitPoll(poll: PollInput): boolean {
   const { options } = filledPoll(poll);
-  return options.length >= 2 && new Set(options).size === options.length && options.every((text) => [...graphemes.segment(text)].length <= graphemesMax);
+  return (
+    options.length >= 2 &&
+    new Set(options).size === options.length &&
+    options.every((text) => [...graphemes.segment(text)].length <= graphemesMax)
+  );
 }
 
 export function PollToggle({ about }: { readonly about: string }) {
@@ -37,23 +48,44 @@ export function PollOfDraft({ about }: { readonly about: string }) {
   const change = (part: Partial<PollInput>) => keepDraft(about, { poll: { ...poll, ...part } });
   const options = poll.options.length < optionsMax && poll.options.every(Boolean) ? [...poll.options, ''] : poll.options;
   const flag = (name: 'multiple' | 'hidesTotals', text: string) => (
-    <label><input type="checkbox" checked={poll[name] ?? false} onChange={() => change({ [name]: !poll[name] })} />{text}</label>
+    <label>
+      <input type="checkbox" checked={poll[name] ?? false} onChange={() => change({ [name]: !poll[name] })} />
+      {text}
+    </label>
   );
   return (
     <div class="poll-draft" role="group" aria-label={t('Poll')}>
       {options.map((text, at) => {
         const label = t('Option {number}', { number: at + 1 });
-        return <input key={at} dir={text ? 'auto' : undefined} aria-label={label} placeholder={label} value={text} onInput={(event) => change({ options: options.with(at, event.currentTarget.value) })} />;
+        return (
+          <input
+            key={at}
+            dir={text ? 'auto' : undefined}
+            aria-label={label}
+            placeholder={label}
+            value={text}
+            onInput={(event) => change({ options: options.with(at, event.currentTarget.value) })}
+          />
+        );
       })}
-      <select class="answer-rule" aria-label={t('Duration')} value={poll.seconds} onChange={(event) => change({ seconds: Number(event.currentTarget.value) })}>
+      <select
+        class="answer-rule"
+        aria-label={t('Duration')}
+        value={poll.seconds}
+        onChange={(event) => change({ seconds: Number(event.currentTarget.value) })}
+      >
         {durations.map(([count, unit]) => (
-          <option key={count + unit} value={count * secondsOf[unit]}>{count.toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' })}</option>
+          <option key={count + unit} value={count * secondsOf[unit]}>
+            {count.toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' })}
+          </option>
         ))}
       </select>
       {flag('multiple', t('Several choices'))}
       {flag('hidesTotals', t('Results only at the end'))}
       {filledPoll(poll).options.length >= 2 && !isFitPoll(poll) && (
-        <p class="wrong" role="alert">{t('A poll has 2 to {options} different options, each of 1 to {max} characters.', { options: optionsMax, max: graphemesMax })}</p>
+        <p class="wrong" role="alert">
+          {t('A poll has 2 to {options} different options, each of 1 to {max} characters.', { options: optionsMax, max: graphemesMax })}
+        </p>
       )}
     </div>
   );

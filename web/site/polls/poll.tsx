@@ -24,7 +24,8 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
   const isSecret = options[0]!.voteCount === null;
   const isReady = choices.length > 0 && !isBusy && !isPeeking;
 
-  const choose = (at: number) => setChoices(!multiple ? [at] : choices.includes(at) ? choices.filter((each) => each !== at) : [...choices, at]);
+  const choose = (at: number) =>
+    setChoices(!multiple ? [at] : choices.includes(at) ? choices.filter((each) => each !== at) : [...choices, at]);
   const vote = async (event: Event) => {
     event.preventDefault();
     if (!viewer.peek()) return go('/join');
@@ -49,18 +50,29 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
           ) : (
             <p key={at} style={{ '--share': `${share * 100}%` }}>
               <bdi>{text}</bdi>
-              {viewerChoices.includes(at) && <span role="img" aria-label={t('Your vote')}><Icon name="check" /></span>}
+              {viewerChoices.includes(at) && (
+                <span role="img" aria-label={t('Your vote')}>
+                  <Icon name="check" />
+                </span>
+              )}
               {!isSecret && <b>{percent.format(share)}</b>}
             </p>
           );
         })}
       </div>
-      {mayVote && <button class="button main small" type="submit" aria-disabled={!isReady}>{t('Vote')}</button>}
+      {mayVote && (
+        <button class="button main small" type="submit" aria-disabled={!isReady}>
+          {t('Vote')}
+        </button>
+      )}
       {mayVote && !isSecret && (
-        <button class="button small" type="button" aria-pressed={isPeeking} onClick={() => (setPeeking(!isPeeking), void isThere(id))}>{t('Results')}</button>
+        <button class="button small" type="button" aria-pressed={isPeeking} onClick={() => (setPeeking(!isPeeking), void isThere(id))}>
+          {t('Results')}
+        </button>
       )}
       <small>
-        {t('Voters: {number}', { number: voterCount })} · {ended ? t('This poll has ended.') : t('Open until {when}', { when: fullTime(endsAt) })}
+        {t('Voters: {number}', { number: voterCount })} ·{' '}
+        {ended ? t('This poll has ended.') : t('Open until {when}', { when: fullTime(endsAt) })}
         {isSecret && ` · ${t('Results only at the end')}`}
       </small>
     </form>

@@ -11,8 +11,17 @@ import { gistOf } from '../post/post-text.tsx';
 import './quotes.css';
 
 export function QuoteCard({ quote: { state, post } }: { readonly quote: Quote }) {
-  if (post && !isHidden(post.author.handle)) return <a class="quote" href={to(pathOfPost(post))}><Quoted post={post} /></a>;
-  return <p class="quote gone">{state === 'REVOKED' ? t('The quoted post was taken out by its author.') : t('The quoted post is not available.')}</p>;
+  if (post && !isHidden(post.author.handle))
+    return (
+      <a class="quote" href={to(pathOfPost(post))}>
+        <Quoted post={post} />
+      </a>
+    );
+  return (
+    <p class="quote gone">
+      {state === 'REVOKED' ? t('The quoted post was taken out by its author.') : t('The quoted post is not available.')}
+    </p>
+  );
 }
 
 /** Without what it hides. */
@@ -23,10 +32,19 @@ export function Quoted({ post }: { readonly post: QuotedPost }) {
     <>
       <div>
         <p class="quote-author">
-          <b translate={false}><bdi>{author.name}</bdi></b> <bdi translate={false}>@{author.handle}</bdi> <Time at={createdAt} />
+          <b translate={false}>
+            <bdi>{author.name}</bdi>
+          </b>{' '}
+          <bdi translate={false}>@{author.handle}</bdi> <Time at={createdAt} />
         </p>
-        <p class="quote-text" dir="auto">{gistOf(post)}</p>
-        {editedAt && <small>{t('Edited')} · <Time at={editedAt} /></small>}
+        <p class="quote-text" dir="auto">
+          {gistOf(post)}
+        </p>
+        {editedAt && (
+          <small>
+            {t('Edited')} · <Time at={editedAt} />
+          </small>
+        )}
       </div>
       {picture && <img src={picture.previewUrl} alt={picture.description ?? ''} loading="lazy" />}
     </>
@@ -34,5 +52,6 @@ export function Quoted({ post }: { readonly post: QuotedPost }) {
 }
 
 export function revokeQuote(id: string): void {
-  if (confirm(t('Take your post out of this one? That cannot be undone.'))) changePost('revoke', { id }).catch(({ message }: ApiError) => say(message));
+  if (confirm(t('Take your post out of this one? That cannot be undone.')))
+    changePost('revoke', { id }).catch(({ message }: ApiError) => say(message));
 }

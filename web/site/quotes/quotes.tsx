@@ -15,7 +15,13 @@ export function QuotesDialog({ id, onClose }: PostDialogProps) {
   return (
     <Dialog title={t('Who quoted')} onClose={onClose}>
       <div class="quotes">
-      <PagedList label={t('Who quoted')} list={list} keyOf={(each) => `quote ${each}`} show={(each) => <PostRow key={each} id={each} showsMuted />} empty={<p>{t('Nothing yet')}</p>} />
+        <PagedList
+          label={t('Who quoted')}
+          list={list}
+          keyOf={(each) => `quote ${each}`}
+          show={(each) => <PostRow key={each} id={each} showsMuted />}
+          empty={<p>{t('Nothing yet')}</p>}
+        />
       </div>
     </Dialog>
   );
