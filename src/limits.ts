@@ -11,6 +11,12 @@ export const limits = {
   mutedWordsMax: 200,
   /** Characters of one. */
   mutedWordLengthMax: 100,
+  /** Edits of one post. */
+  editsMax: 50,
+  /** Options of a poll. */
+  pollOptionsMax: 4,
+  /** Graphemes of one option. */
+  pollOptionGraphemesMax: 50,
   /** Graphemes of a message. Its bytes are limited as those of a post. */
   messageGraphemesMax: 2_000,
   /** People in a conversation of messages, with who began it. */
