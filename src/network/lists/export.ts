@@ -1,0 +1,16 @@
+import { batchesOf, linesOf } from '../export/part.ts';
+import type { ExportedFile, Source } from '../export/part.ts';
+import { live } from '../live-schema.ts';
+import { presentMembersOf } from './queries.ts';
+
+/** A line for each member, as Mastodon's import knows it. */
+export function* lists(source: Source): Generator<ExportedFile> {
+  const { host } = new URL(source.publicUrl);
+  const members = batchesOf<{ title: string; handle: string }>(
+    source,
+    `select listed.place, title, handle from ${live}.lists
+      cross join lateral (select place, member_id ${presentMembersOf('$1', 'lists.id')}) listed
+      join ${live}.users on users.id = member_id where lists.owner_id = $1`,
+  );
+  yield { name: 'lists.csv', content: linesOf(members, ({ title, handle }) => `"${title.replaceAll('"', '""')}",${handle}@${host}`) };
+}
