@@ -11,6 +11,14 @@ export const limits = {
   mutedWordsMax: 200,
   /** Characters of one. */
   mutedWordLengthMax: 100,
+  /** Hashtags that a user may follow. */
+  followedTagsMax: 100,
+  /** Lists of a user. */
+  listsMax: 50,
+  /** People in a list. */
+  listMembersMax: 500,
+  /** Characters of the title of a list. */
+  listTitleLengthMax: 100,
   /** Posts that a user may pin. */
   pinsMax: 5,
   /** People who are told of an answer because they are in the talk, besides those whom it answers or mentions. */

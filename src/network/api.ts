@@ -7,6 +7,8 @@ import { passkeys } from './passkeys/api.ts';
 import { identities } from './identities/api.ts';
 import { blocks } from './blocks/api.ts';
 import { filters } from './filters/api.ts';
+import { followedTags } from './followed-tags/api.ts';
+import { lists } from './lists/api.ts';
 import { privacy } from './privacy/api.ts';
 import { suggestions } from './suggestions/api.ts';
 import { follows } from './follows/api.ts';
@@ -43,6 +45,8 @@ const resolvers: readonly Resolvers[] = [
   blocks,
   cluster,
   filters,
+  followedTags,
+  lists,
   follows,
   locks,
   joining,

@@ -4,6 +4,9 @@ import { passkeys } from './passkeys/commands.ts';
 import { identities } from './identities/commands.ts';
 import { blocks } from './blocks/commands.ts';
 import { filters } from './filters/commands.ts';
+import { followedTags } from './followed-tags/commands.ts';
+import { lists } from './lists/commands.ts';
+import type { ListId } from './lists/events.ts';
 import { privacy } from './privacy/commands.ts';
 import { heedingRates, rates } from './rates/commands.ts';
 import { follows } from './follows/commands.ts';
@@ -31,6 +34,8 @@ const concerns = [
   threads,
   blocks,
   filters,
+  followedTags,
+  lists,
   privacy,
   rates,
   reactions,
@@ -52,6 +57,6 @@ declare module '../registered.ts' {
   interface Registered {
     command: NonNullable<ReturnType<Concern['commands'][number]['parse']>>;
     rejection: Concern['rejections'][number];
-    made: { readonly postId?: PostId };
+    made: { readonly postId?: PostId; readonly listId?: ListId };
   }
 }

@@ -4,6 +4,8 @@ import { passkeyEvents } from './passkeys/events.ts';
 import { identityEvents } from './identities/events.ts';
 import { blockEvents } from './blocks/events.ts';
 import { filterEvents } from './filters/events.ts';
+import { followedTagEvents } from './followed-tags/events.ts';
+import { listEvents } from './lists/events.ts';
 import { privacyEvents } from './privacy/events.ts';
 import { followEvents } from './follows/events.ts';
 import { lockEvents } from './locks/events.ts';
@@ -26,6 +28,8 @@ const userEvents = {
   ...lockEvents,
   ...blockEvents,
   ...filterEvents,
+  ...followedTagEvents,
+  ...listEvents,
   ...privacyEvents,
   ...postEvents,
   ...threadEvents,

@@ -1,3 +1,4 @@
+import { readListHandOver } from './lists/timeline.ts';
 import type { LogId } from '../events/ids.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import { findGoneEntries, readHomeChangesHandOver, readHomeHandOver, readPublicHandOver, readUserHandOver } from './timelines/hand-over.ts';
@@ -63,6 +64,7 @@ export function createReadModel(database: Database, logId: LogId) {
     runsById: findRunsById.bind(null, database, logId),
     homeHandOver: readHomeHandOver.bind(null, database, logId),
     homeChangesHandOver: readHomeChangesHandOver.bind(null, database, logId),
+    listHandOver: readListHandOver.bind(null, database, logId),
     userHandOver: readUserHandOver.bind(null, database, logId),
     publicHandOver: readPublicHandOver.bind(null, database, logId),
   };

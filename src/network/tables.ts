@@ -2,6 +2,8 @@ import { projectionOf } from '../projections/tables/projection-of.ts';
 import { absences } from './accounts/absences.ts';
 import { blocks, muteEnds, mutes } from './blocks/tables.ts';
 import { filterTables } from './filters/tables.ts';
+import { followedTags } from './followed-tags/table.ts';
+import { listTables } from './lists/tables.ts';
 import { privacy } from './privacy/table.ts';
 import { accountChanges, endedRelations, entries } from './timelines/changes-tables.ts';
 import { departuresOf } from './accounts/departures.ts';
@@ -41,6 +43,8 @@ const tables = [
   mutes,
   muteEnds,
   ...filterTables,
+  followedTags,
+  ...listTables,
   privacy,
   follows,
   ...lockTables,

@@ -1,5 +1,7 @@
 import { findAddress } from '../addresses/table.ts';
 import { findMutedWords } from '../filters/queries.ts';
+import { findFollowedTags } from '../followed-tags/queries.ts';
+import { findLists } from '../lists/queries.ts';
 import { findLocks } from '../locks/queries.ts';
 import { html } from '../site/html.ts';
 import { linkedText } from '../site/linked-text.ts';
@@ -33,6 +35,8 @@ export async function* account(source: Source): AsyncGenerator<ExportedFile> {
   });
   yield jsonFile('private.json', {
     email: (await findAddress(database, user.id))?.address ?? null,
+    followedTags: (await findFollowedTags(database, user.id)).map(({ name }) => name),
+    lists: (await findLists(database, user.id)).map(({ title }) => title),
     mutedWords: (await findMutedWords(database, user.id)).map(({ word }) => word),
   });
 }

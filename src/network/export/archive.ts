@@ -1,5 +1,6 @@
 import type { Readable } from 'node:stream';
 import { translatorOf } from '../../texts/catalogue.ts';
+import { lists } from '../lists/export.ts';
 import { account, firstPage } from './account.ts';
 import { style } from './pages.ts';
 import type { ExportedFile, Part, Source } from './part.ts';
@@ -13,6 +14,7 @@ const parts: readonly Part[] = [
   // The others name their files.
   pictures,
   posts,
+  lists,
   marks,
   people,
   account,

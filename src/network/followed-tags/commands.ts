@@ -46,4 +46,9 @@ const changes: Changes<TagsState> = {
   TagUnfollowed: (state, { tag }) => delete state.followedTags?.[hashOf(tag)],
 };
 
-export const followedTags = { initial: { followedTags: null } as TagsState, rejections, commands: [followTag, unfollowTag], changes } as const;
+export const followedTags = {
+  initial: { followedTags: null } as TagsState,
+  rejections,
+  commands: [followTag, unfollowTag],
+  changes,
+} as const;

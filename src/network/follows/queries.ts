@@ -58,7 +58,7 @@ const lists: { readonly [Name in UserList]: List } = {
   muted: listOf('muted', 'mutes', 'muter', 'muted'),
 };
 
-const relatedRows: Rows<UserColumns & { readonly related_at: string | null }, RelatedUserRow> = {
+export const relatedRows: Rows<UserColumns & { readonly related_at: string | null }, RelatedUserRow> = {
   columns: `page.place, page.related_at, ${userColumns}`,
   from: `page join ${live}.users on users.id = page.other`,
   toRow: (logId, found) => ({

@@ -56,7 +56,8 @@ export const lists = {
     createList: (_: unknown, { input }: Input<'title'>, context: Context) =>
       setTitle('CreateList', { input: { ...input, id: newTimedId(context.services.clock, context.services.random) } }, context),
     renameList: (_: unknown, args: Input<'id' | 'title'>, context: Context) => setTitle('RenameList', args, context),
-    deleteList: (_: unknown, args: Input<'id'>, context: Context) => send((listId) => ({ type: 'DeleteList', listId }), args, 'id', context),
+    deleteList: (_: unknown, args: Input<'id'>, context: Context) =>
+      send((listId) => ({ type: 'DeleteList', listId }), args, 'id', context),
 
     async addToList(_: unknown, args: Input<'id' | 'handle'>, context: Context) {
       const viewerId = viewerOf(context);

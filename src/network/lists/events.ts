@@ -1,8 +1,8 @@
 import { defineEvent, eventAbout, isId, isText } from '../../events/event-types.ts';
 import { isTimedId } from '../../events/ids.ts';
-import type { UserId } from '../../events/ids.ts';
+import type { Branded, UserId } from '../../events/ids.ts';
 
-export type ListId = string & { readonly brand: 'ListId' };
+export type ListId = Branded<string, 'ListId'>;
 
 export function parseListId(text: string): ListId | undefined {
   return isTimedId(text) ? (text as ListId) : undefined;

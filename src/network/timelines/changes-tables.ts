@@ -1,4 +1,5 @@
 import { table } from '../../projections/tables/table.ts';
+import { publicTagsOf } from '../followed-tags/public-tags.ts';
 
 // What clients that resume have missed besides new entries. The other tables forget what has ended.
 
@@ -10,15 +11,26 @@ export const entries = table({
     // Who posted or reposted it.
     owner_id: 'uuid not null',
     reposted: 'boolean not null',
+    // A public post with a hashtag, which may stand in the homes of strangers.
+    tagged: 'boolean not null',
     place: 'bigint not null',
     // The place of the event that ended it.
     ended: 'bigint',
   },
   key: ['post_id', 'place'],
-  indexes: { entries_ended: '(owner_id, ended) where ended is not null' },
+  indexes: {
+    entries_ended: '(owner_id, ended) where ended is not null',
+    tagged_entries_ended: '(ended) where tagged and ended is not null',
+  },
   addedBy: {
-    PostCreated: ({ postId }, { user }) => ({ post_id: postId, owner_id: user, reposted: false, ended: null }),
-    PostReposted: ({ postId }, { user }) => ({ post_id: postId, owner_id: user, reposted: true, ended: null }),
+    PostCreated: (post, { user }) => ({
+      post_id: post.postId,
+      owner_id: user,
+      reposted: false,
+      tagged: publicTagsOf(post).length > 0,
+      ended: null,
+    }),
+    PostReposted: ({ postId }, { user }) => ({ post_id: postId, owner_id: user, reposted: true, tagged: false, ended: null }),
   },
   removedBy: {
     PostDeleted: ({ postId }) => ({ post_id: postId }),
@@ -41,6 +53,7 @@ export const endedRelations = table({
     FollowerAccepted: ({ followerId }) => ({ user_id: followerId }),
     FollowerRemoved: ({ followerId }) => ({ user_id: followerId }),
     UserUnblocked: ({ blockedId }, { user }) => [{ user_id: user }, { user_id: blockedId }],
+    TagUnfollowed: (_, { user }) => ({ user_id: user }),
     WordMuted: (_, { user }) => ({ user_id: user }),
     WordUnmuted: (_, { user }) => ({ user_id: user }),
     UserUnmuted: (_, { user }) => ({ user_id: user }),

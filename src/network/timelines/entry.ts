@@ -134,6 +134,11 @@ export function showsInHome(post: Entry, view: Viewpoint, namespace: string): bo
   return !(original && view.owners.has(row.author.id) && repost.at - row.createdAt < freshMs);
 }
 
+/** Does one of the followed hashtags bring it home? */
+export function comesByTag(post: Entry, tags: ReadonlySet<string>, view: Viewpoint, namespace: string): boolean {
+  return post.repost === null && post.hashtags.some(({ key }) => tags.has(key)) && showsInPublic(post, null, view, namespace);
+}
+
 /** On a profile only blocks hide: who is muted has chosen nothing, and whoever looks at a profile wants to see it. */
 export function showsOnProfile(people: readonly UserId[], { blocked, blockedBy }: Viewpoint): boolean {
   return !people.some((id) => blocked.has(id) || blockedBy.has(id));
@@ -188,6 +193,8 @@ export class PushedPost implements FeedItem {
   readonly ownerId: UserId;
   readonly position: Position;
   readonly repost: Repost | null;
+  /** Keys of the hashtags of a new public post. They are known before it is read. */
+  tags: readonly string[] = [];
   /** Undefined: not read yet. Null: deleted before it could be delivered. */
   entry: Entry | null | undefined;
 
@@ -222,6 +229,10 @@ export class PushedPost implements FeedItem {
 
   get homeTimelineChanges() {
     return this.entry && { __typename: 'PostAdded', edge: this.entry.homeEdge, position: this.position };
+  }
+
+  get listTimeline() {
+    return this.entry?.homeEdge;
   }
 
   get userTimeline() {

@@ -22,6 +22,7 @@ import type { TimelineIndex } from './memory/timeline-index.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../projections/runner/caught-up.ts';
 import type { UserFollowed } from '../follows/events.ts';
+import { changesMembers } from '../lists/events.ts';
 import { asFollowsInForce, changesFollowers } from '../locks/in-force.ts';
 import { mayBeginFollows } from '../locks/queries.ts';
 
@@ -83,6 +84,7 @@ const changesTimelines: ReadonlySet<EventType> = new Set([
   ...(['WordMuted', 'WordUnmuted'] as const),
   ...(['PostCreated', 'PostDeleted', 'PostReposted', 'RepostUndone', 'ProfileChanged'] as const),
   ...(['UserFollowed', 'UserUnfollowed', 'UserBlocked', 'UserUnblocked', 'UserMuted', 'UserUnmuted'] as const),
+  ...(['TagFollowed', 'TagUnfollowed'] as const),
   ...(['AccountSuspended', 'AccountRestored', 'AccountDeleted', 'AccountLimited', 'AccountUnlimited'] as const),
 ]);
 const endsSessions: ReadonlySet<EventType> = new Set(['PasswordChanged', 'SessionsEnded', 'AccountSuspended', 'AccountDeleted']);
@@ -91,6 +93,7 @@ const matters: ReadonlySet<EventType> = new Set([
   ...changesTimelines,
   ...changesThreads,
   ...changesFollowers,
+  ...changesMembers,
   ...endsSessions,
   'PostLiked',
   'PostUnliked',

@@ -20,6 +20,8 @@ export interface GoneEntry {
   /** Where it stood. */
   readonly position: Position;
   readonly endedAt: Position;
+  /** It was public and had a hashtag. Which one is forgotten with its text. */
+  readonly tagged?: true;
 }
 
 /** What a live subscription starts from, read in one snapshot (see "hand-over" in gateway/live). */
@@ -31,6 +33,8 @@ export interface HandOver {
   readonly blocked: readonly UserId[];
   readonly blockedBy: readonly UserId[];
   readonly muted: readonly UserId[];
+  /** Keys of the followed hashtags, if there are any. */
+  readonly tags?: readonly string[];
   /** Entries after the cursor up to R, oldest first; at most `limit + 1`, so that the caller sees when it is too many. */
   readonly entries: readonly PostRow[];
 }
@@ -52,7 +56,7 @@ interface Timeline {
   readonly more?: string;
 }
 
-const afterCursor = 'place > $2 order by place limit $3';
+export const afterCursor = 'place > $2 order by place limit $3';
 
 const home: Timeline = {
   name: 'home-hand-over',
@@ -76,6 +80,8 @@ const homeChanges: Timeline = {
       union all select from ${live}.locks where ended > $2 and user_id in (select id from known)
       union all select from ${live}.blocks where (blocker = $1 or blocked = $1) and place > $2
       union all select from ${live}.mutes where muter = $1 and place > $2
+      union all select from ${live}.followed_tags
+        where user_id = $1 and (place > $2 or (select max(ended) from ${live}.entries where tagged) > $2)
       union all select from ${live}.account_changes where place > $2
     ) as reset`,
 };
@@ -126,7 +132,7 @@ export async function readHomeChangesHandOver(
   after: Position,
   limit: number,
 ): Promise<ChangesHandOver> {
-  const { handOver, more } = await readHandOver(session, logId, homeChanges, [viewer, placeText(after), limit + 1]);
+  const { handOver, more } = await readHandOver<ChangesColumns>(session, logId, homeChanges, [viewer, placeText(after), limit + 1]);
   const gone = (more?.gone?.split(',') ?? []).map((text): GoneEntry => {
     const [postId, ownerId, place, ended] = text.split(' ') as [PostId, UserId, string, string];
     return { postId, ownerId, position: positionOf(logId, place), endedAt: positionOf(logId, ended) };
@@ -141,13 +147,13 @@ export async function findGoneEntries(session: Session, logId: LogId, posts: rea
     text: `
       select always.read_at, entries.*
       from (select (select place from starling.checkpoints where projection = '${live}') as read_at) always
-      left join (select post_id, owner_id, place, ended from ${live}.entries where post_id = any($1::uuid[]) and ended is not null) entries on true`,
+      left join (select post_id, owner_id, place, ended, tagged from ${live}.entries where post_id = any($1::uuid[]) and ended is not null) entries on true`,
     values: [plainArray(posts)],
   });
   const entries = found.flatMap((columns): GoneEntry[] => {
     if (columns.post_id === null) return [];
-    const { post_id: postId, owner_id: ownerId, place, ended } = columns;
-    return [{ postId, ownerId, position: positionOf(logId, place), endedAt: positionOf(logId, ended) }];
+    const { post_id: postId, owner_id: ownerId, place, ended, tagged } = columns;
+    return [{ postId, ownerId, position: positionOf(logId, place), endedAt: positionOf(logId, ended), ...(tagged && { tagged }) }];
   });
   return { position: positionOrNull(logId, found[0]?.read_at ?? null), entries };
 }
@@ -157,6 +163,7 @@ interface GoneColumns {
   readonly owner_id: UserId;
   readonly place: string;
   readonly ended: string;
+  readonly tagged: boolean;
 }
 
 interface ChangesColumns {
@@ -198,17 +205,18 @@ interface Standing {
   readonly blocked: string | null;
   readonly blocked_by: string | null;
   readonly muted: string | null;
+  readonly tags: string | null;
 }
 
 /** One statement, so that relations, entries and position are of one snapshot. The first row alone has the relations, of which there may be thousands. */
-async function readHandOver(
+export async function readHandOver<More extends object>(
   session: Session,
   logId: LogId,
   { name, with: before, entries, more = '' }: Timeline,
   values: readonly unknown[],
-): Promise<{ readonly handOver: HandOver; readonly more: Partial<ChangesColumns> | undefined }> {
+): Promise<{ readonly handOver: HandOver; readonly more: More | undefined }> {
   const ids = (column: string, from: string) => `(select string_agg(${column}::text, ',') from ${live}.${from} = $1)`;
-  const found = await session.query<EntryColumns & Standing & Partial<ChangesColumns>>({
+  const found = await session.query<EntryColumns & Standing & More>({
     name,
     text: `
       ${before === undefined ? '' : `with ${before}`}
@@ -218,6 +226,7 @@ async function readHandOver(
           ${ids('followee', 'follows where follower')} as followees,
           ${ids('blocked', 'blocks where blocker')} as blocked,
           ${ids('blocker', 'blocks where blocked')} as blocked_by,
+          ${ids('tag', 'followed_tags where user_id')} as tags,
           ${ids('muted', 'mutes where muter')} as muted
           ${more}
       ) standing
@@ -234,11 +243,12 @@ async function readHandOver(
     blocked: idsOf(standing?.blocked),
     blockedBy: idsOf(standing?.blocked_by),
     muted: idsOf(standing?.muted),
+    ...(standing?.tags ? { tags: standing.tags.split(',') } : {}),
     entries: found.filter(({ place }) => place !== null).map((columns) => entryRows.toRow(logId, columns)),
   };
   return { handOver, more: standing };
 }
 
-function idsOf(text: string | null | undefined): readonly UserId[] {
+export function idsOf(text: string | null | undefined): readonly UserId[] {
   return (text?.split(',') ?? []) as UserId[];
 }

@@ -7,6 +7,7 @@ import { hiddenFrom, isInHidden, isAway, showsNobodyUnwanted, showsNobodyHidden 
 import { entryRows } from '../rows.ts';
 import { live } from '../live-schema.ts';
 import { isWithheld } from '../posts/withheld.ts';
+import { isListedFor } from './queries.ts';
 
 // THE RULES OF THE HOME TIMELINE. Whether an entry shows depends on the entry, and on whom the viewer follows, mutes and blocks; never on other
 // entries. `entry.ts` says the same for memory and pushes, and a test holds the two against each other.
@@ -18,9 +19,12 @@ import { isWithheld } from '../posts/withheld.ts';
 /** A post that was older than this when it was reposted shows once more. A newer one was seen a moment ago. */
 export const freshMs = 24 * 3_600_000;
 
-/** Common table expressions for `homeEntries`. `viewer`: SQL of a user's id. */
-export function homeWith(viewer: string): string {
-  return `known as materialized (select ${viewer}::uuid as id union all select followee from ${live}.follows where follower = ${viewer}),
+/** Common table expressions for `homeEntries`. `viewer`: SQL of a user's id. `known`: SQL of the ids of all whose entries count. */
+export function homeWith(
+  viewer: string,
+  known = `select ${viewer}::uuid as id union all select followee from ${live}.follows where follower = ${viewer}`,
+): string {
+  return `known as materialized (${known}),
     present as materialized (select id from known where not ${isAway('known.id')}),
     ${hiddenFrom(viewer)}`;
 }
@@ -34,7 +38,7 @@ const postShows = (viewer: string): string => `
 /**
  * Entries (place, post_id, reposted_by) of each user in `from`. `condition`: on `place`; it may end with an order and a limit.
  */
-export function homeEntries(viewer: string, condition: string, from = 'present'): string {
+export function entriesOfOwners(viewer: string, condition: string, from = 'present'): string {
   const repostShows = `${showsNobodyHidden(viewer)} and not ${isWithheld(viewer, 'posts.author_id')} and not (
     reacted_at - posts.created_at < ${freshMs} and posts.author_id in (select id from known) and ${postShows(viewer)})`;
   return `
@@ -46,6 +50,17 @@ export function homeEntries(viewer: string, condition: string, from = 'present')
         where user_id = owner.id and not ${isInHidden('owner.id')}
           and exists (select from ${live}.posts where posts.id = post_id and ${repostShows}) and ${condition})
     ) newest`;
+}
+
+/** The same, and the public posts that only a followed hashtag brings. */
+export function homeEntries(viewer: string, condition: string, from?: string): string {
+  const shows = `${isListedFor(viewer)} and not (posts.author_id in (select id from known) and ${postShows(viewer)})`;
+  return `${entriesOfOwners(viewer, condition, from)}
+    union all
+    select distinct tagged.* from ${live}.followed_tags followed cross join lateral (
+      select place, post_id, null::uuid from ${live}.hashtags
+      where tag = followed.tag and exists (select from ${live}.posts where posts.id = post_id and ${shows} offset 0) and ${condition}
+    ) tagged where followed.user_id = ${viewer}`;
 }
 
 function homeList(name: string, from?: string): List {

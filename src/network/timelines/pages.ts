@@ -10,7 +10,7 @@ import type { HandOver } from './hand-over.ts';
 import type { ProfileFilter } from './queries.ts';
 import type { ReadModel } from '../read-model.ts';
 import type { PageRange } from '../../projections/pages.ts';
-import { isInside, showsInHome, showsInPublic, showsOnProfile, withCounts } from './entry.ts';
+import { comesByTag, isInside, showsInHome, showsInPublic, showsOnProfile, withCounts } from './entry.ts';
 import type { Entry, Viewpoint } from './entry.ts';
 import type { FollowedIndex, FollowerPorts } from './follower.ts';
 import { everybody, placeOf, placeOfEntry } from './memory/timeline-index.ts';
@@ -33,7 +33,25 @@ import { live } from '../live-schema.ts';
 export function homeIn(index: TimelineIndex, viewer: UserId, own: boolean, range: IndexedRange): IndexedPage | undefined {
   const view = viewOf(index, viewer);
   const shows = (entry: Entry) => isThere(index, entry, view) && showsInHome(entry, view, index.namespace);
-  return mergePage(index.entries, ownersOfHome(index, viewer, own), shows, range);
+  const page = mergePage(index.entries, ownersOfHome(index, viewer, own), shows, range);
+  const tags = index.relations.tags.get(viewer);
+  if (page === undefined || tags.size === 0) return page;
+  const isAdded = (entry: Entry) =>
+    comesByTag(entry, tags, view, index.namespace) && isThere(index, entry, signedOut) && !(view.owners.has(entry.ownerId) && shows(entry));
+  return withPublicPosts(page, index, isAdded, range);
+}
+
+function withPublicPosts(page: IndexedPage, index: TimelineIndex, shows: Shows, range: IndexedRange): IndexedPage | undefined {
+  // What is older than a full page cannot come into it.
+  const before = page.hasNextPage ? page.entries.at(-1)?.position : undefined;
+  const added = mergePage(index.publicEntries, Int32Array.of(everybody), shows, { ...range, ...(before && { before }) });
+  if (added === undefined) return undefined;
+  const entries = [...page.entries, ...added.entries].toSorted((a, b) => placeOfEntry(b) - placeOfEntry(a));
+  return {
+    entries: entries.slice(0, range.count),
+    hasNextPage: page.hasNextPage || added.hasNextPage || entries.length > range.count,
+    hasPreviousPage: page.hasPreviousPage || added.hasPreviousPage,
+  };
 }
 
 export function profileIn(

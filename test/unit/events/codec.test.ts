@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { decodeCommit, encodeCommit } from '../../../src/events/codec.ts';
 import { LogCorrupt } from '../../../src/events/event-log.ts';
+import type { ListId } from '../../../src/network/lists/events.ts';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import type { DomainEvent, EventType } from '../../../src/events/event-types.ts';
@@ -16,6 +17,7 @@ const otherId = '9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21' as UserId;
 const postId = '019a8c5e-7b1a-7c3d-8e4f-0123456789ab' as PostId;
 const parentId = '019a8c5e-0000-7000-8000-00000000abcd' as PostId;
 const runId = '019a8c5e-1111-7111-8111-111111111111' as RunId;
+const listId = '019a8c5e-3333-7333-8333-333333333333' as ListId;
 const reportId = '019a8c5e-2222-7222-8222-222222222222' as ReportId;
 const decisionId = '019a8c5e-3333-7333-8333-333333333333' as DecisionId;
 const stream = `user-${userId}` as StreamName;
@@ -121,6 +123,34 @@ const version1: Record<
   ThreadRejoined: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ThreadRejoined",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
     recordedOf({ type: 'ThreadRejoined', postId }),
+  ],
+  TagFollowed: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["TagFollowed",1,"tides"]]]`,
+    recordedOf({ type: 'TagFollowed', tag: 'tides' }),
+  ],
+  TagUnfollowed: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["TagUnfollowed",1,"tides"]]]`,
+    recordedOf({ type: 'TagUnfollowed', tag: 'tides' }),
+  ],
+  ListCreated: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ListCreated",1,"019a8c5e-3333-7333-8333-333333333333","Quay"]]]`,
+    recordedOf({ type: 'ListCreated', listId, title: 'Quay' }),
+  ],
+  ListRenamed: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ListRenamed",1,"019a8c5e-3333-7333-8333-333333333333","Quay"]]]`,
+    recordedOf({ type: 'ListRenamed', listId, title: 'Quay' }),
+  ],
+  ListDeleted: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ListDeleted",1,"019a8c5e-3333-7333-8333-333333333333"]]]`,
+    recordedOf({ type: 'ListDeleted', listId }),
+  ],
+  ListMemberAdded: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ListMemberAdded",1,"019a8c5e-3333-7333-8333-333333333333","9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21"]]]`,
+    recordedOf({ type: 'ListMemberAdded', listId, memberId: otherId }),
+  ],
+  ListMemberRemoved: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ListMemberRemoved",1,"019a8c5e-3333-7333-8333-333333333333","9b2f7c11-0d44-5a6b-9c0e-6a1f4e7d8c21"]]]`,
+    recordedOf({ type: 'ListMemberRemoved', listId, memberId: otherId }),
   ],
   BookmarkRemoved: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["BookmarkRemoved",1,"019a8c5e-7b1a-7c3d-8e4f-0123456789ab"]]]`,
@@ -468,6 +498,13 @@ describe('the codec', () => {
       ThreadLeft: [],
       ThreadRejoined: [],
       PostBookmarked: [],
+      TagFollowed: ['tag'],
+      TagUnfollowed: ['tag'],
+      ListCreated: ['title'],
+      ListRenamed: ['title'],
+      ListDeleted: [],
+      ListMemberAdded: [],
+      ListMemberRemoved: [],
       BookmarkRemoved: [],
       PostPinned: [],
       PostUnpinned: [],

@@ -30,6 +30,8 @@ async function loadRelations(session: Session, { relations }: TimelineIndex): Pr
     for (const row of rows) relations.addMute(row.muter, row.muted);
   for await (const rows of batches<{ user_id: UserId }>(session, `select user_id from ${live}.limitations`))
     for (const row of rows) relations.limited.add(row.user_id);
+  for await (const rows of batches<{ user_id: UserId; tag: string }>(session, `select user_id, tag from ${live}.followed_tags`))
+    for (const row of rows) relations.tags.add(row.user_id, row.tag);
   const follows = `select follower, string_agg(uuid_send(followee), '') as followees from ${live}.follows group by follower`;
   for await (const rows of batches<{ follower: UserId; followees: Buffer }>(session, follows))
     for (const row of rows) relations.addFollowees(row.follower, row.followees);

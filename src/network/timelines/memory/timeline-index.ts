@@ -7,6 +7,7 @@ import type { PostRow, UserRow } from '../../rows.ts';
 import { changesOfProfile } from '../entry.ts';
 import type { Entry } from '../entry.ts';
 import type { MostFollowed } from '../../search/most-followed.ts';
+import { keyOfTag } from '../../followed-tags/events.ts';
 import { FollowerCounts } from './follower-counts.ts';
 import { NumberSet } from './number-set.ts';
 
@@ -245,6 +246,7 @@ class Relations {
   readonly blockedBy = new SetsByKey<UserId, UserId>();
   readonly muted = new SetsByKey<UserId, UserId>();
   readonly #mutedBy = new SetsByKey<UserId, UserId>();
+  readonly tags = new SetsByKey<UserId, string>();
   readonly limited = new Set<UserId>();
   /** Suspended or deleted. */
   readonly #away = new Set<UserId>();
@@ -283,6 +285,7 @@ class Relations {
       blocked: [...this.blocked.get(user)],
       blockedBy: [...this.blockedBy.get(user)],
       muted: [...this.muted.get(user)],
+      ...(this.tags.get(user).size > 0 && { tags: [...this.tags.get(user)] }),
     };
   }
 
@@ -297,6 +300,8 @@ class Relations {
     else if (event.type === 'UserUnblocked') this.#unblock(user, event.blockedId);
     else if (event.type === 'UserMuted' && !this.#deleted.has(event.mutedId)) this.addMute(user, event.mutedId);
     else if (event.type === 'UserUnmuted') this.#unmute(user, event.mutedId);
+    else if (event.type === 'TagFollowed') this.tags.add(user, keyOfTag(event.tag));
+    else if (event.type === 'TagUnfollowed') this.tags.remove(user, keyOfTag(event.tag));
     else if (event.type === 'AccountSuspended') this.addAbsence(user, 'suspended');
     else if (event.type === 'AccountRestored') this.#away.delete(user);
     else if (event.type === 'AccountLimited') this.limited.add(user);

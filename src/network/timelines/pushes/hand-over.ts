@@ -181,7 +181,11 @@ async function readSnapshot(
   const snapshotOf = (found: HandOver, owners: Iterable<UserId>, more: readonly FeedItem[] = []): Snapshot => {
     const { position } = found;
     const posts = position === null ? [] : found.entries.map((row) => postOf(row, position));
-    const view = { ...viewOf(viewerId, owners, found), ...(timeline.kind === 'user' && { followees: new Set(found.followees) }) };
+    const view = {
+      ...viewOf(viewerId, owners, found),
+      ...((timeline.kind === 'user' || timeline.kind === 'list') && { followees: new Set(found.followees) }),
+      ...(found.tags && { tags: new Set(found.tags) }),
+    };
     return { position, view, missed: inOrder([...posts, ...more]) };
   };
   switch (timeline.kind) {
@@ -195,6 +199,10 @@ async function readSnapshot(
       // Whoever begins anew needs no single changes.
       if (found.reset && found.position !== null) return { ...snapshotOf(found, owners), missed: [new Reset(found.position)] };
       return snapshotOf(found, owners, removalsOf(found.gone));
+    }
+    case 'list': {
+      const found = await readModel.listHandOver(timeline.viewerId, timeline.listId, after, limit);
+      return snapshotOf(found, found.members);
     }
     case 'user':
       return snapshotOf(await readModel.userHandOver(viewerId, timeline.ownerId, after, limit), [timeline.ownerId]);

@@ -3,6 +3,7 @@ import type { Position } from '../../../events/position.ts';
 import { observeDelay } from '../../../metrics.ts';
 import type { Metrics } from '../../../metrics.ts';
 import type { PostTraces } from '../../machine-room/post-traces.ts';
+import type { ListId } from '../../lists/events.ts';
 import { HandOvers } from './hand-over.ts';
 import type { LogCorrupt } from '../../../events/event-log.ts';
 import { comparePositions, placeOf } from '../../../events/position.ts';
@@ -78,6 +79,10 @@ export class LiveFeed {
   /** The same, and also what goes. */
   homeTimelineChanges(viewerId: UserId, since: Position | undefined, counts = true): LiveStream<FeedItem> {
     return this.#subscribe('homeTimelineChanges', { kind: 'changes', viewerId }, since, counts);
+  }
+
+  listTimeline(viewerId: UserId, listId: ListId, since: Position | undefined, counts = true): PostStream {
+    return this.#subscribe('listTimeline', { kind: 'list', listId, viewerId }, since, counts);
   }
 
   /** What a user posts and reposts, as the viewer sees it. */

@@ -5,9 +5,12 @@ import { comparePositions } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { PushedPost, isInside, showsInHome, showsInPublic, showsOnProfile } from '../entry.ts';
+import { PushedPost, comesByTag, isInside, showsInHome, showsInPublic, showsOnProfile } from '../entry.ts';
 import type { FeedItem, TakenBack, Viewpoint } from '../entry.ts';
 import { changesMutedWords } from '../../filters/events.ts';
+import { changesTags, keyOfTag } from '../../followed-tags/events.ts';
+import { publicTagsOf } from '../../followed-tags/public-tags.ts';
+import type { ListId } from '../../lists/events.ts';
 import type { Happened } from '../follower.ts';
 import { SetsByKey } from '../memory/timeline-index.ts';
 import { NotificationEntry, Removal, Reset } from './items.ts';
@@ -23,8 +26,10 @@ export interface FeedEvent extends Pick<Happened, 'event' | 'user' | 'position'>
 
 export function feedEventOf({ event, user, position, posted, request }: Happened, namespace: string): FeedEvent {
   const items: FeedItem[] = notificationsOf(request ?? event, user, position, namespace);
-  if (posted !== undefined) items.unshift(new PushedPost(posted));
-  else if (otherUserOf(event) !== undefined || changesAccount(event) || changesMutedWords(event)) items.unshift(new Reset(position));
+  if (posted !== undefined)
+    items.unshift(Object.assign(new PushedPost(posted), event.type === 'PostCreated' && { tags: publicTagsOf(event) }));
+  else if (otherUserOf(event) !== undefined || changesAccount(event) || changesMutedWords(event) || changesTags(event))
+    items.unshift(new Reset(position));
   return { event, user, position, items };
 }
 
@@ -55,6 +60,7 @@ export function addresseesOf({ text, inReplyTo, details }: PostCreated, namespac
 export type Timeline =
   /** The home of a viewer; `changes`: also what goes from it. */
   | { readonly kind: 'home' | 'changes'; readonly viewerId: UserId }
+  | { readonly kind: 'list'; readonly listId: ListId; readonly viewerId: UserId }
   /** The profile of one user as a viewer sees it. */
   | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null }
   /** Public posts of everybody; with a tag only those that have it. */
@@ -66,8 +72,10 @@ type FeedStream = LiveStream<FeedItem>;
 /** All owners are known, so that each finds its subscriptions. */
 export interface AudienceView extends Viewpoint {
   readonly owners: ReadonlySet<UserId>;
-  /** Of the viewer of a profile. In a home they are the owners. */
+  /** Of the viewer of a profile or a list. In a home they are the owners. */
   readonly followees?: ReadonlySet<UserId>;
+  /** Keys of the hashtags that the viewer of a home follows. */
+  readonly tags?: ReadonlySet<string>;
 }
 
 /** All subscriptions of one timeline. They show the same entries, however many subscriptions there are. */
@@ -86,6 +94,7 @@ interface OpenAudience extends Audience {
 interface OpenView extends AudienceView {
   readonly owners: Set<UserId>;
   readonly followees?: Set<UserId>;
+  tags?: Set<string>;
   readonly blocked: Set<UserId>;
   readonly blockedBy: Set<UserId>;
   readonly muted: Set<UserId>;
@@ -102,7 +111,8 @@ export function shows(
   if (entry.row.limited && !showsLimited(entry.row.author.id, timeline, view)) return false;
   if (timeline.kind === 'user') return showsOnProfile([ownerId, entry.row.author.id], view);
   if (timeline.kind === 'public') return showsInPublic(entry, timeline.tag, view, namespace);
-  return showsInHome(entry, view, namespace);
+  if (view.owners.has(ownerId) && showsInHome(entry, view, namespace)) return true;
+  return view.tags !== undefined && !entry.row.limited && comesByTag(entry, view.tags, view, namespace);
 }
 
 function showsLimited(author: UserId, { kind }: Timeline, { viewerId, owners, followees }: AudienceView): boolean {
@@ -113,7 +123,7 @@ function showsLimited(author: UserId, { kind }: Timeline, { viewerId, owners, fo
 export function stillShows(audience: Pick<Audience, 'timeline' | 'view'>, item: FeedItem, namespace: string): boolean {
   if (!(item instanceof PushedPost)) return true;
   const isOwned = !isHome(audience.timeline) || audience.view.owners.has(item.ownerId);
-  return isOwned && shows(audience, item, namespace);
+  return (isOwned || audience.view.tags !== undefined) && shows(audience, item, namespace);
 }
 
 function isHome({ kind }: Timeline): boolean {
@@ -129,11 +139,14 @@ export class Audiences {
   readonly #byOwner = new SetsByKey<UserId, OpenAudience>();
   readonly #byViewer = new SetsByKey<UserId, OpenAudience>();
   readonly #public = new Set<OpenAudience>();
+  readonly #byTag = new SetsByKey<string, OpenAudience>();
+  readonly #withTags = new Set<OpenAudience>();
 
   /** Without public timelines the set is live: it changes when subscriptions or follows do. */
-  of({ ownerId, repost }: Pick<PushedPost, 'ownerId' | 'repost'>): ReadonlySet<Audience> {
+  of({ ownerId, repost }: Pick<PushedPost, 'ownerId' | 'repost'>, tags: readonly string[] = []): ReadonlySet<Audience> {
     const own = this.#byOwner.get(ownerId);
-    return repost === null && this.#public.size > 0 ? new Set([...own, ...this.#public]) : own;
+    const tagged = tags.flatMap((tag) => [...this.#byTag.get(tag)]);
+    return repost === null && this.#public.size + tagged.length > 0 ? new Set([...own, ...this.#public, ...tagged]) : own;
   }
 
   /** What an event pushes, and to whom. Relations between users change here. */
@@ -142,12 +155,13 @@ export class Audiences {
     for (const viewerId of viewers) for (const audience of this.#byViewer.get(viewerId)) dropHidden(audience, position, namespace);
     for (const item of items) {
       if (item instanceof PushedPost) {
-        for (const audience of this.of(item)) if (shows(audience, item, namespace)) yield [item, audience];
+        for (const audience of this.of(item, item.tags)) if (shows(audience, item, namespace)) yield [item, audience];
       } else if (item instanceof NotificationEntry) {
         for (const audience of this.#watching('notifications', item.recipient)) yield [item, audience];
       } else if (item instanceof Removal) {
-        const { ownerId } = item.entry;
-        for (const audience of this.#byOwner.get(ownerId))
+        const { ownerId, tagged } = item.entry;
+        const own = this.#byOwner.get(ownerId);
+        for (const audience of tagged ? new Set([...own, ...this.#withTags]) : own)
           if (audience.timeline.kind === 'changes' && !audience.view.muted.has(ownerId)) yield [item, audience];
       } else if (changesAccount(event)) {
         // Reposts bring people to those who do not follow them. Accounts go so rarely that everybody may look again.
@@ -161,6 +175,7 @@ export class Audiences {
   /** May somebody here need the fields of the item? */
   want(item: FeedItem): boolean {
     if (item instanceof NotificationEntry) return this.#watching('notifications', item.recipient).length > 0;
+    if (item instanceof PushedPost && item.tags.some((tag) => this.#byTag.get(tag).size > 0)) return true;
     return item instanceof PushedPost && (this.#byOwner.get(item.ownerId).size > 0 || (item.repost === null && this.#public.size > 0));
   }
 
@@ -183,6 +198,7 @@ export class Audiences {
       this.#byTimeline.set(key, audience);
       if (viewerId !== null) this.#byViewer.add(viewerId, audience);
       for (const ownerId of view.owners) this.#addOwner(audience, ownerId);
+      for (const tag of view.tags ?? []) this.#addTag(audience, tag);
       if (timeline.kind === 'public') this.#public.add(audience);
     }
     audience.streams.set(stream, from);
@@ -194,6 +210,7 @@ export class Audiences {
     if (audience === undefined || !audience.streams.delete(stream) || audience.streams.size > 0) return;
     this.#byTimeline.delete(key);
     this.#public.delete(audience);
+    for (const tag of audience.view.tags ?? []) this.#removeTag(audience, tag);
     if (timeline.viewerId !== null) this.#byViewer.remove(timeline.viewerId, audience);
     for (const ownerId of [...audience.view.owners]) this.#removeOwner(audience, ownerId);
   }
@@ -205,15 +222,16 @@ export class Audiences {
 
   /** Returns whose timelines the event of `from` has changed. */
   relate(event: DomainEvent, from: UserId): UserId[] {
+    if (changesTags(event) || 'listId' in event) for (const audience of this.#byViewer.get(from)) this.#choose(audience, event);
     const to = otherUserOf(event);
-    if (to === undefined) return changesMutedWords(event) ? [from] : [];
+    if (to === undefined) return changesMutedWords(event) || changesTags(event) || 'listId' in event ? [from] : [];
     for (const audience of this.#byViewer.get(from)) {
       const { timeline, view } = audience;
       const follows = event.type === 'UserFollowed' && !view.blocked.has(to) && !view.blockedBy.has(to);
       if (follows) view.followees?.add(to);
       if (follows && isHome(timeline)) this.#addOwner(audience, to);
       if (event.type === 'UserUnfollowed') view.followees?.delete(to);
-      if (event.type === 'UserUnfollowed' && isHome(timeline)) this.#removeOwner(audience, to);
+      if (event.type === 'UserUnfollowed' && timeline.kind !== 'user') this.#removeOwner(audience, to);
       if (event.type === 'UserBlocked') this.#block(audience, view.blocked, to);
       if (event.type === 'UserUnblocked') view.blocked.delete(to);
       if (event.type === 'UserMuted') view.muted.add(to);
@@ -234,7 +252,32 @@ export class Audiences {
   #block(audience: OpenAudience, blocks: Set<UserId>, otherId: UserId): void {
     blocks.add(otherId);
     audience.view.followees?.delete(otherId);
-    if (isHome(audience.timeline)) this.#removeOwner(audience, otherId);
+    if (audience.timeline.kind !== 'user') this.#removeOwner(audience, otherId);
+  }
+
+  /** The viewer has changed followed hashtags, or a list. */
+  #choose(audience: OpenAudience, event: DomainEvent): void {
+    const { timeline, view } = audience;
+    if (event.type === 'TagFollowed') this.#addTag(audience, keyOfTag(event.tag));
+    if (event.type === 'TagUnfollowed') this.#removeTag(audience, keyOfTag(event.tag));
+    if (timeline.kind !== 'list' || !('listId' in event) || event.listId !== timeline.listId) return;
+    if (event.type === 'ListMemberAdded' && (event.memberId === view.viewerId || view.followees?.has(event.memberId)))
+      this.#addOwner(audience, event.memberId);
+    if (event.type === 'ListMemberRemoved') this.#removeOwner(audience, event.memberId);
+    if (event.type === 'ListDeleted') for (const ownerId of view.owners) this.#removeOwner(audience, ownerId);
+  }
+
+  #addTag(audience: OpenAudience, tag: string): void {
+    if (!isHome(audience.timeline)) return;
+    (audience.view.tags ??= new Set()).add(tag);
+    this.#byTag.add(tag, audience);
+    this.#withTags.add(audience);
+  }
+
+  #removeTag(audience: OpenAudience, tag: string): void {
+    audience.view.tags?.delete(tag);
+    this.#byTag.remove(tag, audience);
+    if (audience.view.tags?.size === 0) this.#withTags.delete(audience);
   }
 
   #addOwner(audience: OpenAudience, ownerId: UserId): void {
@@ -257,7 +300,7 @@ function dropHidden(audience: Audience, changedAt: Position, namespace: string):
 
 function keyOf(timeline: Timeline): string {
   const { kind, viewerId } = timeline;
-  const about = kind === 'user' ? timeline.ownerId : kind === 'public' ? timeline.tag : null;
+  const about = kind === 'user' ? timeline.ownerId : kind === 'public' ? timeline.tag : kind === 'list' ? timeline.listId : null;
   return `${kind}/${about ?? ''}/${viewerId ?? ''}`;
 }
 
