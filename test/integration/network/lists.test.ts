@@ -185,6 +185,6 @@ test(`pages from SQL, pages from memory and pushes agree with a model (seed ${se
 });
 
 test('verify finds all sound, and a replay gives the same rows', async () => {
-  expect(await system.runJob({ job: 'verify', arguments: {} }, context)).toMatchObject({ sound: true });
+  expect(await system.runJob({ job: 'verify', arguments: { sample: 'all' } }, context)).toMatchObject({ sound: true });
   expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, context))).not.toMatch(/"outcome":"(?!equal)/);
 });
