@@ -15,6 +15,8 @@ import { posts } from './posts/commands.ts';
 import { threads } from './threads/commands.ts';
 import { reactions } from './reactions/commands.ts';
 import { moderation, reachesAbsent } from './moderation/commands.ts';
+import { messages } from './messages/commands.ts';
+import type { MessageId } from './messages/events.ts';
 import { reports } from './reports/commands.ts';
 import type { ActorState } from '../actors/decider.ts';
 import { deciderOf } from '../actors/decider.ts';
@@ -42,6 +44,7 @@ const concerns = [
   reports,
   moderation,
   pins,
+  messages,
 ] as const;
 type Concern = (typeof concerns)[number];
 
@@ -58,5 +61,6 @@ declare module '../registered.ts' {
     command: NonNullable<ReturnType<Concern['commands'][number]['parse']>>;
     rejection: Concern['rejections'][number];
     made: { readonly postId?: PostId; readonly listId?: ListId };
+    made: { readonly postId?: PostId; readonly messageId?: MessageId };
   }
 }

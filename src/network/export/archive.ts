@@ -2,6 +2,7 @@ import type { Readable } from 'node:stream';
 import { translatorOf } from '../../texts/catalogue.ts';
 import { lists } from '../lists/export.ts';
 import { account, firstPage } from './account.ts';
+import { messages } from './messages.ts';
 import { style } from './pages.ts';
 import type { ExportedFile, Part, Source } from './part.ts';
 import { people } from './people.ts';
@@ -16,6 +17,7 @@ const parts: readonly Part[] = [
   posts,
   lists,
   marks,
+  messages,
   people,
   account,
 ];
