@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
 import { limits } from '../../../src/limits.ts';
 import { live } from '../../../src/network/live-schema.ts';
 import { seededRandom } from '../../../src/random.ts';
@@ -185,6 +186,8 @@ test(`pages from SQL, pages from memory and pushes agree with a model (seed ${se
 });
 
 test('verify finds all sound, and a replay gives the same rows', async () => {
-  expect(await system.runJob({ job: 'verify', arguments: { sample: 'all' } }, context)).toMatchObject({ sound: true });
+  expect(
+    await verifySystem({ log: system.node.log, database: system.node.readSide!.database }, { sample: { users: 100, seed } }, context),
+  ).toMatchObject({ sound: true });
   expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, context))).not.toMatch(/"outcome":"(?!equal)/);
 });
