@@ -19,6 +19,12 @@ export const limits = {
   listMembersMax: 500,
   /** Characters of the title of a list. */
   listTitleLengthMax: 100,
+  /** Edits of one post. */
+  editsMax: 50,
+  /** Options of a poll. */
+  pollOptionsMax: 4,
+  /** Graphemes of one option. */
+  pollOptionGraphemesMax: 50,
   /** Graphemes of a message. Its bytes are limited as those of a post. */
   messageGraphemesMax: 2_000,
   /** People in a conversation of messages, with who began it. */

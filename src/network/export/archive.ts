@@ -1,5 +1,6 @@
 import type { Readable } from 'node:stream';
 import { translatorOf } from '../../texts/catalogue.ts';
+import { votes } from '../polls/export.ts';
 import { lists } from '../lists/export.ts';
 import { account, firstPage } from './account.ts';
 import { messages } from './messages.ts';
@@ -15,6 +16,7 @@ const parts: readonly Part[] = [
   // The others name their files.
   pictures,
   posts,
+  votes,
   lists,
   marks,
   messages,

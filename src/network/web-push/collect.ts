@@ -6,6 +6,7 @@ import { comparePositions, lastPositionOf, placeText, positionOf } from '../../e
 import type { Position } from '../../events/position.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
+import { newlyMentioned } from '../edits/events.ts';
 import { addresseesOf } from '../timelines/pushes/who-gets-a-push.ts';
 import { pushLifeSeconds } from './queue.ts';
 
@@ -80,5 +81,6 @@ async function advance(
 
 function concernedBy(event: DomainEvent, namespace: string): readonly UserId[] {
   if (event.type === 'MessageSent') return event.to;
+  if (event.type === 'PostEdited') return newlyMentioned(event, namespace);
   return event.type === 'PostCreated' ? addresseesOf(event, namespace) : [];
 }

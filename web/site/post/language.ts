@@ -30,6 +30,8 @@ const words: Readonly<Record<string, string>> = {
   tr: 've bir bu da de için çok ne ben değil ama mı var gibi daha',
 };
 
+export const knownLanguages = [...Object.keys(words), ...scripts.map(([, language]) => language)];
+
 /** BCP 47, or undefined. `preferred`: the languages of the reader, who mostly writes in them. */
 export function languageOf(text: string, preferred: readonly string[]): string | undefined {
   const own = preferred.map((tag) => tag.toLowerCase().split('-')[0]!);
