@@ -70,8 +70,8 @@ function spellingsOf({ path }: Route): string[] {
   return path.endsWith('*') ? [path] : [path, `${path}/`];
 }
 
-function answerUnknown(): never {
-  throw new Refusal(404, 'This server does not have that part of the Mastodon API.');
+function answerUnknown({ method }: FastifyRequest): never {
+  throw new Refusal(method === 'GET' ? 404 : 422, 'This server does not have that part of the Mastodon API.');
 }
 
 function answerPreflight({ headers }: FastifyRequest, reply: FastifyReply): FastifyReply {

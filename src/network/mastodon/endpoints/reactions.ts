@@ -1,0 +1,49 @@
+import { pins } from '../../pins/api.ts';
+import { reactions } from '../../reactions/api.ts';
+import { threadMutations } from '../../threads/mutations.ts';
+import { originalOf, repostOf } from '../entities/status.ts';
+import { positionOfOwnRepost, postIn } from '../ids.ts';
+import { route } from '../route.ts';
+import type { Call } from '../route.ts';
+import { found, lacking } from '../transport/refusal.ts';
+import { write } from '../write.ts';
+import type { Mutation } from '../write.ts';
+
+const { like, unlike, repost, undoRepost, bookmark, removeBookmark } = reactions.Mutation;
+
+export const reactionRoutes = [
+  route('POST statuses/:id/favourite', 'write:favourites', react(like, { favourited: true })),
+  route('POST statuses/:id/unfavourite', 'write:favourites', react(unlike, { favourited: false })),
+  route('POST statuses/:id/reblog', 'write:statuses', reblog),
+  route('POST statuses/:id/unreblog', 'write:statuses', react(undoRepost, { reblogged: false })),
+  route('POST statuses/:id/bookmark', 'write:bookmarks', react(bookmark, { bookmarked: true })),
+  route('POST statuses/:id/unbookmark', 'write:bookmarks', react(removeBookmark, { bookmarked: false })),
+  route('POST statuses/:id/pin', 'write:accounts', react(pins.Mutation.pin, { pinned: true })),
+  route('POST statuses/:id/unpin', 'write:accounts', react(pins.Mutation.unpin, { pinned: false })),
+  route('POST statuses/:id/mute', 'write:mutes', react(threadMutations.leaveThread, { muted: true })),
+  route('POST statuses/:id/unmute', 'write:mutes', react(threadMutations.rejoinThread, { muted: false })),
+];
+
+/** `outcome`: what is said where the read model is late. */
+function react(mutation: Mutation<{ id: string }>, outcome: object) {
+  return async (call: Call) => {
+    const { post, isLate } = await change(mutation, call);
+    return { ...(await originalOf(post, call.context)), ...(isLate && outcome) };
+  };
+}
+
+/** Answers with the new entry, which has the original inside. */
+async function reblog(call: Call) {
+  const { context, params } = call;
+  if (!['public', 'unlisted'].includes(params.text('visibility') ?? 'public')) throw lacking('boosts for followers alone');
+  const { post, position } = await change(repost, call);
+  const entry = { position: (await positionOfOwnRepost(post.id, context)) ?? position!, repostedBy: context.viewerId };
+  const status = found(await repostOf({ ...post, entry }, context));
+  return { ...status, reblogged: true, reblog: { ...status.reblog, reblogged: true } };
+}
+
+async function change(mutation: Mutation<{ id: string }>, call: Call) {
+  const before = await postIn(call);
+  const written = await write(call.context, mutation, { id: before.id });
+  return { ...written, post: (await call.context.loaders.posts.load(before.id)) ?? before };
+}

@@ -1,0 +1,104 @@
+import DataLoader from 'dataloader';
+import type { UserId } from '../../../events/ids.ts';
+import { plainArray } from '../../../projections/postgres/array-literals.ts';
+import { blocks } from '../../blocks/api.ts';
+import type { Context } from '../../context.ts';
+import { live } from '../../live-schema.ts';
+import { loadLock } from '../../locks/api.ts';
+import { media } from '../../media/api.ts';
+import type { UserRow } from '../../rows.ts';
+import { numberOfPlace } from '../ids.ts';
+import { htmlOf } from './html.ts';
+import { dayOf, timeOrNull } from './time.ts';
+
+export type Account = ReturnType<typeof shape>;
+
+/** What apps want of a user beyond the row. */
+interface Facts {
+  readonly place: string;
+  readonly locked: boolean;
+  readonly posted_at: number | null;
+}
+
+const selectFacts = `select coalesce((select place from ${live}.users where id = wanted.id), 0) as place,
+    exists (select from ${live}.locks where user_id = wanted.id and ended is null) as locked,
+    (select created_at::float8 from ${live}.posts where author_id = wanted.id order by place desc limit 1) as posted_at
+  from unnest($1::uuid[]) with ordinality as wanted (id, number) order by number`;
+
+/** Made once for each user of an answer. */
+export function accountOf(user: UserRow, context: Context): Promise<Account> {
+  async function read(users: readonly UserRow[]): Promise<Account[]> {
+    const values = [plainArray(users.map(({ id }) => id))];
+    const facts = await context.services.database.query<Facts>({ name: 'account-facts', text: selectFacts, values });
+    return users.map((each, at) => shape(each, facts[at]!, context));
+  }
+  return context.loaders.once('accounts', () => new DataLoader<UserRow, Account, UserId>(read, { cacheKeyFn: ({ id }) => id })).load(user);
+}
+
+function shape(user: UserRow, facts: Facts, context: Context) {
+  const root = context.asker.publicUrl;
+  const [avatar, avatarStill] = linksTo('avatar', user, context);
+  const [header, headerStill] = linksTo('header', user, context);
+  return {
+    id: numberOfPlace(facts.place, context),
+    username: user.handle,
+    acct: user.handle,
+    display_name: user.name,
+    note: htmlOf(user.bio, root),
+    url: `${root}/@${user.handle}`,
+    uri: `${root}/users/${user.handle}`,
+    avatar,
+    avatar_static: avatarStill,
+    header,
+    header_static: headerStill,
+    created_at: `${dayOf(user.createdAt)}T00:00:00.000Z`,
+    last_status_at: facts.posted_at === null ? null : dayOf(facts.posted_at),
+    followers_count: user.followerCount,
+    following_count: user.followingCount,
+    statuses_count: user.postCount,
+    locked: facts.locked,
+    bot: false,
+    group: false,
+    noindex: false,
+    hide_collections: false,
+    discoverable: true,
+    indexable: true,
+    emojis: [],
+    fields: [],
+    roles: [],
+  };
+}
+
+/** Apps know the ending `missing.png` as "none". */
+function linksTo(face: 'avatar' | 'header', { [face]: picture }: UserRow, context: Context): [whole: string, still: string] {
+  const url = picture ? media.Media.url(picture, null, context) : `${context.asker.publicUrl}/${face}s/original/missing.png`;
+  return [url, picture?.animated ? media.Media.previewUrl(picture, null, context) : url];
+}
+
+export async function relationshipOf(user: UserRow, context: Context) {
+  const [{ id }, relation, lock, mutedUntil] = await Promise.all([
+    accountOf(user, context),
+    context.loaders.relations.load(user.id),
+    loadLock(user.id, context),
+    blocks.User.viewerMutesUntil(user, null, context),
+  ]);
+  return {
+    id,
+    following: relation.follows,
+    showing_reblogs: relation.follows,
+    notifying: false,
+    languages: null,
+    followed_by: relation.followedBy,
+    blocking: relation.blocks,
+    // As in GraphQL, nobody is told of being blocked.
+    blocked_by: false,
+    muting: relation.mutes,
+    muting_notifications: relation.mutes,
+    muting_expires_at: timeOrNull(mutedUntil),
+    requested: lock.viewerRequested,
+    requested_by: lock.requestedViewer,
+    domain_blocking: false,
+    endorsed: false,
+    note: '',
+  };
+}

@@ -1,0 +1,26 @@
+import type { Context } from '../../context.ts';
+import { media } from '../../media/api.ts';
+import type { Picture } from '../../media/picture.ts';
+import { numberOfHex } from '../ids.ts';
+
+/** Pixels on the longer side of `Media.previewUrl`. */
+const previewSideMax = 640;
+
+/** `signed`: not everybody may see it. */
+export function attachmentOf(picture: Picture & { readonly signed?: true }, context: Context) {
+  const { id, width, height, description = null, focus = { x: 0, y: 0 }, blurhash } = picture;
+  const shrunk = (side: number) => Math.max(1, Math.round(side * Math.min(1, previewSideMax / Math.max(width, height))));
+  return {
+    id: numberOfHex(id),
+    // Also one that moves: `gifv` would be a video.
+    type: 'image',
+    url: media.Media.url(picture, null, context),
+    preview_url: media.Media.previewUrl(picture, null, context),
+    remote_url: null,
+    meta: { original: sizeOf(width, height), small: sizeOf(shrunk(width), shrunk(height)), focus },
+    description,
+    blurhash,
+  };
+}
+
+const sizeOf = (width: number, height: number) => ({ width, height, size: `${width}x${height}`, aspect: width / height });

@@ -1,0 +1,31 @@
+import { numberOf } from '../../../events/position.ts';
+import type { Context } from '../../context.ts';
+import type { NotificationRow } from '../../notifications/queries.ts';
+import { accountOf } from './account.ts';
+import { originalOf } from './status.ts';
+import { timeOf } from './time.ts';
+
+export const typeOfKind = {
+  FOLLOW: 'follow',
+  FOLLOW_REQUEST: 'follow_request',
+  MENTION: 'mention',
+  REPLY: 'mention',
+  CONVERSATION: 'mention',
+  REPOST: 'reblog',
+  LIKE: 'favourite',
+  QUOTE: 'quote',
+  EDIT: 'update',
+  POLL: 'poll',
+} as const;
+
+/** Null if its post has gone: apps fail over one without. */
+export async function notificationOf({ position, kind, createdAt, actor, postId }: NotificationRow, context: Context) {
+  const [account, status] = await Promise.all([
+    accountOf(actor, context),
+    postId === null ? undefined : context.loaders.posts.load(postId).then((post) => post && originalOf(post, context)),
+  ]);
+  const id = numberOf(position);
+  return status === null
+    ? null
+    : { id, type: typeOfKind[kind], created_at: timeOf(createdAt), group_key: `ungrouped-${id}`, account, status };
+}

@@ -1,0 +1,117 @@
+import DataLoader from 'dataloader';
+import { numberOf, placeText } from '../../../events/position.ts';
+import { plainArray } from '../../../projections/postgres/array-literals.ts';
+import { entitiesOf } from '../../../words/entities.ts';
+import type { Context } from '../../context.ts';
+import { filters } from '../../filters/api.ts';
+import { live } from '../../live-schema.ts';
+import { posts } from '../../posts/api.ts';
+import { maySee } from '../../posts/may-see.ts';
+import type { PostRow, UserRow } from '../../rows.ts';
+import { threadOf } from '../../threads/rules.ts';
+import { loaderOfPosts } from '../../threads/standing.ts';
+import { numberOfPlace } from '../ids.ts';
+import { accountOf } from './account.ts';
+import { attachmentOf } from './attachment.ts';
+import { htmlOf } from './html.ts';
+import { timeOf } from './time.ts';
+import { filterResultOf, tagLinkOf } from './words.ts';
+
+/** A post that the viewer may see, or the repost that its `entry` names. Null if who reposted has gone. The rows of a page share their statements. */
+export function statusOf(row: PostRow, context: Context): Promise<object | null> {
+  return row.entry?.repostedBy ? repostOf(row, context) : originalOf(row, context);
+}
+
+export async function originalOf(post: PostRow, context: Context) {
+  const { viewerId, loaders, asker } = context;
+  const { handles, hashtags } = entitiesOf(post.text);
+  const [account, marks, parent, mentions, mutedWords] = await Promise.all([
+    accountOf(post.author, context),
+    viewerId && loadMarks(post.id, context),
+    post.inReplyTo && loadParent(post.inReplyTo, context),
+    handles.length === 0 ? [] : loaders.mentions.load(post.id).then((users) => mentionsOf(users, context)),
+    filters.Post.viewerMutedWords(post, null, context),
+  ]);
+  const id = numberOf(post.position);
+  return {
+    id,
+    created_at: timeOf(posts.Post.createdAt(post)),
+    edited_at: null,
+    account,
+    content: htmlOf(post.text, asker.publicUrl, (handle) => mentions.some(({ acct }) => acct === handle)),
+    reblog: null,
+    in_reply_to_id: parent?.place ? numberOfPlace(parent.place, context) : null,
+    in_reply_to_account_id: parent?.place ? numberOfPlace(parent.author_place, context) : null,
+    visibility: post.closed ? 'private' : post.unlisted ? 'unlisted' : 'public',
+    sensitive: post.sensitive,
+    spoiler_text: post.contentWarning ?? '',
+    // Apps know no regions.
+    language: post.language && post.language !== 'und' ? post.language.split('-')[0] : null,
+    uri: `${asker.publicUrl}/objects/${post.id}`,
+    url: `${account.url}/${id}`,
+    replies_count: post.replyCount,
+    reblogs_count: post.repostCount,
+    favourites_count: post.likeCount,
+    quotes_count: 0,
+    card: null,
+    poll: null,
+    quote: null,
+    application: null,
+    media_attachments: posts.Post.media(post).map((picture) => attachmentOf(picture, context)),
+    emojis: [],
+    mentions,
+    tags: hashtags.map(({ name }) => tagLinkOf(name, context)),
+    // What is undefined is left out: apps fail over null here.
+    favourited: marks?.liked,
+    reblogged: marks?.reposted,
+    bookmarked: marks?.bookmarked,
+    muted: marks?.muted,
+    pinned: post.author.id === viewerId ? marks?.pinned : undefined,
+    filtered: marks ? mutedWords.map(filterResultOf) : undefined,
+  };
+}
+
+export async function mentionsOf(users: readonly UserRow[], context: Context) {
+  const accounts = await Promise.all(users.map((user) => accountOf(user, context)));
+  return accounts.map(({ id, username, url, acct }) => ({ id, username, url, acct }));
+}
+
+export async function repostOf(row: PostRow, context: Context) {
+  const { position, repostedBy } = row.entry!;
+  const [reblog, account, { at }] = await Promise.all([
+    originalOf(row, context),
+    context.loaders.users.load(repostedBy!).then((user) => user && accountOf(user, context)),
+    loadRepostTime(placeText(position), context),
+  ]);
+  const id = numberOf(position);
+  // A push may be ahead of the read model.
+  const own = { id, account, created_at: timeOf(at ?? context.services.clock.now()), uri: `${reblog.uri}?repost=${id}` };
+  return account && { ...reblog, ...own, reblog, in_reply_to_id: null, in_reply_to_account_id: null, pinned: undefined };
+}
+
+const wanted = 'unnest($1::uuid[]) with ordinality as wanted (id, number)';
+const has = (table: string) => `exists (select from ${live}.${table} where user_id = $2 and post_id = wanted.id)`;
+
+/** Each status has all five, so they come in one statement. */
+const loadMarks = loaderOfPosts<Record<'liked' | 'reposted' | 'bookmarked' | 'pinned' | 'muted', boolean>>(
+  'status-marks',
+  `select ${has('likes')} as liked, ${has('reposts')} as reposted, ${has('bookmarks')} as bookmarked, ${has('pins')} as pinned,
+    exists (select from ${live}.left_threads where user_id = $2)
+      and exists (select from ${live}.left_threads where user_id = $2 and thread_id = ${threadOf('wanted.id')}) as muted
+  from ${wanted} order by number`,
+);
+
+const loadParent = loaderOfPosts<{ place: string | null; author_place: string }>(
+  'status-parents',
+  `select parent.* from ${wanted} left join lateral (
+    select place, (select place from ${live}.users where id = posts.author_id) as author_place
+    from ${live}.posts where id = wanted.id and ${maySee('$2::uuid')} limit 1) parent on true order by number`,
+);
+
+function loadRepostTime(place: string, { loaders, services }: Context) {
+  const text = `select (select reacted_at::float8 from ${live}.reposts where place = wanted.place) as at
+    from unnest($1::bigint[]) with ordinality as wanted (place, number) order by number`;
+  const read = (places: readonly string[]) =>
+    services.database.query<{ at: number | null }>({ name: 'repost-times', text, values: [plainArray(places)] });
+  return loaders.once('repost times', () => new DataLoader(read)).load(place);
+}
