@@ -22,6 +22,7 @@ import type { Projection } from '../projections/projection.ts';
 import { live, tablesVersion } from './live-schema.ts';
 import type { NonEmpty } from '../events/event-log.ts';
 import { statisticsProjection } from '../projections/statistics/projection.ts';
+import { appNotesTable } from './mastodon/table.ts';
 import { readMarksTable } from './notifications/read-marks.ts';
 import { joiningTables } from './joining/tables.ts';
 import { webPushTables } from './web-push/tables.ts';
@@ -88,6 +89,7 @@ export const keptTables = [
   challengesTable,
   readMarksTable,
   joiningTables,
+  appNotesTable,
   keptModerationTables,
   trackerTables,
   addressesTable,

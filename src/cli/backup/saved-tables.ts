@@ -10,6 +10,7 @@ const tables = [
   { name: 'starling.log_in_attempts', by: 'key', where: `window_start = ${Number.MAX_SAFE_INTEGER}` },
   { name: 'starling.invitations', by: 'code' },
   { name: 'starling.applications', by: 'handle' },
+  { name: 'starling.app_notes', by: 'user_id, kind, name' },
   { name: 'starling.addresses', by: 'user_id' },
   { name: 'starling.push_keys', by: 'single' },
   { name: 'starling.read_marks', by: 'user_id' },

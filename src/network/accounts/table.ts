@@ -25,7 +25,7 @@ export const users = table({
     kept_session: 'text collate "C"',
   },
   key: ['id'],
-  uniqueIndexes: { users_by_handle: '(handle)' },
+  uniqueIndexes: { users_by_handle: '(handle)', users_by_place: '(place)' },
   // Counts change with every post and follow: where the page has room for the new row, no index is touched.
   fillfactor: 80,
   addedBy: {

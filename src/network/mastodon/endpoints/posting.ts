@@ -1,6 +1,9 @@
+import type { Position } from '../../../events/position.ts';
 import type { Context } from '../../context.ts';
 import { posts } from '../../posts/api.ts';
 import type { PostRow } from '../../rows.ts';
+import type { PostCreated } from '../../posts/events.ts';
+import { rowOfNewPost } from '../../timelines/entry.ts';
 import { originalOf } from '../entities/status.ts';
 import { postAt } from '../ids.ts';
 import { route } from '../route.ts';
@@ -9,7 +12,7 @@ import type { Params } from '../transport/params.ts';
 import { found, invalid, lacking } from '../transport/refusal.ts';
 import { commandIdOf, write } from '../write.ts';
 import { mediaIn } from './media.ts';
-import { postingDefaults } from './profile.ts';
+import { loadOwnUser, postingDefaults } from './profile.ts';
 
 const visibilities = new Map<unknown, 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS'>([
   ['public', 'PUBLIC'],
@@ -24,14 +27,19 @@ async function create(call: Call) {
   if (params.has('scheduled_at')) throw lacking('scheduled posts');
   if (params.has('poll') || params.has('quoted_status_id')) throw lacking('polls or quotes');
   const parent = await postNamed('in_reply_to_id', call);
-  const { postId } = await write(context, posts.Mutation.createPost, {
+  const { postId, position, isLate } = await write(context, posts.Mutation.createPost, {
     ...contentIn(params),
     inReplyTo: parent?.id ?? null,
     visibility: await visibilityOf(params.text('visibility'), parent, context),
     media: await mediaIn(call),
     commandId: commandIdOf(call),
   });
-  return originalOf(found(await context.loaders.posts.load(postId!)), context);
+  return originalOf(isLate ? await postInLog(position!, context) : found(await context.loaders.posts.load(postId!)), context);
+}
+
+async function postInLog(position: Position, context: Context): Promise<PostRow> {
+  const { events, time } = found(await context.services.evidenceLog.commitAt(position));
+  return rowOfNewPost(events[position.index] as PostCreated, await loadOwnUser(context), position, time);
 }
 
 function contentIn(params: Params) {
