@@ -19,7 +19,7 @@ export function appAt(url: string, token?: string) {
     const { status, headers } = response;
     const body = JSON.parse(await response.text());
     asked.push({ line: `${method} ${address.pathname}`, status });
-    expect.soft(faultsOf(method, address.pathname, status, body)).toEqual([]);
+    expect(faultsOf(method, address.pathname, status, body)).toEqual([]);
     expect([headers.get('content-type'), headers.get('access-control-allow-origin')]).toEqual(['application/json; charset=utf-8', '*']);
     const linkTo = (relation: string) => new RegExp(`<([^>]+)>; rel="${relation}"`).exec(headers.get('link') ?? '')?.[1];
     return { status, headers, body, next: linkTo('next'), prev: linkTo('prev') };
