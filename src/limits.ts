@@ -11,6 +11,10 @@ export const limits = {
   mutedWordsMax: 200,
   /** Characters of one. */
   mutedWordLengthMax: 100,
+  /** Graphemes of a message. Its bytes are limited as those of a post. */
+  messageGraphemesMax: 2_000,
+  /** People in a conversation of messages, with who began it. */
+  conversationPeopleMax: 8,
   /** Posts that a user may pin. */
   pinsMax: 5,
   /** People who are told of an answer because they are in the talk, besides those whom it answers or mentions. */
@@ -184,6 +188,13 @@ export const limits = {
   challengeMs: 15 * 60_000,
   /** Such log-ins that one address has begun and not finished. Each view of the log-in page is one. */
   challengesPerAddressMax: 2_000,
+  /** How long an app has to fetch its token, once it is allowed. */
+  appCodeMs: 10 * 60_000,
+  /** Apps, and tokens without a user, that one address may make within the window of log-ins. */
+  appsPerAddressMax: 100,
+  /** Characters of an app's name, and of all its addresses. */
+  appNameLengthMax: 60,
+  appAddressesLengthMax: 2_000,
   /** A window of time, and failed log-ins in it from one address at one handle, at one handle, and from one address: it takes many to lock somebody out. */
   logInWindowMs: 15 * 60_000,
   logInAttemptsPerHandleMax: 10,

@@ -12,10 +12,13 @@ import { notifications } from './notifications/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
 import { keptModerationTables, moderationTables } from './moderation/tables.ts';
 import { replies, threadTables } from './threads/table.ts';
+import { conversationMarksTable } from './messages/marks.ts';
+import { messageTables } from './messages/tables.ts';
 import { reports } from './reports/table.ts';
 import { postWords, userWords } from './search/tables.ts';
 import { challengesTable } from './accounts/challenges.ts';
 import { passkeys } from './passkeys/table.ts';
+import { oauthTables } from './oauth/tables.ts';
 import { identities } from './identities/table.ts';
 import { proofsOfSessions, recoveryCodes, users } from './accounts/table.ts';
 import type { Projection } from '../projections/projection.ts';
@@ -57,6 +60,7 @@ const tables = [
   pins,
   notifications,
   reports,
+  ...messageTables,
   ...moderationTables,
   entries,
   endedRelations,
@@ -87,7 +91,9 @@ export const keptTables = [
   // A backup has those that `saved-tables.ts` names.
   proofsOfSessions,
   challengesTable,
+  oauthTables,
   readMarksTable,
+  conversationMarksTable,
   joiningTables,
   appNotesTable,
   keptModerationTables,

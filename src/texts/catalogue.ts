@@ -5,7 +5,9 @@ import { joiningTexts } from './catalogue/joining.ts';
 import { locksTexts } from './catalogue/locks.ts';
 import { keysTexts } from './catalogue/keys.ts';
 import { mailTexts } from './catalogue/mail.ts';
+import { messagesTexts } from './catalogue/messages.ts';
 import { moderationTexts } from './catalogue/moderation.ts';
+import { oauthTexts } from './catalogue/oauth.ts';
 import { peaceTexts } from './catalogue/peace.ts';
 import { peopleTexts } from './catalogue/people.ts';
 import { phoneTexts } from './catalogue/phone.ts';
@@ -28,7 +30,9 @@ export const catalogue = {
   ...locksTexts,
   ...keysTexts,
   ...mailTexts,
+  ...messagesTexts,
   ...moderationTexts,
+  ...oauthTexts,
   ...peaceTexts,
   ...peopleTexts,
   ...phoneTexts,
