@@ -12,6 +12,7 @@ const tables = [
   { name: 'starling.applications', by: 'handle' },
   { name: 'starling.apps', by: 'id' },
   { name: 'starling.app_tokens', by: 'token_hash' },
+  { name: 'starling.app_notes', by: 'user_id, kind, name' },
   { name: 'starling.addresses', by: 'user_id' },
   { name: 'starling.push_keys', by: 'single' },
   { name: 'starling.read_marks', by: 'user_id' },

@@ -1,6 +1,7 @@
 import type { Readable } from 'node:stream';
 import { translatorOf } from '../../texts/catalogue.ts';
 import { votes } from '../polls/export.ts';
+import { lists } from '../lists/export.ts';
 import { account, firstPage } from './account.ts';
 import { messages } from './messages.ts';
 import { style } from './pages.ts';
@@ -16,6 +17,7 @@ const parts: readonly Part[] = [
   pictures,
   posts,
   votes,
+  lists,
   marks,
   messages,
   people,
