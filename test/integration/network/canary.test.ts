@@ -97,7 +97,7 @@ function valuesFor({ handle }: Online): Values {
     ...each('text tag :tag :name :hashtag', ['moth']),
     ...each('list.id listTimeline.id lists/:id list/:id', [list]),
     ...each('tracker.id trackerId :tracker_id', [tracker]),
-    ...each('code token * :file', ['none']),
+    ...each('code token query * :file', ['none']),
     'node.id': [...closed.map(({ id }) => id), letter.id],
     'threadChanges.id': [root.id],
     'message.id': [letter.id, letter.number],
@@ -204,7 +204,11 @@ const ofThisRun =
 test('in a world with other secrets, an outsider gets the same bytes', async () => {
   const { node } = system;
   const data = await freshData('other-world');
-  const copy = await openLogToFill({ engine: 'lmdb', directory: data }, node.log, node);
+  const copy = await openLogToFill({ engine: 'lmdb', directory: data }, node.log, {
+    clock: node.clock,
+    random: node.random,
+    logger: node.logger,
+  });
   await copy.begin();
   for await (const commits of readCommits(node.log, 'start', (await node.log.tail())!.position.commit, new AbortController().signal))
     await copy.append(JSON.parse(JSON.stringify(commits).replaceAll(/"canary[^"@]*/g, '"Quite another #matter ')));
