@@ -1,0 +1,105 @@
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { to } from '../../base/address.ts';
+import { t } from '../../base/texts.ts';
+import { Icon } from '../../parts/icon.tsx';
+import { Time } from '../../parts/time.tsx';
+import { createPaged } from '../data/paged.ts';
+import { keepPerson } from '../data/people.ts';
+import { isViewer } from '../data/viewer.ts';
+import { Head } from '../head.tsx';
+import { PagedList } from '../lists/paged-list.tsx';
+import { Face } from '../pictures/face.tsx';
+import { Empty } from '../views/empty.tsx';
+import { documents } from './documents.ts';
+import type { Listed } from './documents.ts';
+import { unreadIn } from './news.ts';
+import { AboutRequests, WhoReads, namesOf } from './parts.tsx';
+import { Recipients } from './recipients.tsx';
+import { unsent } from './unsent.ts';
+
+export function Inbox() {
+  const [requests, setRequests] = useState(false);
+  const [isChoosing, setChoosing] = useState(false);
+  const counts = unreadIn.value;
+  const list = useMemo(() => createPaged(documents.list, { requests }, read), [requests]);
+  useEffect(() => void list.startAgain(), [list, counts]);
+  return (
+    <>
+      <Head title={t('Messages')}>
+        <button class="button small main" type="button" onClick={() => setChoosing(true)}>
+          {t('New message')}
+        </button>
+      </Head>
+      <div class="tabs" role="group" aria-label={t('Messages')}>
+        <button type="button" aria-pressed={!requests} onClick={() => setRequests(false)}>
+          {t('Conversations')} <Unread count={counts.conversations} />
+        </button>
+        <button type="button" aria-pressed={requests} onClick={() => setRequests(true)}>
+          {t('Requests')} <Unread count={counts.requests} />
+        </button>
+      </div>
+      {requests && <AboutRequests />}
+      <PagedList
+        label={t('Conversations')}
+        list={list}
+        keyOf={({ id }) => id}
+        show={(conversation) => <Row key={conversation.id} {...conversation} />}
+        empty={<Empty title={requests ? t('Nobody is waiting') : t('No messages yet')} />}
+      />
+      <WhoReads />
+      {isChoosing && <Recipients onClose={() => setChoosing(false)} />}
+    </>
+  );
+}
+
+function read({ node }: { readonly cursor: string; readonly node: Listed }): Listed {
+  node.others.forEach(keepPerson);
+  return node;
+}
+
+function Row({ id, others, unread, muted, lastMessage: last }: Listed) {
+  const who = last && (isViewer(last.sender.handle) ? t('You') : others.length > 1 && last.sender.name);
+  const refusal = unsent.value.find((one) => one.conversationId === id && one.refusal)?.refusal;
+  return (
+    <article>
+      <a class={`inbox-row${unread > 0 && !muted ? ' is-unread' : ''}`} href={to(`/messages/${id}`)}>
+        <span class="inbox-faces">
+          {others.slice(0, 2).map(({ handle }) => (
+            <Face key={handle} handle={handle} size={others.length > 1 ? 's' : 'm'} />
+          ))}
+        </span>
+        <span class="inbox-names">
+          <b>
+            <bdi>{namesOf(others)}</bdi>
+          </b>{' '}
+          {others.length === 1 && <bdi>@{others[0]!.handle}</bdi>}
+        </span>
+        {last && <Time at={last.createdAt} />}
+        <span class={`inbox-last${refusal ? ' is-refused' : ''}`}>
+          {who && !refusal && (
+            <span>
+              <bdi>{who}</bdi>:
+            </span>
+          )}
+          <bdi>{refusal ?? (last && (last.text || t('A picture|{count} pictures', { count: last.media.length })))}</bdi>
+        </span>
+        {muted ? (
+          <span role="img" aria-label={t('Muted')}>
+            <Icon name="mute" />
+          </span>
+        ) : (
+          <Unread count={unread} />
+        )}
+      </a>
+    </article>
+  );
+}
+
+function Unread({ count }: { readonly count: number }) {
+  return count === 0 ? null : (
+    <b class="badge inbox-count">
+      <bdi dir="ltr">{count > 99 ? '99+' : count}</bdi>
+      <span class="unseen"> {t('unread')}</span>
+    </b>
+  );
+}
