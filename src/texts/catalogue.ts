@@ -7,6 +7,7 @@ import { keysTexts } from './catalogue/keys.ts';
 import { mailTexts } from './catalogue/mail.ts';
 import { messagesTexts } from './catalogue/messages.ts';
 import { moderationTexts } from './catalogue/moderation.ts';
+import { oauthTexts } from './catalogue/oauth.ts';
 import { peaceTexts } from './catalogue/peace.ts';
 import { peopleTexts } from './catalogue/people.ts';
 import { phoneTexts } from './catalogue/phone.ts';
@@ -31,6 +32,7 @@ export const catalogue = {
   ...mailTexts,
   ...messagesTexts,
   ...moderationTexts,
+  ...oauthTexts,
   ...peaceTexts,
   ...peopleTexts,
   ...phoneTexts,
