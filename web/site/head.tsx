@@ -4,6 +4,7 @@ import { t } from '../base/texts.ts';
 import { Icon } from '../parts/icon.tsx';
 import { site } from './about/site.ts';
 import { unread } from './data/viewer.ts';
+import { unreadMessages } from './messages/news.ts';
 import { goBack } from './router.ts';
 
 interface HeadProps {
@@ -29,7 +30,7 @@ export function Head({ title, hasBack = false, children }: HeadProps) {
 }
 
 export function useTitle(title: string): void {
-  const count = unread.value;
+  const count = unread.value + unreadMessages();
   useEffect(() => {
     document.title = `${count > 0 ? `(${count}) ` : ''}${title === '' ? '' : `${title} · `}${site.name}`;
   }, [title, count, site.name]);

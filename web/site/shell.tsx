@@ -10,6 +10,7 @@ import { Connection } from './connection.tsx';
 import { unread, viewer } from './data/viewer.ts';
 import { Face } from './pictures/face.tsx';
 import { Nearby } from './lists/nearby.tsx';
+import { unreadMessages } from './messages/news.ts';
 import { ModerationNews, role, waiting } from './moderation/news.tsx';
 import { Muting } from './peace/muting.tsx';
 import { ReportDialog } from './post/report.tsx';
@@ -83,6 +84,7 @@ function Rail({ handle }: { readonly handle: string }) {
       <RailLink icon="flock" text={t('Everyone')} path="/everyone" />
       <RailLink icon="search" text={t('Search')} path="/search" />
       <RailLink icon="bell" text={t('Notifications')} path="/notifications" count={unread.value} />
+      <RailLink icon="letter" text={t('Messages')} path="/messages" count={unreadMessages()} />
       <RailLink icon="bookmark" text={t('Bookmarks')} path="/bookmarks" isMinor />
       {role.value && <RailLink icon="flag" text={t('Moderation')} path="/moderation" count={waiting.value} isMinor />}
       <RailLink icon="settings" text={t('Settings')} path="/settings" isMinor />

@@ -53,9 +53,13 @@ export const messages = {
   },
 
   Conversation: {
-    async others({ otherIds }: ConversationRow, _: unknown, { loaders }: Context) {
+    async others({ otherIds }: ConversationRow, args: PageArguments, { loaders, services }: Context) {
+      const { count } = pageRange(args, 'others', services.logId);
       const users = await Promise.all(otherIds.map((id) => loaders.users.load(id)));
-      return users.filter((user) => user !== null).toSorted((a, b) => (a.handle < b.handle ? -1 : 1));
+      return users
+        .filter((user) => user !== null)
+        .toSorted((a, b) => (a.handle < b.handle ? -1 : 1))
+        .slice(0, count);
     },
     async messages({ id }: ConversationRow, args: PageArguments, context: Context) {
       const [kind, { logId }] = [`messages/${id}`, context.services];

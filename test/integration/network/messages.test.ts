@@ -250,6 +250,15 @@ test('pictures need their signed link; an export has all, and a deleted account 
   expect(await forgetting()).not.toContain('<last>');
 });
 
+test('the machine room shows not even that messages are sent', async () => {
+  const [ann, ben] = await three();
+  await send(ann, [ben], 'unseen');
+  await ann.post('seen');
+  const rates = async () => JSON.stringify(await warden.ask('{ machineRoom { rates { type } } }'));
+  await eventually(async () => (await rates()).includes('CreatePost'), 'the post is counted');
+  expect(await rates()).not.toMatch(/message/i);
+});
+
 test('verify finds a message that went to the wrong person, and a replay mends it', async () => {
   const { log, readSide, media } = system.node;
   const options = { sample: { users: 1, seed: 1 }, media };

@@ -13,7 +13,7 @@ export interface Message {
   readonly media: readonly Media[];
 }
 
-const about = 'id unread muted isRequest viewerMayWrite others { ...Person } readMarks { upTo user { handle name } }';
+const about = 'id unread muted isRequest viewerMayWrite others(first: 7) { ...Person } readMarks { upTo user { handle name } }';
 export interface Conversation {
   readonly id: string;
   readonly unread: number;
@@ -24,7 +24,7 @@ export interface Conversation {
   readonly readMarks: readonly { readonly upTo: string; readonly user: PersonName }[];
 }
 
-const listed = '{ id unread muted others { ...Person } lastMessage { createdAt text sender { handle name } media { width } } }';
+const listed = '{ id unread muted others(first: 7) { ...Person } lastMessage { createdAt text sender { handle name } media { width } } }';
 export interface Listed extends Pick<Conversation, 'id' | 'unread' | 'muted' | 'others'> {
   readonly lastMessage: (Pick<Message, 'createdAt' | 'text' | 'sender'> & { readonly media: readonly unknown[] }) | null;
 }

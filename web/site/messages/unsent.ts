@@ -2,7 +2,7 @@ import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import { ApiError } from '../../base/api.ts';
 import { stored } from '../../base/storage.ts';
 import { newCommandId, send } from '../data/mutate.ts';
-import { draftOf, isEmpty, keepDraft, throwAway } from '../data/outbox.ts';
+import { draftOf, hasWritten, isEmpty, keepDraft, throwAway } from '../data/outbox.ts';
 import { upload, uploadAgain, uploadOf } from '../data/uploads.ts';
 import { viewer } from '../data/viewer.ts';
 import { documents } from './documents.ts';
@@ -91,6 +91,11 @@ async function deliver(one: Unsent): Promise<void> {
     forget(one);
   });
 }
+
+// After a log-out, the browser does not keep to whom one wanted to write.
+viewer.subscribe((me) => {
+  if (me === null) all.value = all.peek().filter(({ author }) => hasWritten(author));
+});
 
 effect(() => {
   if (unsent.value.length > 0) void untracked(deliverAll);

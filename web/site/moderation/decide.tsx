@@ -47,20 +47,21 @@ export function Decide({ found, rules, reload }: { readonly found: Case; readonl
       if ((error as ApiError).code === 'already-decided') await reload();
       throw error;
     }
-    say(headlineOf({ kind: 'DECISION', measures }, t));
+    say(headlineOf({ kind: 'DECISION', measures, post }, t));
     go('/moderation', { replace: true });
   };
+  const verbOf = (measure: Measure) => t(measure === 'DELETE' && post?.isMessage ? 'Delete the message' : verbs[measure]);
   const toggle = (measure: Measure) =>
     setTicked(ticked.includes(measure) ? ticked.filter((other) => other !== measure) : [...ticked, measure]);
   return (
     <section class="card">
-      <Form submit={measures.map((measure) => t(verbs[measure])).join(' · ') || t('Close without measures')} onSubmit={decide}>
+      <Form submit={measures.map(verbOf).join(' · ') || t('Close without measures')} onSubmit={decide}>
         <h2>{t('Your decision')}</h2>
         <div class="mod-row" role="group" aria-label={t('Your decision')}>
           {offered.map((measure) => (
             <label key={measure} class="button mod-measure">
               <input type="checkbox" checked={measures.includes(measure)} onChange={() => toggle(measure)} />
-              {t(verbs[measure])}
+              {verbOf(measure)}
             </label>
           ))}
         </div>

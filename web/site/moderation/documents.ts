@@ -3,9 +3,10 @@ import type { Happened, outcomeSentences } from '../../../src/texts/moderation.t
 export type Role = 'OPERATOR' | 'MODERATOR' | null;
 export type Measure = NonNullable<Happened['measures']>[number];
 
-const evidence = '{ postId handle createdAt text contentWarning deleted pictures { url description } }';
+const evidence = '{ postId isMessage handle createdAt text contentWarning deleted pictures { url description } }';
 export interface Evidence {
   readonly postId: string;
+  readonly isMessage: boolean;
   readonly handle: string;
   readonly createdAt: string;
   readonly text: string;

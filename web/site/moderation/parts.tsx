@@ -41,7 +41,8 @@ export function Quoted({ post }: { readonly post: Evidence }) {
     <blockquote class="mod-quote">
       <p class="mod-meta">
         <Handle of={post.handle} /> <Time at={post.createdAt} />
-        {post.deleted && <span class="mod-tag grave">{t('Post deleted')}</span>}
+        {post.isMessage && <span class="mod-tag">{t('Private message')}</span>}
+        {post.deleted && <span class="mod-tag grave">{post.isMessage ? t('Message deleted') : t('Post deleted')}</span>}
       </p>
       <Words text={[post.contentWarning, post.text].filter(Boolean).join('\n')} />
       {post.pictures.length > 0 && (

@@ -63,6 +63,7 @@ function CaseCard({ person, post, reports }: QueuedCase) {
       )}
       <p class="mod-meta">
         <span class="mod-tag">{t('Reports: {count}', { count: reports.length })}</span>
+        {post?.isMessage && <span class="mod-tag">{t('Private message')}</span>}
         {first && <Time at={first.at} />}
       </p>
       <Words text={first?.reason ?? ''} />

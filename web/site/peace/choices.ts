@@ -6,7 +6,7 @@ import { recount } from '../data/notifications.ts';
 import { changes, choicesQuery } from './documents.ts';
 
 export interface Choices {
-  readonly privacy: { readonly strangersApart: boolean; readonly notSuggested: boolean };
+  readonly privacy: { readonly strangersApart: boolean; readonly notSuggested: boolean; readonly hidesReadMarks: boolean };
   readonly mutedWords: readonly { readonly word: string; readonly until: string | null }[];
 }
 

@@ -13,7 +13,7 @@ export const notificationsQuery = `query (
 } ${notification}`;
 
 export const choicesQuery = `query ($atLeast: Position) {
-  privacy(atLeast: $atLeast) { strangersApart notSuggested } mutedWords(atLeast: $atLeast) { word until }
+  privacy(atLeast: $atLeast) { strangersApart notSuggested hidesReadMarks } mutedWords(atLeast: $atLeast) { word until }
 }`;
 
 const mutation = (field: string, input: string) =>

@@ -33,6 +33,7 @@ export function Peace() {
         hint={t('What comes from people you do not follow waits silently in a tab of its own. They are not told.')}
       />
       <Choice name="notSuggested" label={t('Do not suggest me to others')} />
+      <Choice name="hidesReadMarks" label={t('Hide read marks of messages')} hint={t('Then you do not see those of others either.')} />
       <MutedWords words={choices.value.mutedWords} />
     </div>
   );

@@ -6,6 +6,7 @@ import { unread } from '../data/viewer.ts';
 export interface PushKinds {
   readonly mentions: boolean;
   readonly answers: boolean;
+  readonly messages: boolean;
 }
 
 /** What this device is told of, and for which session. */

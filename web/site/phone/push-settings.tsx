@@ -10,6 +10,7 @@ import './push-settings.css';
 const labels = [
   ['mentions', t('When somebody mentions me')],
   ['answers', t('When somebody answers')],
+  ['messages', t('When somebody sends me a message')],
 ] as const;
 
 export function PushSettings() {
@@ -48,7 +49,7 @@ function Choices() {
   return (
     <div aria-busy={wished !== undefined}>
       <p>{t('Hear of mentions and answers while the site is closed. It ends when you log out.')}</p>
-      <button class="button" type="button" onClick={() => void change(kinds ? null : { mentions: true, answers: true })}>
+      <button class="button" type="button" onClick={() => void change(kinds ? null : { mentions: true, answers: true, messages: true })}>
         <Icon name="bell" /> {kinds ? t('Turn push off') : t('Turn push on')}
       </button>
       {kinds &&

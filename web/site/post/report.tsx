@@ -7,7 +7,10 @@ import { mutations } from '../data/documents.ts';
 import { mutate } from '../data/mutate.ts';
 import { neverSuggest } from '../peace/suggestions.ts';
 
-type About = { readonly postId: string; readonly author: string } | { readonly handle: string };
+type About =
+  | { readonly messageId: string; readonly author: string }
+  | { readonly postId: string; readonly author: string }
+  | { readonly handle: string };
 
 const reporting = signal<{ readonly about: About; readonly title: string } | null>(null);
 
@@ -22,7 +25,7 @@ export function ReportDialog() {
   const close = () => (reporting.value = null);
   const send = async ({ reason }: Readonly<Record<string, string>>) => {
     await mutate(mutations.report, { ...value.about, reason });
-    neverSuggest(value.about);
+    neverSuggest('messageId' in value.about ? { handle: value.about.author } : value.about);
     close();
     say(t('Thank you. Those who run this place will look at it.'));
   };

@@ -18,6 +18,7 @@ import { FollowButton, RelationButton } from '../lists/person-row.tsx';
 import { TimelineView } from '../lists/timeline-view.tsx';
 import { relationsTo } from '../post/post-actions.tsx';
 import { PostRow } from '../post/post.tsx';
+import { pathToWrite } from '../messages/news.ts';
 import { moderatorItems } from '../moderation/news.tsx';
 import { report } from '../post/report.tsx';
 import { LongText } from '../post/long-text.tsx';
@@ -91,6 +92,11 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
               { icon: 'flag', text: t('Report'), run: () => report({ handle }, t('Report @{handle}', { handle })) },
             ]}
           />
+        )}
+        {!isOwn && viewer.value && !profile.viewerBlocks && (
+          <a class="button small" href={to(pathToWrite([handle]))} aria-label={t('Message')} title={t('Message')}>
+            <Icon name="letter" />
+          </a>
         )}
         <FollowButton handle={handle} />
       </div>

@@ -42,6 +42,7 @@ const open: Routes = {
 const own: Routes = {
   '/notifications': lazy(async () => (await import('./notifications.tsx')).Notifications),
   '/requests': lazy(async () => (await import('../locks/followers.tsx')).Requests),
+  '/messages': lazy(async () => (await import('../messages/page.tsx')).MessagesPage),
   '/moderation': Desk,
   '/moderation/case': Desk,
   '/moderation/people': Desk,
@@ -61,6 +62,7 @@ export function viewOf(path: string): ComponentChildren {
   if (View) return <View key={path} />;
   const [, first = '', second] = path.split('/');
   if (first === 'tags' && second) return <Hashtag key={second} tag={second} />;
+  if (first === 'messages') return viewOf('/messages');
   if (!first.startsWith('@')) return <Empty title={t('There is nothing here')} text={t('The address may be mistyped.')} />;
   const handle = handleMeantBy(first) ?? first.slice(1);
   if (second === undefined) return <Profile key={handle} handle={handle} />;
