@@ -11,6 +11,20 @@ export const limits = {
   mutedWordsMax: 200,
   /** Characters of one. */
   mutedWordLengthMax: 100,
+  /** Hashtags that a user may follow. */
+  followedTagsMax: 100,
+  /** Lists of a user. */
+  listsMax: 50,
+  /** People in a list. */
+  listMembersMax: 500,
+  /** Characters of the title of a list. */
+  listTitleLengthMax: 100,
+  /** Edits of one post. */
+  editsMax: 50,
+  /** Options of a poll. */
+  pollOptionsMax: 4,
+  /** Graphemes of one option. */
+  pollOptionGraphemesMax: 50,
   /** Graphemes of a message. Its bytes are limited as those of a post. */
   messageGraphemesMax: 2_000,
   /** People in a conversation of messages, with who began it. */

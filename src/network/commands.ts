@@ -4,11 +4,17 @@ import { passkeys } from './passkeys/commands.ts';
 import { identities } from './identities/commands.ts';
 import { blocks } from './blocks/commands.ts';
 import { filters } from './filters/commands.ts';
+import { followedTags } from './followed-tags/commands.ts';
+import { lists } from './lists/commands.ts';
+import type { ListId } from './lists/events.ts';
 import { privacy } from './privacy/commands.ts';
 import { heedingRates, rates } from './rates/commands.ts';
 import { follows } from './follows/commands.ts';
 import { locks } from './locks/commands.ts';
 import { posts } from './posts/commands.ts';
+import { edits } from './edits/commands.ts';
+import { polls } from './polls/commands.ts';
+import { quotes } from './quotes/commands.ts';
 import { threads } from './threads/commands.ts';
 import { reactions } from './reactions/commands.ts';
 import { moderation, reachesAbsent } from './moderation/commands.ts';
@@ -33,12 +39,17 @@ const concerns = [
   threads,
   blocks,
   filters,
+  followedTags,
+  lists,
   privacy,
   rates,
   reactions,
   reports,
   moderation,
   pins,
+  edits,
+  quotes,
+  polls,
   messages,
 ] as const;
 type Concern = (typeof concerns)[number];
@@ -55,6 +66,7 @@ declare module '../registered.ts' {
   interface Registered {
     command: NonNullable<ReturnType<Concern['commands'][number]['parse']>>;
     rejection: Concern['rejections'][number];
+    made: { readonly postId?: PostId; readonly listId?: ListId };
     made: { readonly postId?: PostId; readonly messageId?: MessageId };
   }
 }

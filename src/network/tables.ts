@@ -2,6 +2,8 @@ import { projectionOf } from '../projections/tables/projection-of.ts';
 import { absences } from './accounts/absences.ts';
 import { blocks, muteEnds, mutes } from './blocks/tables.ts';
 import { filterTables } from './filters/tables.ts';
+import { followedTags } from './followed-tags/table.ts';
+import { listTables } from './lists/tables.ts';
 import { privacy } from './privacy/table.ts';
 import { accountChanges, endedRelations, entries } from './timelines/changes-tables.ts';
 import { departuresOf } from './accounts/departures.ts';
@@ -9,6 +11,10 @@ import { hashtags, mentions, pictureUses, posts } from './posts/tables.ts';
 import { heedingLocks, lockTables } from './locks/tables.ts';
 import { follows } from './follows/table.ts';
 import { notifications } from './notifications/table.ts';
+import { postNews } from './notifications/post-news.ts';
+import { postEdits } from './edits/table.ts';
+import { pollTables } from './polls/tables.ts';
+import { quotes } from './quotes/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
 import { keptModerationTables, moderationTables } from './moderation/tables.ts';
 import { replies, threadTables } from './threads/table.ts';
@@ -25,6 +31,7 @@ import type { Projection } from '../projections/projection.ts';
 import { live, tablesVersion } from './live-schema.ts';
 import type { NonEmpty } from '../events/event-log.ts';
 import { statisticsProjection } from '../projections/statistics/projection.ts';
+import { appNotesTable } from './mastodon/table.ts';
 import { readMarksTable } from './notifications/read-marks.ts';
 import { joiningTables } from './joining/tables.ts';
 import { webPushTables } from './web-push/tables.ts';
@@ -44,6 +51,8 @@ const tables = [
   mutes,
   muteEnds,
   ...filterTables,
+  followedTags,
+  ...listTables,
   privacy,
   follows,
   ...lockTables,
@@ -55,6 +64,10 @@ const tables = [
   mentions,
   likes,
   reposts,
+  postEdits,
+  quotes,
+  ...pollTables,
+  postNews,
   bookmarks,
   pins,
   notifications,
@@ -94,6 +107,7 @@ export const keptTables = [
   readMarksTable,
   conversationMarksTable,
   joiningTables,
+  appNotesTable,
   keptModerationTables,
   trackerTables,
   addressesTable,

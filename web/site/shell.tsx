@@ -13,6 +13,7 @@ import { Nearby } from './lists/nearby.tsx';
 import { unreadMessages } from './messages/news.ts';
 import { ModerationNews, role, waiting } from './moderation/news.tsx';
 import { Muting } from './peace/muting.tsx';
+import { PostDialog } from './post/post-dialog.tsx';
 import { ReportDialog } from './post/report.tsx';
 import { write, WritingDialog } from './post/writing.tsx';
 import { place } from './router.ts';
@@ -39,6 +40,7 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
       </div>
       <WritingDialog />
       <Muting />
+      <PostDialog />
       <ReportDialog />
       <SessionEnded />
       <Connection />

@@ -1,5 +1,7 @@
 import type { Readable } from 'node:stream';
 import { translatorOf } from '../../texts/catalogue.ts';
+import { votes } from '../polls/export.ts';
+import { lists } from '../lists/export.ts';
 import { account, firstPage } from './account.ts';
 import { messages } from './messages.ts';
 import { style } from './pages.ts';
@@ -14,6 +16,8 @@ const parts: readonly Part[] = [
   // The others name their files.
   pictures,
   posts,
+  votes,
+  lists,
   marks,
   messages,
   people,

@@ -22,6 +22,7 @@ import type { TimelineIndex } from './memory/timeline-index.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../projections/runner/caught-up.ts';
 import type { UserFollowed } from '../follows/events.ts';
+import { changesMembers } from '../lists/events.ts';
 import { asFollowsInForce, changesFollowers } from '../locks/in-force.ts';
 import { mayBeginFollows } from '../locks/queries.ts';
 
@@ -81,8 +82,9 @@ interface Feed {
 
 const changesTimelines: ReadonlySet<EventType> = new Set([
   ...(['WordMuted', 'WordUnmuted'] as const),
-  ...(['PostCreated', 'PostDeleted', 'PostReposted', 'RepostUndone', 'ProfileChanged'] as const),
+  ...(['PostCreated', 'PostEdited', 'PostDeleted', 'PostReposted', 'RepostUndone', 'ProfileChanged'] as const),
   ...(['UserFollowed', 'UserUnfollowed', 'UserBlocked', 'UserUnblocked', 'UserMuted', 'UserUnmuted'] as const),
+  ...(['TagFollowed', 'TagUnfollowed'] as const),
   ...(['AccountSuspended', 'AccountRestored', 'AccountDeleted', 'AccountLimited', 'AccountUnlimited'] as const),
 ]);
 const endsSessions: ReadonlySet<EventType> = new Set(['PasswordChanged', 'SessionsEnded', 'AccountSuspended', 'AccountDeleted']);
@@ -91,7 +93,10 @@ const matters: ReadonlySet<EventType> = new Set([
   ...changesTimelines,
   ...changesThreads,
   ...changesFollowers,
+  ...changesMembers,
   ...endsSessions,
+  'QuoteRevoked',
+  'PollEnded',
   'PostLiked',
   'PostUnliked',
   'MessageSent',
@@ -361,6 +366,7 @@ export class FollowedIndex {
     const read = await this.#follower.readRows(unknown, 'postsOfAllAsOf');
     for (const [at, happened] of events.entries()) {
       const { event, user, position, posted } = happened;
+      if (event.type === 'PostEdited') index.edit(event, happened.time);
       if (posted === undefined) index.apply(event, user, position);
       const row = posted && (made[at] ?? read.get(posted));
       if (row === undefined) continue;
