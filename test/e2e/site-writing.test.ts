@@ -1,0 +1,135 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { findBrowser } from '../support/browser.ts';
+import { gql, register } from '../support/graphql-client.ts';
+import { startWholeSystem } from '../support/whole-system.ts';
+import type { WholeSystem } from '../support/whole-system.ts';
+import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import type { Window, Windows } from '../support/windows.ts';
+
+const chromium = await findBrowser();
+const patience = { timeout: 20_000 };
+
+describe.skipIf(chromium === undefined)('writing on the site (skipped without Chromium)', () => {
+  let system: WholeSystem;
+  let windows: Windows;
+  let page: Window;
+  let root: { id: string; url: string };
+  const tokens: Record<string, string> = {};
+
+  const act = async (who: string, field: string, input: string, fields = 'position') =>
+    (await gql(system.urls[0], `mutation { ${field}(input: { ${input} }) { ${fields} } }`, {}, tokens[who]))[field];
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const offered = async (...texts: string[]) =>
+    await expect.poll(() => page.locator('.offers bdi:first-of-type').allTextContents(), patience).toEqual(texts);
+  async function press(...keys: string[]) {
+    for (const key of keys) await page.keyboard.press(key);
+  }
+
+  beforeAll(async () => {
+    [system, windows] = await Promise.all([startWholeSystem({ livedIn: true }), openWindows()]);
+    for (const handle of ['wren', 'wr_any', 'wr_friend', 'wr_talker']) tokens[handle] = (await register(system.urls[0], handle)).token;
+    await act('wren', 'follow', 'handle: "wr_friend"');
+    root = (await act('wr_talker', 'createPost', 'text: "Who comes to the #regatta?"', 'post { id url }')).post;
+    page = await windows.open({ viewport: { width: 390, height: 800 } });
+    await page.addInitScript(`localStorage['starling:/:token'] ??= '"${tokens['wren']}"'`);
+  });
+  afterAll(async () => {
+    await windows?.close();
+    await system?.stop();
+  });
+
+  test('mentions, hashtags and emoji are completed, but only when asked', async () => {
+    await page.goto(root.url);
+    await page.getByRole('article').getByRole('button', { name: 'Reply' }).click();
+    const field = page.getByRole('dialog').getByRole('textbox');
+    await field.fill('@wr');
+    await offered('@wr_talker', '@wr_friend', '@wr_any');
+    await press('ArrowDown', 'ArrowDown');
+    expect(await objectionsOfAxe(page)).toEqual([]);
+    await field.dispatchEvent('keydown', { key: 'Enter', isComposing: true });
+    expect(await field.inputValue()).toBe('@wr');
+    await press('Enter');
+    expect(await field.inputValue()).toBe('@wr_friend ');
+    await press('Control+z');
+    expect(await field.inputValue()).toBe('@wr');
+
+    await field.fill('#rega');
+    await offered('#regatta');
+    await press('Escape');
+    await offered();
+    await press('t');
+    await offered('#regatta');
+    await press('Enter');
+    const hasEmoji = () => page.evaluate(`performance.getEntriesByType('resource').some(({ name }) => name.includes('emoji'))`);
+    expect(await hasEmoji()).toBe(false);
+    await page.keyboard.type(':heart');
+    await page.getByRole('option', { name: ':heart:' }).click();
+    expect([await field.inputValue(), await hasEmoji()]).toEqual(['#regat\n❤️ ', true]);
+    await field.fill('');
+  });
+
+  test('a long text becomes a thread, posted once and in order across a lost answer and a reload', async () => {
+    const [one, two] = ['Low tide. '.repeat(30).trim(), 'High tide. '.repeat(25).trim()];
+    const long = `${one}\n\n${two}`;
+    await page.goto(system.urls[0]);
+    await page.getByRole('textbox', { name: 'What is going on?' }).fill(long);
+    expect(await page.locator('.composer mark').textContent()).toBe(long.slice(500));
+    await button('Split into a thread').press('Enter');
+    await button('Continue as a thread from here').click();
+    await page.keyboard.type('Ebb.');
+    await button('Join with the one above').last().click();
+    await button('Continue as a thread from here').click();
+    await page.reload();
+    await page.getByLabel('Who may read').selectOption('FOLLOWERS');
+    expect(await objectionsOfAxe(page)).toEqual([]);
+
+    await page.route('**/graphql', async (route) => {
+      if (!route.request().postData()?.includes('High tide')) return route.continue();
+      await route.fetch();
+      return route.abort();
+    });
+    await Promise.all([
+      page.waitForEvent('requestfailed', (request) => /High tide/.test(request.postData() ?? '')),
+      button('Post all').click(),
+    ]);
+    await page.unrouteAll({ behavior: 'wait' });
+    await page.reload();
+    await page.getByText('Posted.').waitFor();
+    const query = '{ viewer { posts(replies: true) { edges { node { text visibility inReplyTo { text } } } } } }';
+    expect((await gql(system.urls[0], query, {}, tokens['wren'])).viewer.posts.edges).toEqual([
+      { node: { text: 'Ebb.', visibility: 'FOLLOWERS', inReplyTo: { text: two } } },
+      { node: { text: two, visibility: 'FOLLOWERS', inReplyTo: { text: one } } },
+      { node: { text: one, visibility: 'FOLLOWERS', inReplyTo: null } },
+    ]);
+  });
+
+  test('where a post of a thread is refused, it and the rest can be edited', async () => {
+    await page.getByRole('textbox', { name: 'What is going on?' }).fill('First');
+    // Few characters, but too many bytes.
+    for (const text of ['👩‍👩‍👧‍👧'.repeat(400), 'Third']) {
+      await button('Continue as a thread from here').click();
+      await page.keyboard.insertText(text);
+    }
+    await press('Control+Enter');
+    await button('Edit').click();
+    await page.getByRole('dialog').getByRole('textbox').first().fill('Second');
+    await press('Control+Enter');
+    const query = '{ viewer { posts(replies: true, first: 1) { edges { node { text ancestors { text } } } } } }';
+    await expect
+      .poll(async () => (await gql(system.urls[0], query, {}, tokens['wren'])).viewer.posts.edges[0].node, patience)
+      .toEqual({ text: 'Third', ancestors: [{ text: 'First' }, { text: 'Second' }] });
+  });
+
+  test('who liked and who reposted can be seen', async () => {
+    await act('wr_any', 'like', `id: "${root.id}"`);
+    await act('wr_friend', 'repost', `id: "${root.id}"`, 'post { id }');
+    await page.goto(root.url);
+    await button('Who liked').press('Enter');
+    await page.getByRole('dialog').getByText('@wr_any').waitFor();
+    expect(await objectionsOfAxe(page)).toEqual([]);
+    await press('Escape');
+    await button('Who reposted').click();
+    await page.getByRole('dialog').getByText('@wr_friend').click();
+    await page.waitForURL('**/@wr_friend');
+  });
+});

@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { limits } from '../../../src/limits.ts';
+import { begunAt } from '../../../web/site/compose/begun.ts';
+import { excessAt, graphemesLeft, splitIntoPosts } from '../../../web/site/compose/parts.ts';
+
+test.each([
+  ['Hello @ad|', '@ad'],
+  ['(@a|da) and', '@ada'],
+  ['今日は＠ad|さん', '＠ad'],
+  ['#Straß|', '#Straß'],
+  ['Yes :+1|', ':+1'],
+  ...['ada@exa|', 'https://example.org/#to|', 'https://example.org/@ad|', 'At 12:30|', ':D|', ':-D|', '@ada |'].map((text) => [
+    text,
+    undefined,
+  ]),
+])('in "%s", what is completed is %s', (typed, replaced) => {
+  const text = typed!.replace('|', '');
+  const begun = begunAt(text, typed!.indexOf('|'));
+  expect(begun && text.slice(begun.from, begun.to)).toBe(replaced);
+});
+
+test('what is too long is counted as the server counts', () => {
+  const full = ` ${'👩‍👩‍👧'.repeat(limits.postGraphemesMax)}`;
+  expect([excessAt(`${full}\n`), graphemesLeft(full), excessAt(`${full}x`)]).toEqual([undefined, 0, full.length]);
+});
+
+test.each([
+  ['a paragraph', '\n\n', ['Low tide. '.repeat(20).trim(), 'High tide. '.repeat(40).trim()]],
+  ['a sentence', ' ', [`${'Low tide '.repeat(50)}ends.`, 'High tide '.repeat(20).trim()]],
+  ['a Japanese sentence', '', ['港に船が来た。'.repeat(71), '港に船が来た。']],
+  ['a character', '', ['e\u0301'.repeat(500), 'e\u0301']],
+  ['the start of a link', ' ', ['See', `https://example.org/${'a-b/'.repeat(120)}`]],
+  ['the start of a mention', '', ['港'.repeat(499), '@ada']],
+])('a long text is cut at %s', (_, gap, posts) => {
+  expect(splitIntoPosts(posts.join(gap))).toEqual(posts);
+});
+
+test('a link that is longer than a post is not cut', () => {
+  expect(splitIntoPosts(`See https://example.org/${'a/'.repeat(2_000)}`)).toBeUndefined();
+});
