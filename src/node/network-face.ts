@@ -7,6 +7,7 @@ import { MachineRoom } from '../network/machine-room/machine-room.ts';
 import { startEnds } from '../network/moderation/ends.ts';
 import { createReadMarks } from '../network/notifications/read-marks.ts';
 import { startEndingMutes } from '../network/filters/ends.ts';
+import { PopularUsers } from '../network/search/popular-users.ts';
 import { MutedWords } from '../network/filters/muted-words.ts';
 import { startRates } from '../network/rates/rates.ts';
 import { Loaders, shareReads } from '../network/context.ts';
@@ -74,6 +75,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     mutedWords,
     gate: rates.gate,
     suggested: config.suggested,
+    popularUsers: new PopularUsers(database, ports.clock),
     machineRoom,
     evidenceLog: ports.log,
     readMarks,

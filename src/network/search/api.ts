@@ -54,12 +54,10 @@ function authorOf(typed: string, context: Context): UserId | null {
 }
 
 async function findBest(type: 'USERS' | 'HASHTAGS', text: string, kind: CursorKind, range: PageRange, { services, viewerId }: Context) {
-  const { readModel, logId, timelinePages } = services;
+  const { readModel, logId, popularUsers } = services;
   const best: Best<UserRow | HashtagRow> =
     type === 'USERS'
-      ? await readModel.searchUsers(viewerId, { words: searchWordsOf(text), handle: readHandle(text) ?? null }, (count) =>
-          timelinePages.mostFollowed(count),
-        )
+      ? await readModel.searchUsers(viewerId, { words: searchWordsOf(text), handle: readHandle(text) ?? null }, popularUsers)
       : await findHashtags(text, viewerId, services);
   // These have no place in the log: a cursor holds the rank.
   return connectionOf(pageOfBest(best, range), logId, ({ rank, row }) => new Edge(kind, { logId, commit: rank, index: 0 }, noId, row));

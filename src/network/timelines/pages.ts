@@ -15,7 +15,6 @@ import type { Entry, Viewpoint } from './entry.ts';
 import type { FollowedIndex, FollowerPorts } from './follower.ts';
 import { everybody, placeOf, placeOfEntry } from './memory/timeline-index.ts';
 import type { EntryLists, TimelineIndex } from './memory/timeline-index.ts';
-import type { MostFollowed } from '../search/most-followed.ts';
 import { findCheckpoint } from '../../projections/runner/checkpoints.ts';
 import type { Checkpoint } from '../../projections/runner/checkpoints.ts';
 import { live } from '../live-schema.ts';
@@ -242,11 +241,6 @@ export class TimelinePages {
     if (found !== undefined) return found;
     const pages = await readModel.userTimelines(viewer, users, filter, range);
     return pages.map((page, index) => connectionOf(page, log.id, (row) => postEdge(`user/${users[index]!}`, row)));
-  }
-
-  /** The first `count` of a large network, as the read model knows them now. Undefined while memory does not know them. */
-  async mostFollowed(count: number): Promise<MostFollowed | undefined> {
-    return (await this.#currentIndex())?.relations.mostFollowed(count);
   }
 
   /** What subscriptions begin with, as the read model gives it. */

@@ -6,8 +6,6 @@ import { comparePositions, placeOfEvent } from '../../../events/position.ts';
 import type { PostRow, UserRow } from '../../rows.ts';
 import { changesOfProfile } from '../entry.ts';
 import type { Entry } from '../entry.ts';
-import type { MostFollowed } from '../../search/most-followed.ts';
-import { FollowerCounts } from './follower-counts.ts';
 import { NumberSet } from './number-set.ts';
 
 // What a gateway keeps in memory: the newest entries of each user (`EntryLists`), and how users stand to each other (`Relations`).
@@ -238,7 +236,6 @@ const numbersPerBuffer = 2 ** 16;
 /** Who follows, blocks and mutes whom, and who is away, by the rules of their tables. */
 class Relations {
   readonly #numbers = new UserNumbers();
-  readonly #followers = new FollowerCounts((number) => this.#numbers.idOf(number));
   readonly #followees = new Map<number, NumberSet>();
   #room = new Int32Array();
   readonly blocked = new SetsByKey<UserId, UserId>();
@@ -261,10 +258,6 @@ class Relations {
 
   numberOf(user: UserId): number {
     return this.#numbers.of(user);
-  }
-
-  mostFollowed(count: number): MostFollowed | undefined {
-    return this.#followers.mostFollowed(count);
   }
 
   /** Their numbers. */
@@ -310,9 +303,7 @@ class Relations {
   addFollowees(follower: UserId, ids: Buffer): void {
     const followees = this.#takeRoom(ids.length / bytesPerId);
     for (let at = 0; at < followees.length; at += 1) {
-      const followee = this.#numbers.ofBytes(ids, at * bytesPerId);
-      followees[at] = followee;
-      this.#followers.add(followee);
+      followees[at] = this.#numbers.ofBytes(ids, at * bytesPerId);
     }
     this.#followees.set(this.numberOf(follower), new NumberSet(followees));
     this.#follows += followees.length;
@@ -352,14 +343,12 @@ class Relations {
     let followees = this.#followees.get(follower);
     if (followees === undefined) this.#followees.set(follower, (followees = new NumberSet()));
     followees.append(followee);
-    this.#followers.add(followee);
     this.#follows += 1;
   }
 
   #unfollow(user: UserId, other: UserId): void {
     const followee = this.numberOf(other);
     if (!this.#followeesOf(user)?.delete(followee)) return;
-    this.#followers.remove(followee);
     this.#follows -= 1;
   }
 
