@@ -98,7 +98,7 @@ export const hashtags = table({
     place: 'bigint not null',
   },
   key: ['post_id', 'tag'],
-  indexes: { hashtags_by_tag: '(tag, place)' },
+  indexes: { hashtags_by_tag: '(tag, place) include (post_id)' },
   addedBy: {
     PostCreated: ({ postId, text, details }) =>
       !isPublic(details) ? [] : entitiesOf(text).hashtags.map(({ key }) => ({ tag: key, post_id: postId })),
