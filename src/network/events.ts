@@ -4,10 +4,15 @@ import { passkeyEvents } from './passkeys/events.ts';
 import { identityEvents } from './identities/events.ts';
 import { blockEvents } from './blocks/events.ts';
 import { filterEvents } from './filters/events.ts';
+import { followedTagEvents } from './followed-tags/events.ts';
+import { listEvents } from './lists/events.ts';
 import { privacyEvents } from './privacy/events.ts';
 import { followEvents } from './follows/events.ts';
 import { lockEvents } from './locks/events.ts';
 import { postEvents } from './posts/events.ts';
+import { editEvents } from './edits/events.ts';
+import { pollEvents } from './polls/events.ts';
+import { quoteEvents } from './quotes/events.ts';
 import { threadEvents } from './threads/events.ts';
 import { reactionEvents } from './reactions/events.ts';
 import { moderationEvents } from './moderation/events.ts';
@@ -27,8 +32,13 @@ const userEvents = {
   ...lockEvents,
   ...blockEvents,
   ...filterEvents,
+  ...followedTagEvents,
+  ...listEvents,
   ...privacyEvents,
   ...postEvents,
+  ...editEvents,
+  ...quoteEvents,
+  ...pollEvents,
   ...threadEvents,
   ...reactionEvents,
   ...reportEvents,

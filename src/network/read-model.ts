@@ -1,3 +1,4 @@
+import { readListHandOver } from './lists/timeline.ts';
 import type { LogId } from '../events/ids.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import { findGoneEntries, readHomeChangesHandOver, readHomeHandOver, readPublicHandOver, readUserHandOver } from './timelines/hand-over.ts';
@@ -16,6 +17,8 @@ import { findRunsById, readRuns, readTotals } from '../projections/statistics/qu
 import { projections } from './tables.ts';
 import { positionsOf } from '../projections/runner/checkpoints.ts';
 import type { WantedPost } from './posts/queries.ts';
+import { findHomesWith, findLastEdited } from './edits/queries.ts';
+import { findToldOfPost } from './notifications/post-news.ts';
 
 // The queries that several subjects share. Rows are plain and immutable; times are milliseconds since the epoch.
 // `viewer` is who looks, null for nobody: what a block or mute hides from the viewer is left out.
@@ -33,6 +36,9 @@ export function createReadModel(database: Database, logId: LogId) {
     postIdAt: findPostIdAt.bind(null, database),
     postsAsOf: findPostsToPush.bind(null, database, logId),
     postsOfAllAsOf: findPostsOfAll.bind(null, database, logId),
+    lastEdited: findLastEdited.bind(null, database),
+    homesWith: findHomesWith.bind(null, database),
+    toldOfPost: findToldOfPost.bind(null, database),
     countsOfPosts: findPostCounts.bind(null, database),
     repostsAsOf: findReposts.bind(null, database, logId),
     mentions: findMentions.bind(null, database),
@@ -63,6 +69,7 @@ export function createReadModel(database: Database, logId: LogId) {
     runsById: findRunsById.bind(null, database, logId),
     homeHandOver: readHomeHandOver.bind(null, database, logId),
     homeChangesHandOver: readHomeChangesHandOver.bind(null, database, logId),
+    listHandOver: readListHandOver.bind(null, database, logId),
     userHandOver: readUserHandOver.bind(null, database, logId),
     publicHandOver: readPublicHandOver.bind(null, database, logId),
   };

@@ -39,6 +39,8 @@ export function rowOfNewPost(
     likeCount: 0,
     ...(!isOpen(details) && { closed: true }),
     ...(details?.media && { media: details.media }),
+    ...(details?.quote && { quotedId: details.quote.postId }),
+    ...(details?.poll && { poll: details.poll }),
   };
 }
 
@@ -134,6 +136,11 @@ export function showsInHome(post: Entry, view: Viewpoint, namespace: string): bo
   return !(original && view.owners.has(row.author.id) && repost.at - row.createdAt < freshMs);
 }
 
+/** Does one of the followed hashtags bring it home? */
+export function comesByTag(post: Entry, tags: ReadonlySet<string>, view: Viewpoint, namespace: string): boolean {
+  return post.repost === null && post.hashtags.some(({ key }) => tags.has(key)) && showsInPublic(post, null, view, namespace);
+}
+
 /** On a profile only blocks hide: who is muted has chosen nothing, and whoever looks at a profile wants to see it. */
 export function showsOnProfile(people: readonly UserId[], { blocked, blockedBy }: Viewpoint): boolean {
   return !people.some((id) => blocked.has(id) || blockedBy.has(id));
@@ -158,7 +165,7 @@ function hidesNobodyOf(post: Entry, view: Viewpoint, namespace: string): boolean
   return !post.people(namespace).some((id) => isHidden(id, view));
 }
 
-function isHidden(id: UserId, { blocked, blockedBy, muted }: Viewpoint): boolean {
+export function isHidden(id: UserId, { blocked, blockedBy, muted }: Viewpoint): boolean {
   return blocked.has(id) || blockedBy.has(id) || muted.has(id);
 }
 
@@ -166,7 +173,7 @@ function isHidden(id: UserId, { blocked, blockedBy, muted }: Viewpoint): boolean
 export interface TakenBack {
   /**
    * Did that happen after `position`? A post is named by its id, a repost by the post and who reposted it, a like in the same way behind "like", a relation
-   * by the two users, and an account by its user.
+   * by the two users, an account by its user, and what an edit replaces by the post behind "text".
    */
   since(position: Position, ...ids: readonly string[]): boolean;
 }
@@ -188,6 +195,8 @@ export class PushedPost implements FeedItem {
   readonly ownerId: UserId;
   readonly position: Position;
   readonly repost: Repost | null;
+  /** Keys of the hashtags of a new public post. They are known before it is read. */
+  tags: readonly string[] = [];
   /** Undefined: not read yet. Null: deleted before it could be delivered. */
   entry: Entry | null | undefined;
 
@@ -210,6 +219,7 @@ export class PushedPost implements FeedItem {
   heed(taken: TakenBack): void {
     const { position, postId, repost } = this;
     if (taken.since(position, postId) || (repost && taken.since(position, postId, repost.by))) this.entry = null;
+    else if (this.entry && taken.since(position, 'text', postId)) this.entry = undefined;
     // Who was suspended may be there again.
     else if (this.entry && (taken.since(position, this.ownerId) || taken.since(position, this.entry.row.author.id))) this.entry = undefined;
   }
@@ -222,6 +232,10 @@ export class PushedPost implements FeedItem {
 
   get homeTimelineChanges() {
     return this.entry && { __typename: 'PostAdded', edge: this.entry.homeEdge, position: this.position };
+  }
+
+  get listTimeline() {
+    return this.entry?.homeEdge;
   }
 
   get userTimeline() {

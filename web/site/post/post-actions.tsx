@@ -16,8 +16,9 @@ import { go } from '../router.ts';
 import { changeTalk } from '../talk/talk.ts';
 import { copy } from './copy.ts';
 import { moderatorItems } from '../moderation/news.tsx';
+import { openPostDialog } from './post-dialog.tsx';
 import { report } from './report.tsx';
-import { write } from './writing.tsx';
+import { write, writeQuote } from './writing.tsx';
 
 const count = new Intl.NumberFormat(locale, { notation: 'compact' });
 
@@ -85,12 +86,15 @@ function menuOf(post: Post): readonly MenuItem[] {
     const isOn = isPinned(post);
     return [
       link,
+      { icon: 'feather', text: t('Edit'), run: () => openPostDialog('edit', post.id) },
+      ...quoting(post),
       { icon: 'pin', text: isOn ? t('Unpin') : t('Pin to profile'), run: () => void setPinned(post.id, !isOn) },
       { icon: 'trash', text: t('Delete'), isDanger: true, run: () => void (confirm(t('Delete this post?')) && deletePost(post.id)) },
     ];
   }
   return [
     link,
+    ...quoting(post),
     ...relationsTo(handle),
     ...moderatorItems(handle, post.id),
     {
@@ -99,6 +103,18 @@ function menuOf(post: Post): readonly MenuItem[] {
       run: () => report({ postId: post.id, author: handle }, t('Report the post of @{handle}', { handle })),
     },
   ];
+}
+
+function quoting({ id, author, visibility, quote }: Post): readonly MenuItem[] {
+  const { handle } = viewer.peek()!;
+  const items: MenuItem[] = [];
+  if (visibility !== 'FOLLOWERS') {
+    items.push({ icon: 'quote', text: t('Quote'), run: () => writeQuote(id) });
+    if (author.handle === handle) items.push({ icon: 'search', text: t('Who quoted'), run: () => openPostDialog('quotes', id) });
+  }
+  const revoke = () => void import('../quotes/quote.tsx').then(({ revokeQuote }) => revokeQuote(id));
+  if (quote?.post?.author.handle === handle) items.push({ icon: 'close', text: t('Take my post out'), run: revoke });
+  return items;
 }
 
 /** Mute and block, or their ends. */

@@ -4,8 +4,10 @@ import type { PostId } from '../../posts/events.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { comparePositions, placeOfEvent } from '../../../events/position.ts';
 import type { PostRow, UserRow } from '../../rows.ts';
-import { changesOfProfile } from '../entry.ts';
-import type { Entry } from '../entry.ts';
+import { rowAfterEdit } from '../../edits/events.ts';
+import type { PostEdited } from '../../edits/events.ts';
+import { Entry, changesOfProfile } from '../entry.ts';
+import { keyOfTag } from '../../followed-tags/events.ts';
 import { NumberSet } from './number-set.ts';
 
 // What a gateway keeps in memory: the newest entries of each user (`EntryLists`), and how users stand to each other (`Relations`).
@@ -52,6 +54,14 @@ export class TimelineIndex {
   /** In the order of the log. */
   addPublic(entry: Entry): void {
     if (entry.repost === null && !entry.row.unlisted) this.publicEntries.add(everybody, entry);
+  }
+
+  /** Makes new entries, since each remembers what its text names. */
+  edit(event: PostEdited, time: number): void {
+    const edited = ({ row, repost }: Entry) => new Entry(rowAfterEdit(row, event, time), repost);
+    for (const each of [...this.entries.ofPost(event.postId)])
+      this.entries.replace(this.relations.numberOf(each.ownerId), each, edited(each));
+    for (const each of [...this.publicEntries.ofPost(event.postId)]) this.publicEntries.replace(everybody, each, edited(each));
   }
 
   /** Any other change than a new post or repost. */
@@ -152,6 +162,14 @@ export class EntryLists {
     this.#dropFrom(owner, owned);
   }
 
+  replace(owner: number, old: Entry, entry: Entry): void {
+    const owned = this.#owned.get(owner)!;
+    owned[owned.indexOf(old)] = entry;
+    this.#ofPost.remove(old.postId, old);
+    this.#ofPost.add(entry.postId, entry);
+    this.#bytes += bytesOf(entry) - bytesOf(old);
+  }
+
   remove(owner: number, entry: Entry): void {
     const owned = this.#owned.get(owner) ?? [];
     const at = owned.indexOf(entry);
@@ -242,6 +260,7 @@ class Relations {
   readonly blockedBy = new SetsByKey<UserId, UserId>();
   readonly muted = new SetsByKey<UserId, UserId>();
   readonly #mutedBy = new SetsByKey<UserId, UserId>();
+  readonly tags = new SetsByKey<UserId, string>();
   readonly limited = new Set<UserId>();
   /** Suspended or deleted. */
   readonly #away = new Set<UserId>();
@@ -276,6 +295,7 @@ class Relations {
       blocked: [...this.blocked.get(user)],
       blockedBy: [...this.blockedBy.get(user)],
       muted: [...this.muted.get(user)],
+      ...(this.tags.get(user).size > 0 && { tags: [...this.tags.get(user)] }),
     };
   }
 
@@ -290,6 +310,8 @@ class Relations {
     else if (event.type === 'UserUnblocked') this.#unblock(user, event.blockedId);
     else if (event.type === 'UserMuted' && !this.#deleted.has(event.mutedId)) this.addMute(user, event.mutedId);
     else if (event.type === 'UserUnmuted') this.#unmute(user, event.mutedId);
+    else if (event.type === 'TagFollowed') this.tags.add(user, keyOfTag(event.tag));
+    else if (event.type === 'TagUnfollowed') this.tags.remove(user, keyOfTag(event.tag));
     else if (event.type === 'AccountSuspended') this.addAbsence(user, 'suspended');
     else if (event.type === 'AccountRestored') this.#away.delete(user);
     else if (event.type === 'AccountLimited') this.limited.add(user);
