@@ -142,6 +142,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await cora.getByText('New accounts cannot be opened at the moment.').waitFor();
     await tell('registration', 'open');
     await cora.getByRole('main').getByRole('link', { name: 'Log in' }).click();
+    await cora.locator('[name=username]:focus').waitFor();
     await cora.keyboard.type('@Cora ');
     await cora.keyboard.press('Tab');
     await cora.keyboard.type('correct horse battery');
@@ -149,6 +150,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     expect(await cora.getByLabel('Password', { exact: true }).getAttribute('type')).toBe('text');
     await cora.getByLabel('Password', { exact: true }).press('Enter');
     await cora.getByRole('button', { name: 'Write' }).click();
+    await cora.getByRole('dialog').waitFor();
     await cora.keyboard.type('A long thought');
     await gql(starling.url, 'mutation { logoutEverywhere { userErrors { code } } }', {}, token);
     await cora.getByRole('dialog', { name: 'Your session has ended' }).waitFor();

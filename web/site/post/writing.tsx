@@ -41,7 +41,7 @@ export function writeApart(about: string): void {
 
 // What one writes with is loaded only for who is signed in, and then at once: it must be there when the connection breaks.
 const load = () => Promise.all([import('./composer.tsx'), import('./outbox-list.tsx'), import('./writing-dialog.tsx')]);
-if (token.peek() !== null) load().catch(() => undefined);
+token.subscribe((known) => void (known && load().catch(() => undefined)));
 
 export const Composer = lazy(async () => (await load())[0].Composer, { isQuiet: true });
 export const Outbox = lazy(async () => (await load())[1].Outbox, { isQuiet: true });
