@@ -128,7 +128,7 @@ export const hashtags = table({
     place: 'bigint not null',
   },
   key: ['post_id', 'tag'],
-  indexes: { hashtags_by_tag: '(tag, place)' },
+  indexes: { hashtags_by_tag: '(tag, place) include (post_id)' },
   addedBy: { PostCreated: hashtagsOf, PostEdited: hashtagsOf },
   // Those of an edit stand where their post does.
   completedBy: 'select tag, post_id, posts.place from batch join schema.posts on posts.id = post_id',
