@@ -11,7 +11,7 @@ import { tempDir } from '../../support/temp-dir.ts';
 
 // Asks everything that can be read. Fields come from the schema, and routes from the server, so new ones are asked without a word here.
 
-/** What to put into arguments, by `field.argument` or `argument`; and into paths, by `segment/:name` or `:name`. One that is missing fails the walk. */
+/** What to put into arguments, by `field.argument` or `argument`; and into paths, by `segment/:name` or `:name`. `others` go where none are named. */
 export type Values = Readonly<Record<string, readonly (string | number)[]>>;
 
 const schema = buildSchema(readSchemaText());
@@ -63,8 +63,7 @@ function callsOf({ name, args }: GraphQLField<unknown, unknown>, values: Values)
     const all = isEnumType(type) ? type.getValues().map((value) => value.name) : known?.map((value) => JSON.stringify(value));
     const given = all?.map((value) => `${argument.name}: ${value}`);
     if (!isRequiredArgument(argument)) return ['', ...(given ?? [])];
-    if (given === undefined) throw new Error(`the canary walk needs values for "${name}.${argument.name}"`);
-    return given;
+    return given ?? values['others']!.map((value) => `${argument.name}: "${value}"`);
   };
   return combined(args.map(choicesOf), ' ').map((given) => (given.trim() === '' ? name : `${name}(${given.trim()})`));
 }
@@ -74,8 +73,7 @@ export function pathsOf(values: Values, query: string): string[] {
   const fill = (segment: string, at: number, all: string[]) => {
     const [, before, name] = /^(.*?)(:\w+|\*)/.exec(segment) ?? [];
     if (name === undefined) return [segment];
-    const known = values[`${all[at - 1]}/${name}`] ?? values[name];
-    if (known === undefined) throw new Error(`the canary walk needs values for "${name}" of ${all.join('/')}`);
+    const known = values[`${all[at - 1]}/${name}`] ?? values[name] ?? values['others']!;
     return known.map((value) => `${before}${value}`);
   };
   const paths = [...routes].filter((route) => !route.includes('/streaming')).flatMap((route) => combined(route.split('/').map(fill), '/'));
