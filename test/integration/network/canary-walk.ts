@@ -16,6 +16,9 @@ export type Values = Readonly<Record<string, readonly (string | number)[]>>;
 
 const schema = buildSchema(readSchemaText());
 
+/** Holds all that the walk is to find, and pages within pages are not too complex. */
+const pageSize = 7;
+
 const routes = new Set<string>();
 subscribe('fastify.initialization', (message) => {
   (message as { fastify: FastifyInstance }).fastify.addHook('onRoute', ({ method, url }) => {
@@ -65,7 +68,11 @@ function callsOf({ name, args }: GraphQLField<unknown, unknown>, values: Values)
     if (!isRequiredArgument(argument)) return ['', ...(given ?? [])];
     return given ?? values['others']!.map((value) => `${argument.name}: "${value}"`);
   };
-  return combined(args.map(choicesOf), ' ').map((given) => (given.trim() === '' ? name : `${name}(${given.trim()})`));
+  // Memory gives pages by `first`, and PostgreSQL those by `last`.
+  const ends = args.flatMap((each) => (each.name === 'first' || each.name === 'last' ? `${each.name}: ${pageSize}` : []));
+  return combined([...args.map(choicesOf), ends.length > 0 ? ends : ['']], ' ').map((given) =>
+    given.trim() === '' ? name : `${name}(${given.trim()})`,
+  );
 }
 
 /** Of all GET routes but those that never end. */

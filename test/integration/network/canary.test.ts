@@ -108,8 +108,6 @@ function valuesFor({ handle }: Online): Values {
     'media/:id': closed.flatMap(({ media }) => media.map(({ id }) => id)),
     ':variant': ['small'],
     url: closed.map(({ url }) => url),
-    // Memory gives pages by `first`, and PostgreSQL those by `last`.
-    last: [20],
   };
 }
 
