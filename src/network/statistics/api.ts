@@ -27,6 +27,8 @@ const privateTypes: ReadonlySet<string> = new Set<EventType>([
   'UserUnmuted',
   'UserBlocked',
   'UserUnblocked',
+  'MessageSent',
+  'MessageDeleted',
   'ReportMade',
   'ReportClosed',
 ]);
