@@ -48,7 +48,9 @@ function waysFrom(type: GraphQLNamedType, path: readonly string[], values: Value
     const next = getNamedType(field.type);
     const calls = callsOf(field, values);
     const isLeaf = !isObjectType(next) && !isAbstractType(next);
-    if (isLeaf) (path.length === 0 || calls.length > 1 ? ways : leaves).push(...calls);
+    // Without `position`: each start of a node moves the end of the log.
+    if (next.name === 'PageInfo') leaves.push(`${field.name} { hasNextPage hasPreviousPage startCursor endCursor }`);
+    else if (isLeaf) (path.length === 0 || calls.length > 1 ? ways : leaves).push(...calls);
     else if (!isEnd) {
       const further = waysFrom(next, [...path, type.name], values, path.length === 0 && hubs[next.name]?.below === field.name);
       ways.push(...calls.flatMap((call) => further.map((way) => `${call} { ${way} }`)));
@@ -75,7 +77,7 @@ function callsOf({ name, args }: GraphQLField<unknown, unknown>, values: Values)
   );
 }
 
-/** Of all GET routes but those that never end. */
+/** Of all GET routes but those that never end, and built files. */
 export function pathsOf(values: Values, query: string): string[] {
   const fill = (segment: string, at: number, all: string[]) => {
     const [, before, name] = /^(.*?)(:\w+|\*)/.exec(segment) ?? [];
@@ -83,7 +85,9 @@ export function pathsOf(values: Values, query: string): string[] {
     const known = values[`${all[at - 1]}/${name}`] ?? values[name] ?? values['others']!;
     return known.map((value) => `${before}${value}`);
   };
-  const paths = [...routes].filter((route) => !route.includes('/streaming')).flatMap((route) => combined(route.split('/').map(fill), '/'));
+  const paths = [...routes]
+    .filter((route) => !/\/streaming|\.(js|css|woff2|png)$/.test(route))
+    .flatMap((route) => combined(route.split('/').map(fill), '/'));
   return paths.flatMap((path) => (/search|statuses$|\/user$/.test(path) ? [path, `${path}?${query}`] : path));
 }
 

@@ -189,7 +189,7 @@ test('nor does a query, a route or a log line tell one', async ({ annotate }) =>
     expect.soft(leaksTo(reader, answers)).toEqual([]);
     expect.soft(secretsIn([...answers.values()].join())).toEqual(mayFind[reader.handle]);
     await annotate(
-      `${reader.handle}: ${answers.size} questions, ${[...answers.values()].filter((text) => text.includes('canary')).length} answers with a secret`,
+      `${reader.handle}: ${answers.size} questions, ${[...answers.values()].filter((text) => secretsIn(text).length > 0).length} answers with a secret`,
     );
   }
   expect(logLines).not.toEqual([]);
@@ -198,7 +198,7 @@ test('nor does a query, a route or a log line tell one', async ({ annotate }) =>
 
 /** What tells of the process, or of rows that no log has. */
 const ofThisRun =
-  /^(cluster|machineRoom|statistics|sessions|tracker|webPushKey|node.*on Run|\/metrics|\/readyz|\/rest\/(track|health)|\/api\/v.\/(instance$|apps))/;
+  /^(cluster|machineRoom|statistics|sessions|tracker|webPushKey|node.*on Run|\/metrics|\/readyz|\/rest\/(track|health|statistics)|\/api\/v.\/(instance$|apps))/;
 
 test('in a world with other secrets, an outsider gets the same bytes', async () => {
   const { node } = system;

@@ -48,6 +48,8 @@ test('an answer is closed by default, and seen by whom it answers; outsiders can
     `{ post(id: "${loud.id}") { inReplyTo { id } ancestors { id } linesAbove { post { id } } } user(handle: "wren") { postCount } }`,
   );
   expect(around).toEqual({ post: { inReplyTo: null, ancestors: [], linesAbove: [{ post: null }] }, user: { postCount: 1 } });
+  const grouped = await warden.ask('{ publicTimeline(first: 1) { grouped { node { text inReplyTo { text } } } } }');
+  expect(grouped.publicTimeline.grouped).toEqual([{ node: { text: 'aloud', inReplyTo: null } }]);
   for (const person of [wren, friend]) expect(await person.act('repost', `id: "${post.id}"`)).toBe('post-closed');
   for (const mutation of ['like', 'repost', 'bookmark', 'pin', 'deletePost', 'hideAnswer', 'leaveThread'])
     expect(await warden.act(mutation, `id: "${answer.id}"`), mutation).toBe('post-not-found');
