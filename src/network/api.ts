@@ -8,11 +8,16 @@ import { oauth } from './oauth/api.ts';
 import { identities } from './identities/api.ts';
 import { blocks } from './blocks/api.ts';
 import { filters } from './filters/api.ts';
+import { followedTags } from './followed-tags/api.ts';
+import { lists } from './lists/api.ts';
 import { privacy } from './privacy/api.ts';
 import { suggestions } from './suggestions/api.ts';
 import { follows } from './follows/api.ts';
 import { locks } from './locks/api.ts';
 import { node, typeOfNode } from './node-api.ts';
+import { edits } from './edits/api.ts';
+import { polls } from './polls/api.ts';
+import { quotes } from './quotes/api.ts';
 import { posts } from './posts/api.ts';
 import { notifications } from './notifications/api.ts';
 import { reactions } from './reactions/api.ts';
@@ -45,6 +50,8 @@ const resolvers: readonly Resolvers[] = [
   blocks,
   cluster,
   filters,
+  followedTags,
+  lists,
   follows,
   locks,
   joining,
@@ -59,6 +66,9 @@ const resolvers: readonly Resolvers[] = [
   notifications,
   pins,
   posts,
+  edits,
+  polls,
+  quotes,
   privacy,
   reactions,
   reports,

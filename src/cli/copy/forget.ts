@@ -85,14 +85,14 @@ function personalFieldsOf({ posts, accounts, formerFaces, openReports }: Deleted
   const reportedAccounts = new Set(reports.filter(({ postId }) => postId === undefined).map(({ userId }) => userStreamOf(userId)));
   // Reports themselves stay: operators keep what they were told, also by somebody who has left.
   const isKept = (stream: StreamName, event: DomainEvent) =>
-    event.type === 'ReportMade' || reportedAccounts.has(stream) || (event.type === 'PostCreated' && reportedPosts.has(event.postId));
+    event.type === 'ReportMade' || reportedAccounts.has(stream) || (isVersion(event) && reportedPosts.has(event.postId));
   return ({ stream, commit }, event, index) => {
     if (event.type === 'MessageSent') {
       // A report of its sender does not keep it: moderators could not read it anyway.
       const id = asReported(event.messageId);
       return (accounts.has(stream) || posts.has(id)) && !reportedPosts.has(id) ? eventTypes.MessageSent.personal : undefined;
     }
-    const isDeleted = accounts.has(stream) || (event.type === 'PostCreated' && posts.has(event.postId));
+    const isDeleted = accounts.has(stream) || (isVersion(event) && posts.has(event.postId));
     if (!isDeleted) {
       if (event.type !== 'ProfileChanged' || isKept(stream, event)) return undefined;
       const former = faces.filter((face) => formerFaces.has(`${commit} ${index} ${face}`));
@@ -103,6 +103,8 @@ function personalFieldsOf({ posts, accounts, formerFaces, openReports }: Deleted
     return personal.includes('passwordHash') ? ['passwordHash'] : undefined;
   };
 }
+
+const isVersion = (event: DomainEvent) => event.type === 'PostCreated' || event.type === 'PostEdited';
 
 function withoutDeleted(commit: RecordedCommit, toForget: FieldsToForget): RecordedCommit {
   const fields = commit.events.map((event, index) => toForget(commit, event, index));

@@ -10,12 +10,11 @@ import type { HandOver } from './hand-over.ts';
 import type { ProfileFilter } from './queries.ts';
 import type { ReadModel } from '../read-model.ts';
 import type { PageRange } from '../../projections/pages.ts';
-import { isInside, showsInHome, showsInPublic, showsOnProfile, withCounts } from './entry.ts';
+import { comesByTag, isInside, showsInHome, showsInPublic, showsOnProfile, withCounts } from './entry.ts';
 import type { Entry, Viewpoint } from './entry.ts';
 import type { FollowedIndex, FollowerPorts } from './follower.ts';
 import { everybody, placeOf, placeOfEntry } from './memory/timeline-index.ts';
 import type { EntryLists, TimelineIndex } from './memory/timeline-index.ts';
-import type { MostFollowed } from '../search/most-followed.ts';
 import { findCheckpoint } from '../../projections/runner/checkpoints.ts';
 import type { Checkpoint } from '../../projections/runner/checkpoints.ts';
 import { live } from '../live-schema.ts';
@@ -33,7 +32,25 @@ import { live } from '../live-schema.ts';
 export function homeIn(index: TimelineIndex, viewer: UserId, own: boolean, range: IndexedRange): IndexedPage | undefined {
   const view = viewOf(index, viewer);
   const shows = (entry: Entry) => isThere(index, entry, view) && showsInHome(entry, view, index.namespace);
-  return mergePage(index.entries, ownersOfHome(index, viewer, own), shows, range);
+  const page = mergePage(index.entries, ownersOfHome(index, viewer, own), shows, range);
+  const tags = index.relations.tags.get(viewer);
+  if (page === undefined || tags.size === 0) return page;
+  const isAdded = (entry: Entry) =>
+    comesByTag(entry, tags, view, index.namespace) && isThere(index, entry, signedOut) && !(view.owners.has(entry.ownerId) && shows(entry));
+  return withPublicPosts(page, index, isAdded, range);
+}
+
+function withPublicPosts(page: IndexedPage, index: TimelineIndex, shows: Shows, range: IndexedRange): IndexedPage | undefined {
+  // What is older than a full page cannot come into it.
+  const before = page.hasNextPage ? page.entries.at(-1)?.position : undefined;
+  const added = mergePage(index.publicEntries, Int32Array.of(everybody), shows, { ...range, ...(before && { before }) });
+  if (added === undefined) return undefined;
+  const entries = [...page.entries, ...added.entries].toSorted((a, b) => placeOfEntry(b) - placeOfEntry(a));
+  return {
+    entries: entries.slice(0, range.count),
+    hasNextPage: page.hasNextPage || added.hasNextPage || entries.length > range.count,
+    hasPreviousPage: page.hasPreviousPage || added.hasPreviousPage,
+  };
 }
 
 export function profileIn(
@@ -242,11 +259,6 @@ export class TimelinePages {
     if (found !== undefined) return found;
     const pages = await readModel.userTimelines(viewer, users, filter, range);
     return pages.map((page, index) => connectionOf(page, log.id, (row) => postEdge(`user/${users[index]!}`, row)));
-  }
-
-  /** The first `count` of a large network, as the read model knows them now. Undefined while memory does not know them. */
-  async mostFollowed(count: number): Promise<MostFollowed | undefined> {
-    return (await this.#currentIndex())?.relations.mostFollowed(count);
   }
 
   /** What subscriptions begin with, as the read model gives it. */

@@ -200,8 +200,8 @@ test('moderators read the reported message alone, also a deleted one, and can de
   expect(await forgetting()).not.toContain('a threat');
   await relate(ben, 'block', ann);
   for (const { id } of [threat, insult]) expect(await ben.act('report', `messageId: "${id}" reason: "look"`)).toBeUndefined();
-  const { cases } = await now(warden, 'moderation { cases(first: 100) { post { text isMessage deleted } above { text } } }');
-  expect(cases.slice(-2)).toEqual([
+  const { cases } = await now(warden, 'moderation { cases(first: 100) { post { text isMessage deleted edits { text } } above { text } } }');
+  expect(cases.slice(-2)).toMatchObject([
     { post: { text: 'a threat', isMessage: true, deleted: true }, above: [] },
     { post: { text: 'an insult', isMessage: true, deleted: false }, above: [] },
   ]);
@@ -248,6 +248,16 @@ test('pictures need their signed link; an export has all, and a deleted account 
   for (const rows of ['messages where sender', 'deliveries where user_id', 'conversations where user_id'])
     expect(await sql(`select from ${live}.${rows} = '${idOf(ann)}'`)).toEqual([]);
   expect(await forgetting()).not.toContain('<last>');
+});
+
+test('the machine room and the statistics show not even that messages are sent', async () => {
+  const [ann, ben] = await three();
+  await send(ann, [ben], 'unseen');
+  await ann.post('seen');
+  const rates = async () => JSON.stringify(await warden.ask('{ machineRoom { rates { type } } }'));
+  await eventually(async () => (await rates()).includes('CreatePost'), 'the post is counted');
+  expect(await rates()).not.toMatch(/message/i);
+  expect(JSON.stringify(await now(ben, 'statistics { runs { edges { node { byType { type } } } } }'))).not.toMatch(/message/i);
 });
 
 test('verify finds a message that went to the wrong person, and a replay mends it', async () => {

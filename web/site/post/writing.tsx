@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { token } from '../../base/api.ts';
 import { lazy } from '../../parts/lazy.tsx';
-import { rewrite } from '../data/outbox.ts';
+import { keepDraft, rewrite } from '../data/outbox.ts';
 import type { Letter } from '../data/outbox.ts';
 import { viewer } from '../data/viewer.ts';
 import { go } from '../router.ts';
@@ -22,6 +22,12 @@ export function write(to?: string): void {
   else go('/join');
 }
 
+export function writeQuote(quote: string): void {
+  const about = `quote ${quote}`;
+  keepDraft(about, { quote });
+  writing.value = { about };
+}
+
 /** Opens it with what was refused. */
 export function writeAgain(letter: Letter): void {
   rewrite(letter);
@@ -35,7 +41,7 @@ export function writeApart(about: string): void {
 
 // What one writes with is loaded only for who is signed in, and then at once: it must be there when the connection breaks.
 const load = () => Promise.all([import('./composer.tsx'), import('./outbox-list.tsx'), import('./writing-dialog.tsx')]);
-if (token.peek() !== null) load().catch(() => undefined);
+token.subscribe((known) => void (known && load().catch(() => undefined)));
 
 export const Composer = lazy(async () => (await load())[0].Composer, { isQuiet: true });
 export const Outbox = lazy(async () => (await load())[1].Outbox, { isQuiet: true });

@@ -1,0 +1,104 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { findBrowser } from '../support/browser.ts';
+import { signUp } from '../support/people-online.ts';
+import type { Online } from '../support/people-online.ts';
+import { sample } from '../support/pictures.ts';
+import { eventually } from '../support/wait-for.ts';
+import { startWholeSystem } from '../support/whole-system.ts';
+import type { WholeSystem } from '../support/whole-system.ts';
+import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import type { Window, Windows } from '../support/windows.ts';
+
+const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });
+const field = (window: Window) => window.getByRole('textbox', { name: 'Message', exact: true });
+const shown = (window: Window, text: string) => window.getByRole('log').getByText(text, { exact: true });
+
+describe.skipIf((await findBrowser()) === undefined)('messages, in two browsers (skipped without Chromium)', () => {
+  let system: WholeSystem;
+  let windows: Windows;
+  let [wren, robin, finch] = [] as unknown as [Online, Online, Online];
+  let [desk, phone] = [] as unknown as [Window, Window];
+
+  async function open({ token }: Online, url: string, options: Parameters<Windows['open']>[0]): Promise<Window> {
+    const window = await windows.open(options);
+    await window.addInitScript(`localStorage['starling:/:token'] ??= '"${token}"'`);
+    await window.goto(url);
+    return window;
+  }
+
+  beforeAll(async () => {
+    [system, windows] = await Promise.all([startWholeSystem({ livedIn: true }), openWindows()]);
+    [wren, robin, finch] = await signUp(system.urls[0], 'wren', 'robin', 'finch');
+    desk = await open(wren, `${system.urls[0]}/@robin`, { viewport: { width: 1280, height: 800 } });
+    phone = await open(robin, system.urls[1], { viewport: { width: 390, height: 800 }, isMobile: true, hasTouch: true });
+  });
+  afterAll(async () => {
+    await windows?.close();
+    await system?.stop();
+  });
+
+  test('a request from a profile becomes a talk, with a picture, a read mark, a deletion and a report', async () => {
+    await desk.getByRole('link', { name: 'Message', exact: true }).press('Enter');
+    await desk.getByText('the operators of this server could read them').waitFor();
+    await desk.keyboard.type('Reeds at six?\n');
+    await phone.getByRole('link', { name: 'Messages 1 unread' }).tap();
+    await button(phone, 'Requests 1 unread').tap();
+    await phone.getByText('Reeds at six?').waitFor();
+    expect(await objectionsOfAxe(phone)).toEqual([]);
+    await phone.getByText('Reeds at six?').tap();
+    await field(phone).fill('Here?');
+    await phone.locator('input[type=file]').setInputFiles({ name: 'a.jpg', mimeType: 'image/jpeg', buffer: sample('location.jpg') });
+    await phone.getByLabel('Description of picture 1').fill('The reed bed');
+    await button(phone, 'Send').tap();
+    await eventually(
+      () => desk.evaluate(`document.querySelector('[role=log] img[alt="The reed bed"]')?.naturalWidth`),
+      'the picture',
+      30_000,
+    );
+    await shown(phone, 'Read').waitFor();
+    expect(await objectionsOfAxe(phone)).toEqual([]);
+
+    await desk.keyboard.type('Oops\n');
+    await shown(phone, 'Oops').tap();
+    await button(phone, 'Report').last().tap();
+    await phone.getByLabel('What is wrong?').fill('Rude');
+    await phone.getByRole('dialog').getByRole('button', { name: 'Report' }).tap();
+    await phone.getByText('Thank you.').waitFor();
+    await button(desk, 'Delete the message').last().press('Enter');
+    await button(desk, 'Delete').press('Enter');
+    await shown(phone, 'Oops').waitFor({ state: 'detached' });
+  });
+
+  test('a message that could not be sent survives a reload, and arrives once', async () => {
+    await phone.route('**/graphql', (route) => route.abort());
+    await field(phone).fill('In a tunnel');
+    await button(phone, 'Send').tap();
+    await phone.getByText('Sending …').waitFor();
+    await phone.unrouteAll();
+    await phone.reload();
+    await Promise.all([phone, desk].map((window) => shown(window, 'In a tunnel').waitFor()));
+    expect(await phone.getByText('In a tunnel').count()).toBe(1);
+  });
+
+  test('a group is chosen by keyboard, and a long talk opens at its end', async () => {
+    for (let at = 0; at < 42; at++) await finch.act('sendMessage', `to: ["wren", "robin"] text: "Line ${at}"`);
+    await desk.getByRole('link', { name: /^Messages/ }).press('Enter');
+    await button(desk, 'New message').press('Enter');
+    for (const handle of ['robin', 'finch']) {
+      await desk.getByLabel('To whom?').fill(handle);
+      await button(desk, `${handle} @${handle}`).waitFor();
+      await desk.keyboard.press('Enter');
+    }
+    expect(await objectionsOfAxe(desk)).toEqual([]);
+    await desk.keyboard.press('Enter');
+    expect((await shown(desk, 'Line 41').boundingBox())!.y).toBeLessThan(800);
+    await button(desk, 'Older messages').press('Enter');
+    const { y } = (await shown(desk, 'Line 0').boundingBox())!;
+    await robin.act('sendMessage', 'to: ["wren", "finch"] text: "I am in"');
+    await shown(desk, 'I am in').waitFor();
+    // Who reads further up is not moved, and has not read it.
+    expect(Math.abs((await shown(desk, 'Line 0').boundingBox())!.y - y)).toBeLessThan(2);
+    expect(await wren.ask('{ unreadConversations(requests: true) }')).toEqual({ unreadConversations: 1 });
+    expect([...desk.complaints, ...phone.complaints]).toEqual([]);
+  });
+});

@@ -1,0 +1,57 @@
+import { to } from '../../base/address.ts';
+import type { ApiError } from '../../base/api.ts';
+import { t } from '../../base/texts.ts';
+import { Time } from '../../parts/time.tsx';
+import { say } from '../../parts/toast.tsx';
+import { isHidden } from '../data/people.ts';
+import { pathOfPost } from '../data/posts.ts';
+import type { Quote, QuotedPost } from '../data/types.ts';
+import { changePost } from '../edits/changes.ts';
+import { gistOf } from '../post/post-text.tsx';
+import './quotes.css';
+
+export function QuoteCard({ quote: { state, post } }: { readonly quote: Quote }) {
+  if (post && !isHidden(post.author.handle))
+    return (
+      <a class="quote" href={to(pathOfPost(post))}>
+        <Quoted post={post} />
+      </a>
+    );
+  return (
+    <p class="quote gone">
+      {state === 'REVOKED' ? t('The quoted post was taken out by its author.') : t('The quoted post is not available.')}
+    </p>
+  );
+}
+
+/** Without what it hides. */
+export function Quoted({ post }: { readonly post: QuotedPost }) {
+  const { author, createdAt, editedAt, contentWarning, sensitive, viewerMutedWords } = post;
+  const [picture] = sensitive || contentWarning || viewerMutedWords?.length ? [] : post.media;
+  return (
+    <>
+      <div>
+        <p class="quote-author">
+          <b translate={false}>
+            <bdi>{author.name}</bdi>
+          </b>{' '}
+          <bdi translate={false}>@{author.handle}</bdi> <Time at={createdAt} />
+        </p>
+        <p class="quote-text" dir="auto">
+          {gistOf(post)}
+        </p>
+        {editedAt && (
+          <small>
+            {t('Edited')} · <Time at={editedAt} />
+          </small>
+        )}
+      </div>
+      {picture && <img src={picture.previewUrl} alt={picture.description ?? ''} loading="lazy" />}
+    </>
+  );
+}
+
+export function revokeQuote(id: string): void {
+  if (confirm(t('Take your post out of this one? That cannot be undone.')))
+    changePost('revoke', { id }).catch(({ message }: ApiError) => say(message));
+}
