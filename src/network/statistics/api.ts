@@ -19,23 +19,12 @@ interface Rate {
   readonly peakPerSecond: number;
 }
 
-/** What people do without telling others. On a small network, whoever sees one of these counts rise can guess who it was, and about whom. */
-const privateTypes: ReadonlySet<string> = new Set<EventType>([
-  'PostBookmarked',
-  'BookmarkRemoved',
-  'UserMuted',
-  'UserUnmuted',
-  'UserBlocked',
-  'UserUnblocked',
-  'MessageSent',
-  'MessageDeleted',
-  'ReportMade',
-  'ReportClosed',
-]);
+/** All others are private, new ones too. On a small network, whoever sees such a count rise can guess who it was, and about whom. */
+const publicTypes: ReadonlySet<string> = new Set<EventType>(['RunStarted', 'RunEnded', 'CommandNoted', 'UserRegistered', 'ProfileChanged', 'PasswordChanged', 'SessionsEnded', 'AccountSuspended', 'AccountRestored', 'AccountDeleted', 'UserFollowed', 'UserUnfollowed', 'PostCreated', 'PostEdited', 'PostDeleted', 'PostPinned', 'PostUnpinned', 'PostLiked', 'PostUnliked', 'PostReposted', 'RepostUndone']);
 
 /** For all but operators the private types are one. */
 function byType({ byType: rates }: { readonly byType: readonly Rate[] }, _: unknown, { services, viewerId }: Context): readonly Rate[] {
-  const hidden = rates.filter(({ type }) => privateTypes.has(type));
+  const hidden = rates.filter(({ type }) => !publicTypes.has(type));
   if (hidden.length === 0 || services.operators.has(viewerId)) return rates;
   const sum = hidden.reduce((one, other) => ({
     type: '',
