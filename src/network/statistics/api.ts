@@ -20,7 +20,29 @@ interface Rate {
 }
 
 /** All others are private, new ones too. On a small network, whoever sees such a count rise can guess who it was, and about whom. */
-const publicTypes: ReadonlySet<string> = new Set<EventType>(['RunStarted', 'RunEnded', 'CommandNoted', 'UserRegistered', 'ProfileChanged', 'PasswordChanged', 'SessionsEnded', 'AccountSuspended', 'AccountRestored', 'AccountDeleted', 'UserFollowed', 'UserUnfollowed', 'PostCreated', 'PostEdited', 'PostDeleted', 'PostPinned', 'PostUnpinned', 'PostLiked', 'PostUnliked', 'PostReposted', 'RepostUndone']);
+const publicTypes: ReadonlySet<string> = new Set<EventType>([
+  'RunStarted',
+  'RunEnded',
+  'CommandNoted',
+  'UserRegistered',
+  'ProfileChanged',
+  'PasswordChanged',
+  'SessionsEnded',
+  'AccountSuspended',
+  'AccountRestored',
+  'AccountDeleted',
+  'UserFollowed',
+  'UserUnfollowed',
+  'PostCreated',
+  'PostEdited',
+  'PostDeleted',
+  'PostPinned',
+  'PostUnpinned',
+  'PostLiked',
+  'PostUnliked',
+  'PostReposted',
+  'RepostUndone',
+]);
 
 /** For all but operators the private types are one. */
 function byType({ byType: rates }: { readonly byType: readonly Rate[] }, _: unknown, { services, viewerId }: Context): readonly Rate[] {

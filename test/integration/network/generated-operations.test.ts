@@ -128,12 +128,12 @@ test(`any query and mutation, as anybody ${again}`, async () => {
 
 /** What anybody may ask for. All the rest is somebody's own. */
 const open = new Set(
-  'node viewer user post postByUrl publicTimeline search hashtagTimeline statistics cluster registrationOpen register login userTimeline throughput threadChanges'.split(
-    ' ',
-  ),
+  `node viewer viewerRole user post postByUrl publicTimeline search hashtagTimeline suggestions statistics cluster
+  userTimeline throughput threadChanges postChanges
+  about registrationOpen invitationValid register login loginByLink recoverAccount beginPasskeyLogin loginByPasskey
+  identityProvider beginProviderLogin loginByProvider joinByProvider
+  sendsMail accountLink confirmEmail undoEmailChange requestPasswordReset resetPassword`.split(/\s+/),
 );
-for (const field of ['sendsMail', 'accountLink', 'confirmEmail', 'undoEmailChange', 'requestPasswordReset', 'resetPassword'])
-  open.add(field);
 
 test.each(['query', 'mutation', 'subscription'] as const)(
   `each %s of one's own is refused to nobody, and to who has logged out ${again}`,
@@ -148,13 +148,13 @@ test.each(['query', 'mutation', 'subscription'] as const)(
           const { query, variables } = generateOperation(schema, kind, known, random, field);
           const { data, errors } =
             kind === 'subscription' ? await subscribeOnce({ query, variables }) : await gqlAnswer(url, query, variables, token);
-          expect(data?.[field] ?? null, `${handle || 'nobody'} asks ${query}`).toBeNull();
+          expect.soft(data?.[field] ?? null, `${handle || 'nobody'} asks ${query}`).toBeNull();
           refused = errors[0]?.extensions?.code ?? '';
         }
         // Operators alone see the machine room.
-        expect(refused, `${handle || 'nobody'}: ${kind} ${field}`).toBe(
-          field === 'machineRoom' && token === undefined ? 'FORBIDDEN' : 'UNAUTHENTICATED',
-        );
+        expect
+          .soft(refused, `${handle || 'nobody'}: ${kind} ${field}`)
+          .toBe(field === 'machineRoom' && token === undefined ? 'FORBIDDEN' : 'UNAUTHENTICATED');
       }
   },
 );

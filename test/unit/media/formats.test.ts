@@ -16,12 +16,7 @@ const parse = (details: object) => entryOf(command(details), decider).parse(comm
 const readBack = (event: DomainEvent) =>
   decodeEnvelope([1, 'user', 0, null, 0, null, [encodeEvent(event, eventTypes)]], 1, eventTypes).events[0];
 const built = [{ visibility: 'followers' }, { poll: { options: ['a', 'b'], endsAt: 1 } }, { answers: 'nobody' }];
-const unbuilt = [
-  { visibility: 'circle' },
-  { quote: { postId, authorId: 'u' } },
-  { poll: { options: ['a'], endsAt: 1 } },
-  { to: ['u'] },
-];
+const unbuilt = [{ visibility: 'circle' }, { quote: { postId, authorId: 'u' } }, { poll: { options: ['a'], endsAt: 1 } }, { to: ['u'] }];
 
 test.each([{ media: [picture] }, ...built, ...unbuilt])('a post with %j is kept from older nodes', (details) => {
   expect(encodeEvent(post(details), eventTypes)).toEqual(['PostCreated', 3, postId, '', null, null, details]);
