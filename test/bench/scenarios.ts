@@ -1,6 +1,7 @@
 import type { Result } from './harness.ts';
 import { measureCluster } from './scenarios/cluster.ts';
 import { measureFanOut } from './scenarios/fan-out.ts';
+import { measureApps } from './scenarios/apps.ts';
 import { measureHome } from './scenarios/home.ts';
 import { measureImport } from './scenarios/import.ts';
 import { measureLatency } from './scenarios/latency.ts';
@@ -19,6 +20,7 @@ const scenarios = {
   import: measureImport,
   replay: measureReplay,
   home: measureHome,
+  apps: measureApps,
   search: measureSearch,
   peers: measurePeers,
   pictures: measurePictures,

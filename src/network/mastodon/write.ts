@@ -6,7 +6,7 @@ import type { Payload, UserError, UserErrorCode } from '../payloads.ts';
 import type { Call } from './route.ts';
 import { invalid, notFound, Refusal } from './transport/refusal.ts';
 
-export type Mutation<Input, Result = Payload> = (root: unknown, args: { input: Input }, context: Context) => Promise<Result>;
+export type Mutation<Input, Result = Payload> = (root: unknown, args: { input: Input }, context: Context) => Result | Promise<Result>;
 
 const statuses: Partial<Record<UserErrorCode, number>> = {
   'account-suspended': 403,

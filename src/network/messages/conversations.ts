@@ -42,7 +42,7 @@ const statesOf = (source: string) => `
       coalesce(not bool_or(person.id = mine.user_id or ${doesFollow('mine.user_id', 'person.id')}), false) as is_request
     from ${voices}) talk`;
 
-const states = statesOf(`${live}.conversations`);
+export const states = statesOf(`${live}.conversations`);
 
 /** Of requests only the newest of each sender: so one who opens a thousand takes one line. */
 const listed = (viewer: string, requests: boolean) => `

@@ -60,10 +60,11 @@ export async function setMuted(database: Session, user: UserId, { id, place }: C
 
 const sweepEveryMs = 60_000;
 
-/** Deletes the marks of deleted accounts, until the returned function is called. */
+/** Deletes the marks of deleted accounts, and those of their apps, until the returned function is called. */
 export function sweepMarks({ database, clock, logger }: { database: Session; clock: Clock; logger: Logger }): () => Promise<void> {
   const stopping = new AbortController();
-  const text = `delete from starling.conversation_marks where user_id in (select user_id from ${live}.absences where state <> 'suspended')`;
+  const ofDeleted = `where user_id in (select user_id from ${live}.absences where state <> 'suspended')`;
+  const text = `with notes as (delete from starling.app_notes ${ofDeleted}) delete from starling.conversation_marks ${ofDeleted}`;
 
   async function run(): Promise<void> {
     for (;;) {

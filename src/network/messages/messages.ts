@@ -28,7 +28,7 @@ export interface MessageRow {
 
 type Columns = UserColumns & { readonly place: string; readonly message: Omit<MessageRow, 'position' | 'sender'> };
 
-const rows: Rows<Columns, MessageRow> = {
+export const rows: Rows<Columns, MessageRow> = {
   columns: `got.place, ${userColumns}, json_build_object(
     'id', messages.id, 'conversationId', got.conversation, 'createdAt', sent_at, 'text', messages.text, 'media', messages.media::json) as message`,
   from: `got join ${live}.messages on messages.id = got.message_id join ${live}.users on users.id = got.sender`,

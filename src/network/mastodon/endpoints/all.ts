@@ -1,8 +1,10 @@
 import type { Route } from '../route.ts';
 import { accountRoutes } from './accounts.ts';
+import { alsoForMessages, conversationRoutes } from './conversations.ts';
 import { filterRoutes } from './filters.ts';
 import { lackingRoutes } from './lacking.ts';
 import { linkRoutes } from './links.ts';
+import { listRoutes } from './lists.ts';
 import { markerRoutes } from './markers.ts';
 import { mediaRoutes } from './media.ts';
 import { notificationRoutes } from './notifications.ts';
@@ -10,15 +12,19 @@ import { postingRoutes } from './posting.ts';
 import { profileRoutes } from './profile.ts';
 import { reactionRoutes } from './reactions.ts';
 import { relationshipRoutes } from './relationships.ts';
+import { reportRoutes } from './reports.ts';
 import { searchRoutes } from './search.ts';
 import { statusRoutes } from './statuses.ts';
+import { tagRoutes } from './tags.ts';
 import { timelineRoutes } from './timelines.ts';
 
 export const endpoints: readonly Route[] = [
   ...accountRoutes,
+  ...conversationRoutes,
   ...filterRoutes,
   ...lackingRoutes,
   ...linkRoutes,
+  ...listRoutes,
   ...markerRoutes,
   ...mediaRoutes,
   ...notificationRoutes,
@@ -26,7 +32,9 @@ export const endpoints: readonly Route[] = [
   ...profileRoutes,
   ...reactionRoutes,
   ...relationshipRoutes,
+  ...reportRoutes,
   ...searchRoutes,
   ...statusRoutes,
+  ...tagRoutes,
   ...timelineRoutes,
-];
+].map(alsoForMessages);

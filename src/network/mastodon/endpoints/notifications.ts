@@ -5,6 +5,9 @@ import type { Context } from '../../context.ts';
 import { findNotification, notifications } from '../../notifications/api.ts';
 import type { NotificationRow } from '../../notifications/queries.ts';
 import { privacy } from '../../privacy/api.ts';
+import type { MessageRow } from '../../messages/messages.ts';
+import { directNotificationOf } from '../entities/direct.ts';
+import { messageAt, notifyingMessages } from '../messages.ts';
 import { notificationOf, typeOfKind } from '../entities/notification.ts';
 import { userAt } from '../ids.ts';
 import { notesOf } from '../notes.ts';
@@ -15,6 +18,8 @@ import type { Call } from '../route.ts';
 import { found, lacking, notFound } from '../transport/refusal.ts';
 import { write } from '../write.ts';
 import { choicesOf } from './profile.ts';
+
+type Told = NotificationRow | MessageRow;
 
 /** By their ids; under "all" the one up to which all were cleared. The site goes on showing them. */
 const dismissals = notesOf<string>('dismissed');
@@ -28,7 +33,7 @@ const fixedPolicy = {
 
 export const notificationRoutes = [
   route('GET notifications', 'read:notifications', async (call) =>
-    answerPage(call, { read: await readerOf(call), size: 40, isTimeline: true, show: (row) => notificationOf(row, call.context) }),
+    answerPage(call, { read: await readerOf(call), size: 40, isTimeline: true, show: (row) => show(row, call.context) }),
   ),
   route('GET notifications/:id', 'read:notifications', notificationIn),
   route('GET notifications/unread_count', 'read:notifications', countUnread),
@@ -42,7 +47,9 @@ export const notificationRoutes = [
   route('PUT /api/v2/notifications/policy', 'write:notifications', changePolicy),
 ];
 
-async function readerOf({ params, context }: Call): Promise<Reader<NotificationRow>> {
+const show = (row: Told, context: Context) => ('sender' in row ? directNotificationOf(row, context) : notificationOf(row, context));
+
+async function readerOf({ params, context }: Call): Promise<Reader<Told>> {
   const { readModel, logId } = context.services;
   const [only, except, from] = [params.list('types'), params.list('exclude_types'), params.text('account_id')];
   const types = Object.values(typeOfKind).filter((type) => (only.length === 0 || only.includes(type)) && !except.includes(type));
@@ -51,10 +58,10 @@ async function readerOf({ params, context }: Call): Promise<Reader<NotificationR
   const list = types.every((type) => type === 'mention') ? 'MENTIONS' : 'ALL';
   const lists = params.flag('include_filtered') ? ([list, 'STRANGERS'] as const) : ([list] as const);
   const readers = lists.map((each) => fromPages((range) => readModel.notifications(viewerOf(context), range, each)));
-  const read = sieved(
-    merged(readers),
-    (row) => types.includes(typeOfKind[row.kind]) && (!actor || actor.id === row.actor.id) && !dismissed.has(numberOf(row.position)),
-  );
+  const read = sieved(merged<Told>([...readers, ...(types.includes('mention') ? [notifyingMessages(context)] : [])]), (row) => {
+    const [isAsked, by] = 'sender' in row ? [true, row.sender] : [types.includes(typeOfKind[row.kind]), row.actor];
+    return isAsked && (!actor || actor.id === by.id) && !dismissed.has(numberOf(row.position));
+  });
   const cleared = positionOfNumber(logId, dismissed.get('all') ?? '');
   return (range) => read(cleared && (!range.before || comparePositions(range.before, cleared) < 0) ? { ...range, before: cleared } : range);
 }
@@ -63,8 +70,8 @@ async function notificationIn({ params, context }: Call) {
   const id = params.required('id');
   const dismissed = await dismissals.read(context);
   if (dismissed.has(id) || id <= (dismissed.get('all') ?? '')) throw notFound();
-  const row = await findNotification(`${id}-${context.viewerId}`, context);
-  return found(row && (await notificationOf(row, context)));
+  const row = (await findNotification(`${id}-${context.viewerId}`, context)) ?? (await messageAt(id, context));
+  return found(row && (await show(row, context)));
 }
 
 async function countUnread(call: Call) {

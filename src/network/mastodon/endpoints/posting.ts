@@ -1,18 +1,21 @@
 import type { Position } from '../../../events/position.ts';
 import type { Context } from '../../context.ts';
+import { edits } from '../../edits/api.ts';
 import { posts } from '../../posts/api.ts';
 import type { PostRow } from '../../rows.ts';
 import type { PostCreated } from '../../posts/events.ts';
 import { rowOfNewPost } from '../../timelines/entry.ts';
 import { originalOf } from '../entities/status.ts';
-import { postAt } from '../ids.ts';
+import { postAt, postIn } from '../ids.ts';
+import { messageAt } from '../messages.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
-import { found, invalid, lacking } from '../transport/refusal.ts';
+import { found, invalid, lacking, notFound } from '../transport/refusal.ts';
 import { commandIdOf, write } from '../write.ts';
 import { mediaIn } from './media.ts';
 import { loadOwnUser, postingDefaults } from './profile.ts';
+import { sendDirect } from './sending.ts';
 
 const visibilities = new Map<unknown, 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS'>([
   ['public', 'PUBLIC'],
@@ -20,21 +23,47 @@ const visibilities = new Map<unknown, 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS'>([
   ['private', 'FOLLOWERS'],
 ]);
 
-export const postingRoutes = [route('POST statuses', 'write:statuses', create)];
+export const postingRoutes = [route('POST statuses', 'write:statuses', create), route('PUT statuses/:id', 'write:statuses', edit)];
 
 async function create(call: Call) {
   const { params, context } = call;
   if (params.has('scheduled_at')) throw lacking('scheduled posts');
-  if (params.has('poll') || params.has('quoted_status_id')) throw lacking('polls or quotes');
-  const parent = await postNamed('in_reply_to_id', call);
+  const [answered, quoted] = [params.text('in_reply_to_id'), params.text('quoted_status_id')];
+  const parent = answered ? found((await postAt(answered, context)) ?? (await messageAt(answered, context))) : undefined;
+  if (params.text('visibility') === 'direct' || (parent && 'sender' in parent)) return sendDirect(call, contentIn(params).text, parent);
   const { postId, position, isLate } = await write(context, posts.Mutation.createPost, {
     ...contentIn(params),
     inReplyTo: parent?.id ?? null,
     visibility: await visibilityOf(params.text('visibility'), parent, context),
     media: await mediaIn(call),
+    quote: quoted ? found(await postAt(quoted, context)).id : null,
+    poll: pollIn(params),
     commandId: commandIdOf(call),
   });
   return originalOf(isLate ? await postInLog(position!, context) : found(await context.loaders.posts.load(postId!)), context);
+}
+
+/** Apps send the whole post, so what they leave out goes. */
+async function edit(call: Call) {
+  const { params, context } = call;
+  const post = await postIn(call);
+  if (post.author.id !== context.viewerId) throw notFound();
+  const before = await originalOf(post, context);
+  if ((params.text('visibility') ?? before.visibility) !== before.visibility)
+    throw lacking('way to change who sees a post: delete and redraft');
+  const [wanted, poll] = [pollIn(params), post.poll].map((each) => JSON.stringify([each?.options, each?.multiple ?? false]));
+  if (wanted !== poll) throw lacking('way to add, change or remove a poll: delete and redraft');
+  const { language, ...content } = contentIn(params);
+  const { isLate } = await write(context, edits.Mutation.editPost, {
+    ...content,
+    // The app was not told the region.
+    ...(language && language !== before.language && { language }),
+    id: post.id,
+    media: await mediaIn(call, post.media),
+    commandId: commandIdOf(call),
+  });
+  const { text, contentWarning } = content;
+  return originalOf(isLate ? { ...post, text, contentWarning } : found(await context.loaders.posts.load(post.id)), context);
 }
 
 async function postInLog(position: Position, context: Context): Promise<PostRow> {
@@ -52,9 +81,14 @@ function contentIn(params: Params) {
   };
 }
 
-async function postNamed(name: string, { params, context }: Call): Promise<PostRow | undefined> {
-  const number = params.text(name);
-  return number === undefined ? undefined : found(await postAt(number, context));
+function pollIn(params: Params) {
+  if (!params.has('poll[options]')) return null;
+  return {
+    options: params.list('poll[options]'),
+    seconds: params.count('poll[expires_in]') ?? 0,
+    multiple: params.flag('poll[multiple]') ?? false,
+    hidesTotals: params.flag('poll[hide_totals]') ?? false,
+  };
 }
 
 /** Null leaves it to the network, which closes the posts of a locked account and answers to closed ones. */

@@ -1,9 +1,12 @@
 import { pins } from '../../pins/api.ts';
+import { polls } from '../../polls/api.ts';
+import { quotes } from '../../quotes/api.ts';
 import { reactions } from '../../reactions/api.ts';
 import { threadMutations } from '../../threads/mutations.ts';
+import { pollOf } from '../entities/poll.ts';
 import { originalOf, repostOf } from '../entities/status.ts';
 import { positionOfOwnRepost, postIn } from '../ids.ts';
-import { route } from '../route.ts';
+import { openRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { found, lacking } from '../transport/refusal.ts';
 import { write } from '../write.ts';
@@ -22,6 +25,13 @@ export const reactionRoutes = [
   route('POST statuses/:id/unpin', 'write:accounts', react(pins.Mutation.unpin, { pinned: false })),
   route('POST statuses/:id/mute', 'write:mutes', react(threadMutations.leaveThread, { muted: true })),
   route('POST statuses/:id/unmute', 'write:mutes', react(threadMutations.rejoinThread, { muted: false })),
+  route('POST statuses/:quoted/quotes/:id/revoke', 'write:statuses', react(quotes.Mutation.revokeQuote, { quote: { state: 'revoked' } })),
+  openRoute('GET polls/:id', 'read:statuses', async (call) => found(await pollOf(await postIn(call), call.context))),
+  route('POST polls/:id/votes', 'write:statuses', async (call) => {
+    const post = await postIn(call);
+    await write(call.context, polls.Mutation.vote, { id: post.id, choices: call.params.list('choices').map(Number) });
+    return found(await pollOf(post, call.context));
+  }),
 ];
 
 /** `outcome`: what is said where the read model is late. */

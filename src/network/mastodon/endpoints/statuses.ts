@@ -1,17 +1,26 @@
 import { numberOf } from '../../../events/position.ts';
+import { limits } from '../../../limits.ts';
 import type { Context } from '../../context.ts';
 import { posts } from '../../posts/api.ts';
 import { reactions } from '../../reactions/api.ts';
 import type { PostRow } from '../../rows.ts';
 import { loadLine } from '../../threads/standing.ts';
+import { edits } from '../../edits/api.ts';
+import { quotes } from '../../quotes/api.ts';
+import { attachmentOf } from '../entities/attachment.ts';
+import { directStatusOf } from '../entities/direct.ts';
+import { htmlOf } from '../entities/html.ts';
+import { timeOf } from '../entities/time.ts';
+import { messageAt } from '../messages.ts';
 import { originalOf, statusOf } from '../entities/status.ts';
 import { entryAt, postIn } from '../ids.ts';
-import { present } from '../paging.ts';
+import { fromConnection, present } from '../paging.ts';
 import { openRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { found, notFound } from '../transport/refusal.ts';
 import { write } from '../write.ts';
 import { idsIn } from './accounts.ts';
+import { answerStatuses } from './timelines.ts';
 
 /** Posts above and below, as many as Mastodon gives: apps do not page. */
 const threadMax = { signedIn: [4_096, 4_096], signedOut: [40, 60] } as const;
@@ -21,12 +30,20 @@ export const statusRoutes = [
   openRoute('GET statuses', 'read:statuses', (call) => present(idsIn(call, 20).map((id) => statusAt(id, call.context)))),
   openRoute('GET statuses/:id/context', 'read:statuses', thread),
   route('GET statuses/:id/source', 'read:statuses', source),
+  openRoute('GET statuses/:id/history', 'read:statuses', history),
+  openRoute('GET statuses/:id/quotes', 'read:statuses', async (call) => {
+    const post = await postIn(call);
+    const read = fromConnection(`quotes/${post.id}`, (args) => quotes.Post.quotes(post, args, call.context));
+    return answerStatuses(call, read, false);
+  }),
   route('DELETE statuses/:id', 'write:statuses', remove),
 ];
 
-export async function statusAt(number: string, context: Context): Promise<object | null> {
+async function statusAt(number: string, context: Context): Promise<object | null> {
   const entry = await entryAt(number, context);
-  return entry && statusOf(entry, context);
+  if (entry) return statusOf(entry, context);
+  const message = await messageAt(number, context);
+  return message ? directStatusOf(message, context) : null;
 }
 
 async function thread(call: Call) {
@@ -49,6 +66,23 @@ async function lineOf(post: PostRow, context: Context) {
 async function source(call: Call) {
   const { position, text, contentWarning } = await postIn(call);
   return { id: numberOf(position), text, spoiler_text: contentWarning ?? '' };
+}
+
+/** The oldest version first. */
+async function history(call: Call) {
+  const { context } = call;
+  const post = await postIn(call);
+  const { content, spoiler_text, sensitive, created_at, account, media_attachments, emojis, poll } = await originalOf(post, context);
+  const unchanged = { account, emojis, ...(poll && { poll }) };
+  if (!post.edited) return [{ ...unchanged, content, spoiler_text, sensitive, created_at, media_attachments }];
+  return (await edits.Post.edits(post, { first: limits.pageSizeMax }, context)).toReversed().map((version) => ({
+    ...unchanged,
+    content: htmlOf(version.text, context.asker.publicUrl),
+    spoiler_text: version.contentWarning ?? '',
+    sensitive: version.sensitive,
+    created_at: timeOf(version.createdAt),
+    media_attachments: version.media.map(({ signed, ...picture }) => attachmentOf({ ...picture, ...(signed && { signed }) }, context)),
+  }));
 }
 
 /** With `text`, for "delete and redraft". */

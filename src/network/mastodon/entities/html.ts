@@ -17,6 +17,11 @@ export function htmlOf(text: string, root: string, isKnown: (handle: string) => 
   return `<p>${parts.join('').replaceAll(/\r?\n((?:\r?\n)*)/g, (_, more) => (more ? '</p><p>' : '<br />'))}</p>`;
 }
 
+/** For apps that know no quotes. The others hide it by its class. */
+export function quoteLineOf(url: string): string {
+  return `<p class="quote-inline">RE: ${anchorOf({ type: 'link', text: url, href: url }, '')}</p>`;
+}
+
 function anchorOf(part: Exclude<TextPart, { type: 'text' }>, root: string): string {
   const href = escape(hrefOf(part, root));
   if (part.type === 'mention')

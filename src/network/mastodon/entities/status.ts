@@ -7,14 +7,16 @@ import { filters } from '../../filters/api.ts';
 import { live } from '../../live-schema.ts';
 import { posts } from '../../posts/api.ts';
 import { maySee } from '../../posts/may-see.ts';
+import { quotes } from '../../quotes/api.ts';
 import type { PostRow, UserRow } from '../../rows.ts';
 import { threadOf } from '../../threads/rules.ts';
 import { loaderOfPosts } from '../../threads/standing.ts';
 import { numberOfPlace } from '../ids.ts';
 import { accountOf } from './account.ts';
 import { attachmentOf } from './attachment.ts';
-import { htmlOf } from './html.ts';
-import { timeOf } from './time.ts';
+import { htmlOf, quoteLineOf } from './html.ts';
+import { pollOf } from './poll.ts';
+import { timeOf, timeOrNull } from './time.ts';
 import { filterResultOf, tagLinkOf } from './words.ts';
 
 /** A post that the viewer may see, or the repost that its `entry` names. Null if who reposted has gone. The rows of a page share their statements. */
@@ -22,23 +24,26 @@ export function statusOf(row: PostRow, context: Context): Promise<object | null>
   return row.entry?.repostedBy ? repostOf(row, context) : originalOf(row, context);
 }
 
-export async function originalOf(post: PostRow, context: Context) {
+export async function originalOf(post: PostRow, context: Context, isQuoted = false) {
   const { viewerId, loaders, asker } = context;
   const { handles, hashtags } = entitiesOf(post.text);
-  const [account, marks, parent, mentions, mutedWords] = await Promise.all([
+  const [account, facts, parent, mentions, mutedWords, poll, quoted] = await Promise.all([
     accountOf(post.author, context),
-    viewerId && loadMarks(post.id, context),
+    loadFacts(post.id, context),
     post.inReplyTo && loadParent(post.inReplyTo, context),
     handles.length === 0 ? [] : loaders.mentions.load(post.id).then((users) => mentionsOf(users, context)),
     filters.Post.viewerMutedWords(post, null, context),
+    post.poll ? pollOf(post, context) : null,
+    post.quotedId ? quoteOf(post, context, isQuoted) : null,
   ]);
+  const marks = viewerId && facts;
   const id = numberOf(post.position);
   return {
     id,
     created_at: timeOf(posts.Post.createdAt(post)),
-    edited_at: null,
+    edited_at: timeOrNull(post.edited?.at),
     account,
-    content: htmlOf(post.text, asker.publicUrl, (handle) => mentions.some(({ acct }) => acct === handle)),
+    content: htmlOf(post.text, asker.publicUrl, (handle) => mentions.some(({ acct }) => acct === handle)) + (quoted?.line ?? ''),
     reblog: null,
     in_reply_to_id: parent?.place ? numberOfPlace(parent.place, context) : null,
     in_reply_to_account_id: parent?.place ? numberOfPlace(parent.author_place, context) : null,
@@ -52,10 +57,11 @@ export async function originalOf(post: PostRow, context: Context) {
     replies_count: post.replyCount,
     reblogs_count: post.repostCount,
     favourites_count: post.likeCount,
-    quotes_count: 0,
+    quotes_count: facts.quotes,
     card: null,
-    poll: null,
-    quote: null,
+    poll,
+    quote: quoted?.quote ?? null,
+    quote_approval: post.closed ? notQuotable : quotable,
     application: null,
     media_attachments: posts.Post.media(post).map((picture) => attachmentOf(picture, context)),
     emojis: [],
@@ -69,6 +75,17 @@ export async function originalOf(post: PostRow, context: Context) {
     pinned: post.author.id === viewerId ? marks?.pinned : undefined,
     filtered: marks ? mutedWords.map(filterResultOf) : undefined,
   };
+}
+
+const quotable = { automatic: ['public'], manual: [], current_user: 'automatic' };
+const notQuotable = { automatic: [], manual: [], current_user: 'denied' };
+
+/** A quote in a quote is `shallow`: it has the id alone. */
+async function quoteOf(post: PostRow, context: Context, shallow: boolean): Promise<{ readonly quote: object; readonly line?: string }> {
+  const { state, post: quoted } = (await quotes.Post.quote(post, null, context))!;
+  if (!quoted) return { quote: { state: state === 'REVOKED' ? 'revoked' : 'deleted', quoted_status: null } };
+  const shown = shallow ? { quoted_status_id: numberOf(quoted.position) } : { quoted_status: await originalOf(quoted, context, true) };
+  return { quote: { state: 'accepted', ...shown }, line: quoteLineOf(posts.Post.url(quoted, null, context)) };
 }
 
 export async function mentionsOf(users: readonly UserRow[], context: Context) {
@@ -92,10 +109,11 @@ export async function repostOf(row: PostRow, context: Context) {
 const wanted = 'unnest($1::uuid[]) with ordinality as wanted (id, number)';
 const has = (table: string) => `exists (select from ${live}.${table} where user_id = $2 and post_id = wanted.id)`;
 
-/** Each status has all five, so they come in one statement. */
-const loadMarks = loaderOfPosts<Record<'liked' | 'reposted' | 'bookmarked' | 'pinned' | 'muted', boolean>>(
-  'status-marks',
+/** Each status has them all, so they come in one statement. */
+const loadFacts = loaderOfPosts<Record<'liked' | 'reposted' | 'bookmarked' | 'pinned' | 'muted', boolean> & { quotes: number }>(
+  'status-facts',
   `select ${has('likes')} as liked, ${has('reposts')} as reposted, ${has('bookmarks')} as bookmarked, ${has('pins')} as pinned,
+    (select count(*)::int from ${live}.quotes where quoted_id = wanted.id) as quotes,
     exists (select from ${live}.left_threads where user_id = $2)
       and exists (select from ${live}.left_threads where user_id = $2 and thread_id = ${threadOf('wanted.id')}) as muted
   from ${wanted} order by number`,

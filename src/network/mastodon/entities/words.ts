@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { parseHashtag } from '../../../words/entities.ts';
 import type { Context } from '../../context.ts';
 import { patternOf } from '../../filters/patterns.ts';
+import { followedTags } from '../../followed-tags/api.ts';
 import { numberOfHex } from '../ids.ts';
 
 const numberOfText = (text: string) => numberOfHex(createHash('sha256').update(text).digest('hex'));
@@ -12,7 +13,8 @@ export const numberOfWord = (word: string): string => numberOfText(patternOf(wor
 export const tagLinkOf = (name: string, { asker }: Context) => ({ name, url: `${asker.publicUrl}/tags/${encodeURIComponent(name)}` });
 
 export async function tagOf(name: string, context: Context) {
-  return { id: numberOfText(parseHashtag(name)?.key ?? name), ...tagLinkOf(name, context), history: [], following: false };
+  const following = await followedTags.Query.followsTag(null, { tag: name }, context);
+  return { id: numberOfText(parseHashtag(name)?.key ?? name), ...tagLinkOf(name, context), history: [], following };
 }
 
 /** Where posts with a muted word are left out, and where they are folded. */

@@ -1,0 +1,66 @@
+import { entitiesOf } from '../../../words/entities.ts';
+import type { Position } from '../../../events/position.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import { findOther } from '../../accounts/names.ts';
+import type { Context } from '../../context.ts';
+import { conversationWith } from '../../messages/conversations.ts';
+import { findMessage } from '../../messages/messages.ts';
+import type { MessageRow } from '../../messages/messages.ts';
+import { messageMutations } from '../../messages/mutations.ts';
+import { posts } from '../../posts/api.ts';
+import type { PostRow } from '../../rows.ts';
+import { directStatusOf } from '../entities/direct.ts';
+import { conversationAround } from '../messages.ts';
+import { present } from '../paging.ts';
+import type { Call } from '../route.ts';
+import { found, invalid, lacking, notFound } from '../transport/refusal.ts';
+import { commandIdOf, write } from '../write.ts';
+import { mediaIn } from './media.ts';
+import { loadOwnUser } from './profile.ts';
+
+/** A status with the visibility `direct`. */
+export async function sendDirect(call: Call, typed: string, parent: PostRow | MessageRow | undefined) {
+  const { params, context } = call;
+  if ((params.text('visibility') ?? 'direct') !== 'direct') throw invalid('An answer to a direct message is direct too.');
+  const media = await mediaIn(call);
+  if (['spoiler_text', 'poll', 'quoted_status_id'].some((name) => params.has(name)) || (media.length > 0 && params.flag('sensitive')))
+    throw lacking('content warnings, sensitive pictures, polls or quotes in direct messages');
+  const { handles } = entitiesOf(typed);
+  const receivers = await (parent && 'sender' in parent ? receiversOfAnswer(handles, parent, context) : mentioned(handles, context));
+  // A message stands in no thread, so it says what it is about.
+  const text = parent && 'author' in parent ? `${typed}\n\n${posts.Post.url(parent, null, context)}` : typed;
+  const { position, isLate } = await write(context, messageMutations.sendMessage, {
+    ...receivers,
+    text,
+    media,
+    commandId: commandIdOf(call),
+  });
+  return isLate
+    ? statusInLog(position!, context)
+    : directStatusOf(found(await findMessage(context.services, viewerOf(context), position!)), context);
+}
+
+async function mentioned(handles: readonly string[], context: Context) {
+  if (handles.length === 0) throw invalid('Mention who shall get this direct message.');
+  for (const handle of handles) if (!(await findOther(handle, context))) throw invalid(`There is no @${handle} on this server.`);
+  return { to: [...handles] };
+}
+
+/** A name in an answer adds nobody. But whom the writer has taken out of the mentions does not get it. */
+async function receiversOfAnswer(handles: readonly string[], parent: MessageRow, context: Context) {
+  const { id, otherIds } = await conversationAround(parent, context);
+  const others = await present(otherIds.map((user) => context.loaders.users.load(user)));
+  const to = others.map(({ handle }) => handle).filter((handle) => handles.includes(handle));
+  if (handles.length > 0 && to.length === 0) throw invalid('Mention who of this conversation shall get the answer. To others, write anew.');
+  return to.length > 0 && to.length < others.length ? { to } : { conversationId: id };
+}
+
+async function statusInLog(position: Position, context: Context) {
+  const { events, time } = found(await context.services.evidenceLog.commitAt(position));
+  const sent = events[position.index];
+  if (sent?.type !== 'MessageSent') throw notFound();
+  const sender = await loadOwnUser(context);
+  const conversation = await conversationWith(context.services.database, sender.id, sent.to);
+  const { messageId: id, text, media = [] } = sent;
+  return directStatusOf({ id, conversationId: conversation.id, position, sender, createdAt: time, text, media }, context, conversation);
+}
