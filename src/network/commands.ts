@@ -66,7 +66,6 @@ declare module '../registered.ts' {
   interface Registered {
     command: NonNullable<ReturnType<Concern['commands'][number]['parse']>>;
     rejection: Concern['rejections'][number];
-    made: { readonly postId?: PostId; readonly listId?: ListId };
-    made: { readonly postId?: PostId; readonly messageId?: MessageId };
+    made: { readonly postId?: PostId; readonly listId?: ListId; readonly messageId?: MessageId };
   }
 }
