@@ -4,9 +4,10 @@ export type Role = 'OPERATOR' | 'MODERATOR' | null;
 export type Measure = NonNullable<Happened['measures']>[number];
 
 const evidence =
-  '{ postId handle createdAt text contentWarning deleted pictures { url description } edits { text contentWarning createdAt } }';
+  '{ postId isMessage handle createdAt text contentWarning deleted pictures { url description } edits { text contentWarning createdAt } }';
 export interface Evidence {
   readonly postId: string;
+  readonly isMessage: boolean;
   readonly handle: string;
   readonly createdAt: string;
   readonly text: string;
