@@ -1,86 +1,50 @@
-/** The people of the demo, and what each writes about. The handle `ada` is left free for the first steps in the README. */
-export const people: readonly (readonly [handle: string, name: string, topic: Topic])[] = [
-  ['ama', 'Ama Obi', 'code'],
-  ['bruno', 'Bruno Costa', 'food'],
-  ['chiara', 'Chiara Rossi', 'music'],
-  ['dmitri', 'Дмитрий Волков', 'space'],
-  ['elif', 'Elif Şahin', 'walks'],
-  ['farid', 'فريد', 'football'],
-  ['grace', 'Grace Mwangi', 'code'],
-  ['hiro', '佐藤 ひろ', 'food'],
-  ['ines', 'Inês Duarte', 'birds'],
-  ['jonas', 'Jonas Berg', 'walks'],
-  ['kavya', 'Kavya Rao', 'space'],
-  ['leo', 'Leo Martin', 'music'],
-  ['mei', '林美', 'books'],
-  ['nils', 'Nils Holm', 'birds'],
-  ['olga', 'Olga Nowak', 'books'],
-  ['pedro', 'Pedro Alves', 'football'],
-  ['quinn', 'Quinn Murphy', 'code'],
-  ['rosa', 'Rosa Vidal', 'food'],
-  ['sven', 'Sven Lund', 'music'],
-  ['tala', 'Tala Reyes', 'walks'],
-  ['uma', 'Uma Nair', 'space'],
-  ['viktor', 'Viktor Kral', 'football'],
-  ['wren', 'Wren Hale', 'birds'],
-  ['xavi', 'Xavi Puig', 'food'],
-  ['yara', 'Yara Haddad', 'books'],
-  ['zoe', 'Zoë Klein', 'music'],
-  ['amir', 'Amir Karimi', 'code'],
-  ['bea', 'Bea Lindqvist', 'walks'],
-  ['cleo', 'Cleo Dubois', 'birds'],
-  ['dan', 'Dan Okafor', 'space'],
-];
+// The harbour town of `examples/` is made up. A language model wrote its names and all its texts.
 
-export type Topic = 'code' | 'food' | 'music' | 'space' | 'walks' | 'football' | 'birds' | 'books';
+/** Names and bios, by handle. `ada` is left free for the first steps in the README. */
+export const people = {
+  june_moves: ['June Okafor', 'New here. Four forks and a view of the harbour.'],
+  amara_sings: ['Amara Diallo', 'Je dirige la chorale. Le toit nous accompagne.'],
+  bookshop_at_7: ['The Bookshop at No. 7', 'Books, a ladder and a cat who is not for sale.'],
+  cass_climbs: ['Cass Murphy', 'Mostly falling, with style.'],
+  coach_ben: ['Ben Mwangi', 'Under-12s, over forty.'],
+  dario_dj: ['Darío Vidal', 'Pongo discos y grabo goteras.'],
+  dr_amelie: ['Amélie Dubois', 'Vétérinaire. Non, il ne peut pas manger ça.'],
+  elsa_swims: ['Elsa Holm', 'Jeden Morgen im Wasser. Ja, auch heute.'],
+  felix_films: ['Félix Martin', 'Des films courts, des tournages longs.'],
+  ferryline: ['Gull Island Ferry', 'There and, weather permitting, back.'],
+  greta_knits: ['Greta Lindner', 'Zwei rechts, zwei links, alles wieder auf.'],
+  hannah_teaches: ['Hannah Klein', 'Twenty-six children, one of me.'],
+  harbour_market: ['Harbour Market', 'Saturdays from eight, until the cheese is gone.'],
+  jonkeeper: ['Jon Hale', 'Harbour master. Up anyway.'],
+  kofi_rides: ['Kofi Mensah', 'Cycling from cake to cake.'],
+  lena_and_luna: ['Lena y Luna', 'Luna es la perra. Yo llevo las bolsas.'],
+  lukas_b: ['Lukas Berg', 'Enkel und technischer Kundendienst.'],
+  mabel_1948: ['Mabel Berg', 'is this where I write about myself'],
+  marlow_bakery: ['Marlow Bakery', 'Awake since four.'],
+  mira_maps: ['森 みら', '古い地図を集めて、新しい地図を描いています。'],
+  nina_runs: ['Nina Reyes', 'Corro por el malecón antes de que despiertes.'],
+  noor_writes: ['نور حداد', 'أكتب رواية، وأحذف معظمها.'],
+  old_pier_cafe: ['Old Pier Café', 'Coffee, olives, lost and found.'],
+  oskar_paints: ['Oskar Brandt', 'Male den Hafen, bis er stillhält.'],
+  petes_chess: ['Pete Nowak', 'In the park at five. Your move.'],
+  pier_weather: ['Pier Weather', 'We look out of the window for you.'],
+  priya_grows: ['Priya Nair', 'Feeding the slugs since 2019.'],
+  raul_fixes: ['Raúl Costa', 'Si chirría, tráela.'],
+  saltmarsh_birds: ['Saltmarsh Birds', 'The wind brings them, we only count.'],
+  samir_codes: ['سمير كريمي', 'مبرمج، وأول الواقفين أمام المخبز.'],
+  tessa_reads: ['Tessa Quinn', 'Librarian. Not as quiet as you think.'],
+  theo_space: ['Théo Laurent', 'Un télescope, un parking, tout l’univers.'],
+  tom_tides: ['Tom Alves', 'Fisherman, on good days.'],
+  wim_brews: ['Wim Jansen', 'Braue, was im Garten übrig bleibt.'],
+  yuki_noodles: ['ゆき', '港のラーメン屋。一日三十杯。'],
+} as const;
 
-/** A post is an opening, a subject of the topic, and an ending. */
-export const openings: readonly string[] = [
-  'Just now:',
-  'Can’t stop thinking about',
-  'Today I learned something about',
-  'Unpopular opinion on',
-  'Small joy of the day:',
-  'Does anyone else love',
-  'Three years ago I knew nothing about',
-  'Still not over',
-];
+export type Person = keyof typeof people;
 
-export const subjects: Readonly<Record<Topic, readonly string[]>> = {
-  code: [
-    'a bug that was a missing await',
-    'event sourcing',
-    'deleting more code than I wrote',
-    'a test that failed once in a thousand runs',
-  ],
-  food: ['sourdough at six in the morning', 'my grandmother’s stew', 'mangoes in season 🥭', 'the noodle place around the corner'],
-  music: ['that bass line', 'a choir in a stairwell', 'vinyl from the flea market', 'practising scales 🎹'],
-  space: ['the rings of Saturn 🪐', 'a meteor over the harbour', 'how quiet the far side must be', 'the next launch window'],
-  walks: ['fog over the lake', 'a shortcut that took two hours', 'new boots, old hills', 'the first snow ❄️'],
-  football: ['that offside call', 'a goal from midfield ⚽', 'Sunday league in the rain', 'extra time'],
-  birds: ['a murmuration over the pier', 'two kingfishers before breakfast', 'a robin that knows my window', 'starlings imitating a phone'],
-  books: ['a footnote better than the chapter', 'the smell of second-hand shops', 'an ending I read twice 📚', 'maps on the first page'],
-};
+export const handles = Object.keys(people) as Person[];
 
-export const endings: readonly string[] = [
-  '',
-  ' What about you?',
-  ' More tomorrow.',
-  ' 10/10, would do it again.',
-  ' #starling',
-  ' That is all.',
-  ' 🙌',
-  ' Discuss.',
-];
-
-/** Answers fit every post: some agree, some argue. */
-export const answers: readonly string[] = [
-  'Same here!',
-  'I see it the other way round.',
-  'Tell me more?',
-  'No. Absolutely not. 😄',
-  'This made my day.',
-  'You said the opposite last week.',
-  'Where was this?',
-  'Strong words. Have you tried it twice?',
+/** Who lived in the demo of earlier versions. Their data directories go on, and the town moves in with them. */
+export const formerHandles = [
+  ...'ama bruno chiara dmitri elif farid grace hiro ines jonas kavya leo mei nils olga'.split(' '),
+  ...'pedro quinn rosa sven tala uma viktor wren xavi yara zoe amir bea cleo dan'.split(' '),
 ];

@@ -104,6 +104,16 @@ test('a home hears of a followed hashtag, its posts and their end, also after a 
   expect(open.entries).toHaveLength(5);
 });
 
+test('an edit brings a post home with a followed hashtag, and takes it away', async () => {
+  const [reader, writer] = await signUp(system.urls[0], 'netter', 'mender');
+  await reader.act('followTag', 'tag: "nets"');
+  const { id } = await writer.post('plain');
+  for (const text of ['with #nets', 'without']) {
+    await writer.act('editPost', `id: "${id}", text: "${text}"`);
+    for (const end of ['first', 'last']) expect(await read(reader, `homeTimeline(${end}: 9)`)).toEqual(text === 'without' ? [] : [text]);
+  }
+});
+
 interface Post {
   readonly id: string;
   readonly text: string;

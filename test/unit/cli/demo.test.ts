@@ -1,9 +1,10 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { CommandClient } from '../../../src/actors/command-client.ts';
 import { startDemo } from '../../../src/cli/demo/demo.ts';
-import { people } from '../../../src/cli/demo/people.ts';
+import { handles } from '../../../src/cli/demo/people.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
-import { newCommandId } from '../../../src/events/ids.ts';
+import { newCommandId, parseHandle, userIdOf } from '../../../src/events/ids.ts';
+import { hashPassword } from '../../../src/gateway/sessions/passwords.ts';
 import { silentLogger } from '../../../src/logger.ts';
 import { readAll } from '../../support/whole-log.ts';
 import { startNode } from '../actors/actor-node.ts';
@@ -30,7 +31,11 @@ async function startSystem() {
     (await readAll(truth)).flatMap(({ events }) => events.flatMap((event) => (event.type === 'UserRegistered' ? [event.handle] : [])));
   const count = async (matches: (event: DomainEvent) => boolean) =>
     (await readAll(truth)).flatMap(({ events }) => events).filter((event) => matches(event)).length;
-  return { moveIn, registered, count };
+  const register = async (name: string, password: string) => {
+    const handle = parseHandle(name)!;
+    await tell(userIdOf(handle, truth.namespace), { type: 'RegisterUser', handle, name, passwordHash: await hashPassword(password) });
+  };
+  return { moveIn, registered, count, register };
 }
 
 test('people whose system died while they moved in all live in it after the next start, each once', async () => {
@@ -39,14 +44,28 @@ test('people whose system died while they moved in all live in it after the next
   expect(await registered()).toHaveLength(7);
 
   const { welcome } = await moveIn(Infinity);
-  expect(welcome.join()).toContain(`${people.length} people live here, and go on.`);
-  expect((await registered()).toSorted()).toEqual(people.map(([handle]) => handle).toSorted());
+  expect(welcome.join()).toContain(`${handles.length} people live here now.`);
+  expect((await registered()).toSorted()).toEqual(handles.toSorted());
 });
 
-test('the first people also answer, like and repost', async () => {
+test('the town shows what the network can do, in six languages, and moves in once', async () => {
   const { moveIn, count } = await startSystem();
   await moveIn(Infinity);
-  expect(await count((event) => event.type === 'PostCreated' && event.inReplyTo !== undefined)).toBeGreaterThan(50);
-  expect(await count(({ type }) => type === 'PostLiked')).toBeGreaterThan(100);
-  expect(await count(({ type }) => type === 'PostReposted')).toBeGreaterThan(20);
+  expect((await moveIn(Infinity)).welcome.join()).toContain('and go on');
+  for (const type of ['AnswerHidden', 'WordMuted', 'AccountLocked', 'TagFollowed', 'PostEdited'])
+    expect(await count((event) => event.type === type), type).toBe(1);
+  for (const type of ['PostLiked', 'PostReposted', 'ListMemberAdded', 'PollVoted', 'MessageSent'])
+    expect(await count((event) => event.type === type), type).toBeGreaterThan(4);
+  for (const detail of ['to', 'answers', 'visibility', 'quote', 'poll'])
+    expect(await count((event) => event.type === 'PostCreated' && detail in event.details!), detail).toBeGreaterThan(0);
+  for (const language of ['en', 'de', 'es', 'fr', 'ja', 'ar'])
+    expect(await count((event) => event.type === 'PostCreated' && event.details?.language === language), language).toBeGreaterThan(1);
+});
+
+test('the town moves in with the people of the former demo, unless somebody else has one of its handles', async () => {
+  const [free, taken] = [await startSystem(), await startSystem()];
+  for (const { register } of [free, taken]) await register('bruno', 'murmuration');
+  await taken.register('lukas_b', 'a password of his own');
+  expect((await free.moveIn(Infinity)).welcome.join()).toContain('live here now');
+  expect((await taken.moveIn(Infinity)).welcome.join()).toContain('leaves it as it is');
 });

@@ -1,0 +1,26 @@
+import { fileURLToPath } from 'node:url';
+import { isBlank, readCells } from '../import/text/rows.ts';
+import type { Row } from '../import/text/rows.ts';
+import type { Person } from './people.ts';
+import type { Talk } from './talks.ts';
+
+export interface Examples {
+  readonly follows: readonly (readonly [follower: Person, followee: Person])[];
+  readonly talks: readonly Talk[];
+}
+
+/** The town's past. In its file an answer stands right below what it answers. */
+export async function readExamples(): Promise<Examples> {
+  const talks: [Person, string][][] = [];
+  for (const [, inReplyTo, author, text] of await rowsOf('posts.csv')) {
+    if (inReplyTo === '') talks.push([]);
+    talks.at(-1)!.push([author as Person, text!]);
+  }
+  return { follows: (await rowsOf('follows.csv')) as [Person, Person][], talks: talks.map((lines) => ({ language: 'en', lines })) };
+}
+
+async function rowsOf(name: string): Promise<Row[]> {
+  const all: Row[] = [];
+  for await (const { rows } of readCells(fileURLToPath(new URL(`../../../examples/${name}`, import.meta.url)), ',')) all.push(...rows);
+  return all.slice(1).filter((row) => !isBlank(row));
+}
