@@ -26,6 +26,7 @@ WORKDIR /app
 RUN ln -s /app/bin/starling.js /usr/local/bin/starling && install --directory --owner=1000 --group=1000 --mode=0700 /data /pictures
 COPY package.json LICENSE ./
 COPY bin bin
+COPY examples examples
 COPY --from=packages /app/node_modules node_modules
 COPY --from=build /app/dist dist
 # PostgreSQL's package wants symbolic links, which the user below could not make: with it, `docker run` alone is a whole Starling.

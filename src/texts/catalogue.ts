@@ -3,6 +3,7 @@ import { accountTexts } from './catalogue/account.ts';
 import { exportTexts } from './catalogue/export.ts';
 import { joiningTexts } from './catalogue/joining.ts';
 import { edits } from './catalogue/edits.ts';
+import { listsTexts } from './catalogue/lists.ts';
 import { locksTexts } from './catalogue/locks.ts';
 import { keysTexts } from './catalogue/keys.ts';
 import { mailTexts } from './catalogue/mail.ts';
@@ -29,6 +30,7 @@ export const catalogue = {
   ...exportTexts,
   ...joiningTexts,
   ...edits,
+  ...listsTexts,
   ...locksTexts,
   ...keysTexts,
   ...mailTexts,

@@ -74,14 +74,14 @@ describe('a running Starling', () => {
       '/healthz',
       '/readyz',
       '/metrics',
-      'Log in as any of them, such as "ama", with the password "murmuration"',
+      'Log in as any of them, such as "june_moves", with the password "murmuration"',
     ]) {
       // It comes line by line.
       await eventually(() => node.output().includes(part), `it says ${part}`);
     }
     const { login } = await gql(
       node.url,
-      'mutation { login(input: { handle: "ama", password: "murmuration" }) { token userErrors { code } } }',
+      'mutation { login(input: { handle: "june_moves", password: "murmuration" }) { token userErrors { code } } }',
     );
     expect(login).toEqual({ token: expect.any(String), userErrors: [] });
     // The first steps of the page work among them too.
@@ -120,7 +120,7 @@ describe('a running Starling', () => {
     });
 
     const again = await start({ dataDirectory, args: ['--demo'] });
-    await eventually(() => again.output().includes('30 people live here, and go on'), 'it says so');
+    await eventually(() => again.output().includes('35 people live here, and go on'), 'it says so');
     const { statistics } = await gql(again.url, count);
     await eventually(async () => (await gql(again.url, count)).statistics.amount > statistics.amount, 'somebody does something', 20_000);
     expect(await again.stop('SIGTERM')).toBe(0);
@@ -129,11 +129,11 @@ describe('a running Starling', () => {
   test('lets nobody of the demo into a system of others, also if one of them has a name of the demo', async () => {
     const dataDirectory = await freshData('cli');
     const node = await start({ dataDirectory });
-    await register(node.url, 'ama');
+    await register(node.url, 'june_moves');
     expect(await node.stop()).toBe(0);
     const again = await start({ dataDirectory, args: ['--demo'] });
     await eventually(() => again.output().includes('Other people live in this system: --demo leaves it as it is'), 'it says so');
-    expect((await gql(again.url, '{ user(handle: "bruno") { id } }')).user).toBeNull();
+    expect((await gql(again.url, '{ user(handle: "lukas_b") { id } }')).user).toBeNull();
     expect(await again.stop()).toBe(0);
   });
 

@@ -88,6 +88,7 @@ function Rail({ handle }: { readonly handle: string }) {
       <RailLink icon="bell" text={t('Notifications')} path="/notifications" count={unread.value} />
       <RailLink icon="letter" text={t('Messages')} path="/messages" count={unreadMessages()} />
       <RailLink icon="bookmark" text={t('Bookmarks')} path="/bookmarks" isMinor />
+      <RailLink icon="list" text={t('Lists')} path="/lists" isMinor />
       {role.value && <RailLink icon="flag" text={t('Moderation')} path="/moderation" count={waiting.value} isMinor />}
       <RailLink icon="settings" text={t('Settings')} path="/settings" isMinor />
       <a class="rail-link" href={to(`/@${handle}`)} aria-current={place.value.path === `/@${handle}` ? 'page' : undefined}>

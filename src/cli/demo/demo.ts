@@ -38,9 +38,12 @@ export async function startDemo(node: DemoNode, options: { signal: AbortSignal; 
   const [examples, passwordHash] = await Promise.all([readExamples(), hashPassword(password)]);
   try {
     // Also in a system that has people already: an earlier start may have ended before all were registered.
-    await forEach(handles, (handle) => town.send(handle, { type: 'RegisterUser', handle: parseHandle(handle)!, name: people[handle][0], passwordHash }));
+    await forEach(handles, (handle) =>
+      town.send(handle, { type: 'RegisterUser', handle: parseHandle(handle)!, name: people[handle][0], passwordHash }),
+    );
     if (isNew && beganWith(formerHandles))
-      for (const followee of ['june_moves', 'ferryline', 'mabel_1948', 'yuki_noodles'] as const) await forEach(formerHandles, (handle) => town.follow(handle, followee));
+      for (const followee of ['june_moves', 'ferryline', 'mabel_1948', 'yuki_noodles'] as const)
+        await forEach(formerHandles, (handle) => town.follow(handle, followee));
     if (isNew) await moveIn(town, examples);
   } catch (error) {
     if (signal.aborted) throw error;

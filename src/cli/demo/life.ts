@@ -23,7 +23,14 @@ export async function moveIn(town: Town, { follows, talks }: Examples): Promise<
   await forEach(handles, (handle) => town.send(handle, { type: 'UpdateProfile', bio: people[handle][1] }));
   // Who talk to each other follow each other.
   const friends = [...firstTalks, ...laterTalks].flatMap(({ lines: [first, ...answers] }) =>
-    answers.flatMap(([other]) => (other === first![0] ? [] : ([[first![0], other], [other, first![0]]] as const))),
+    answers.flatMap(([other]) =>
+      other === first![0]
+        ? []
+        : ([
+            [first![0], other],
+            [other, first![0]],
+          ] as const),
+    ),
   );
   await forEach([...follows, ...friends], ([follower, followee]) => town.follow(follower, followee));
   for (const talk of talks) await town.talk(talk);
@@ -50,7 +57,9 @@ export async function liveOn(town: Town, { talks }: Examples, random: Random, si
     await pause();
   }
   for (let count = 0; count < talksMax && !signal.aborted; count += 1)
-    await town.talk(all[count % all.length]!, meanwhile).catch((error: unknown) => logger.debug({ error: String(error) }, 'a talk of the demo ended early'));
+    await town
+      .talk(all[count % all.length]!, meanwhile)
+      .catch((error: unknown) => logger.debug({ error: String(error) }, 'a talk of the demo ended early'));
 }
 
 /** Begins them in their order. The first failure keeps the rest from beginning, and is thrown once nothing is under way. */

@@ -50,7 +50,10 @@ async function mutedWord({ send, say }: Town): Promise<void> {
 
 async function privateAccount({ send, say, follow }: Town): Promise<void> {
   await send('noor_writes', { type: 'ChangeLock', locked: true });
-  await say('noor_writes', 'لكم وحدكم، أول جملة في الرواية: «وصلت العبّارة في موعدها، فعرفنا أن شيئًا قد حدث».', { language: 'ar', visibility: 'followers' });
+  await say('noor_writes', 'لكم وحدكم، أول جملة في الرواية: «وصلت العبّارة في موعدها، فعرفنا أن شيئًا قد حدث».', {
+    language: 'ar',
+    visibility: 'followers',
+  });
   for (const asker of ['ferryline', 'petes_chess']) await follow(asker, 'noor_writes');
   await say('marlow_bakery', 'Between us: there is a second tray of cinnamon rolls. Back door, knock twice.', { visibility: 'followers' });
 }
@@ -77,7 +80,10 @@ async function editAndQuote({ send, say }: Town): Promise<void> {
 async function poll({ send, say, clock }: Town): Promise<void> {
   const seconds = 7 * 86_400;
   const options = ['Admiral', 'Biscuit', 'Gerald'];
-  const { post } = await say('harbour_market', 'The seal needs a name. The town decides.', { poll: { options, seconds, endsAt: clock.now() + seconds * 1_000 } });
-  const vote = (voter: Person, at: number) => send(voter, { type: 'Vote', postId: post.postId, choices: [Math.min(at % 4, 2)], isLate: false });
+  const { post } = await say('harbour_market', 'The seal needs a name. The town decides.', {
+    poll: { options, seconds, endsAt: clock.now() + seconds * 1_000 },
+  });
+  const vote = (voter: Person, at: number) =>
+    send(voter, { type: 'Vote', postId: post.postId, choices: [Math.min(at % 4, 2)], isLate: false });
   await Promise.all(handles.slice(-17).map(vote));
 }

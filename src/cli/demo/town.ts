@@ -39,7 +39,11 @@ export function createTown(node: DemoNode, random: Random, signal: AbortSignal) 
     return outcome === 'accepted';
   }
 
-  async function say(by: Person, text: string, { parent, ...given }: PostDetails & { readonly parent?: Said | undefined } = {}): Promise<Said> {
+  async function say(
+    by: Person,
+    text: string,
+    { parent, ...given }: PostDetails & { readonly parent?: Said | undefined } = {},
+  ): Promise<Said> {
     const post = { postId: newId() as PostId, authorId: idOf(by) };
     const named = [post.authorId, ...(parent ? [parent.post.authorId] : []), ...entitiesOf(text).handles.map(idOf)];
     const to = parent?.inTalk.filter((id) => !named.includes(id)) ?? [];

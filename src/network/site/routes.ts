@@ -34,6 +34,7 @@ const places = [
   'notifications',
   'bookmarks',
   'likes',
+  'lists',
   'settings',
   'login',
   'join',

@@ -3,7 +3,8 @@ import { liveTimeline, person, timeline } from '../data/documents.ts';
 // Asking for the list waits until the change can be read.
 const aboutList = (field: string, input: string) =>
   `mutation ($input: ${input}!) { result: ${field}(input: $input) { list { id title } userErrors { code message } } }`;
-const aboutTag = (field: string) => `mutation ($input: FollowTagInput!) { result: ${field}(input: $input) { userErrors { code message } } }`;
+const aboutTag = (field: string) =>
+  `mutation ($input: FollowTagInput!) { result: ${field}(input: $input) { userErrors { code message } } }`;
 
 export const createList = aboutList('createList', 'CreateListInput');
 export const renameList = aboutList('renameList', 'RenameListInput');

@@ -75,7 +75,11 @@ function ListView({ list }: { readonly list: List }) {
           {t('People')}
         </button>
       </div>
-      {showsPeople ? <Members id={id} /> : <TimelineView label={title} timeline={timeline} empty={<Empty title={t('Nothing here yet')} />} />}
+      {showsPeople ? (
+        <Members id={id} />
+      ) : (
+        <TimelineView label={title} timeline={timeline} empty={<Empty title={t('Nothing here yet')} />} />
+      )}
       {dialog === 'rename' && (
         <Dialog title={t('Rename list')} onClose={close}>
           <Form submit={t('Save')} onSubmit={rename}>

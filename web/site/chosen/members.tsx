@@ -20,7 +20,13 @@ export function Members({ id }: { readonly id: string }) {
   const show = (person: Candidate) => {
     // Rows that scroll far away are made anew.
     const change = (wanted: boolean) => setMember(id, person.handle, wanted).then(() => (person.isMember = wanted));
-    return <PersonRow key={person.id} handle={person.handle} actions={<MemberButton name={person.name} isOn={person.isMember} change={change} />} />;
+    return (
+      <PersonRow
+        key={person.id}
+        handle={person.handle}
+        actions={<MemberButton name={person.name} isOn={person.isMember} change={change} />}
+      />
+    );
   };
   const empty = <Empty title={t('Nothing here yet')} text={t('Only people whom you follow can be in your lists.')} />;
   return <PagedList label={t('People')} list={list} keyOf={({ handle }) => handle} show={show} empty={empty} />;
@@ -52,7 +58,11 @@ export function ListsDialog({ handle, onClose }: { readonly handle: string; read
               {lists.map(({ id, title }) => (
                 <li key={id}>
                   <bdi>{title}</bdi>
-                  <MemberButton name={title} isOn={having.some((list) => list.id === id)} change={(wanted) => setMember(id, handle, wanted)} />
+                  <MemberButton
+                    name={title}
+                    isOn={having.some((list) => list.id === id)}
+                    change={(wanted) => setMember(id, handle, wanted)}
+                  />
                 </li>
               ))}
             </ul>

@@ -72,7 +72,12 @@ function Switch({ name, isOn: wasOn, on, off, change }: Switched & { readonly on
   };
   const action = isOn ? on : off;
   return (
-    <button type="button" class={`button small${isOn ? '' : ' main'}`} aria-label={t('{action} {name}', { action, name })} onClick={() => void press()}>
+    <button
+      type="button"
+      class={`button small${isOn ? '' : ' main'}`}
+      aria-label={t('{action} {name}', { action, name })}
+      onClick={() => void press()}
+    >
       {action}
     </button>
   );

@@ -27,9 +27,9 @@ const profile = `fragment Profile on User {
 }`;
 
 /** A timeline of the query type. The variables are those that it takes beside its page. */
-const timeline = (field: string, variables = '', inputs = '') =>
+export const timeline = (field: string, variables = '', inputs = '') =>
   `query ($first: Int, $after: String ${variables}) { page: ${field}(first: $first, after: $after ${inputs}) { ...Entries } } ${entries}`;
-const liveTimeline = (field: string, variables = '', inputs = '') =>
+export const liveTimeline = (field: string, variables = '', inputs = '') =>
   `subscription ($after: String, $since: Position ${variables}) { edge: ${field}(after: $after, since: $since ${inputs}) { ...Edge } } ${edge}`;
 const peopleOf = (field: string) =>
   `query ($handle: String!, $first: Int, $after: String) { user(handle: $handle) { page: ${field}(first: $first, after: $after) { ...People } } } ${people}`;

@@ -13,8 +13,8 @@ import { enter } from '../router.ts';
 import './enter.css';
 
 /** Some of those who live in a system that was started with `--demo`, and the password that they all have. */
-const invited = ['ama', 'hiro', 'ines', 'farid', 'wren', 'dmitri'];
-const names = ['Ama Obi', '佐藤 ひろ', 'Inês Duarte', 'فريد', 'Wren Hale', 'Дмитрий Волков'];
+const invited = ['june_moves', 'yuki_noodles', 'raul_fixes', 'noor_writes', 'dr_amelie', 'oskar_paints'];
+const names = ['June Okafor', 'ゆき', 'Raúl Costa', 'نور حداد', 'Amélie Dubois', 'Oskar Brandt'];
 const password = 'murmuration';
 
 const document = `{ ${invited.map((handle) => `${handle}: user(handle: "${handle}") { ...Person }`).join(' ')} } ${person}`;
@@ -48,6 +48,7 @@ export function DemoPeople() {
           </button>
         ))}
       </div>
+      <p>{t('This town is made up. A language model wrote its texts.')}</p>
     </section>
   );
 }

@@ -26,6 +26,7 @@ import { place } from '../router.ts';
 import { Empty } from './empty.tsx';
 import './profile.css';
 
+const ListsDialog = lazy(async () => (await import('../chosen/members.tsx')).ListsDialog, { isQuiet: true });
 const EditProfile = lazy(async () => (await import('./edit-profile.tsx')).EditProfile, { isQuiet: true });
 
 export function Profile({ handle }: { readonly handle: string }) {
@@ -72,6 +73,7 @@ const counted = (count: number) => ({ count, number: <b dir="auto">{compact.form
 function ProfileCard({ profile }: { readonly profile: ProfileData }) {
   const { handle, name, bio, createdAt, followerCount, followingCount, postCount, followsViewer, viewerMutes } = profile;
   const [isEditing, setEditing] = useState(false);
+  const [isListing, setListing] = useState(false);
   const isOwn = isViewer(handle);
   return (
     <section class="profile">
@@ -88,6 +90,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
             label={t('More about {name}', { name })}
             items={() => [
               ...relationsTo(handle),
+              ...(profile.viewerFollows ? [{ icon: 'list', text: t('Add to a list'), run: () => setListing(true) } as const] : []),
               ...moderatorItems(handle),
               { icon: 'flag', text: t('Report'), run: () => report({ handle }, t('Report @{handle}', { handle })) },
             ]}
@@ -134,11 +137,15 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
           <a class="button small" href={to('/likes')}>
             <Icon name="heart" /> {t('Likes')}
           </a>
+          <a class="button small" href={to('/lists')}>
+            <Icon name="list" /> {t('Lists')}
+          </a>
           <a class="button small" href={to('/settings')}>
             <Icon name="settings" /> {t('Settings')}
           </a>
         </nav>
       )}
+      {isListing && <ListsDialog handle={handle} onClose={() => setListing(false)} />}
       {isEditing && <EditProfile profile={profile} onClose={() => setEditing(false)} />}
     </section>
   );

@@ -13,6 +13,7 @@ import { Welcome } from './welcome.tsx';
 type Routes = Readonly<Record<string, (props: object) => ComponentChildren>>;
 
 const Enter = lazy(async () => (await import('./enter.tsx')).Enter);
+const ListPage = lazy(async () => (await import('../chosen/list.tsx')).ListPage);
 const Desk = lazy(async () => (await import('../moderation/desk.tsx')).Desk);
 const Standing = lazy(async () => (await import('../moderation/standing.tsx')).StandingPage);
 const Thread = lazy(async () => (await import('./thread.tsx')).Thread);
@@ -50,6 +51,7 @@ const own: Routes = {
   '/bookmarks': () => <Saved name="bookmarked" title={t('Bookmarks')} />,
   '/settings/site': lazy(async () => (await import('../about/edit.tsx')).EditSite),
   '/settings/joining': lazy(async () => (await import('../joining/manage.tsx')).ManageJoining),
+  '/lists': lazy(async () => (await import('../chosen/overview.tsx')).Overview),
   '/likes': () => <Saved name="liked" title={t('Likes')} />,
   '/settings': lazy(async () => (await import('./settings.tsx')).Settings),
 };
@@ -61,6 +63,7 @@ export function viewOf(path: string): ComponentChildren {
   const View = own[path] && !viewer.value ? open['/login'] : (own[path] ?? open[path]);
   if (View) return <View key={path} />;
   const [, first = '', second] = path.split('/');
+  if (first === 'lists' && second) return viewer.value ? <ListPage key={second} id={second} /> : viewOf('/login');
   if (first === 'tags' && second) return <Hashtag key={second} tag={second} />;
   if (first === 'messages') return viewOf('/messages');
   if (!first.startsWith('@')) return <Empty title={t('There is nothing here')} text={t('The address may be mistyped.')} />;

@@ -1,9 +1,11 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
+import { lazy } from '../../parts/lazy.tsx';
 import { queries, subscriptions } from '../data/documents.ts';
 import { outbox } from '../data/outbox.ts';
 import { timelineOf } from '../data/timeline.ts';
 import type { Timeline } from '../data/timeline.ts';
+import { viewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
 import { hasFollowedNearby, PeopleNearby } from '../lists/nearby.tsx';
 import { TimelineView } from '../lists/timeline-view.tsx';
@@ -55,11 +57,15 @@ export function Everyone() {
   );
 }
 
+const FollowTag = lazy(async () => (await import('../chosen/parts.tsx')).FollowTag, { isQuiet: true });
+
 export function Hashtag({ tag }: { readonly tag: string }) {
   const timeline = timelineOf(`#${tag}`, { query: queries.hashtag, live: subscriptions.hashtag, variables: { tag } });
   return (
     <>
-      <Head title={`#${tag}`} hasBack />
+      <Head title={`#${tag}`} hasBack>
+        {viewer.value && <FollowTag tag={tag} />}
+      </Head>
       <TimelineView
         label={t('Posts with #{tag}', { tag })}
         timeline={timeline}
