@@ -7,6 +7,7 @@ describe('readConfig', () => {
     expect(readConfig({}, {}, false)).toEqual({
       dataDirectory: resolve('data'),
       dataDirectoryGiven: false,
+      pushServices: [],
       media: { folder: resolve('data', 'media') },
       roles: ['gateway', 'actors', 'projections'],
       logEngine: 'lmdb',
