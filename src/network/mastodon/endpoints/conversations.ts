@@ -76,7 +76,7 @@ function list(call: Call) {
       return { ...page, rows: page.rows.map((row) => ({ ...row, position: positionOf(context.services.logId, row.place!) })) };
     }),
   );
-  return answerPage(call, { read: merged(readers), size: 20, show: (row) => conversationOf(row, context) });
+  return answerPage<ConversationRow & Placed>(call, { read: merged(readers), size: 20, show: (row) => conversationOf(row, context) });
 }
 
 async function conversationIn({ params, context }: Call): Promise<ConversationId> {
