@@ -16,6 +16,7 @@ import type {
   DocumentNode,
   FieldNode,
   FragmentDefinitionNode,
+  GraphQLField,
   GraphQLNamedType,
   GraphQLOutputType,
   GraphQLSchema,
@@ -255,11 +256,11 @@ class Measurer {
     if (node.name.value === '__schema' || node.name.value === '__type')
       return (variables, memo) => limits.introspectionComplexity + inner(variables, memo);
     const isConnection = field?.args.some((argument) => argument.name === 'first' && argument.type === GraphQLInt);
-    // Lists of nodes that have no pages.
-    const isNodeList = field !== undefined && isListOfNodes(field.type);
-    if (!isConnection && !isNodeList) return (variables, memo) => 1 + inner(variables, memo);
-    const size = isNodeList ? listSize : pageSize;
-    return (variables, memo) => limits.connectionComplexity + size(node, variables) * inner(variables, memo);
+    const assumed = field && assumedSizeOf(field);
+    if (!isConnection && assumed === undefined) return (variables, memo) => 1 + inner(variables, memo);
+    const size = (variables: Variables) =>
+      assumed === undefined ? pageSize(node, variables) : Math.max(intArgument(node, 'first', variables) ?? assumed, 1);
+    return (variables, memo) => limits.connectionComplexity + size(variables) * inner(variables, memo);
   }
 
   #costOfFragment(name: string): Cost {
@@ -286,8 +287,11 @@ function isListOfNodes(type: GraphQLOutputType): boolean {
   return isListType(getNullableType(type)) && isObjectType(named) && named.getInterfaces().some(({ name }) => name === 'Node');
 }
 
-function listSize(node: FieldNode, variables: Variables): number {
-  return Math.max(intArgument(node, 'first', variables) ?? limits.pageSizeMax, 1);
+/** Of a list that has no pages. Uncharged, such lists inside each other would multiply without bound. */
+export function assumedSizeOf(field: GraphQLField<unknown, unknown>): number | undefined {
+  const said = field.astNode?.directives?.find(({ name }) => name.value === 'listSize')?.arguments?.[0]?.value;
+  if (said?.kind === Kind.INT) return Number(said.value);
+  return isListOfNodes(field.type) ? limits.pageSizeMax : undefined;
 }
 
 /** What the resolver will take. Sizes that it refuses count as the largest. */

@@ -7,7 +7,7 @@ import { live } from '../../../src/network/live-schema.ts';
 import { newPostId } from '../../../src/network/posts/events.ts';
 import type { PostId } from '../../../src/network/posts/events.ts';
 import type { GraphqlData as Data } from '../../../src/network/rest/endpoint.ts';
-import { gql, register } from '../../support/graphql-client.ts';
+import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { subscribeLive } from '../../support/live-entries.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
@@ -55,6 +55,11 @@ async function append(user: UserId, ...events: [UserEvent, ...UserEvent[]]) {
   const { log, clock } = system.node;
   await log.append(userStreamOf(user), await log.head(userStreamOf(user)), { time: clock.now(), events });
 }
+
+test('lines of threads inside each other are refused as too complex', async () => {
+  const query = '{ post(id: "x") { linesBelow(first: 500) { post { linesAbove { post { text } } } } } }';
+  expect((await gqlAnswer(system.urls[0], query)).errors).toMatchObject([{ extensions: { code: 'QUERY_TOO_COMPLEX' } }]);
+});
 
 test('all who are in a talk hear of it, until they are taken out or leave', async () => {
   const [maria, ama, hiro] = await three();

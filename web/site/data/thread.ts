@@ -13,7 +13,7 @@ import type { Post } from './types.ts';
 import { viewer } from './viewer.ts';
 
 /** Answers that are asked for at a time. */
-const pageSize = 300;
+const pageSize = 100;
 
 /** The place of a post, which is kept elsewhere. */
 export interface Line {

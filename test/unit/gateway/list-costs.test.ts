@@ -1,0 +1,25 @@
+import { GraphQLInt, buildSchema, getNamedType, getNullableType, isListType, isObjectType } from 'graphql';
+import type { GraphQLNamedType } from 'graphql';
+import { expect, test } from 'vitest';
+import { assumedSizeOf } from '../../../src/gateway/graphql/documents.ts';
+import { readSchemaText } from '../../../src/network/schema.ts';
+
+const fieldsOf = (type: GraphQLNamedType) => (isObjectType(type) ? Object.values(type.getFields()) : []);
+
+function leadsToUsers(type: GraphQLNamedType, seen = new Set<GraphQLNamedType>()): boolean {
+  if (seen.has(type)) return false;
+  seen.add(type);
+  return type.name === 'User' || fieldsOf(type).some((field) => leadsToUsers(getNamedType(field.type), seen));
+}
+
+test('a query is charged for the entries of each list from which it can go on to further lists', () => {
+  const uncharged = Object.values(buildSchema(readSchemaText()).getTypeMap()).flatMap((type) =>
+    fieldsOf(type)
+      .filter((field) => isListType(getNullableType(field.type)) && leadsToUsers(getNamedType(field.type)))
+      .filter(({ name, args }) => name !== 'edges' && !args.some((each) => each.name === 'first' && each.type === GraphQLInt))
+      .filter((field) => assumedSizeOf(field) === undefined)
+      .map(({ name }) => `${type.name}.${name}`),
+  );
+  // The last few posts, for operators.
+  expect(uncharged).toEqual(['MachineRoom.posts']);
+});
