@@ -195,7 +195,7 @@ describe('read models', () => {
     [`update network4.posts set text = text || '!' where author_id = (select id from network4.users where handle = $9)`, { posts: 2 }],
     ['update network4.posts set created_at = 7 where author_id = (select id from network4.users where handle = $9)', { posts: 2 }],
     [
-      `insert into network4.posts select gen_random_uuid(), id, 7, 7, null, null, '', null, false, null, false, null, 0, 0, 0 from network4.users where handle = $9`,
+      `insert into network4.posts select gen_random_uuid(), id, 7, 7, null, null, '', null, false, null, false, false, null, null, null, null, null, 0, 0, 0 from network4.users where handle = $9`,
       { posts: 1, entriesForeign: 1 },
     ],
     [
@@ -222,7 +222,7 @@ describe('read models', () => {
     ['delete from network4.post_words where post_id in (select post_id from network4.post_words limit 1)', { rows: 1, search: 3 }],
     [`update network4.user_words set name_words = '{other}'`, { rows: 10, search: 2 }],
     [
-      `insert into network4.posts select '00000000-0000-0000-0000-000000000000', id, 7, 7, null, null, '', null, false, null, false, null, 0, 0, 0 from network4.users where handle = $9`,
+      `insert into network4.posts select '00000000-0000-0000-0000-000000000000', id, 7, 7, null, null, '', null, false, null, false, false, null, null, null, null, null, 0, 0, 0 from network4.users where handle = $9`,
       { posts: 1, entriesForeign: 1 },
     ],
     [`update starling.checkpoints set place = place + 1024 where projection = 'network4'`, { beyondLog: 1 }],
@@ -617,24 +617,28 @@ describe('what subscribers got', () => {
     expect(await faults(0)).toEqual({ pushesLost: 1 });
   });
 
-  test.each(['home', 'notifications'])('of %s: a post that is not open is for nobody', async (timeline) => {
-    const writer = createWriter();
-    for (const user of [1, 2]) await writer.register(user);
-    const since = await writer.follow(1, 2);
-    const post = { type: 'PostCreated', postId: postIdOf(20), text: `@${handleOf(1)}`, details: { visibility: 'followers' } } as const;
-    const until = await writer.append(userStreamOf(writer.userId(2)), [post]);
-    const faults = async (...pushed: object[]) => {
-      const records = [
-        { kind: 'subscribed', handle: handleOf(1), timeline, since: formatPosition(since) },
-        ...pushed,
-        { kind: 'until', position: formatPosition(until) },
-      ];
-      return faultsOf(await verify(writer.log, undefined, { subscribers: await recorded(writer.log, records) }));
-    };
-    const what = timeline === 'home' ? { postId: post.postId } : { cursor: formatCursor('notifications', until, writer.userId(2)) };
-    expect(await faults()).toEqual({});
-    expect(await faults({ kind: 'pushed', ...what })).toEqual({ pushesForeign: 1 });
-  });
+  test.each(['home', 'notifications'])(
+    'of %s: who only waits to follow is told of a mention, and gets nothing at home',
+    async (timeline) => {
+      const writer = createWriter();
+      for (const user of [1, 2]) await writer.register(user);
+      await writer.append(userStreamOf(writer.userId(2)), [{ type: 'AccountLocked' }]);
+      const since = await writer.follow(1, 2);
+      const post = { type: 'PostCreated', postId: postIdOf(20), text: `@${handleOf(1)}`, details: { visibility: 'followers' } } as const;
+      const until = await writer.append(userStreamOf(writer.userId(2)), [post]);
+      const faults = async (...pushed: object[]) => {
+        const records = [
+          { kind: 'subscribed', handle: handleOf(1), timeline, since: formatPosition(since) },
+          ...pushed,
+          { kind: 'until', position: formatPosition(until) },
+        ];
+        return faultsOf(await verify(writer.log, undefined, { subscribers: await recorded(writer.log, records) }));
+      };
+      const what = timeline === 'home' ? { postId: post.postId } : { cursor: formatCursor('notifications', until, writer.userId(2)) };
+      expect(await faults()).toEqual(timeline === 'home' ? {} : { pushesLost: 1 });
+      expect(await faults({ kind: 'pushed', ...what })).toEqual(timeline === 'home' ? { pushesForeign: 1 } : {});
+    },
+  );
 
   test('of notifications: each once, in order, and none lost that held the whole time', async () => {
     const writer = createWriter();

@@ -42,7 +42,7 @@ const closed: Written[] = [];
 const secretIds = new Map<string, string>();
 let letter = { id: '0', number: '0', conversation: { id: '0' } };
 let adaIds: { id: string; number: string };
-const owned = new Map<string, { list: string; tracker: string }>();
+const owned = new Map<string, { list: string; listNumber: string; tracker: string }>();
 const walked = new Map<string, Map<string, string>>();
 
 beforeAll(async () => {
@@ -64,7 +64,10 @@ beforeAll(async () => {
     const { made, launched } = await person.ask(`mutation { followTag(input: { tag: "moth" }) { position }
       made: createList(input: { title: "Friends" }) { list { id } } launched: launchTracker(input: { track: ["moth"] }) { tracker { id } } }`);
     await person.act('addToList', `id: "${made.list.id}", handle: "ada"`);
-    owned.set(person.handle, { list: made.list.id, tracker: launched.tracker.id });
+    const lists = (await (await fetch(`${url}/api/v1/lists`, { headers: { authorization: `Bearer ${person.token}` } })).json()) as {
+      id: string;
+    }[];
+    owned.set(person.handle, { list: made.list.id, listNumber: lists[0]!.id, tracker: launched.tracker.id });
   }
   root = await stranger.post('An open moth');
   answer = await ada.post('An open answer', { inReplyTo: root.id });
@@ -86,7 +89,7 @@ async function whisper(word: string, more: object = {}, text = ''): Promise<Writ
 }
 
 function valuesFor({ handle }: Online): Values {
-  const { list, tracker } = owned.get(handle) ?? owned.get('follower')!;
+  const { list, listNumber, tracker } = owned.get(handle) ?? owned.get('follower')!;
   const posts = [root, answer, ...closed];
   const [ids, numbers] = [posts.map(({ id }) => id), [...posts.map(numberOf), letter.number]];
   const each = (names: string, values: Values[string]) => Object.fromEntries(names.split(' ').map((name) => [name, values]));
@@ -95,7 +98,8 @@ function valuesFor({ handle }: Online): Values {
     ...each(':id :number', numbers),
     ...each('handle with :handle :user_id :follower_id', ['ada']),
     ...each('text tag :tag :name :hashtag', ['moth']),
-    ...each('list.id listTimeline.id lists/:id list/:id', [list]),
+    ...each('list.id listTimeline.id', [list]),
+    ...each('lists/:id list/:id', [listNumber]),
     ...each('tracker.id trackerId :tracker_id', [tracker]),
     ...each('* :part', ['none']),
     others: ['moth', ids.at(-1)!, numberOf(posts.at(-1)!)],
