@@ -14,7 +14,7 @@ const paths = {
   bookmark: 'M7 4h10v16l-5-3.8L7 20z',
   lock: 'M6 11h12v9H6zM8.5 11V7.5a3.5 3.5 0 0 1 7 0V11',
   pin: 'M8 4h8M9.5 4v6l-3 4.5h11l-3-4.5V4M12 14.5V21',
-  poll: 'M5 6.5h9M5 12h14M5 17.5h6',
+  poll: 'M4.5 19.5V12h5M9.5 19.5v-15h5v15M14.5 9h5v10.5h-15',
   quote: 'M10 12.5H4.5v-6H10v6c0 3-1.5 4.5-4 5M19.5 12.5H14v-6h5.5v6c0 3-1.5 4.5-4 5',
   more: 'M5.5 12h.01M12 12h.01M18.5 12h.01',
   settings:

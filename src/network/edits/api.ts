@@ -17,7 +17,7 @@ import { parsePostId } from '../posts/events.ts';
 import type { PostId } from '../posts/events.ts';
 import type { PostRow } from '../rows.ts';
 import { rowAfterEdit } from './events.ts';
-import { readVersions } from './versions.ts';
+import { readReportedVersions, readVersions } from './versions.ts';
 import type { Version } from './versions.ts';
 
 interface EditInput {
@@ -70,8 +70,8 @@ export const edits = {
   },
 
   Evidence: {
-    edits: async ({ postId }: Evidence, _: unknown, { services }: Context) =>
-      (await readVersions(services, postId)).map((version) => shown(version, {})),
+    edits: async (post: Evidence, _: unknown, { services }: Context) =>
+      (await readReportedVersions(services, post)).map((version) => shown(version, {})),
   },
 };
 

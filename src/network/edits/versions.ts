@@ -18,15 +18,33 @@ export interface Version extends PostDetails {
 }
 
 /** The newest first, also of a deleted post. None if it was never edited. */
-export async function readVersions(sources: Sources, post: PostId, count: number | null = null): Promise<Version[]> {
-  const edits = `select place from ${live}.post_edits where post_id = $1`;
+export async function readVersions(
+  sources: Sources,
+  post: PostId,
+  count: number | null = null,
+  before: string | null = null,
+): Promise<Version[]> {
+  const edits = `select place from ${live}.post_edits where post_id = $1 and (place < $3) is not false`;
   const found = await sources.database.query<{ place: string }>({
     name: 'versions',
     text: `${edits} union all select place from ${live}.entries where post_id = $1 and not reposted and exists (${edits})
       order by place desc limit $2`,
-    values: [post, count],
+    values: [post, count, before],
   });
   return (await Promise.all(found.map(({ place }) => versionAt(sources, place)))).filter((version) => version !== undefined);
+}
+
+/** For moderators. Of a closed post they read nothing that was written after its last report. */
+export async function readReportedVersions(
+  sources: Sources,
+  post: { postId: PostId; authorId: string; closed?: boolean },
+): Promise<Version[]> {
+  if (!post.closed) return readVersions(sources, post.postId);
+  const [last] = await sources.database.query<{ place: string | null }>({
+    text: `select max(place) as place from ${live}.reports where user_id = $1 and post_id = $2`,
+    values: [post.authorId, post.postId],
+  });
+  return readVersions(sources, post.postId, null, last?.place ?? '0');
 }
 
 /** The edit in force at the first open report, else at the last report, else now. Undefined: the post as it was written. */

@@ -7,13 +7,13 @@ export type PollVoted = { readonly type: 'PollVoted'; readonly postId: PostId; r
 export type PollEnded = { readonly type: 'PollEnded'; readonly postId: PostId };
 
 export const pollEvents = {
-  PollVoted: defineEvent<PollVoted, [PostId, ...number[]]>({
+  PollVoted: defineEvent<PollVoted, [PostId, readonly number[]]>({
     version: 1,
     generation: 4,
     personal: ['choices'],
-    toFields: ({ postId, choices = [] }) => [postId, ...choices],
-    fits: ([postId, ...choices]) => isId(postId) && choices.every(Number.isInteger),
-    fromFields: ([postId, ...choices]) => ({ type: 'PollVoted', postId, ...(choices.length > 0 && { choices }) }),
+    toFields: ({ postId, choices = [] }) => [postId, choices],
+    fits: ([postId, choices, ...rest]) => isId(postId) && Array.isArray(choices) && choices.every(Number.isInteger) && rest.length === 0,
+    fromFields: ([postId, choices]) => ({ type: 'PollVoted', postId, ...(choices.length > 0 && { choices }) }),
   }),
   PollEnded: eventAbout<PollEnded>('PollEnded', 'postId', 4),
 };

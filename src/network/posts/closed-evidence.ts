@@ -2,6 +2,7 @@ import { userIdOf } from '../../events/ids.ts';
 import type { Handle } from '../../events/ids.ts';
 import { entitiesOf } from '../../words/entities.ts';
 import type { Context } from '../context.ts';
+import { readVersions } from '../edits/versions.ts';
 import { findEvidence } from '../moderation/evidence.ts';
 import type { Evidence } from '../moderation/evidence.ts';
 import { readOpenReports } from '../moderation/cases.ts';
@@ -9,12 +10,14 @@ import type { PostId } from './events.ts';
 
 // Moderators read a closed post only when somebody for whom it was meant shows it to them.
 
-/** Also when it is deleted, or a block hides it: neither shall save it from a report. */
+/** Also when it is deleted or edited, or a block hides it: none of that shall save it from a report. */
 export async function wasMeantFor(
-  { closed, authorId, inReplyTo, text }: Evidence,
+  { postId, closed, authorId, inReplyTo, text }: Evidence,
   { services, loaders, viewerId }: Context,
 ): Promise<boolean> {
-  if (!closed || entitiesOf(text).handles.some((handle) => userIdOf(handle as Handle, services.namespace) === viewerId)) return true;
+  if (!closed) return true;
+  const named = [{ text }, ...(await readVersions(services, postId))].flatMap((version) => entitiesOf(version.text).handles);
+  if (named.some((handle) => userIdOf(handle as Handle, services.namespace) === viewerId)) return true;
   if (inReplyTo && (await findEvidence(services, inReplyTo))?.authorId === viewerId) return true;
   return (await loaders.relations.load(authorId)).follows;
 }

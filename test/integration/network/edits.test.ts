@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { forgetDeleted } from '../../../src/cli/copy/forget.ts';
+import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
 import { systemClock } from '../../../src/clock.ts';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
@@ -151,6 +152,29 @@ test('pictures are described anew and taken out, and a report keeps what was rep
   expect((await download(evidence.pictures[1].url)).status).toBe(200);
 });
 
+test('who was edited out of a closed post can report it, and moderators read nothing that came later', async () => {
+  const post = await ada.post('dodo @cat', { visibility: 'FOLLOWERS' });
+  await edit(post, 'text: "harmless"');
+  await system.caughtUp();
+  expect(await cat.act('report', `postId: "${post.id}" author: "ada" reason: "rude"`)).toBeUndefined();
+  await edit(post, 'text: "private"');
+  const found = await now(dan, `moderation { case(handle: "ada", postId: "${post.id}") { post { text edits { text } } } }`);
+  expect(found.case.post).toEqual({ text: 'harmless', edits: [{ text: 'harmless' }, { text: 'dodo @cat' }] });
+});
+
+test('a plain post costs no statement for what it does not have', async () => {
+  const plain = await ada.post('plain');
+  const rich = await ada.post('rich', { quote: plain.id, poll: { options: ['a', 'b'], seconds: 6_000 } });
+  await edit(rich, 'text: "richer"');
+  const query = vi.spyOn(system.node.readSide!.database, 'query');
+  const statements = async (post: Id) => {
+    await read(ada, post, 'editedAt edits { text } quote { state } poll { ended }');
+    return query.mock.calls.filter(([{ name = '' }]) => ['versions', 'quote-states', 'tallies'].includes(name)).length;
+  };
+  expect([await statements(plain), await statements(rich)]).toEqual([0, 3]);
+  query.mockRestore();
+});
+
 test('a quote shows its post until that is hidden, revoked or deleted', async () => {
   const post = await ada.post('quotable');
   const quote = (commandId: string) => cat.post('see @ada', { quote: post.id, commandId });
@@ -243,6 +267,9 @@ test('all rows are the same in any batches, applied twice, and after a replay', 
     while (await networkProjection.cleanUp!.step(database, schema));
     expect(await rowsOf(schema)).toEqual(await rowsOf(live));
   }
+  expect(await verifySystem({ log: system.node.log, database }, { sample: { users: 10, seed: 1 } }, context)).toMatchObject({
+    sound: true,
+  });
   const before = await rowsOf(live);
   expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, context))).not.toMatch(/"outcome":"(?!equal)/);
   expect(await rowsOf(live)).toEqual(before);

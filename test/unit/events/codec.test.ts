@@ -165,7 +165,7 @@ const version1: Record<
     recordedOf({ type: 'QuoteRevoked', postId }),
   ],
   PollVoted: [
-    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PollVoted",1,"${postId}",0,2]]]`,
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PollVoted",1,"${postId}",[0,2]]]]`,
     recordedOf({ type: 'PollVoted', postId, choices: [0, 2] }),
   ],
   PollEnded: [
