@@ -56,7 +56,8 @@ export function newlyMentioned({ text, formerHandles = [] }: Texts, namespace: s
 }
 
 /** As the read model has it. */
-export function rowAfterEdit({ media: _, ...row }: PostRow, { text, details, number }: PostEdited, time: number): PostRow {
+export function rowAfterEdit(before: PostRow, { text, details, number }: PostEdited, time: number): PostRow {
+  const { media: _, ...row } = before;
   const { contentWarning = null, sensitive = false, language = null, media } = details ?? {};
   return { ...row, text, contentWarning, sensitive, language, ...(media && { media }), edited: { at: time, count: number } };
 }

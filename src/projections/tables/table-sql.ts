@@ -176,7 +176,9 @@ export interface Append {
   afterLoad(): string[];
 }
 
-export function createAppend(schema: SchemaName, { completedBy: _, ...table }: Table): Append {
+export function createAppend(schema: SchemaName, declared: Table): Append {
+  // Rows are completed at the end, when all others are there.
+  const { completedBy: _, ...table } = declared;
   const noted = { removed: new Map<string, readonly string[]>(), changed: new Map<string, readonly string[]>() };
   const key = table.key.join(', ');
   const note = (verb: keyof typeof noted, rows: readonly Row[]) =>

@@ -47,7 +47,6 @@ const texts = async (person: Online, list: string) => (await nodes(person, list,
 const told = async (person: Online, { id }: Id) =>
   (await nodes(person, 'notifications', 'id kind post { id }')).filter(({ post }: { post?: Id }) => post?.id === id);
 const since = async () => `since: "${(await now(ada, 'publicTimeline { pageInfo { position } }')).pageInfo.position}"`;
-const pushed = ({ entries }: { entries: readonly unknown[] }) => expect.poll(() => entries, { timeout: 10_000 });
 
 async function commitsOf(log: EventLog): Promise<RecordedCommit[]> {
   const end = (await system.node.log.tail())!.position.commit;
@@ -107,8 +106,8 @@ test('who is newly mentioned is told, who stays is not told again, and who share
   const [toBob, toCat] = [bob.listen(news), cat.listen(news)];
   await Promise.all([toBob.connected, toCat.connected]);
   await edit(post, 'text: "hello @cat @dan"');
-  await pushed(toBob).toEqual([{ node: { kind: 'EDIT' } }]);
-  await pushed(toCat).toEqual([{ node: { kind: 'MENTION' } }]);
+  await expect.poll(() => toBob.entries, { timeout: 10_000 }).toEqual([{ node: { kind: 'EDIT' } }]);
+  await expect.poll(() => toCat.entries, { timeout: 10_000 }).toEqual([{ node: { kind: 'MENTION' } }]);
   expect(await told(dan, post)).toEqual(before);
   expect(await read(ada, post, 'mentions { handle }')).toEqual({ mentions: [{ handle: 'cat' }, { handle: 'dan' }] });
   await edit(post, 'text: "hello @cat"');
@@ -121,13 +120,13 @@ test('the new text is pushed to who may see it, and to nobody else', async () =>
   await bob.act('mute', 'handle: "dan"');
   const [home, changes] = [bob.listen('postChanges { text }'), bob.listen(`homeTimelineChanges(${await since()}) { __typename }`)];
   const [toCat, toDan] = [cat, dan].map((person) => person.listen(`postChanges(ids: ["${closed.id}", "${open.id}"]) { text }`));
-  for (const each of [toCat!, toDan!]) await pushed(each).toEqual([{ text: 'missed' }]);
+  for (const each of [toCat!, toDan!]) await expect.poll(() => each.entries, { timeout: 10_000 }).toEqual([{ text: 'missed' }]);
   await edit(closed, 'text: "for @dan #inner"');
   await edit(open, 'text: "end"');
-  await pushed(toCat!).toEqual([{ text: 'missed' }, { text: 'end' }]);
-  await pushed(toDan!).toEqual([{ text: 'missed' }, { text: 'for @dan #inner' }, { text: 'end' }]);
-  await pushed(home).toContainEqual({ text: 'end' });
-  await pushed(changes).toEqual([{ __typename: 'TimelineReset' }]);
+  await expect.poll(() => toCat!.entries, { timeout: 10_000 }).toEqual([{ text: 'missed' }, { text: 'end' }]);
+  await expect.poll(() => toDan!.entries, { timeout: 10_000 }).toEqual([{ text: 'missed' }, { text: 'for @dan #inner' }, { text: 'end' }]);
+  await expect.poll(() => home.entries, { timeout: 10_000 }).toContainEqual({ text: 'end' });
+  await expect.poll(() => changes.entries, { timeout: 10_000 }).toEqual([{ __typename: 'TimelineReset' }]);
   expect((await texts(bob, 'homeTimeline')).join()).not.toContain('for @');
   expect(await read(cat, closed, 'edits { text }')).toBeNull();
   for (const list of ['hashtagTimeline(tag: "inner")', 'search(text: "inner", type: POSTS)']) expect(await texts(ada, list)).toEqual([]);
@@ -260,7 +259,7 @@ test('all rows are the same in any batches, applied twice, and after a replay', 
   const rowsOf = (schema: string) =>
     Promise.all(tables.map((table) => database.query({ text: `select * from ${schema}.${table} order by 1, 2, 3` })));
   for (const size of [7, commits.length]) {
-    const schema = `batches${size}` as SchemaName;
+    const schema: SchemaName = `batches${size}`;
     await database.query({ text: inSchema(`create schema ${schema}; ${networkProjection.tables.map(tableSql).join(';')}`, schema) });
     for (let at = 0; at < commits.length; at += size)
       for (let time = 0; time < 2; time += 1) await networkProjection.write(database, schema, commits.slice(at, at + size));

@@ -29,7 +29,7 @@ const languageNames = new Intl.DisplayNames(locale, { type: 'language' });
 const unsaved = new Map<string, Editable>();
 
 export function EditDialog(props: PostDialogProps) {
-  const post = usePost<Editable>(postToEdit, props);
+  const { post } = usePost<Editable>(postToEdit, props);
   if (!post) return null;
   return (
     <Dialog title={t('Edit post')} onClose={props.onClose}>
@@ -55,7 +55,7 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
   };
   const onFiles = (files: readonly File[]) => setLeftOut(attach(about, files, media.length));
   const save = async () => {
-    const all = [...media.map(({ previewUrl: _, ...kept }) => kept), ...(await Promise.all(pictures.map(uploaded)))];
+    const all = [...media.map((kept) => ({ id: kept.id, description: kept.description })), ...(await Promise.all(pictures.map(uploaded)))];
     await changePost('edit', { id, text: text.trim(), contentWarning: contentWarning?.trim() || null, language, media: all });
     unsaved.delete(version);
     onSaved();

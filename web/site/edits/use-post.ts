@@ -5,15 +5,19 @@ import { t } from '../../base/texts.ts';
 import { say } from '../../parts/toast.tsx';
 import type { PostDialogProps } from '../post/post-dialog.tsx';
 
+interface Answer<Fields> {
+  readonly post: Fields | null;
+}
+
 /** What a dialog needs of its post. If that cannot be had, it says why and closes. */
-export function usePost<Fields>(query: string, { id, onClose }: PostDialogProps): Fields | undefined {
-  const [fields, setFields] = useState<Fields>();
+export function usePost<Fields>(query: string, { id, onClose }: PostDialogProps): Answer<Fields> {
+  const [answer, setAnswer] = useState<Answer<Fields>>({ post: null });
   useEffect(() => {
     const fail = (why: string) => (say(why), onClose());
-    ask<{ post: Fields | null }>(query, { id }).then(
-      ({ post }) => (post ? setFields(post) : fail(t('There is no such post.'))),
+    ask<Answer<Fields>>(query, { id }).then(
+      ({ post }) => (post ? setAnswer({ post }) : fail(t('There is no such post.'))),
       ({ message }: ApiError) => fail(message),
     );
   }, [id]);
-  return fields;
+  return answer;
 }

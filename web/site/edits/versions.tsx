@@ -14,7 +14,7 @@ interface Version extends Pick<Post, 'text' | 'contentWarning' | 'language' | 'c
 }
 
 export function VersionsDialog(props: PostDialogProps) {
-  const post = usePost<{ edits: readonly Version[] }>(versionsOfPost, props);
+  const { post } = usePost<{ edits: readonly Version[] }>(versionsOfPost, props);
   if (!post) return null;
   return (
     <Dialog title={t('Versions')} onClose={props.onClose}>

@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { PostWatchers } from '../../../src/network/edits/watchers.ts';
+import { createMetrics } from '../../../src/metrics.ts';
+import type { PostId } from '../../../src/network/posts/events.ts';
+import type { PostRow } from '../../../src/network/rows.ts';
+import { Entry, PushedPost } from '../../../src/network/timelines/entry.ts';
+import { takenBackBy } from '../../../src/network/timelines/pushes/who-gets-a-push.ts';
+import { breathe, userIdNumber } from './world.ts';
+
+const user = userIdNumber(1);
+const ids = ['a', 'b', 'c'] as PostId[];
+const rowOf = (id: PostId) => ({ id, author: { id: user }, position: { commit: 1, index: 0 } }) as PostRow;
+
+test('a post that waits for a slow subscriber is read again after an edit', () => {
+  const entry = new Entry(rowOf(ids[0]!), null);
+  const waiting = new PushedPost(entry, entry);
+  const event = { type: 'PostEdited', postId: entry.postId, number: 1, text: 'new' } as const;
+  waiting.heed(takenBackBy([{ event, user, position: { ...entry.position, commit: 2 }, items: [] }])!);
+  expect([waiting.loaded, waiting.gone]).toEqual([false, false]);
+});
+
+test('a change that waits is not sent if its post is hidden before its turn', async () => {
+  const watchers = new PostWatchers({ readModel: { lastEdited: async () => ids, homesWith: async () => [] }, metrics: createMetrics() });
+  const sent: PostId[] = [];
+  const stream = await watchers.watch(user, ids, {
+    postsById: async (wanted) => wanted.map(({ id }) => (id === 'b' && sent.length > 0 ? null : rowOf(id))),
+  });
+  stream.attach({ deliver: ({ postId }) => void sent.push(postId), room: () => undefined, ended: () => undefined });
+  await breathe();
+  expect(sent).toEqual(['a', 'c']);
+});
