@@ -100,7 +100,7 @@ services:
       STARLING_MEDIA: ${MEDIA:-/pictures}
       STARLING_PUBLIC_URL: ${PUBLIC_URL:-}
       STARLING_OPERATORS: ${OPERATORS:-}
-      STARLING_MAIL: ${MAIL:-}
+      STARLING_MAIL: ${SMTP:-}
       STARLING_OIDC: ${OIDC:-}
       STARLING_RATES: ${RATES:-}
     volumes: ['media:/pictures']

@@ -276,11 +276,11 @@ describe('posts and profiles', () => {
     const details = { visibility: visibility as 'followers', media: [{ id, width: 1, height: 1, animated: false, blurhash: '' }] };
     await log.append(stream, await log.head(stream), {
       time: clock.now(),
-      events: [{ type: 'PostCreated', postId, text: '#secret @ada', details }],
+      events: [{ type: 'PostCreated', postId, text: '#secret', details }],
     });
     await system.caughtUp();
-    const seen = await system.gql(`{ post(id: "${postId}") { id } notifications { edges { cursor } } }`, {}, ada.token);
-    expect(seen).toEqual({ post: null, notifications: { edges: [] } });
+    const seen = await system.gql(`{ post(id: "${postId}") { id } hashtagTimeline(tag: "secret") { edges { cursor } } }`, {}, ada.token);
+    expect(seen).toEqual({ post: null, hashtagTimeline: { edges: [] } });
     expect([await statusOf(unsigned(url)), await statusOf(url)]).toEqual([404, 200]);
   });
 });

@@ -131,7 +131,7 @@ const open = new Set(
   `node viewer viewerRole user post postByUrl publicTimeline search hashtagTimeline suggestions statistics cluster
   userTimeline throughput threadChanges postChanges
   about registrationOpen invitationValid register login loginByLink recoverAccount beginPasskeyLogin loginByPasskey
-  identityProvider beginProviderLogin loginByProvider joinByProvider
+  appRequest identityProvider beginProviderLogin loginByProvider joinByProvider
   sendsMail accountLink confirmEmail undoEmailChange requestPasswordReset resetPassword`.split(/\s+/),
 );
 
