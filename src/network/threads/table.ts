@@ -36,14 +36,19 @@ const threadLinks = table({
       inReplyTo === undefined ? [] : { post_id: postId, parent_id: inReplyTo.postId, thread_id: null, closed: !isOpen(details) },
   },
   // Each takes the thread of its parent. Only older parents count, so it does not matter where a batch ends.
+  // The batch is looked up as JSON: a join would read all of it again for each level of a deep thread.
   completedBy: `
-    with recursive linked (post_id, parent_id, thread_id, place, closed) as (
+    with recursive places as (select jsonb_object_agg(post_id, place) as by_post from batch),
+    answers as (select jsonb_object_agg(parent_id, rows) as by_parent
+      from (select parent_id, jsonb_agg(batch) as rows from batch group by parent_id) grouped),
+    linked (post_id, parent_id, thread_id, place, closed) as (
       select post_id, parent_id, coalesce(
           (select thread_id from schema.thread_links parent where parent.post_id = batch.parent_id and parent.place < batch.place), parent_id), place, closed
-        from batch where not exists (select from batch parent where parent.post_id = batch.parent_id and parent.place < batch.place)
+        from batch where coalesce(((select by_post from places) ->> parent_id::text)::bigint >= place, true)
       union all
-      select batch.post_id, batch.parent_id, linked.thread_id, batch.place, batch.closed
-        from linked join batch on batch.parent_id = linked.post_id and batch.place > linked.place)
+      select answer.post_id, linked.post_id, linked.thread_id, answer.place, answer.closed
+        from linked, jsonb_to_recordset((select by_parent from answers) -> linked.post_id::text) as answer (post_id uuid, place bigint, closed boolean)
+        where answer.place > linked.place)
     select * from linked`,
 });
 
