@@ -3,6 +3,7 @@ import type { Clock } from '../../clock.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { GatewayServices } from '../../gateway/context.ts';
 import { badUserInput } from '../../gateway/errors.ts';
+import { repeat } from '../../repeat.ts';
 import { isAway } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';
 import type { Timed } from './term.ts';
@@ -27,24 +28,9 @@ type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'>
 
 /** Returns what stops it. */
 export function startEndingMutes(ports: Ports): () => Promise<void> {
-  const { clock, logger } = ports;
-  const stopping = new AbortController();
-  const { signal } = stopping;
-
-  async function run(): Promise<void> {
-    await clock.sleep(firstLookMs, signal);
-    while (!signal.aborted) {
-      const nextMs = await endDue(ports, signal).catch((cause: unknown) => {
-        logger.warn({ error: String(cause) }, 'mutes whose time is up could not be ended: the next try is in a minute');
-        return Infinity;
-      });
-      // No mute that begins meanwhile ends sooner.
-      await clock.sleep(Math.min(nextMs, secondsMin * 1_000), signal);
-    }
-  }
-
-  const running = run();
-  return () => (stopping.abort(), running);
+  const failure = 'mutes whose time is up could not be ended: it is tried every minute';
+  // No mute that begins between two looks ends before the second.
+  return repeat(ports, { firstMs: firstLookMs, everyMs: secondsMin * 1_000, failure }, (signal) => endDue(ports, signal));
 }
 
 /** Actors of suspended accounts decide nothing: their mutes end when they are back. */

@@ -3,7 +3,6 @@ import type { UserId } from '../../events/ids.ts';
 import { comparePositions } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { PostId } from '../posts/events.ts';
 import type { PostRow } from '../rows.ts';
 import { changesMutedWords } from './events.ts';
 import { patternOf, patternOfPost } from './patterns.ts';
@@ -23,7 +22,7 @@ const patternsMax = 5_000;
 /** Everybody's muted words, kept up to date by the follower of the log. So who mutes none costs a page or a push one look into a map. */
 export class MutedWords {
   readonly #database: Session;
-  readonly #patterns = new Map<PostId, string>();
+  readonly #patterns = new Map<string, string>();
   #byUser = new Map<UserId, readonly MutedWord[]>();
   #position: Position | undefined;
   /** What the follower has brought so far; undefined once all is loaded. */
@@ -44,8 +43,9 @@ export class MutedWords {
   foundIn(post: PostRow, viewer: UserId | null, words: readonly MutedWord[]): readonly MutedWord[] {
     if (words.length === 0 || post.author.id === viewer) return none;
     if (this.#patterns.size >= patternsMax) this.#patterns.clear();
-    const written = this.#patterns.get(post.id) ?? patternOfPost(post);
-    this.#patterns.set(post.id, written);
+    const version = post.edited ? `${post.id} ${post.edited.count}` : post.id;
+    const written = this.#patterns.get(version) ?? patternOfPost(post);
+    this.#patterns.set(version, written);
     return words.filter(({ pattern }) => written.includes(pattern));
   }
 

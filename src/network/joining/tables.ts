@@ -1,7 +1,4 @@
-import type { Clock } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
 import type { KeptTables } from '../../projections/migrate.ts';
-import type { Database } from '../../projections/postgres/database.ts';
 
 /** Times are milliseconds since the epoch. A row counts until `expires_at`. */
 export const joiningTables: KeptTables = {
@@ -34,25 +31,3 @@ export const joiningTables: KeptTables = {
       expires_at bigint not null
     )`,
 };
-
-const sweepEveryMs = 3_600_000;
-
-/** What applicants wrote does not stay for longer than they were told. Returns what stops it. */
-export function sweepJoining({ database, clock, logger }: { database: Database; clock: Clock; logger: Logger }): () => Promise<void> {
-  const stopping = new AbortController();
-  const text = `with ended as (delete from starling.invitations where expires_at <= $1)
-    delete from starling.applications where expires_at <= $1`;
-  async function run(): Promise<void> {
-    while (!stopping.signal.aborted) {
-      await database
-        .query({ text, values: [clock.now()] })
-        .catch((error: unknown) => logger.warn({ err: error }, 'old invitations and applications could not be deleted'));
-      await clock.sleep(sweepEveryMs, stopping.signal);
-    }
-  }
-  const running = run();
-  return () => {
-    stopping.abort();
-    return running;
-  };
-}

@@ -8,6 +8,7 @@ import type { Metrics } from '../../metrics.ts';
 import { placeText } from '../../events/position.ts';
 import type { Database, Session } from '../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../projections/runner/caught-up.ts';
+import { repeat } from '../../repeat.ts';
 import type { Pictures } from './pictures.ts';
 import { newLease, wasUsed } from './uploads.ts';
 import { live } from '../live-schema.ts';
@@ -39,26 +40,8 @@ interface SweeperSettings {
 }
 
 export function startSweeper(ports: SweeperPorts, settings: SweeperSettings): { stop(): Promise<void> } {
-  const stopping = new AbortController();
-  const { signal } = stopping;
-
-  async function run(): Promise<void> {
-    await ports.clock.sleep(firstSweepMs, signal);
-    while (!signal.aborted) {
-      await sweep(ports, settings, signal).catch((cause: unknown) =>
-        ports.logger.warn({ error: String(cause) }, 'unused pictures could not be deleted: the next try is in an hour'),
-      );
-      await ports.clock.sleep(sweepEveryMs, signal);
-    }
-  }
-
-  const running = run();
-  return {
-    async stop() {
-      stopping.abort();
-      await running;
-    },
-  };
+  const routine = { firstMs: firstSweepMs, everyMs: sweepEveryMs, failure: 'unused pictures could not be deleted: it is tried every hour' };
+  return { stop: repeat(ports, routine, async (signal) => void (await sweep(ports, settings, signal))) };
 }
 
 export async function sweep(

@@ -1,6 +1,4 @@
-import type { Clock } from '../../clock.ts';
 import type { UserId } from '../../events/ids.ts';
-import type { Logger } from '../../logger.ts';
 import type { KeptTables } from '../../projections/migrate.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { live } from '../live-schema.ts';
@@ -56,27 +54,4 @@ export async function setMuted(database: Session, user: UserId, { id, place }: C
         where marks.muted <> $3`,
     values: [user, id, muted, place],
   });
-}
-
-const sweepEveryMs = 60_000;
-
-/** Deletes the marks of deleted accounts, and those of their apps, until the returned function is called. */
-export function sweepMarks({ database, clock, logger }: { database: Session; clock: Clock; logger: Logger }): () => Promise<void> {
-  const stopping = new AbortController();
-  const ofDeleted = `where user_id in (select user_id from ${live}.absences where state <> 'suspended')`;
-  const text = `with notes as (delete from starling.app_notes ${ofDeleted}) delete from starling.conversation_marks ${ofDeleted}`;
-
-  async function run(): Promise<void> {
-    for (;;) {
-      await clock.sleep(sweepEveryMs, stopping.signal);
-      if (stopping.signal.aborted) return;
-      await database.query({ text }).catch((error: unknown) => logger.debug({ error: String(error) }, 'old marks wait for the database'));
-    }
-  }
-
-  const running = run();
-  return () => {
-    stopping.abort();
-    return running;
-  };
 }

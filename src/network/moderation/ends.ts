@@ -1,35 +1,17 @@
 import type { UserId } from '../../events/ids.ts';
+import { repeat } from '../../repeat.ts';
 import type { NetworkServices } from '../context.ts';
 import { live } from '../live-schema.ts';
-import { isDeleted } from '../reports/queries.ts';
 import type { DecisionId } from './events.ts';
 import { tellPerson } from './tell.ts';
 import type { Tellers } from './tell.ts';
-
-const lookEveryMs = 60_000;
 
 type Services = Tellers & Pick<NetworkServices, 'database' | 'commands' | 'clock'>;
 
 /** Ends limits and suspensions whose time is up. Every gateway does: the actor takes the first. */
 export function startEnds(services: Services): () => Promise<void> {
-  const stopping = new AbortController();
-  const { signal } = stopping;
-
-  async function run(): Promise<void> {
-    await services.clock.sleep(lookEveryMs, signal);
-    while (!signal.aborted) {
-      await endWhatIsDue(services, signal).catch((cause: unknown) =>
-        services.logger.warn({ error: String(cause) }, 'limits and suspensions could not be ended: the next try is in a minute'),
-      );
-      await services.clock.sleep(lookEveryMs, signal);
-    }
-  }
-
-  const running = run();
-  return async () => {
-    stopping.abort();
-    await running;
-  };
+  const failure = 'limits and suspensions could not be ended: it is tried every minute';
+  return repeat(services, { everyMs: 60_000, failure }, (signal) => endWhatIsDue(services, signal));
 }
 
 async function endWhatIsDue(services: Services, signal: AbortSignal): Promise<void> {
@@ -43,8 +25,4 @@ async function endWhatIsDue(services: Services, signal: AbortSignal): Promise<vo
     const { answer } = await commands.send(user, { type: 'EndMeasures', decisionId });
     if (answer.outcome === 'accepted' && !answer.repeated) await tellPerson(services, user, { kind: 'ENDED' });
   }
-  await database.query({
-    text: `with passes as (delete from starling.passes where until < now()), looks as (delete from starling.case_looks where until < now())
-      delete from starling.standing_marks marks where ${isDeleted('marks.user_id')}`,
-  });
 }

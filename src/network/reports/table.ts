@@ -24,7 +24,6 @@ export const reports = table({
     reports_made_by: '(reporter_id)',
     reports_by_place: '((closed_at is not null), place desc)',
     reports_about: '(user_id, place)',
-    reports_of_reporter: '(reporter_id)',
   },
   addedBy: {
     ReportMade: ({ reportId, userId, postId, reason }, { user, time }) => ({

@@ -3,6 +3,7 @@ import { textArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { doesFollow, isHidden } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';
+import { hasRequested } from '../locks/queries.ts';
 import { isLimited } from '../moderation/limited.ts';
 import { record } from '../moderation/record.ts';
 import { hasChosen } from '../privacy/table.ts';
@@ -69,6 +70,7 @@ const isIgnored = `((${hasTold('candidate.id', '$1', "'REPLY'")} or candidate.id
 const never = [
   'candidate.id = $1',
   doesFollow('$1', 'candidate.id'),
+  hasRequested('$1', 'candidate.id'),
   isHidden('$1', 'candidate.id'),
   `candidate.id in (select user_id from ${live}.reports where reporter_id = $1)`,
   isLimited('candidate.id'),

@@ -146,6 +146,18 @@ test('mutes for a time end by themselves, unless they were renewed', async () =>
   expect((await rest(tired, 'GET', '/muted_words')).body).toEqual({ words: [{ word: 'louder' }] });
 });
 
+test('an edit brings a muted word into a post that was read before, and takes it out again', async () => {
+  const [wary, fickle] = await people('wary', 'fickle');
+  await wary.does('follow', 'handle: "fickle"');
+  await wary.does('muteWord', 'word: "pelican"');
+  const id = await fickle.posts('harmless');
+  expect(await wary.texts('homeTimeline')).toEqual(['harmless']);
+  await fickle.does('editPost', `id: "${id}" text: "the pelican did it"`);
+  expect(await wary.texts('homeTimeline')).toEqual([]);
+  await fickle.does('editPost', `id: "${id}" text: "sorry"`);
+  expect(await wary.texts('homeTimeline')).toEqual(['sorry']);
+});
+
 test('notifications: strangers apart, mentions alone, and what is new', async () => {
   const [host, pal, passer] = await people('host', 'pal', 'passer');
   await host.does('follow', 'handle: "pal"');
@@ -217,15 +229,17 @@ const suggestedTo = async ({ read }: Person): Promise<string[]> =>
 
 test('whom to follow: friends of friends, the chosen, the popular, and never the unwanted', async () => {
   const [seeker, one, two] = await people('seeker', 'friend1', 'friend2', 'by_one', 'by_both', 'greeter');
-  const unwanted = await people('no_blocker', 'no_shy', 'no_ignored', 'no_muted', 'no_blocked', 'no_reported');
+  const unwanted = await people('no_blocker', 'no_shy', 'no_ignored', 'no_muted', 'no_blocked', 'no_reported', 'no_asked');
   expect((await suggestedTo(seeker)).slice(0, 2)).toEqual(['CHOSEN greeter', expect.stringMatching(/^POPULAR/)]);
   expect((await gql(system.urls[0], '{ suggestions { reason } }')).suggestions).toHaveLength(10);
   for (const { handle } of [one, two]) await seeker.does('follow', `handle: "${handle}"`);
   for (const handle of ['by_one', 'by_both', 'seeker', 'friend2', ...unwanted.map((each) => each.handle)])
     await one.does('follow', `handle: "${handle}"`);
   await two.does('follow', 'handle: "by_both"');
-  expect((await suggestedTo(seeker)).filter((each) => each.includes(' no_'))).toHaveLength(6);
+  expect((await suggestedTo(seeker)).filter((each) => each.includes(' no_'))).toHaveLength(7);
 
+  await unwanted[6].does('lockAccount', '');
+  await seeker.does('follow', 'handle: "no_asked"');
   const [blocker, shy, ignored] = unwanted;
   await blocker.does('block', 'handle: "seeker"');
   await shy.does('changePrivacy', 'notSuggested: true');

@@ -6,7 +6,7 @@ import { Head } from '../head.tsx';
 import { whoMayJoin } from '../joining/ways.ts';
 import type { Way } from '../joining/ways.ts';
 import { RichText } from '../post/rich-text.tsx';
-import { Asked } from './asked.tsx';
+import { Asked } from '../views/asked.tsx';
 import { site } from './site.ts';
 import './about.css';
 

@@ -8,7 +8,7 @@ import { go } from '../router.ts';
 import { Empty } from '../views/empty.tsx';
 import { aboutFields, aboutQuery, Contact, Paragraph, Rules } from './about.tsx';
 import type { About, AboutAndRole } from './about.tsx';
-import { Asked } from './asked.tsx';
+import { Asked } from '../views/asked.tsx';
 import { identity } from './site.ts';
 
 const describeSite = `mutation ($input: DescribeSiteInput!) { result: describeSite(input: $input) { ${aboutFields} userErrors { code message } } }`;

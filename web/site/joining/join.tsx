@@ -8,7 +8,7 @@ import { Form } from '../../parts/form.tsx';
 import { PasswordField } from '../../parts/password-field.tsx';
 import { Contact, Rules } from '../about/about.tsx';
 import type { About } from '../about/about.tsx';
-import { Asked } from '../about/asked.tsx';
+import { Asked } from '../views/asked.tsx';
 import { SiteLinks } from '../about/links.tsx';
 import { site } from '../about/site.ts';
 import { mutations } from '../data/documents.ts';

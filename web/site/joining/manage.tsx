@@ -4,7 +4,7 @@ import { Form } from '../../parts/form.tsx';
 import { fullTime, Time } from '../../parts/time.tsx';
 import { say } from '../../parts/toast.tsx';
 import type { AboutAndRole } from '../about/about.tsx';
-import { Asked } from '../about/asked.tsx';
+import { Asked } from '../views/asked.tsx';
 import { send } from '../data/mutate.ts';
 import { Head } from '../head.tsx';
 import { copy } from '../post/copy.ts';

@@ -12,8 +12,8 @@ import { Head } from '../head.tsx';
 import { withProof } from '../keys/proof.tsx';
 import { copy } from '../post/copy.ts';
 import { Empty } from '../views/empty.tsx';
-import { Asked } from './asked.tsx';
-import type { Reload } from './asked.tsx';
+import { Asked } from '../views/asked.tsx';
+import type { Reload } from '../views/asked.tsx';
 import { documents } from './documents.ts';
 import type { Case, Person, Role } from './documents.ts';
 import { Decide } from './decide.tsx';
@@ -36,7 +36,7 @@ export function CasePage({ handle, postId }: Named) {
   return (
     <>
       <Head title={t('Moderation')} hasBack />
-      <Asked<Answer> query={documents.case} variables={{ handle, postId }}>
+      <Asked<Answer> query={documents.case} forbidden={t('This page is for moderators')} variables={{ handle, postId }}>
         {({ viewerRole, about, moderation: { case: found } }, reload) =>
           found === null ? (
             <Empty title={missing} />

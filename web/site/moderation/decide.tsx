@@ -6,7 +6,7 @@ import { Form } from '../../parts/form.tsx';
 import { say } from '../../parts/toast.tsx';
 import { mutate } from '../data/mutate.ts';
 import { go } from '../router.ts';
-import type { Reload } from './asked.tsx';
+import type { Reload } from '../views/asked.tsx';
 import { documents } from './documents.ts';
 import type { Case, Measure } from './documents.ts';
 import { RecordEntry, WordsField } from './parts.tsx';

@@ -6,7 +6,7 @@ import { isViewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
 import { go, place } from '../router.ts';
 import { Empty } from '../views/empty.tsx';
-import { Asked } from './asked.tsx';
+import { Asked } from '../views/asked.tsx';
 import { CasePage } from './case.tsx';
 import { documents, recordPageSize } from './documents.ts';
 import type { Entry, Person } from './documents.ts';
@@ -61,7 +61,7 @@ function SiteLinks() {
 function RecordPage({ after }: { readonly after?: string }) {
   const [goesOn, setGoesOn] = useState(false);
   return (
-    <Asked<{ moderation: { record: Entry[] } }> query={documents.record} variables={{ after }}>
+    <Asked<{ moderation: { record: Entry[] } }> query={documents.record} forbidden={t('This page is for moderators')} variables={{ after }}>
       {({ moderation: { record } }) => (
         <>
           {record.length === 0 && !after && <Empty title={t('Nothing so far')} />}
@@ -82,7 +82,7 @@ function RecordPage({ after }: { readonly after?: string }) {
 
 function People() {
   return (
-    <Asked<{ moderation: { staff: Person[] } }> query={documents.staff}>
+    <Asked<{ moderation: { staff: Person[] } }> query={documents.staff} forbidden={t('This page is for moderators')}>
       {({ moderation: { staff } }) => (
         <>
           <Form submit={t('Look up')} onSubmit={async ({ handle = '' }) => go(casePath(handle.trim()))}>

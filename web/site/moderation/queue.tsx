@@ -8,8 +8,8 @@ import { Time } from '../../parts/time.tsx';
 import { say } from '../../parts/toast.tsx';
 import { mutate } from '../data/mutate.ts';
 import { Empty } from '../views/empty.tsx';
-import { Asked } from './asked.tsx';
-import type { Reload } from './asked.tsx';
+import { Asked } from '../views/asked.tsx';
+import type { Reload } from '../views/asked.tsx';
 import { documents } from './documents.ts';
 import type { Appeal, QueuedCase } from './documents.ts';
 import { casePath, waiting } from './news.tsx';
@@ -24,7 +24,7 @@ interface Queued {
 
 export function Queue() {
   return (
-    <Asked<{ moderation: Queued }> query={documents.queue}>
+    <Asked<{ moderation: Queued }> query={documents.queue} forbidden={t('This page is for moderators')}>
       {({ moderation }, reload) => <Lists queued={moderation} reload={reload} />}
     </Asked>
   );
