@@ -22,7 +22,7 @@ type Ports = Pick<GatewayServices, 'database' | 'clock' | 'logger' | 'metrics'>;
 /** Returns what stops it. */
 export function sweepLeftovers(ports: Ports): () => Promise<void> {
   const failure = 'what has expired, or belongs to deleted accounts, could not be deleted: it is tried every minute';
-  return repeat(ports, { everyMs: 60_000, failure }, () => deleteLeftovers(ports));
+  return repeat(ports, { firstMs: 1_000, everyMs: 60_000, failure }, () => deleteLeftovers(ports));
 }
 
 export async function deleteLeftovers({ database, clock, logger, metrics }: Ports): Promise<void> {

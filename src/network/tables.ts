@@ -100,7 +100,7 @@ export const projectionNames = projections.map(({ name }) => name);
 
 /** What is kept beside the sessions, and not built from the log. */
 export const keptTables = [
-  // A backup has those that `saved-tables.ts` names.
+  // A backup has those that `saved-tables.ts` names, and `leftovers.ts` sweeps them.
   proofsOfSessions,
   challengesTable,
   oauthTables,

@@ -2,7 +2,6 @@ import { fileURLToPath } from 'node:url';
 import type { Config } from '../config.ts';
 import type { GatewayServices } from '../gateway/context.ts';
 import { createAbout } from '../network/about/about.ts';
-import { sweepJoining } from '../network/joining/tables.ts';
 import { MachineRoom } from '../network/machine-room/machine-room.ts';
 import { startEndingPolls } from '../network/polls/ends.ts';
 import { startEnds } from '../network/moderation/ends.ts';
@@ -25,7 +24,6 @@ import { networkRoutes } from '../network/routes.ts';
 import type { NetworkServices } from '../network/context.ts';
 import { startWebPush } from '../network/web-push/web-push.ts';
 import { startTimelines } from '../network/timelines/start.ts';
-import { sweepMarks } from '../network/messages/marks.ts';
 import { MessageWatchers } from '../network/messages/watchers.ts';
 import { startMail } from '../network/mail/mail.ts';
 import { startPictures } from '../network/media/pictures.ts';
@@ -40,7 +38,6 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   const { database, logId, metrics, sessions, throughput } = machine;
   const readModel = createReadModel(database, logId);
   const about = createAbout(ports);
-  stack.push('sweeper of applications', sweepJoining(ports));
   const machineRoom = startMachineRoom(ports, stack);
   const mutedWords = new MutedWords(database);
   stack.push('ends of mutes', startEndingMutes(ports));
@@ -48,7 +45,6 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   stack.push('rates', () => rates.stop());
   const messageWatchers = new MessageWatchers(ports);
   stack.push('watchers of messages', () => messageWatchers.close());
-  stack.push('sweeper of marks', sweepMarks(ports));
   const bytesMax = config.timelineMemoryMb * 1024 ** 2;
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,

@@ -1,5 +1,5 @@
 import { createSources } from '../network/trackers/sources/sources.ts';
-import { startMailCleanUp } from '../network/mail/clean-up.ts';
+import { sweepLeftovers } from '../network/leftovers.ts';
 import { eventTypes } from '../network/events.ts';
 import { decider } from '../network/commands.ts';
 import { startTrackerWorker } from '../network/trackers/worker.ts';
@@ -13,8 +13,7 @@ export const network: Application = {
   projections,
   keptTables,
   async startWorkers(ports, config, stack) {
-    const mails = startMailCleanUp(ports);
-    stack.push('clean-up of mails', () => mails.stop());
+    stack.push('sweeper of leftovers', sweepLeftovers(ports));
     const sourceOf = createSources(config.sources, ports);
     const trackers = startTrackerWorker({ ...ports, node: ports.nodeId, sourceOf, keepDays: config.keepDays });
     stack.push('trackers', () => trackers.stop());

@@ -16,6 +16,7 @@ import { freshData } from '../support/fresh-data.ts';
 import { gql } from '../support/graphql-client.ts';
 import { signUp } from '../support/people-online.ts';
 import { tempDir } from '../support/temp-dir.ts';
+import { eventually } from '../support/wait-for.ts';
 import { readAll } from '../support/whole-log.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
@@ -42,6 +43,7 @@ test('a system that has used everything stays sound through a backup, a restore,
   let system: WholeSystem | undefined = await startWholeSystem();
   onTestFinished(() => system?.stop());
   const stop = async () => void (await system!.stop().finally(() => (system = undefined)));
+  const sql = (text: string) => system!.node.readSide!.database.query({ text });
 
   const [{ token }] = await signUp(system.urls[0], ...people, friend);
   for (const person of people) await doEverything(system, person);
@@ -57,6 +59,7 @@ test('a system that has used everything stays sound through a backup, a restore,
   await rename(join(await freshData('empty'), postgresFolder), join(data, postgresFolder));
   system = await startWholeSystem({ data });
   expect(await look(system, token)).toEqual(before);
+  await sql(`insert into starling.invitations values ('expired', '', 1, '{}', 0, 0)`);
   await stop();
 
   // The read models stay, as `log copy` promises: `verify` holds them against what the copy gives.
@@ -68,6 +71,7 @@ test('a system that has used everything stays sound through a backup, a restore,
   const left = JSON.stringify(await readAll(system.node.log));
   expect.soft([...new Set(left.match(/(?:said|private)_\w+/g))].toSorted()).toEqual(['private_june_moves', 'said_june_moves', 'said_petes_chess']);
   expect(people.filter((person) => left.includes(digestOf(person)))).toEqual(['june_moves']);
+  await eventually(async () => (await sql('select from starling.invitations')).length === 0, 'a node sweeps by itself');
 }, 90_000);
 
 async function look(system: WholeSystem, token: string | undefined) {
@@ -102,6 +106,7 @@ async function doEverything({ node }: WholeSystem, person: (typeof people)[numbe
   for (const type of ['MuteWord', 'UnmuteWord', 'MuteWord'] as const) await does(type, { word: secret });
   for (const type of ['FollowTag', 'UnfollowTag', 'FollowTag'] as const) await does(type, { tag: secret });
   await does('MuteUser', { otherId: me, term }, friend);
+  await does('UpdateProfile', { bio: said });
   await does('ChangePrivacy', { strangersApart: true });
   const list = { listId: newId(), memberId: other };
   await does('CreateList', { ...list, title: 'first' });
@@ -123,7 +128,7 @@ async function doEverything({ node }: WholeSystem, person: (typeof people)[numbe
   await does('RevokeQuote', { postId: answer.post.postId, quotedId: own.post.postId });
   const quoting = await say(person, said, { quote: question.post });
   await does('Repost', quoting.post, friend);
-  await does('EditPost', { ...quoting.post, text: `${said} @${friend}`, number: 1, asked: 'edit', changesNothing: false, formerHandles: [] });
+  await does('EditPost', { ...quoting.post, text: `${said} @${friend}`, details: { language: 'en' }, number: 1, asked: 'edit', changesNothing: false, formerHandles: [] });
   const messageIds = [newId(), newId()];
   for (const messageId of messageIds) await does('SendMessage', { messageId, to: [other], text: secret, standing: 'answered' });
   await does('DeleteMessage', { messageId: messageIds[0] });

@@ -8,6 +8,7 @@ import type { LmdbEventLog } from '../../events/lmdb/log.ts';
 import { logFileName, openLmdbLog } from '../../events/lmdb/log.ts';
 import { formatPosition } from '../../events/position.ts';
 import type { Node } from '../../node/node.ts';
+import { deleteLeftovers } from '../../network/leftovers.ts';
 import { forgetDeletedOwners } from '../../network/trackers/deleted-owners.ts';
 import { assertReplaceable, pack, refuseToReplace } from '../backup/archive.ts';
 import { type Manifest, createManifest, formatFor, manifestName } from '../backup/manifest.ts';
@@ -76,6 +77,7 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
     step('saving sessions');
     const { database } = readSideOf(node);
     await forgetDeletedOwners(database);
+    await deleteLeftovers({ ...node, database });
     const sessionsFile = await open(join(folder, savedSessionsName), 'wx', 0o600);
     const { sessions, others } = await saveSessions(database, sessionsFile).finally(() => sessionsFile.close());
     step('copying the log');

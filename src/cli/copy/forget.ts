@@ -5,6 +5,7 @@ import type { ReportId, ReportMade } from '../../network/reports/events.ts';
 import type { DecisionId } from '../../network/moderation/events.ts';
 import { asReported } from '../../network/messages/events.ts';
 import { userStreamOf } from '../../events/ids.ts';
+import { isOpen } from '../../network/posts/events.ts';
 import type { PostId } from '../../network/posts/events.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { JobContext } from '../control/server.ts';
@@ -79,13 +80,18 @@ export async function forgetDeleted(log: EventLog, { signal, report }: JobContex
 /** Names the fields of an event that are to be forgotten; undefined for one that stays whole. */
 type FieldsToForget = (commit: RecordedCommit, event: DomainEvent, index: number) => readonly string[] | undefined;
 
+/** Operators keep what they were told and what they decided, also when the person has left: as the read model does. */
+const onRecord = new Set<DomainEvent['type']>(['ReportMade', 'ModerationDecided', 'AppealAnswered']);
+
+/** What the report of an account keeps. Its keys, votes, lists and muted words are no evidence. */
+const evidence = new Set<DomainEvent['type']>(['UserRegistered', 'ProfileChanged', 'PostCreated', 'PostEdited', 'NoteMade', 'AppealMade']);
+
 function personalFieldsOf({ posts, accounts, formerFaces, openReports }: Deleted): FieldsToForget {
   const reports = [...openReports.values()];
   const reportedPosts = new Set(reports.map(({ postId }) => postId));
   const reportedAccounts = new Set(reports.filter(({ postId }) => postId === undefined).map(({ userId }) => userStreamOf(userId)));
-  // Reports themselves stay: operators keep what they were told, also by somebody who has left.
   const isKept = (stream: StreamName, event: DomainEvent) =>
-    event.type === 'ReportMade' || reportedAccounts.has(stream) || (isVersion(event) && reportedPosts.has(event.postId));
+    onRecord.has(event.type) || (reportedAccounts.has(stream) && evidence.has(event.type)) || (isVersion(event) && reportedPosts.has(event.postId));
   return ({ stream, commit }, event, index) => {
     if (event.type === 'MessageSent') {
       // A report of its sender does not keep it: moderators could not read it anyway.
@@ -118,6 +124,8 @@ function withoutDeleted(commit: RecordedCommit, toForget: FieldsToForget): Recor
 function without(event: DomainEvent, forgotten: readonly string[]): DomainEvent {
   const fields = Object.entries(event).flatMap(([name, value]) => {
     if (!forgotten.includes(name)) return [[name, value]];
+    // Or its thread would show everybody that there was an answer.
+    if (name === 'details' && isVersion(event) && !isOpen(event.details)) return [[name, { visibility: event.details?.visibility }]];
     return typeof value === 'string' ? [[name, '']] : [];
   });
   return Object.fromEntries(fields) as DomainEvent;

@@ -1,5 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
 import type { GatewayServices } from '../../gateway/context.ts';
+import { repeat } from '../../repeat.ts';
 import { isAway } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';
 import type { PostId } from '../posts/events.ts';
@@ -12,24 +13,9 @@ type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'>
 
 /** Every gateway ends polls whose time is up, and the author's actor records the first who comes. Returns what stops it. */
 export function startEndingPolls(ports: Ports): () => Promise<void> {
-  const { clock, logger } = ports;
-  const stopping = new AbortController();
-  const { signal } = stopping;
-
-  async function run(): Promise<void> {
-    await clock.sleep(firstLookMs, signal);
-    while (!signal.aborted) {
-      const nextMs = await endDuePolls(ports, signal).catch((cause: unknown) => {
-        logger.warn({ error: String(cause) }, 'polls whose time is up could not be ended: the next try is in a minute');
-        return Infinity;
-      });
-      // No poll that begins meanwhile ends sooner.
-      await clock.sleep(Math.min(nextMs, pollSecondsMin * 1_000), signal);
-    }
-  }
-
-  const running = run();
-  return () => (stopping.abort(), running);
+  const failure = 'polls whose time is up could not be ended: it is tried every minute';
+  // No poll that begins between two looks ends before the second.
+  return repeat(ports, { firstMs: firstLookMs, everyMs: pollSecondsMin * 1_000, failure }, (signal) => endDuePolls(ports, signal));
 }
 
 /** Returns in how many milliseconds there is more to do. Actors of suspended accounts decide nothing. */

@@ -26,7 +26,8 @@ const loadTold = loaderOfPosts<{ readonly ids: readonly UserId[] }>(
         where number < ${speakersMax})
     select told.id::text from (
       select id, 0 as rank from speakers where number = 1
-      union all select recipient, 0 from ${live}.notifications where about = wanted.id and kind = 'CONVERSATION'
+      union all select recipient, 0 from ${live}.notifications
+        where about = wanted.id and (kind = 'CONVERSATION' or kind = 'QUOTE' and exists (select from speakers))
       union all select users.id, mentions.number + 1 from ${live}.mentions join ${live}.users using (handle) where post_id = wanted.id
     ) told where not ${isBlocked('$2::uuid', 'told.id')}
     group by told.id order by (select min(number) from speakers where speakers.id = told.id), min(rank), told.id) as ids

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
+import { deleteLeftovers } from '../../../src/network/leftovers.ts';
 import { makeResetLink } from '../../../src/network/reset/link.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
@@ -173,8 +174,9 @@ describe('an address', () => {
     const log = JSON.stringify(await readAll(system.node.log));
     expect(log).toContain('m_leaver');
     expect(log).not.toMatch(/(?:leaver|owner|family|new)@example/);
+    await deleteLeftovers({ ...system.node, ...system.node.readSide! });
     for (const table of ['addresses', 'links', 'mails'])
-      await eventually(async () => (await sql(`select from starling.${table} where user_id = $1`, leaver)).length === 0, `no ${table}`);
+      expect(await sql(`select from starling.${table} where user_id = $1`, leaver)).toEqual([]);
   });
 });
 

@@ -56,6 +56,13 @@ async function append(user: UserId, ...events: [UserEvent, ...UserEvent[]]) {
   await log.append(userStreamOf(user), await log.head(userStreamOf(user)), { time: clock.now(), events });
 }
 
+test('who is quoted in an answer stays in the talk', async () => {
+  const [maria, ama, hiro] = await three();
+  const first = await maria.says('first');
+  await ama.says('fourth', await hiro.says('third', await ama.says('second', first), `quote: "${first}"`));
+  expect(await maria.heard()).toEqual(['second', 'third', 'fourth']);
+});
+
 test('all who are in a talk hear of it, until they are taken out or leave', async () => {
   const [maria, ama, hiro] = await three();
   const { position } = (await maria.ask('{ notifications { pageInfo { position } } }')).notifications.pageInfo;

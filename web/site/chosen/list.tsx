@@ -3,7 +3,7 @@ import { t } from '../../base/texts.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { Form } from '../../parts/form.tsx';
 import { Menu } from '../../parts/menu.tsx';
-import { Asked } from '../about/asked.tsx';
+import { Asked } from '../views/asked.tsx';
 import { mutate } from '../data/mutate.ts';
 import { timelineOf } from '../data/timeline.ts';
 import { Head } from '../head.tsx';

@@ -2,7 +2,7 @@ import { computed } from '@preact/signals';
 import { useState } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
 import { Dialog } from '../../parts/dialog.tsx';
-import { Asked } from '../about/asked.tsx';
+import { Asked } from '../views/asked.tsx';
 import { queries } from '../data/documents.ts';
 import { createPaged } from '../data/paged.ts';
 import { keepPerson } from '../data/people.ts';

@@ -1,7 +1,7 @@
 import { to } from '../../base/address.ts';
 import { t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';
-import { Asked } from '../about/asked.tsx';
+import { Asked } from '../views/asked.tsx';
 import { Head } from '../head.tsx';
 import { go } from '../router.ts';
 import { allChosen } from './documents.ts';
