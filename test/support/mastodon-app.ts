@@ -47,7 +47,7 @@ export function appAt(url: string, token?: string) {
     },
 
     /** All pages by their links, newest first. */
-    async all(path: string, relation: 'next' | 'prev' = 'next'): Promise<any[]> {
+    async all(path: string, relation: 'next' | 'prev' = 'next') {
       const pages = [];
       for (let link: string | undefined = path; link !== undefined;) {
         const page = await send('GET', link);

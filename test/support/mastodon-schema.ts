@@ -14,6 +14,10 @@ const file = join(folder, 'mastodon-openapi.json.gz');
 export const hasMastodonSchema = existsSync(file);
 
 const api = hasMastodonSchema ? JSON.parse(gunzipSync(readFileSync(file)).toString()) : { paths: {} };
+// The description has one filter where Mastodon answers with all.
+const filters = api.paths['/api/v1/filters']?.get.responses[200].content['application/json'];
+if (filters) filters.schema = { type: 'array', items: filters.schema };
+
 const ajv = formats.default(new Ajv2020({ strict: false, validateSchema: false, logger: false, code: { optimize: false } }));
 ajv.addFormat('iso-639-1', /^[a-z]{2,3}$/);
 // Apps are stricter than the description.

@@ -17,6 +17,7 @@ import { answerPage, fromPages, merged } from '../paging.ts';
 import type { Placed } from '../paging.ts';
 import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
+import { allows } from '../transport/access.ts';
 import { found, lacking, notFound } from '../transport/refusal.ts';
 import { write } from '../write.ts';
 
@@ -28,7 +29,8 @@ export const conversationRoutes = [
   route('POST conversations/:id/read', 'write:conversations', async (call) => {
     const [{ context }, id] = [call, await conversationIn(call)];
     await write(context, messageMutations.markConversationRead, { id });
-    return conversationOf(found(await findConversation(context.services.database, viewerOf(context), id)), context);
+    const read = await conversationOf(found(await findConversation(context.services.database, viewerOf(context), id)), context);
+    return mayRead(context) ? read : { ...read, last_status: null };
   }),
   route('DELETE conversations/:id', 'write:conversations', async (call) => {
     await write(call.context, messageMutations.archiveConversation, { id: await conversationIn(call) });
@@ -58,7 +60,7 @@ export function alsoForMessages(declared: Route): Route {
       return await declared.run(call);
     } catch (error) {
       const message = (error as { status?: number }).status === 404 && (await messageAt(call.params.required('id'), call.context));
-      if (!message) throw error;
+      if (!message || !mayRead(call.context)) throw error;
       const answer = onMessage[`${declared.method} ${below}`];
       if (answer === undefined) throw lacking('favourites, boosts, bookmarks, pins or edits of direct messages');
       return answer(message, call.context);
@@ -66,6 +68,9 @@ export function alsoForMessages(declared: Route): Route {
   }
   return { ...declared, run };
 }
+
+/** An app that may only write learns no message from an answer. */
+const mayRead = ({ session }: Context) => allows(session!, 'read:statuses');
 
 /** With requests, since apps have no other place for them. */
 function list(call: Call) {

@@ -14,7 +14,7 @@ import type { Params } from '../transport/params.ts';
 import { found, invalid, lacking, notFound } from '../transport/refusal.ts';
 import { commandIdOf, write } from '../write.ts';
 import { mediaIn } from './media.ts';
-import { loadOwnUser, postingDefaults } from './profile.ts';
+import { defaultsOf, loadOwnUser } from './profile.ts';
 import { sendDirect } from './sending.ts';
 
 const visibilities = new Map<unknown, 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS'>([
@@ -94,5 +94,7 @@ function pollIn(params: Params) {
 /** Null leaves it to the network, which closes the posts of a locked account and answers to closed ones. */
 async function visibilityOf(named: string | undefined, parent: PostRow | undefined, context: Context) {
   if (named !== undefined && !visibilities.has(named)) throw invalid('A visibility is public, unlisted, private or direct.');
-  return visibilities.get(named ?? (parent?.closed ? undefined : (await postingDefaults.read(context)).get('privacy'))) ?? null;
+  if (named !== undefined || parent?.closed) return visibilities.get(named) ?? null;
+  const { privacy } = await defaultsOf(context);
+  return privacy === 'public' ? null : visibilities.get(privacy)!;
 }

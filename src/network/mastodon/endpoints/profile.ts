@@ -14,7 +14,10 @@ import { write } from '../write.ts';
 import { takePictures } from './media.ts';
 
 /** What apps fill their composer with. */
-export const postingDefaults = notesOf<string | boolean | null>('posting');
+const postingDefaults = notesOf<string | boolean | null>('posting');
+
+/** Kept apart, so that a lock closes posts whatever was chosen before it. */
+const nameOfPrivacy = (locked: boolean) => (locked ? 'privacy when locked' : 'privacy');
 
 export const profileRoutes = [
   route('GET accounts/verify_credentials', 'profile', ({ context }) => credentialsOf(context)),
@@ -73,10 +76,10 @@ async function credentialsOf(context: Context) {
   };
 }
 
-async function defaultsOf(context: Context) {
+export async function defaultsOf(context: Context) {
   const [chosen, { locked }] = await Promise.all([postingDefaults.read(context), loadLock(context.viewerId!, context)]);
   return {
-    privacy: chosen.get('privacy') ?? (locked ? 'private' : 'public'),
+    privacy: chosen.get(nameOfPrivacy(locked)) ?? (locked ? 'private' : 'public'),
     sensitive: chosen.get('sensitive') ?? false,
     language: chosen.get('language') ?? null,
   };
@@ -96,9 +99,8 @@ async function update({ params, context }: Call) {
   if (discoverable !== before.discoverable) await write(context, privacy.Mutation.changePrivacy, choices);
   for (const name of ['privacy', 'sensitive', 'language'] as const) {
     const value = defaults[name];
-    // "public" is not kept for an open account, so that a later lock closes its posts.
     if (value !== undefined && value !== before.source[name])
-      await postingDefaults.set(context, name, value === '' || (value === 'public' && !locked) ? null : value);
+      await postingDefaults.set(context, name === 'privacy' ? nameOfPrivacy(locked) : name, value === '' ? null : value);
   }
   return credentialsOf(context);
 }

@@ -49,8 +49,8 @@ async function readMultipart(request: IncomingMessage, type: string, takeFile: T
     await new Promise((resolve, reject) => {
       const tooLarge = () => reject(new Refusal(413, 'The form is too large, or has too many parts.'));
       const brokeOff = () => reject(broken());
-      form.on('field', (name = '', value, _, isCut) => (isCut ? tooLarge() : fields.push([name, value])));
-      form.on('file', (name = '', file, fileName) => {
+      form.on('field', (name: string | undefined, value, _, isCut) => (isCut ? tooLarge() : fields.push([name ?? '', value])));
+      form.on('file', (name, file, fileName) => {
         files.push(file.on('error', brokeOff).on('limit', () => reject(new MediaRefused('media-file-too-large'))));
         // So browsers send a field in which no file was chosen.
         if (fileName === '') file.resume();
@@ -67,7 +67,8 @@ async function readMultipart(request: IncomingMessage, type: string, takeFile: T
   } finally {
     // Browsers read no answer before they have sent all.
     request.unpipe(form).resume();
-    for (const file of files) file.destroy();
+    // With an error: otherwise who begins to read one later waits for ever.
+    for (const file of files) file.destroy(broken());
   }
 }
 

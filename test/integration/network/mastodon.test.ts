@@ -1,0 +1,499 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { endpoints } from '../../../src/network/mastodon/endpoints/all.ts';
+import { systemClock } from '../../../src/clock.ts';
+import { limits } from '../../../src/limits.ts';
+import { silentLogger } from '../../../src/logger.ts';
+import { sweepMarks } from '../../../src/network/messages/marks.ts';
+import { live } from '../../../src/network/live-schema.ts';
+import { newApp } from '../../support/oauth-app.ts';
+import { gql } from '../../support/graphql-client.ts';
+import { tokenOf } from '../../support/lived-in/log-in.ts';
+import { password } from '../../support/lived-in/people.ts';
+import { appAt, asked } from '../../support/mastodon-app.ts';
+import type { App } from '../../support/mastodon-app.ts';
+import { faultsOf, hasMastodonSchema, templateOf } from '../../support/mastodon-schema.ts';
+import { download, formOf, sample } from '../../support/pictures.ts';
+import { eventually } from '../../support/wait-for.ts';
+import { startWholeSystem } from '../../support/whole-system.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+
+type Person = App & { readonly id: string };
+
+let system: WholeSystem;
+let url: string;
+let nobody: App;
+/** She has a past, with blocks and mutes. The others are new, and Bea uses the second gateway. */
+let ada: App;
+let amy: Person, bea: Person, cat: Person;
+
+beforeAll(async () => {
+  system = await startWholeSystem({ livedIn: true });
+  [url] = system.urls;
+  await system.caughtUp();
+  [nobody, ada] = [appAt(url), appAt(url, await tokenOf(url, 'ada'))];
+  [amy, bea, cat] = await Promise.all([join('amy'), join('bea', system.urls[1]), join('cat')]);
+  await bea.post(`accounts/${amy.id}/follow`);
+  // Counts change until the rows of deleted accounts have gone.
+  const text = `select from ${live}.absences where state = 'leaving'`;
+  await eventually(async () => (await system.node.readSide!.database.query({ text })).length === 0, 'the departures');
+});
+afterAll(() => system.stop());
+
+async function join(handle: string, at = url): Promise<Person> {
+  const { register } = await gql(at, 'mutation ($input: RegisterInput!) { register(input: $input) { token } }', {
+    input: { handle, password },
+  });
+  const app = appAt(at, register.token);
+  return { ...app, id: (await app.get('accounts/verify_credentials')).id };
+}
+
+const idsOf = (entities: readonly { id: string }[]) => entities.map(({ id }) => id);
+const ids = async (app: App, path: string) => idsOf(await app.get(path));
+const say = (app: App, status: string, more: object = {}) => app.post('statuses', { status, ...more });
+const direct = { visibility: 'direct' };
+const notFound = '404 Record not found';
+
+describe('reading a lived-in network', () => {
+  it.each([
+    ['timelines/home', 'homeTimeline('],
+    ['timelines/public', 'publicTimeline('],
+    ['timelines/tag/VÖGEL', 'hashtagTimeline(tag: "vögel"'],
+    ['favourites', 'likedPosts('],
+  ])('%s has what GraphQL shows, paged in both directions', async (path, field) => {
+    const { page } = await gql(url, `{ page: ${field} first: 100) { edges { repostedBy { handle } node { url } } } }`, {}, ada.token);
+    const all = await ada.all(`${path}?limit=39`);
+    const edges = all.map((status) => ({ repostedBy: status.reblog && { handle: status.account.acct }, node: { url: status.url } }));
+    expect(edges.length).toBeGreaterThan(0);
+    expect(edges.slice(0, 100)).toEqual(page.edges);
+    expect(await ada.all(`${path}?limit=40&min_id=0`, 'prev')).toEqual(all);
+  });
+
+  it('takes the marks that apps send', async () => {
+    const all = await ids(ada, 'timelines/home?limit=500&max_id=');
+    expect(all).toHaveLength(40);
+    expect(all).toEqual(all.toSorted().toReversed());
+    expect(await ids(ada, `timelines/home/?limit=2&since_id=${all[9]}`)).toEqual(all.slice(0, 2));
+    expect(await ids(ada, `timelines/home?limit=2&since_id=${all[3]}&min_id=${all[9]}`)).toEqual(all.slice(7, 9));
+    expect(await ids(ada, `timelines/home?max_id=${all[3]}&since_id=${all[6]}`)).toEqual(all.slice(4, 6));
+    const { headers } = await nobody.send('GET', `timelines/home?limit=2&access_token=${ada.token}&max_id=${'9'.repeat(30)}`);
+    const base = `${url}/api/v1/timelines/home?limit=2`;
+    expect(headers.get('link')).toBe(`<${base}&max_id=${all[1]}>; rel="next", <${base}&min_id=${all[0]}>; rel="prev"`);
+  });
+
+  it('sieves and merges lists without losing an entry', async () => {
+    const all = await ada.all('notifications');
+    const likes = all.filter(({ type }) => type === 'favourite');
+    expect(likes.length).toBeGreaterThan(2);
+    expect(await ada.all('notifications?limit=2&types[]=favourite&types[]=unheard_of')).toEqual(likes);
+    expect(await ada.all('notifications?limit=2&types=favourite&min_id=0', 'prev')).toEqual(likes);
+    const [birds, harbour] = [await ada.all('timelines/tag/birds'), await ada.all('timelines/tag/harbour')];
+    const either = [...new Set(idsOf([...birds, ...harbour]))].toSorted().toReversed();
+    expect(idsOf(await ada.all('timelines/tag/birds?any[]=harbour&limit=3'))).toEqual(either);
+    expect(await ada.get('timelines/tag/birds?none[]=BIRDS')).toEqual([]);
+  });
+
+  it('shows nothing of who is suspended, deleted or blocked', async () => {
+    for (const name of ['eve', 'dan', 'ben@elsewhere.example'])
+      expect(await ada.refusal('GET', `accounts/lookup?acct=${name}`)).toBe(notFound);
+    const finn = await nobody.get(`accounts/lookup?acct=@Finn@${new URL(url).host}`);
+    const statuses = await ids(nobody, `accounts/${finn.id}/statuses`);
+    expect(await ids(nobody, `statuses?id[]=${statuses.join('&id[]=')}`)).toEqual(statuses);
+    expect(await ada.get(`statuses?id[]=${statuses.join('&id[]=')}`)).toEqual([]);
+    for (const list of ['statuses', 'followers', 'following']) expect(await ada.get(`accounts/${finn.id}/${list}`)).toEqual([]);
+    expect(await ada.refusal('POST', `accounts/${finn.id}/follow`)).toMatch(/^403/);
+    expect([await ada.get('blocks'), await ada.get('mutes')]).toMatchObject([[{ acct: 'hugo' }], [{ acct: 'milo' }]]);
+  });
+
+  it('finds people, posts and hashtags, also by their addresses, which all lead somewhere', async () => {
+    const [first, second] = [await say(amy, 'A quince #Quinces'), await say(amy, 'Another quince')];
+    const find = (q: string, more = '') => amy.get(`/api/v2/search?q=${encodeURIComponent(q)}&resolve=True${more}`);
+    expect(await find('quince')).toMatchObject({ statuses: [{ id: second.id }, { id: first.id }], hashtags: [{ name: 'quinces' }] });
+    expect(idsOf((await find('from:me', '&type=statuses&offset=1')).statuses)).toEqual([first.id]);
+    for (const q of [first.url, first.uri]) expect(await find(q)).toMatchObject({ accounts: [], statuses: [{ id: first.id }] });
+    const account = await nobody.get(`accounts/${amy.id}`);
+    for (const q of [account.url, '@amy', `amy@${new URL(url).host}`]) expect(idsOf((await find(q)).accounts)).toEqual([amy.id]);
+    expect(await ids(bea, 'accounts/search?q=a&following=1')).toEqual([amy.id]);
+    for (const entity of [first, account])
+      expect((await download(entity.uri, { redirect: 'manual' })).headers['location']).toBe(entity.url);
+    for (const face of [account.avatar, account.header]) expect((await download(face)).bytes.toString('latin1', 1, 4)).toBe('PNG');
+  });
+});
+
+describe('writing', () => {
+  it('takes every kind of body, and marks up the text', async () => {
+    const status = '<b> @Bea @nobody\r\n#Vögel\n\nhttps://www.example.org/a-path-that-goes-on-and-on?a&b';
+    const fields = { status, spoiler_text: 'Birds', language: 'pt-BR', visibility: 'unlisted', in_reply_to_id: '' };
+    const form = new FormData();
+    for (const [name, value] of Object.entries(fields)) form.set(name, value);
+    const content =
+      `<p>&lt;b&gt; <span class="h-card" translate="no"><a href="${url}/@bea" class="u-url mention">@<span>bea</span></a></span> @nobody<br />` +
+      `<a href="${url}/tags/v%C3%B6gel" class="mention hashtag" rel="tag">#<span>Vögel</span></a></p>` +
+      '<p><a href="https://www.example.org/a-path-that-goes-on-and-on?a&amp;b" target="_blank" rel="nofollow noopener" translate="no">' +
+      '<span class="invisible">https://www.</span><span class="ellipsis">example.org/a-path-that-goes-o</span>' +
+      '<span class="invisible">n-and-on?a&amp;b</span></a></p>';
+    const shown = {
+      content,
+      sensitive: true,
+      language: 'pt',
+      visibility: 'unlisted',
+      mentions: [{ id: bea.id }],
+      tags: [{ name: 'vögel' }],
+    };
+    for (const body of [
+      { ...fields, poll: null, media_ids: [] },
+      form,
+      new URLSearchParams(fields),
+      new URLSearchParams(fields).toString(),
+    ])
+      expect(await amy.post('statuses', body)).toMatchObject(shown);
+  });
+
+  it('keeps a long thread in order, folds a hidden answer, and forgets a deleted parent', async () => {
+    const thread = [await say(cat, 'Once')];
+    for (let count = 0; count < 42; count += 1) thread.push(await say(count ? cat : bea, 'And then', { in_reply_to_id: thread.at(-1).id }));
+    const [first, second] = thread;
+    expect(second).toMatchObject({ in_reply_to_id: first.id, in_reply_to_account_id: cat.id });
+    expect(idsOf((await nobody.get(`statuses/${thread.at(-1).id}/context`)).ancestors)).toEqual(idsOf(thread.slice(2, -1)));
+    await gql(url, `mutation { hideAnswer(input: { id: "${second.uri.slice(-36)}" }) { post { id } } }`, {}, cat.token);
+    const { descendants } = await amy.get(`statuses/${first.id}/context`);
+    expect([idsOf(descendants), descendants[0].spoiler_text]).toEqual([idsOf(thread.slice(1)), 'Hidden answer']);
+    expect(await bea.refusal('DELETE', `statuses/${first.id}`)).toBe(notFound);
+    expect(await cat.delete(`statuses/${first.id}`)).toMatchObject({ text: 'Once' });
+    expect(await bea.get(`statuses/${second.id}`)).toMatchObject({ in_reply_to_id: null, in_reply_to_account_id: null });
+  });
+
+  it('makes a boost an entry of its own, and reacts to its original', async () => {
+    const { id } = await say(amy, 'Pass it on');
+    const boost = await bea.post(`statuses/${id}/reblog`);
+    expect(boost).toMatchObject({ account: { id: bea.id }, reblog: { id, reblogged: true, reblogs_count: 1 } });
+    expect(await bea.get(`accounts/${bea.id}/statuses?limit=1`)).toEqual([boost]);
+    expect(await ids(amy, `statuses/${id}/reblogged_by`)).toEqual([bea.id]);
+    expect(await bea.post(`statuses/${boost.id}/favourite`)).toMatchObject({ id, favourites_count: 1 });
+    expect(await ids(amy, `statuses/${id}/favourited_by`)).toEqual([bea.id]);
+    expect((await bea.post(`statuses/${id}/reblog`)).id).toBe(boost.id);
+    const flags = Object.entries({ favourite: 'favourited', bookmark: 'bookmarked', pin: 'pinned', mute: 'muted', reblog: 'reblogged' });
+    for (const [verb, flag] of flags) expect(await amy.post(`statuses/${boost.id}/${verb}`)).toMatchObject({ [flag]: true });
+    for (const list of ['bookmarks', `accounts/${amy.id}/statuses?pinned=1`]) expect(await ids(amy, list)).toEqual([id]);
+    for (const [verb, flag] of flags) expect(await amy.post(`statuses/${id}/un${verb}`)).toMatchObject({ id, [flag]: false });
+    expect(await amy.refusal('DELETE', `statuses/${boost.id}`)).toBe(notFound);
+    await bea.delete(`statuses/${boost.id}`);
+    expect(await nobody.get(`statuses/${id}`)).toMatchObject({ reblogs_count: 0 });
+  });
+
+  it('posts pictures under numbers, and only those of their owner', async () => {
+    const { id, url: link } = await amy.post('/api/v2/media', formOf(sample('location.jpg'), { description: 'Red', focus: '0.5,-1' }));
+    expect([id, (await download(link)).status]).toEqual([expect.stringMatching(/^\d{18}$/), 200]);
+    await amy.put(`media/${id}`, { description: 'Red and more' });
+    const described = { id, description: 'Red and more', meta: { focus: { x: 0.5, y: -1 } } };
+    expect(await amy.get(`media/${id}`)).toMatchObject(described);
+    expect(await bea.refusal('PUT', `media/${id}`, { description: 'Mine' })).toBe(notFound);
+    expect(await bea.refusal('POST', 'statuses', { media_ids: [id] })).toMatch(/^422 .*no such picture/);
+    const status = await amy.post('statuses', `media_ids[]=${id}&visibility=private`);
+    expect(await bea.get(`accounts/${amy.id}/statuses?only_media=true`)).toMatchObject([{ media_attachments: [described] }]);
+    expect((await download(status.media_attachments[0].url)).status).toBe(200);
+    expect(await amy.refusal('DELETE', `media/${id}`)).toMatch(/^422/);
+    const unused = await amy.post('media', formOf(sample('animated.gif')));
+    await amy.delete(`media/${unused.id}`);
+    expect((await download(unused.url)).status).toBe(404);
+    for (const body of [formOf(sample('drawing.svg')), formOf(Buffer.alloc(17 * 2 ** 20)), {}])
+      expect(await amy.refusal('POST', 'media', body)).toMatch(/^422/);
+  });
+
+  it('changes a profile with both its pictures', async () => {
+    const form = new FormData();
+    for (const face of ['avatar', 'header']) form.set(face, new Blob([new Uint8Array(sample('location.jpg'))]), 'face.jpg');
+    const fields = { display_name: 'Cat', note: 'a < b', 'source[language]': 'de', discoverable: '0', 'fields_attributes[0][name]': '' };
+    for (const [name, value] of Object.entries(fields)) form.set(name, value);
+    const account = await cat.patch('accounts/update_credentials', form);
+    expect(account).toMatchObject({
+      display_name: 'Cat',
+      note: '<p>a &lt; b</p>',
+      source: { note: 'a < b', language: 'de', discoverable: false },
+    });
+    for (const face of ['avatar', 'header']) {
+      expect((await download(account[face])).headers['content-type']).toBe('image/jpeg');
+      expect((await cat.delete(`profile/${face}`))[face]).toMatch(/missing\.png$/);
+    }
+  });
+
+  it('keeps the posts of a locked account for the followers whom it accepts', async () => {
+    const dot = await join('dot');
+    await dot.patch('accounts/update_credentials', 'source[privacy]=unlisted');
+    expect(await say(dot, 'Quietly')).toMatchObject({ visibility: 'unlisted' });
+    await dot.patch('accounts/update_credentials', { locked: true, source: { privacy: 'unlisted' } });
+    expect(await dot.get('preferences')).toMatchObject({ 'posting:default:visibility': 'private' });
+    const { id } = await say(dot, 'Between us');
+    for (const app of [bea, cat]) expect(await app.post(`accounts/${dot.id}/follow`)).toMatchObject({ following: false, requested: true });
+    expect(idsOf(await dot.all('follow_requests?limit=1'))).toEqual([cat.id, bea.id]);
+    expect(await dot.post(`follow_requests/${bea.id}/authorize`)).toMatchObject({ followed_by: true });
+    expect(await dot.post(`follow_requests/${cat.id}/reject`)).toMatchObject({ followed_by: false, requested_by: false });
+    expect(await bea.get(`statuses/${id}`)).toMatchObject({ visibility: 'private', account: { locked: true } });
+    expect(await bea.refusal('POST', `statuses/${id}/reblog`)).toMatch(/^403/);
+    const answer = await say(bea, 'Aloud', { in_reply_to_id: id, visibility: 'public' });
+    expect(await cat.get(`statuses/${answer.id}`)).toMatchObject({ in_reply_to_id: null });
+    await dot.post(`accounts/${bea.id}/remove_from_followers`);
+    await expectHidden(id, bea);
+  });
+
+  it('follows, mutes for a time and blocks', async () => {
+    for (const [verb, flag] of Object.entries({ follow: 'following', mute: 'muting', block: 'blocking' })) {
+      const changed = await cat.post(`accounts/${amy.id}/${verb}`, { duration: 3_600 });
+      expect(changed).toMatchObject({ [flag]: true, muting_expires_at: verb === 'mute' ? expect.any(String) : null });
+      expect(await cat.get(`accounts/relationships?id[0]=${amy.id}&id[1]=7`)).toEqual([changed]);
+      expect(await cat.post(`accounts/${amy.id}/un${verb}`)).toMatchObject({ [flag]: false });
+    }
+  });
+
+  it('reads, dismisses and clears notifications, with the mark of the site', async () => {
+    const [newest, second, third] = await ada.get('notifications');
+    expect(await ada.get('markers?timeline[]=notifications')).toMatchObject({ notifications: { last_read_id: '0' } });
+    await ada.post('markers', `notifications[last_read_id]=${third.id}&home[last_read_id]=${second.id}`);
+    expect(await ada.get('markers?timeline=home')).toMatchObject({ home: { last_read_id: second.id, version: 1 } });
+    expect(await gql(url, '{ unreadNotifications }', {}, ada.token)).toEqual({ unreadNotifications: 2 });
+    expect(await ada.get(`notifications/${newest.id}`)).toEqual(newest);
+    expect(await amy.refusal('GET', `notifications/${newest.id}`)).toBe(notFound);
+    await ada.post(`notifications/${newest.id}/dismiss`);
+    expect(await ids(ada, 'notifications?limit=1')).toEqual([second.id]);
+    await ada.post('notifications/clear');
+    await ada.post('markers', { notifications: { last_read_id: '9'.repeat(30) } });
+    const { id } = await say(cat, 'Hello @ada');
+    expect(await ada.get('notifications')).toMatchObject([{ type: 'mention', status: { id } }]);
+    await ada.patch('/api/v2/notifications/policy', { for_not_following: 'filter' });
+    expect(await ada.get('notifications/unread_count')).toEqual({ count: 0 });
+    await ada.put('/api/v2/notifications/policy', { for_not_following: 'accept' });
+    expect(await ada.get('notifications/unread_count')).toEqual({ count: 1 });
+  });
+
+  it('edits a post with its picture, and keeps the versions', async () => {
+    const media_ids = [(await amy.post('media', formOf(sample('transparent.png')))).id];
+    const path = `statuses/${(await say(amy, 'Teh', { media_ids })).id}`;
+    expect(await nobody.get(`${path}/history`)).toHaveLength(1);
+    const edited = await amy.put(path, { status: 'The', media_ids, media_attributes: [{ id: media_ids[0], description: 'Clear' }] });
+    expect(edited).toMatchObject({ edited_at: expect.any(String), media_attachments: [{ description: 'Clear' }] });
+    expect(await amy.get(`${path}/source`)).toMatchObject({ text: 'The' });
+    expect(await nobody.get(`${path}/history`)).toMatchObject([{ content: '<p>Teh</p>' }, { content: '<p>The</p>' }]);
+    expect(await amy.refusal('PUT', path, { status: 'The', visibility: 'private' })).toMatch(/^422/);
+    expect(await bea.refusal('PUT', path, { status: 'Mine' })).toBe(notFound);
+  });
+
+  it('asks, votes, quotes and revokes', async () => {
+    const { id, poll, url: link } = await amy.post('statuses', 'status=Tea?&poll[options][]=Yes&poll[options][]=No&poll[expires_in]=300');
+    expect(await bea.post(`polls/${poll.id}/votes`, { choices: [1] })).toMatchObject({ voted: true, own_votes: [1] });
+    expect(await nobody.get(`polls/${poll.id}`)).toMatchObject({ votes_count: 1, options: [{ votes_count: 0 }, { votes_count: 1 }] });
+    expect(await amy.refusal('PUT', `statuses/${id}`, { status: 'Tea?', poll: { options: ['No', 'Yes'] } })).toMatch(/^422 .*poll/);
+    const quoting = await say(cat, 'Look', { quoted_status_id: id });
+    expect(quoting).toMatchObject({ content: expect.stringContaining(link), quote: { quoted_status: { id, quotes_count: 1 } } });
+    expect((await say(bea, 'Yes', { quoted_status_id: quoting.id })).quote.quoted_status.quote).toEqual({
+      state: 'accepted',
+      quoted_status_id: id,
+    });
+    expect(await ids(amy, `statuses/${id}/quotes`)).toEqual([quoting.id]);
+    expect(await amy.get('notifications?limit=1')).toMatchObject([{ type: 'quote' }]);
+    expect(await amy.post(`statuses/${id}/quotes/${quoting.id}/revoke`)).toMatchObject({
+      content: '<p>Look</p>',
+      quote: { state: 'revoked' },
+    });
+  });
+
+  it('serves messages as direct statuses, to their people alone', async () => {
+    const first = await say(amy, '@bea @cat Supper?', direct);
+    expect(await bea.get('notifications?limit=1')).toMatchObject([{ type: 'mention', status: { id: first.id, ...direct } }]);
+    // To Cat, who does not follow Amy, it is a request.
+    expect(await ids(cat, 'notifications')).not.toContain(first.id);
+    const second = await say(bea, '@amy @cat Without @ada', { in_reply_to_id: first.id });
+    const aside = await say(bea, '@amy Must she?', { in_reply_to_id: second.id, ...direct });
+    await expectHidden(second.id, ada);
+    await expectHidden(aside.id, cat);
+    expect(await cat.get(`statuses/${first.id}/context`)).toMatchObject({ descendants: [{ id: second.id, in_reply_to_id: first.id }] });
+    expect(idsOf(await amy.all('timelines/direct?limit=2'))).toEqual(idsOf([aside, second, first]));
+    expect(await cat.refusal('POST', 'statuses', { status: 'Yes', in_reply_to_id: first.id, visibility: 'public' })).toMatch(/^422/);
+    expect(await cat.refusal('POST', `statuses/${first.id}/reblog`)).toMatch(/^422 .*direct messages/);
+    const [conversation] = await cat.get('conversations');
+    expect(conversation).toMatchObject({ unread: true, last_status: { id: second.id } });
+    expect(await ada.refusal('POST', `conversations/${conversation.id}/read`)).toBe(notFound);
+    expect(await cat.post(`conversations/${conversation.id}/read`)).toMatchObject({ unread: false });
+    expect(await cat.post(`statuses/${first.id}/mute`)).toMatchObject({ muted: true });
+    const writer = appAt(url, await (await newApp(url, 'write')).logIn(cat.token!));
+    expect(await writer.refusal('POST', `statuses/${first.id}/mute`)).toBe(notFound);
+    expect(await writer.post(`conversations/${conversation.id}/read`)).toMatchObject({ last_status: null });
+    await cat.post('reports', { account_id: bea.id, status_ids: [second.id], category: 'spam' });
+    await cat.delete(`conversations/${conversation.id}`);
+    await bea.delete(`statuses/${aside.id}`);
+    expect([await cat.get('conversations'), await amy.get(`statuses?id=${aside.id}`)]).toEqual([[], []]);
+  });
+
+  it('keeps lists and follows hashtags', async () => {
+    const { id } = await bea.post('lists', { title: 'Near' });
+    const list = await bea.put(`lists/${id}`, { title: 'Dear' });
+    await bea.post(`lists/${id}/accounts`, { account_ids: [amy.id] });
+    const [listed, tagged] = [await say(amy, 'Listed'), await say(cat, '#Owls')];
+    expect([await bea.get(`lists/${id}`), await bea.get(`accounts/${amy.id}/lists`)]).toEqual([list, [list]]);
+    expect(await ids(bea, `lists/${id}/accounts?limit=0`)).toEqual([amy.id]);
+    expect(await ids(bea, `timelines/list/${id}?limit=1`)).toEqual([listed.id]);
+    expect(await amy.refusal('GET', `timelines/list/${id}`)).toBe(notFound);
+    await bea.delete(`lists/${id}/accounts?account_ids[]=${amy.id}`);
+    expect(await bea.get(`timelines/list/${id}`)).toEqual([]);
+    await bea.delete(`lists/${id}`);
+    expect([await bea.post('tags/OWLS/follow')]).toEqual(await bea.get('followed_tags'));
+    expect(await ids(bea, 'timelines/home?limit=1')).toEqual([tagged.id]);
+    await bea.post('tags/owls/unfollow');
+    expect([await bea.get('lists'), await bea.get('tags/owls')]).toMatchObject([[], { following: false }]);
+  });
+
+  it('serves muted words as filters of both versions', async () => {
+    const words = async () => (await gql(url, '{ mutedWords { word } }', {}, bea.token)).mutedWords.flatMap(Object.values);
+    const status = await say(amy, 'Plums again');
+    const made = await bea.post('/api/v2/filters', 'title=Fruit&keywords_attributes[][keyword]=figs&keywords_attributes[][keyword]=pears');
+    const filter = `/api/v2/filters/${made.id}`;
+    const typo = await bea.post(`${filter}/keywords`, { keyword: 'plms' });
+    const plums = await bea.put(`/api/v2/filters/keywords/${typo.id}`, { keyword: 'plums' });
+    expect(await ids(bea, 'timelines/home')).not.toContain(status.id);
+    expect(await bea.get(`statuses/${status.id}`)).toMatchObject({ filtered: [{ keyword_matches: ['plums'] }] });
+    await bea.put(filter, { expires_in: 600, keywords_attributes: [{ id: made.keywords[0].id, _destroy: true }] });
+    await bea.delete(`/api/v2/filters/keywords/${made.keywords[1].id}`);
+    expect(await bea.get(`${filter}/keywords`)).toEqual([await bea.get(`/api/v2/filters/keywords/${plums.id}`)]);
+    expect(await bea.get(`filters/${plums.id}`)).toMatchObject({ expires_at: expect.any(String) });
+    const nuts = await bea.put(`filters/${(await bea.post('filters', { phrase: 'nts' })).id}`, { phrase: 'nuts' });
+    expect(await bea.get('/api/v2/filters')).toMatchObject([await bea.get(filter), { title: 'nuts' }]);
+    expect([await words(), await ids(bea, 'filters')]).toEqual([
+      ['nuts', 'plums'],
+      [nuts.id, plums.id],
+    ]);
+    for (const path of [filter, `filters/${nuts.id}`]) await bea.delete(path);
+    expect([await words(), await bea.get('/api/v2/filters')]).toEqual([[], []]);
+  });
+});
+
+/** No route tells that this status is there. */
+async function expectHidden(id: string, app: App): Promise<void> {
+  for (const { method, path } of endpoints.filter((each) => each.scope && /\/(?:statuses|polls)\/:id/.test(each.path)))
+    expect(await app.refusal(method, path.replaceAll(/:\w+/g, id)), path).toBe(notFound);
+  expect(await app.refusal('POST', 'statuses', { status: 'Me too', in_reply_to_id: id })).toBe(notFound);
+  expect(await nobody.refusal('GET', `statuses/${id}`)).toBe(notFound);
+}
+
+describe("as another's app", () => {
+  it.each<[string, object | string | undefined, RegExp]>([
+    ['POST statuses', { status: ' ' }, /^422 Validation failed: Text can't be blank/],
+    ['POST statuses', { status: 'a'.repeat(501) }, /^422 .*limit of 500 exceeded. Links count in full/],
+    ['POST statuses', { status: 'a', spoiler_text: 'a'.repeat(501) }, /^422 .*content warning/],
+    ['POST statuses', { status: 'a', visibility: 'mutuals' }, /^422 .*visibility/],
+    ['POST statuses', { status: 'a', visibility: ['private'] }, /^400 .*one value/],
+    ['POST statuses', { status: 'a', scheduled_at: '2031-01-01' }, /^422 This server has no scheduled posts/],
+    ['POST statuses', { status: 'a', ...direct }, /^422 .*Mention who/],
+    ['POST statuses', { status: '@amy @nobody', ...direct }, /^422 .*no @nobody/],
+    ['POST statuses', { status: '@amy', spoiler_text: 'a', ...direct }, /^422 This server has no content warnings/],
+    ['POST lists', { title: 'a', exclusive: true }, /^422 This server has no lists that/],
+    ['POST statuses', { status: 'a\0' }, /^400 .*NUL/],
+    ['POST statuses', '{"status": "a", "in_reply_to_id": 100000000000001025}', /^400 .*as a string/],
+    ['POST statuses', '{"status"', /^400 .*JSON/],
+    ['POST statuses', formOf(sample('location.jpg')), /^422 No file/],
+    ['POST statuses/1/reblog', { visibility: 'private' }, /^422 This server has no boosts/],
+    ['POST /api/v2/filters', { title: 'a', context: ['home'] }, /^422 .*choose all contexts/],
+    ['PATCH accounts/update_credentials', { fields_attributes: [{ name: 'a' }] }, /^422 This server has no profile fields/],
+    ['GET timelines/home?max_id=abc', undefined, /^400 .*digits/],
+    ['GET /api/v3/unheard/of', undefined, /^404 This server/],
+    ['POST collections', {}, /^422 This server/],
+  ])('refuses %s in a sentence (%#)', async (line, body, sentence) => {
+    expect(await cat.refusal(...(line.split(' ') as [string, string]), body)).toMatch(sentence);
+  });
+
+  it.each(['199999999999999999', '9'.repeat(30), 'abc'])('knows the id %s nowhere', async (id) => {
+    for (const { method, path } of endpoints.filter((each) => each.scope && each.path.includes(':id')))
+      expect(await cat.refusal(method, path.replaceAll(/:\w+/g, id)), `${method} ${path}`).toBe(notFound);
+  });
+
+  it('has an empty page without links far beyond either end', async () => {
+    for (const path of ['timelines/home', 'notifications', 'blocks'])
+      for (const mark of ['max_id=1', `min_id=${'9'.repeat(30)}`])
+        expect(await ada.send('GET', `${path}?${mark}`)).toMatchObject({ status: 200, body: [], next: undefined, prev: undefined });
+    expect(await ada.get(`/api/v2/search?q=the&type=statuses&offset=${'9'.repeat(30)}`)).toMatchObject({ statuses: [] });
+  });
+
+  it('posts once for an Idempotency-Key, and again for another text', async () => {
+    const key = { 'idempotency-key': 'one' };
+    const { id } = await cat.post('statuses', { status: 'Once', language: 'en' }, key);
+    expect(await appAt(system.urls[1], cat.token).post('statuses', { language: 'en', status: 'Once' }, key)).toMatchObject({ id });
+    expect(await cat.post('statuses', { status: 'Twice' }, key)).toMatchObject({ content: '<p>Twice</p>' });
+  });
+
+  it('answers a write that the read model does not show in time', async () => {
+    const [post, message, follow] = await system.node.readSide!.database.transaction({}, async (session) => {
+      await session.query({ text: 'lock table starling.checkpoints in exclusive mode' });
+      return Promise.all([
+        say(cat, 'Late', { visibility: 'private' }),
+        say(cat, '@ben late', direct),
+        cat.post(`accounts/${bea.id}/follow`),
+      ]);
+    });
+    await system.caughtUp();
+    expect(follow.following).toBe(true);
+    for (const late of [post, message]) expect(await cat.get(`statuses/${late.id}`)).toMatchObject({ ...late, account: { id: cat.id } });
+  });
+
+  it('does only what its scopes allow', async () => {
+    const reader = appAt(url, await (await newApp(url, 'read:statuses')).logIn(cat.token!));
+    await reader.get('timelines/home');
+    for (const { method, path } of endpoints.filter((each) => each.scope && (each.method !== 'GET' || each.scope !== 'read:statuses')))
+      expect(await reader.refusal(method, path), path).toMatch(/^403 This action is outside the authorized scopes/);
+  });
+
+  it('refuses a token that ends between two pages, and none where one is needed', async () => {
+    const app = await join('eli');
+    const { next } = await app.send('GET', 'timelines/public');
+    await gql(url, 'mutation { logout { userErrors { code } } }', {}, app.token);
+    expect(await app.refusal('GET', next!)).toBe('401 The access token is invalid');
+    expect(await nobody.refusal('GET', 'timelines/home')).toBe('401 The access token is invalid');
+  });
+
+  it('takes pictures again after forms that broke off', async () => {
+    const cut = '--b\r\nContent-Disposition: form-data; name="file"; filename="a"\r\n\r\nhalf of a picture';
+    for (let count = 0; count <= limits.uploadsAtOncePerUserMax; count += 1)
+      expect(await bea.refusal('POST', 'media', cut, { 'content-type': 'multipart/form-data; boundary=b' })).toMatch(/^4/);
+    await eventually(async () => (await bea.send('POST', 'media', formOf(sample('location.jpg')))).status === 200, 'an upload');
+  });
+
+  it('leaves no notes of a deleted account', async () => {
+    const [app, { database }] = [await join('fay'), system.node.readSide!];
+    const count = async () => (await database.query({ text: 'select from starling.app_notes' })).length;
+    const before = await count();
+    await app.post('markers', 'home[last_read_id]=1');
+    await gql(url, 'mutation { deleteAccount(input: {}) { position } }', {}, app.token);
+    const clock = { ...systemClock, sleep: () => system.caughtUp() };
+    const stop = sweepMarks({ database, clock, logger: silentLogger });
+    await eventually(async () => (await count()) === before, 'the sweep').finally(stop);
+  });
+
+  it('lets pages of other origins ask', async () => {
+    const headers = { origin: 'https://app.example', 'access-control-request-headers': 'authorization,idempotency-key' };
+    expect((await download(`${url}/api/v1/statuses/1`, { method: 'OPTIONS', headers })).headers).toMatchObject({
+      'access-control-allow-origin': '*',
+      'access-control-allow-headers': 'authorization,idempotency-key',
+      'access-control-allow-methods': 'GET, POST, PUT, PATCH, DELETE',
+      'x-ratelimit-limit': '300',
+    });
+  });
+});
+
+describe('the whole surface', () => {
+  const routes = endpoints.filter(({ path }) => path.startsWith('/api/'));
+
+  it('has empty lists and sentences for what is lacking', async () => {
+    for (const { method, path } of routes.filter(({ scope }) => scope === null))
+      expect(await ada.refusal(method, path.replaceAll(/:\w+/g, amy.id))).toMatch(method === 'GET' ? /^200/ : /^422 This server has no /);
+  });
+
+  it('was walked: every other route has given a good answer', async () => {
+    for (const path of ['suggestions', '/api/v2/suggestions', `accounts?id[]=${amy.id}`, `accounts/familiar_followers?id=${amy.id}`])
+      expect(await ada.get(path)).not.toEqual([]);
+    await ada.get('/api/v2/notifications/policy');
+    const lines = routes.filter(({ scope }) => scope).map(({ method, path }) => `${method} ${path}`);
+    const walked = new Set(asked.filter(({ status }) => status === 200).map(({ line }) => templateOf(line, lines)));
+    expect(lines.filter((line) => !walked.has(line))).toEqual([]);
+  });
+
+  it.runIf(hasMastodonSchema)('is held against a schema that misses a single field', async () => {
+    const [status] = await ada.get('timelines/home');
+    expect(faultsOf('GET', '/api/v1/timelines/home', 200, [{ ...status, mentions: null }])).toHaveLength(1);
+  });
+});
