@@ -6,7 +6,21 @@ const peers = spawnSync('redis-server', ['--version']).status === 0 ? ['peers'] 
 if (peers.length === 0) console.warn('NO BENCH OF THE PEERS: it needs redis-server');
 
 test('every scenario of one machine runs, small, and gives a figure beside its target', { timeout: 240_000 }, () =>
-  expectFigures('import', 'replay', 'home', 'search', ...peers, 'pictures', 'posts', 'latency', 'fan-out', 'social', 'memory', 'scaling'),
+  expectFigures(
+    'import',
+    'replay',
+    'home',
+    'apps',
+    'search',
+    ...peers,
+    'pictures',
+    'posts',
+    'latency',
+    'fan-out',
+    'social',
+    'memory',
+    'scaling',
+  ),
 );
 
 test('an unknown scenario is refused with the names there are', async () => {
