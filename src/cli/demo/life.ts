@@ -6,11 +6,11 @@ import { scenes } from './scenes.ts';
 import { firstTalks, laterTalks } from './talks.ts';
 import type { Town } from './town.ts';
 
-const firstLikes = 300;
+const firstLikes = 200;
 const firstReposts = 20;
 
 /** Commands on their way at the same time. */
-const commandsInFlight = 32;
+const commandsInFlight = 40;
 
 /** Mean time between two actions. Every third is a post. */
 const actionEveryMs = 2_000;
@@ -33,7 +33,7 @@ export async function moveIn(town: Town, { follows, talks }: Examples): Promise<
     ),
   );
   await forEach([...follows, ...friends], ([follower, followee]) => town.follow(follower, followee));
-  for (const talk of talks) await town.talk(talk);
+  await forEach(talks, (talk) => town.talk(talk));
   await forEach(Array.from({ length: firstReposts }), () => town.react('Repost'));
   // In turns, so that the first page has both.
   for (const [at, scene] of scenes.entries()) {
