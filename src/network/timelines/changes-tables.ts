@@ -1,5 +1,4 @@
 import { table } from '../../projections/tables/table.ts';
-import { publicTagsOf } from '../followed-tags/public-tags.ts';
 
 // What clients that resume have missed besides new entries. The other tables forget what has ended.
 
@@ -11,8 +10,6 @@ export const entries = table({
     // Who posted or reposted it.
     owner_id: 'uuid not null',
     reposted: 'boolean not null',
-    // A public post with a hashtag, which may stand in the homes of strangers.
-    tagged: 'boolean not null',
     place: 'bigint not null',
     // The place of the event that ended it.
     ended: 'bigint',
@@ -20,17 +17,11 @@ export const entries = table({
   key: ['post_id', 'place'],
   indexes: {
     entries_ended: '(owner_id, ended) where ended is not null',
-    tagged_entries_ended: '(ended) where tagged and ended is not null',
+    posts_ended: '(ended) where not reposted and ended is not null',
   },
   addedBy: {
-    PostCreated: (post, { user }) => ({
-      post_id: post.postId,
-      owner_id: user,
-      reposted: false,
-      tagged: publicTagsOf(post).length > 0,
-      ended: null,
-    }),
-    PostReposted: ({ postId }, { user }) => ({ post_id: postId, owner_id: user, reposted: true, tagged: false, ended: null }),
+    PostCreated: ({ postId }, { user }) => ({ post_id: postId, owner_id: user, reposted: false, ended: null }),
+    PostReposted: ({ postId }, { user }) => ({ post_id: postId, owner_id: user, reposted: true, ended: null }),
   },
   removedBy: {
     PostDeleted: ({ postId }) => ({ post_id: postId }),

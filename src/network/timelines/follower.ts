@@ -60,6 +60,8 @@ export interface Happened {
   readonly posted: Posted | undefined;
   /** What the index has made of that, unless the author is away or limited. */
   entry: Entry | undefined;
+  /** The post that it deletes, if the index had it. Nothing else knows its hashtags any more. */
+  deleted?: Entry | undefined;
   /** A follow that has to wait. It tells who is asked, and `event` is one that changes nothing. */
   readonly request?: UserFollowed;
 }
@@ -367,6 +369,7 @@ export class FollowedIndex {
     for (const [at, happened] of events.entries()) {
       const { event, user, position, posted } = happened;
       if (event.type === 'PostEdited') index.edit(event, happened.time);
+      if (event.type === 'PostDeleted') [happened.deleted] = index.entries.ofPost(event.postId);
       if (posted === undefined) index.apply(event, user, position);
       const row = posted && (made[at] ?? read.get(posted));
       if (row === undefined) continue;

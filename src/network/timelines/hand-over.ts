@@ -20,8 +20,6 @@ export interface GoneEntry {
   /** Where it stood. */
   readonly position: Position;
   readonly endedAt: Position;
-  /** It was public and had a hashtag. Which one is forgotten with its text. */
-  readonly tagged?: true;
 }
 
 /** What a live subscription starts from, read in one snapshot (see "hand-over" in gateway/live). */
@@ -64,7 +62,7 @@ const home: Timeline = {
   entries: `select * from (${homeEntries('$1', afterCursor)}) entries order by place limit $3`,
 };
 
-/** With what went from it, and whether it may be another one altogether. */
+/** With what went from it, and whether it may be another one altogether. Any deleted post may have had a followed hashtag. */
 const homeChanges: Timeline = {
   ...home,
   name: 'home-changes-hand-over',
@@ -81,7 +79,7 @@ const homeChanges: Timeline = {
       union all select from ${live}.blocks where (blocker = $1 or blocked = $1) and place > $2
       union all select from ${live}.mutes where muter = $1 and place > $2
       union all select from ${live}.followed_tags
-        where user_id = $1 and (place > $2 or (select max(ended) from ${live}.entries where tagged) > $2)
+        where user_id = $1 and (place > $2 or (select max(ended) from ${live}.entries where not reposted) > $2)
       union all select from ${live}.account_changes where place > $2
     ) as reset`,
 };
@@ -147,13 +145,13 @@ export async function findGoneEntries(session: Session, logId: LogId, posts: rea
     text: `
       select always.read_at, entries.*
       from (select (select place from starling.checkpoints where projection = '${live}') as read_at) always
-      left join (select post_id, owner_id, place, ended, tagged from ${live}.entries where post_id = any($1::uuid[]) and ended is not null) entries on true`,
+      left join (select post_id, owner_id, place, ended from ${live}.entries where post_id = any($1::uuid[]) and ended is not null) entries on true`,
     values: [plainArray(posts)],
   });
   const entries = found.flatMap((columns): GoneEntry[] => {
     if (columns.post_id === null) return [];
-    const { post_id: postId, owner_id: ownerId, place, ended, tagged } = columns;
-    return [{ postId, ownerId, position: positionOf(logId, place), endedAt: positionOf(logId, ended), ...(tagged && { tagged }) }];
+    const { post_id: postId, owner_id: ownerId, place, ended } = columns;
+    return [{ postId, ownerId, position: positionOf(logId, place), endedAt: positionOf(logId, ended) }];
   });
   return { position: positionOrNull(logId, found[0]?.read_at ?? null), entries };
 }
@@ -163,7 +161,6 @@ interface GoneColumns {
   readonly owner_id: UserId;
   readonly place: string;
   readonly ended: string;
-  readonly tagged: boolean;
 }
 
 interface ChangesColumns {
@@ -214,7 +211,7 @@ export async function readHandOver<More extends object>(
   logId: LogId,
   { name, with: before, entries, more = '' }: Timeline,
   values: readonly unknown[],
-): Promise<{ readonly handOver: HandOver; readonly more: More | undefined }> {
+): Promise<{ readonly handOver: HandOver; readonly more: Partial<More> | undefined }> {
   const ids = (column: string, from: string) => `(select string_agg(${column}::text, ',') from ${live}.${from} = $1)`;
   const found = await session.query<EntryColumns & Standing & More>({
     name,

@@ -21,7 +21,7 @@ const textsOf = (edges: readonly Edge[]) => edges.map(({ node }) => node.text);
 const now = async (person: Online, field: string) => (await system.caughtUp(), await person.ask(`{ it: ${field} }`)).it;
 const read = async (person: Online, field: string) => textsOf((await now(person, `${field} { edges { node { text } } }`)).edges);
 const sinceNow = async (person: Online) => `since: "${(await now(person, 'publicTimeline { pageInfo { position } }')).pageInfo.position}"`;
-const soon = <T>(look: () => T) => expect.poll(look, { interval: 2, timeout: 10_000 });
+const often = { interval: 2, timeout: 10_000 };
 const context = { signal: new AbortController().signal, report: () => undefined };
 
 /** As an argument. */
@@ -82,9 +82,9 @@ test('a home hears of a followed hashtag, its posts and their end, also after a 
   async function hears(does: () => Promise<unknown>, kind: string, afterPause = kind) {
     const [resumed, heard] = [await changes(), open.entries.length];
     await does();
-    await soon(() => open.entries.slice(heard)).toEqual([{ kind }]);
+    await expect.poll(() => open.entries.slice(heard), often).toEqual([{ kind }]);
     const { entries } = reader.listen(resumed);
-    await soon(() => entries).toEqual([{ kind: afterPause }]);
+    await expect.poll(() => entries, often).toEqual([{ kind: afterPause }]);
   }
   const { id } = await writer.post('older #buoys');
   await hears(() => reader.act('followTag', 'tag: "buoys"'), 'TimelineReset');
@@ -179,7 +179,7 @@ test(`pages from SQL, pages from memory and pushes agree with a model (seed ${se
     expect(await change(pick(others))).toBeUndefined();
     for (const author of others) await write(author);
     for (const { field, has, due, pushed } of timelines) {
-      await soon(() => textsOf(pushed)).toEqual(due);
+      await expect.poll(() => textsOf(pushed), often).toEqual(due);
       const expected = posts.filter(has).map(({ text }) => text);
       // Memory never gives the oldest.
       expect(await read(reader, `${field} last: 100)`)).toEqual(expected);
@@ -191,7 +191,7 @@ test(`pages from SQL, pages from memory and pushes agree with a model (seed ${se
   expect(ends).toBeGreaterThanOrEqual(5);
   for (const { field, has } of timelines) {
     const { entries } = reader.listen<Edge>(`${field} ${since}) { node { text } }`);
-    await soon(() => textsOf(entries).toReversed()).toEqual(posts.filter(has).map(({ text }) => text));
+    await expect.poll(() => textsOf(entries).toReversed(), often).toEqual(posts.filter(has).map(({ text }) => text));
   }
 });
 

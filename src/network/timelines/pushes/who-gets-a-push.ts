@@ -6,7 +6,7 @@ import type { Position } from '../../../events/position.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { PushedPost, comesByTag, isHidden, isInside, showsInHome, showsInPublic, showsOnProfile } from '../entry.ts';
-import type { FeedItem, TakenBack, Viewpoint } from '../entry.ts';
+import type { Entry, FeedItem, TakenBack, Viewpoint } from '../entry.ts';
 import { changedHandles } from '../../edits/events.ts';
 import { changesMutedWords } from '../../filters/events.ts';
 import { changesTags, keyOfTag } from '../../followed-tags/events.ts';
@@ -21,18 +21,18 @@ import { entitiesOf } from '../../../words/entities.ts';
 // What is hidden or undone while it waits for a slow client is not sent (`dropHidden`, `takenBackBy`).
 
 /** An event, with what it may push. Removals are added once they have been read. */
-export interface FeedEvent extends Pick<Happened, 'event' | 'user' | 'position'> {
+export interface FeedEvent extends Pick<Happened, 'event' | 'user' | 'position' | 'deleted'> {
   readonly items: FeedItem[];
 }
 
-export function feedEventOf({ event, user, position, posted, request }: Happened, namespace: string): FeedEvent {
+export function feedEventOf({ event, user, position, posted, request, deleted }: Happened, namespace: string): FeedEvent {
   const items: FeedItem[] = notificationsOf(request ?? event, user, position, namespace);
   if (posted !== undefined)
     items.unshift(Object.assign(new PushedPost(posted), event.type === 'PostCreated' && { tags: publicTagsOf(event) }));
   else if (otherUserOf(event) !== undefined || changesAccount(event) || changesMutedWords(event) || changesTags(event))
     items.unshift(new Reset(position));
   else if (event.type === 'PostEdited') items.push(new Reset(position));
-  return { event, user, position, items };
+  return { event, user, position, items, deleted };
 }
 
 /** Whom the event may tell something. The read model knows whether it does. */
@@ -149,7 +149,6 @@ export class Audiences {
   readonly #byViewer = new SetsByKey<UserId, OpenAudience>();
   readonly #public = new Set<OpenAudience>();
   readonly #byTag = new SetsByKey<string, OpenAudience>();
-  readonly #withTags = new Set<OpenAudience>();
 
   /** Without public timelines the set is live: it changes when subscriptions or follows do. */
   of({ ownerId, repost }: Pick<PushedPost, 'ownerId' | 'repost'>, tags: readonly string[] = []): ReadonlySet<Audience> {
@@ -159,7 +158,7 @@ export class Audiences {
   }
 
   /** What an event pushes, and to whom. Relations between users change here. */
-  *pushesOf({ event, user, position, items }: FeedEvent, namespace: string): Generator<readonly [FeedItem, Audience]> {
+  *pushesOf({ event, user, position, items, deleted }: FeedEvent, namespace: string): Generator<readonly [FeedItem, Audience]> {
     const viewers = this.relate(event, user);
     for (const viewerId of viewers) for (const audience of this.#byViewer.get(viewerId)) dropHidden(audience, position, namespace);
     for (const item of items) {
@@ -168,9 +167,10 @@ export class Audiences {
       } else if (item instanceof NotificationEntry) {
         for (const audience of this.#watching('notifications', item.recipient)) yield [item, audience];
       } else if (item instanceof Removal) {
-        const { ownerId, tagged } = item.entry;
+        const { ownerId } = item.entry;
+        const tagged = deleted?.ownerId === ownerId ? this.#broughtByTag(deleted, namespace) : [];
         const own = this.#byOwner.get(ownerId);
-        for (const audience of tagged ? new Set([...own, ...this.#withTags]) : own)
+        for (const audience of tagged.length > 0 ? new Set([...own, ...tagged]) : own)
           if (audience.timeline.kind === 'changes' && !audience.view.muted.has(ownerId)) yield [item, audience];
       } else if (event.type === 'PostEdited') {
         // A post goes from a home, or comes, with the mention of somebody who is hidden there.
@@ -281,17 +281,21 @@ export class Audiences {
     if (event.type === 'ListDeleted') for (const ownerId of view.owners) this.#removeOwner(audience, ownerId);
   }
 
+  #broughtByTag(post: Entry, namespace: string): OpenAudience[] {
+    return post.hashtags
+      .flatMap(({ key }) => [...this.#byTag.get(key)])
+      .filter(({ view }) => comesByTag(post, view.tags!, view, namespace));
+  }
+
   #addTag(audience: OpenAudience, tag: string): void {
     if (!isHome(audience.timeline)) return;
     (audience.view.tags ??= new Set()).add(tag);
     this.#byTag.add(tag, audience);
-    this.#withTags.add(audience);
   }
 
   #removeTag(audience: OpenAudience, tag: string): void {
     audience.view.tags?.delete(tag);
     this.#byTag.remove(tag, audience);
-    if (audience.view.tags?.size === 0) this.#withTags.delete(audience);
   }
 
   #addOwner(audience: OpenAudience, ownerId: UserId): void {
