@@ -54,7 +54,7 @@ test('a system that has used everything stays sound through a backup, a restore,
   await system.runJob({ job: 'backup', arguments: { file } }, quiet);
   await stop();
 
-  expect(await runCommandLine(['restore', file, '--data', data])).toBe(0);
+  expect(await runCommandLine(['restore', file, '--data', data, '--log-level', 'warn'])).toBe(0);
   expect((await readFile(join(data, savedSessionsName), 'utf8')).match(/\w+@example/g)).toEqual(['june_moves@example']);
   await rename(join(await freshData('empty'), postgresFolder), join(data, postgresFolder));
   system = await startWholeSystem({ data });
@@ -63,7 +63,7 @@ test('a system that has used everything stays sound through a backup, a restore,
   await stop();
 
   // The read models stay, as `log copy` promises: `verify` holds them against what the copy gives.
-  expect(await runCommandLine(['log', 'copy', data, copy, '--forget', '--verify'])).toBe(0);
+  expect(await runCommandLine(['log', 'copy', data, copy, '--forget', '--verify', '--log-level', 'warn'])).toBe(0);
   await rm(join(data, logFolder), { recursive: true });
   await rename(join(copy, logFolder), join(data, logFolder));
   system = await startWholeSystem({ data });

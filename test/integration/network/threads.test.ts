@@ -7,7 +7,7 @@ import { live } from '../../../src/network/live-schema.ts';
 import { newPostId } from '../../../src/network/posts/events.ts';
 import type { PostId } from '../../../src/network/posts/events.ts';
 import type { GraphqlData as Data } from '../../../src/network/rest/endpoint.ts';
-import { gql, register } from '../../support/graphql-client.ts';
+import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { subscribeLive } from '../../support/live-entries.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
@@ -61,6 +61,11 @@ test('who is quoted in an answer stays in the talk', async () => {
   const first = await maria.says('first');
   await ama.says('fourth', await hiro.says('third', await ama.says('second', first), `quote: "${first}"`));
   expect(await maria.heard()).toEqual(['second', 'third', 'fourth']);
+});
+
+test('lines of threads inside each other are refused as too complex', async () => {
+  const query = '{ post(id: "x") { linesBelow(first: 500) { post { linesAbove { post { text } } } } } }';
+  expect((await gqlAnswer(system.urls[0], query)).errors).toMatchObject([{ extensions: { code: 'QUERY_TOO_COMPLEX' } }]);
 });
 
 test('all who are in a talk hear of it, until they are taken out or leave', async () => {
