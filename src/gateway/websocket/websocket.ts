@@ -1,3 +1,4 @@
+import { STATUS_CODES } from 'node:http';
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { GraphQLSchema } from 'graphql';
@@ -5,7 +6,7 @@ import { WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
 import { limits } from '../../limits.ts';
 import { createRarely } from '../../rarely.ts';
-import type { GatewayServices } from '../context.ts';
+import type { Asker, GatewayServices } from '../context.ts';
 import { clientAddress, publicUrlOf } from '../http/asker.ts';
 import type { Origins, TrustedProxies } from '../http/asker.ts';
 import { Client, createOutbox } from './client.ts';
@@ -13,9 +14,19 @@ import { ignoreOffer, wantsWebSocket } from './offered-upgrades.ts';
 import { Operations } from './operations.ts';
 import { startPings } from './pings.ts';
 import { chooseProtocol, createProtocol } from './protocol.ts';
+import type { Conversation } from './protocol.ts';
 
 /** How long a closing WebSocket may take to say goodbye. */
 const socketCloseMs = 2_000;
+
+type Begin = (client: Client) => Conversation;
+
+/** Another protocol than GraphQL's, open to pages of every origin. */
+export interface SocketRoute {
+  readonly path: RegExp;
+  /** Before the upgrade. A number is the status that refuses it. Never rejects. */
+  accept(request: IncomingMessage): Promise<Begin | number>;
+}
 
 export interface WebSocketOptions {
   readonly path: string;
@@ -25,13 +36,14 @@ export interface WebSocketOptions {
   readonly trustedProxies?: TrustedProxies;
   /** Pages that may open a WebSocket; by default all. */
   readonly origins?: Origins;
+  readonly socketRoute?: SocketRoute | undefined;
   /** Milliseconds; for tests that do not want to wait. */
   readonly timings?: { readonly connectionInitMs?: number; readonly pingMs?: number };
 }
 
 /** Takes WebSockets on a server that HTTP has already. */
 export function attachWebSocket(server: Server, options: WebSocketOptions): { close(): Promise<void> } {
-  const { services, timings } = options;
+  const { services, timings, socketRoute } = options;
   const { clock, logger, metrics } = services;
   const sockets = createSocketServer();
   const rarely = createRarely(clock);
@@ -43,10 +55,20 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
   function upgrade(request: IncomingMessage, stream: Duplex, head: Buffer): void {
     if (!wantsWebSocket(request)) return ignoreOffer(server, request, stream, head);
     stream.on('error', () => stream.destroy());
-    if (pathOf(request) !== options.path) return refuse(stream, '404 Not Found');
+    const asker = {
+      address: clientAddress(request, options.trustedProxies),
+      publicUrl: publicUrlOf(request, services.publicUrl),
+      userAgent: request.headers['user-agent'],
+    };
+    const answer = (begin: Begin | number) => {
+      if (typeof begin === 'number') refuse(stream, begin);
+      else if (sockets.clients.size >= limits.socketsMax) refuse(stream, 503);
+      else sockets.handleUpgrade(request, stream, head, (socket) => open(socket, stream, asker, begin));
+    };
+    if (socketRoute?.path.test(pathOf(request))) return void socketRoute.accept(request).then(answer);
+    if (pathOf(request) !== options.path) return refuse(stream, 404);
     if (options.origins?.mayOpenWebSocket(request) === false) return refuseOrigin(request, stream);
-    if (sockets.clients.size >= limits.socketsMax) return refuse(stream, '503 Service Unavailable');
-    sockets.handleUpgrade(request, stream, head, (socket) => open(socket, stream, request));
+    answer((client) => protocol.open(client));
   }
 
   /** The page learns no reason from its browser, so the log has it. */
@@ -55,17 +77,12 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
       const cure = 'allow its origin with STARLING_ORIGINS, or name the address of this gateway with STARLING_PUBLIC_URL';
       logger.warn({ origin, skipped }, `a web page may not open a WebSocket: ${cure}`);
     });
-    refuse(stream, '403 Forbidden');
+    refuse(stream, 403);
   }
 
-  function open(socket: WebSocket, stream: Duplex, request: IncomingMessage): void {
-    const asker = {
-      address: clientAddress(request, options.trustedProxies),
-      publicUrl: publicUrlOf(request, services.publicUrl),
-      userAgent: request.headers['user-agent'],
-    };
+  function open(socket: WebSocket, stream: Duplex, asker: Asker, begin: Begin): void {
     const client = new Client({ socket, stream, asker, outbox, onTooSlow: () => metrics.slowSubscribers.inc() });
-    const conversation = protocol.open(client);
+    const conversation = begin(client);
     pings.watch(socket);
     // ws itself closes the socket, with a code that says what was wrong: a message too large, a broken frame, text that is not UTF-8.
     socket.on('error', (error) => logger.debug({ code: (error as { code?: string }).code }, 'a WebSocket failed'));
@@ -117,7 +134,7 @@ function pathOf(request: IncomingMessage): string {
 }
 
 /** Destroys the connection after the answer. HTTP has given it away with all its time limits, so a client could hold it for ever. */
-function refuse(stream: Duplex, status: string): void {
+function refuse(stream: Duplex, status: number): void {
   stream.once('finish', () => stream.destroy());
-  stream.end(`HTTP/1.1 ${status}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
+  stream.end(`HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`);
 }

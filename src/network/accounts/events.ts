@@ -31,6 +31,7 @@ export type AccountDeleted = { readonly type: 'AccountDeleted' } & Operated;
 export type AccountRestored = { readonly type: 'AccountRestored' };
 /** It replaces the one before. */
 export type RecoveryCodeMade = { readonly type: 'RecoveryCodeMade'; readonly codeHash: string };
+/** Or made void. */
 export type RecoveryCodeUsed = { readonly type: 'RecoveryCodeUsed' };
 
 export const accountEvents = {

@@ -5,6 +5,7 @@ import type { UserColumns, UserRow } from '../rows.ts';
 import { isAway } from '../blocks/hidden.ts';
 import { userColumns, userRow } from '../rows.ts';
 import { live } from '../live-schema.ts';
+import type { KeptWays } from './ways-in.ts';
 
 /** What a log-in needs to know of a user. */
 export interface Credentials {
@@ -47,6 +48,17 @@ export async function findCredentials(session: Session, who: Handle | UserId, by
   return found
     ? { userId: found.id, passwordHash: found.password_hash, sessionsFrom: found.sessions_from, suspended: found.suspended }
     : null;
+}
+
+/** The ways in that a user has had since this place of the log, or longer. */
+export async function findWaysUpTo(session: Session, userId: UserId, place: string): Promise<KeptWays> {
+  const old = (table: string) => `from ${live}.${table} where user_id = $1 and place <= $2`;
+  const [found] = await session.query<KeptWays>({
+    text: `select array(select key_id ${old('passkeys')} union all select code_hash ${old('recovery_codes')}) as kept,
+      exists (select ${old('identities')}) as "keepsIdentity"`,
+    values: [userId, place],
+  });
+  return found!;
 }
 
 export async function findRecoveryCode(session: Session, userId: UserId) {

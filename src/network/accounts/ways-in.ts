@@ -1,6 +1,8 @@
 import { accept, parsed, reject } from '../../actors/decider.ts';
 import type { Changes, CommandEntry, Decision } from '../../actors/decider.ts';
 import type { UserEvent } from '../../events/event-types.ts';
+import { parseOperated } from '../operated.ts';
+import type { Operated } from '../operated.ts';
 import { parseDigest, parsePasswordHash } from './commands.ts';
 
 /** Stands in place of a hash. No password fits it. */
@@ -19,6 +21,13 @@ export interface WaysState {
 type RemovePassword = { readonly type: 'RemovePassword'; readonly keptSession: string };
 type MakeRecoveryCode = { readonly type: 'MakeRecoveryCode'; readonly codeHash: string };
 type RecoverAccount = { readonly type: 'RecoverAccount'; readonly codeHash: string; readonly passwordHash: string };
+type ResetWaysIn = { readonly type: 'ResetWaysIn'; readonly passwordHash: string } & KeptWays & Operated;
+
+export interface KeptWays {
+  /** Ids of passkeys, and the hash of a recovery code. */
+  readonly kept: readonly string[];
+  readonly keepsIdentity: boolean;
+}
 
 const rejections = ['last-way-in', 'wrong-recovery-code'] as const;
 export type WayEntry<Command extends { readonly type: string }, No extends string = never> = CommandEntry<
@@ -73,6 +82,27 @@ const recoverAccount: WayEntry<RecoverAccount> = {
       : reject('wrong-recovery-code'),
 };
 
+/** Takes an account back from a thief. It names what stays and is one commit, so that no way in can add another meanwhile. */
+const resetWaysIn: WayEntry<ResetWaysIn> = {
+  type: 'ResetWaysIn',
+  format: 6,
+  parse(body) {
+    const { kept, keepsIdentity } = body;
+    const passwordHash = parsed(body['passwordHash'], parsePasswordHash);
+    if (!passwordHash || typeof keepsIdentity !== 'boolean') return undefined;
+    if (!Array.isArray(kept) || !kept.every((id) => parsed(id, parseDigest))) return undefined;
+    return { type: 'ResetWaysIn', passwordHash, kept: kept as string[], keepsIdentity, ...parseOperated(body) };
+  },
+  wish: () => [],
+  topic: () => undefined,
+  decide({ passwordHash, kept, keepsIdentity, byOperator }, { passkeys, hasIdentity, recoveryCode }) {
+    const removals: UserEvent[] = passkeys.filter((id) => !kept.includes(id)).map((keyId) => ({ type: 'PasskeyRemoved', keyId }));
+    if (hasIdentity && !keepsIdentity) removals.push({ type: 'IdentityUnlinked' });
+    if (recoveryCode !== null && !kept.includes(recoveryCode)) removals.push({ type: 'RecoveryCodeUsed' });
+    return accept(...removals, { type: 'PasswordChanged', passwordHash, ...(byOperator && { byOperator }) });
+  },
+};
+
 const changes: Changes<WaysState> = {
   UserRegistered: (state, { passwordHash }) => void (state.hasPassword = passwordHash !== noPassword),
   PasswordChanged: (state, { passwordHash }) => void (state.hasPassword = passwordHash !== noPassword),
@@ -83,6 +113,6 @@ const changes: Changes<WaysState> = {
 export const waysIn = {
   initial: { hasPassword: false, passkeys: [], hasIdentity: false, recoveryCode: null } as WaysState,
   rejections,
-  commands: [removePassword, makeRecoveryCode, recoverAccount],
+  commands: [removePassword, makeRecoveryCode, recoverAccount, resetWaysIn],
   changes,
 } as const;

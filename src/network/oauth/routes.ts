@@ -1,4 +1,8 @@
+import { viewerOf } from '../../gateway/context.ts';
+import { loadViewer } from '../context.ts';
+import { accountOf } from '../mastodon/entities/account.ts';
 import { route } from '../mastodon/route.ts';
+import { found } from '../mastodon/transport/refusal.ts';
 import { appRoutes } from './app-routes.ts';
 import { knownScopes } from './scopes.ts';
 import { tokenRoutes } from './token-routes.ts';
@@ -7,6 +11,11 @@ import { tokenRoutes } from './token-routes.ts';
 export const oauthRoutes = [
   ...appRoutes,
   ...tokenRoutes,
+  route('GET /oauth/userinfo', 'profile', async ({ context }) => {
+    const viewer = found(await loadViewer({ ...context, viewerId: viewerOf(context) }));
+    const { uri, url, avatar } = await accountOf(viewer, context);
+    return { iss: `${context.asker.publicUrl}/`, sub: uri, name: viewer.name, preferred_username: viewer.handle, profile: url, picture: avatar };
+  }),
   // RFC 8414. Phanpy uses PKCE only if it finds it here.
   route('GET /.well-known/oauth-authorization-server', null, ({ context }) => {
     const site = context.asker.publicUrl;
@@ -15,6 +24,7 @@ export const oauthRoutes = [
       authorization_endpoint: `${site}/oauth/authorize`,
       token_endpoint: `${site}/oauth/token`,
       revocation_endpoint: `${site}/oauth/revoke`,
+      userinfo_endpoint: `${site}/oauth/userinfo`,
       app_registration_endpoint: `${site}/api/v1/apps`,
       service_documentation: 'https://docs.joinmastodon.org/',
       scopes_supported: knownScopes,
