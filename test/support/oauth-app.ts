@@ -1,13 +1,24 @@
 import { gql } from './graphql-client.ts';
+import { faultsOf } from './mastodon-schema.ts';
+import { eventually } from './wait-for.ts';
 
 export const allowing = 'mutation ($query: String!) { allowApp(input: { query: $query }) { code url userErrors { code } } }';
 
-/** `line`: such as `POST /api/v1/apps`. */
+/** `line`: such as `POST /api/v1/apps`. @throws unless the answer fits the schema of the API. */
 export async function askAsApp(url: string, line: string, token?: string, body?: object) {
   const [method, path] = line.split(' ') as [string, string];
   const headers = { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }) };
   const answer = await fetch(`${url}${path}`, { method, headers, body: body ? JSON.stringify(body) : null });
-  return { status: answer.status, body: JSON.parse(await answer.text()) };
+  const got = { status: answer.status, body: JSON.parse(await answer.text()) };
+  const faults = faultsOf(method, path, got.status, got.body);
+  if (faults.length > 0) throw new Error(faults.join('; '));
+  return got;
+}
+
+/** Streams of apps are not acknowledged, so the metrics have to tell that they have begun. */
+export async function untilSubscribed(url: string, field: string, count: number): Promise<void> {
+  const line = new RegExp(`subscribers\\{[^}]*field="${field}"[^}]*\\} ${count}$`, 'm');
+  await eventually(async () => line.test(await (await fetch(`${url}/metrics`)).text()), `${count} subscribe to ${field}`);
 }
 
 /** An app that goes through OAuth without a browser. `session`: a token of the site. */

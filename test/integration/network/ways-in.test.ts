@@ -73,6 +73,34 @@ const arrive = async (sub: string) => enter('loginByProvider', await visit(sub))
 const joinAs = async (sub: string, handle = sub, more = {}) =>
   enter('joinByProvider', { ticket: (await arrive(sub)).newcomer.ticket, handle, ...more });
 
+test('the undo of an address ends the ways in that came since, and an operator can end all', async () => {
+  const { token } = await person('robbed');
+  const link = async (as: string) => expect(await no('linkProvider', await visit('robber', 'Link', as), as)).toBeUndefined();
+  const newCode = async (as: string) => ({ handle: 'robbed', code: (await call('makeRecoveryCode', undefined, as, 'code')).code, newPassword: password });
+  const own = await addPasskey(token);
+  await smtp.giveAddress(system.urls[0], token, 'robbed@example.org');
+  await smtp.giveAddress(system.urls[0], token, 'robber@example.org');
+  const [planted, code] = [await addPasskey(token), await newCode(token), await link(token)];
+
+  const { resetToken } = await call('undoEmailChange', { token: (await smtp.next('robbed@example.org')).token }, undefined, 'resetToken');
+  expect((await enter('loginByPasskey', await planted())).token).toBeNull();
+  expect(await no('recoverAccount', code)).toBe('wrong-recovery-code');
+  expect(await waysOf((await enter('loginByPasskey', await own())).token)).toMatchObject({ password: false, provider: false });
+
+  const back = (await enter('resetPassword', { token: resetToken, password })).token;
+  const [later] = [await newCode(back), await link(back)];
+  const givePassword = async (more: object) => {
+    const context = { signal: new AbortController().signal, report: () => undefined };
+    await system.runJob({ job: 'password', arguments: { handle: 'robbed', password, ...more } }, context);
+    return (await enter('login', { handle: 'robbed', password })).token;
+  };
+  expect(await waysOf(await givePassword({}))).toMatchObject({ provider: true, passkeys: [{}] });
+  const last = await givePassword({ endOtherWays: true });
+  expect(await waysOf(last)).toEqual({ password: true, provider: false, passkeys: [] });
+  expect(await no('recoverAccount', later)).toBe('wrong-recovery-code');
+  expect(await gql(system.urls[0], '{ email { address } }', {}, last)).toEqual({ email: null });
+});
+
 test('an old session changes no way in, until that very session has a proof', async () => {
   const { token } = await person('stale');
   const other = (await enter('login', { handle: 'stale', password })).token;

@@ -1,0 +1,194 @@
+import { execFile } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { build } from 'esbuild';
+import { createRestAPIClient, createStreamingAPIClient } from 'masto';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { findBrowser } from '../support/browser.ts';
+import { gql, register } from '../support/graphql-client.ts';
+import { startIdentityProvider } from '../support/identity-provider.ts';
+import type { TestProvider } from '../support/identity-provider.ts';
+import { makeFreshData } from '../support/fresh-data.ts';
+import { askAsApp, newApp, untilSubscribed } from '../support/oauth-app.ts';
+import { sample } from '../support/pictures.ts';
+import { startPushService } from '../support/push-service.ts';
+import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
+import type { StarlingProcess } from '../support/starling-process.ts';
+import { makeTempDir } from '../support/temp-dir.ts';
+import type { TempDir } from '../support/temp-dir.ts';
+import { eventually } from '../support/wait-for.ts';
+import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import type { Window, Windows } from '../support/windows.ts';
+
+const chromium = await findBrowser();
+const tootProgram = '/usr/bin/toot';
+const password = 'correct horse';
+const fileAt = (path: string) => fileURLToPath(new URL(path, import.meta.url));
+const press = (window: Window, name: string) => window.getByRole('button', { name, exact: true }).press('Enter');
+
+async function submit(window: Window, fields: Record<string, string>): Promise<void> {
+  for (const [label, text] of Object.entries(fields)) await window.getByLabel(new RegExp(`^${label}`)).fill(text);
+  await window.keyboard.press('Enter');
+}
+
+describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', () => {
+  let directory: TempDir;
+  let provider: TestProvider;
+  let pushes: Awaited<ReturnType<typeof startPushService>>;
+  let starling: StarlingProcess;
+  let windows: Windows;
+  let [url, elsewhere, script] = ['', '', ''];
+  const webApp = createServer((request, answer) =>
+    answer.writeHead(200, { 'content-type': 'text/html' }).end(request.url!.startsWith('/?') ? `<body><script type="module">${script}</script>` : ''),
+  );
+
+  beforeAll(async () => {
+    [directory, provider, pushes] = await Promise.all([makeTempDir('apps'), startIdentityProvider({}), startPushService()]);
+    const dataDirectory = await makeFreshData(join(directory.path, 'data'));
+    const settings = { env: { STARLING_OIDC: provider.address }, args: ['--push-services', pushes.url] };
+    [windows, starling] = await Promise.all([openWindows(), startStarling({ dataDirectory, ...settings })]);
+    // Passkeys need a name.
+    url = starling.url.replace('127.0.0.1', 'localhost');
+    provider.open(`${url}/provider`);
+    script = (await build({ entryPoints: [fileAt('../support/masto-page.js')], bundle: true, format: 'esm', write: false })).outputFiles[0]!.text;
+    await once(webApp.listen(0, '127.0.0.1'), 'listening');
+    elsewhere = `http://127.0.0.1:${(webApp.address() as AddressInfo).port}`;
+  });
+  afterAll(async () => {
+    await windows?.close();
+    await starling?.stop();
+    await Promise.all([provider?.close(), pushes?.close(), new Promise((resolve) => webApp.close(resolve))]);
+    await endOrphans(directory.path);
+    await directory.remove();
+  });
+
+  async function open(address: string): Promise<Window> {
+    const window = await windows.open({ viewport: { width: 390, height: 844 } });
+    onTestFinished(() => window.context().close());
+    await window.goto(address);
+    return window;
+  }
+
+  function toot(...args: string[]) {
+    const running = promisify(execFile)(tootProgram, [...args, '--no-color'], { env: { HOME: directory.path, LANG: 'C.UTF-8' } });
+    if (args[0] !== 'login') running.child.stdin!.end();
+    onTestFinished(() => void running.child.kill());
+    return running;
+  }
+
+  test('from an empty system: sign up, two clients, a picture from one to the other, and one is logged out', async ({ skip }) => {
+    if (!existsSync(tootProgram)) skip('toot is not installed');
+    const site = await open(`${url}/join`);
+    await submit(site, { Handle: 'ada', Password: password });
+    await press(site, 'I have written it down');
+
+    const web = await open(`${elsewhere}/?server=${url}`);
+    await submit(web, { Handle: 'ada', Password: password });
+    await web.getByText('Post, change and delete in your name').waitFor();
+    expect(await objectionsOfAxe(web)).toEqual([]);
+    await press(web, 'Allow');
+
+    const login = toot('login', '--instance', new URL(url).host, '--disable-https');
+    let said = '';
+    login.child.stdout!.on('data', (text: string) => (said += text));
+    await Promise.race([login, eventually(() => said.includes('[Y/n]'), 'toot shows its link')]);
+    await site.goto(/http\S+authorize\S+/.exec(said)![0]);
+    await press(site, 'Allow');
+    login.child.stdin!.end(`n\n${await site.locator('.secret code').innerText()}\n`);
+    await login;
+
+    await untilSubscribed(url, 'homeTimelineChanges', 1);
+    await toot('post', 'At dusk', '--media', fileAt('../pictures/location.jpg'), '--description', 'A flock');
+    await web.waitForFunction(`document.querySelector('img[alt="A flock"]')?.naturalWidth > 0`);
+    const id = await web.locator('article').getAttribute('id');
+    await web.evaluate(`masto.v1.statuses.create({ status: 'And at dawn', inReplyToId: '${id}' })`);
+    await web.evaluate(`masto.v1.statuses.$select('${id}').favourite()`);
+    await register(url, 'bore');
+    const [home] = await Promise.all([toot('timeline', '--once'), toot('reblog', id!), toot('mute', 'bore')]);
+    expect(home.stdout).toContain('And at dawn');
+    expect(await web.evaluate(`masto.v1.statuses.$select('${id}').fetch()`)).toMatchObject({ favourited: true, reblogged: true, repliesCount: 1 });
+    expect(await web.evaluate('(async () => await masto.v1.mutes.list())()')).toMatchObject([{ acct: 'bore' }]);
+
+    await site.goto(`${url}/settings`);
+    const session = site.getByRole('listitem').filter({ hasText: 'App: Perch' });
+    await session.getByRole('button', { name: 'End' }).click();
+    await session.waitFor({ state: 'detached' });
+    await expect(web.evaluate('masto.v1.accounts.verifyCredentials()')).rejects.toThrow('The access token is invalid');
+    expect((await toot('whoami')).stdout).toContain('@ada');
+    expect(site.complaints).toEqual([]);
+  });
+
+  test('provider, passkey and recovery code all lead to the question, and a no reaches the app', async () => {
+    const app = await newApp(url, 'read:lists write:media', `${elsewhere}/back`);
+    const page = `${url}/oauth/authorize?${app.query({ state: 's', force_login: 'true' })}`;
+    const window = await open(page);
+    const isAsked = (handle: string) => window.locator('.permission').getByText(handle).waitFor();
+    await window.getByRole('button', { name: 'Continue with' }).click();
+    await submit(window, { 'Who at': 'kim' });
+    await submit(window, { Handle: 'kim' });
+    await isAsked('@kim');
+
+    const devTools = await window.context().newCDPSession(window);
+    await devTools.send('WebAuthn.enable');
+    const options = { protocol: 'ctap2', transport: 'usb', hasResidentKey: true, hasUserVerification: true, isUserVerified: true } as const;
+    await devTools.send('WebAuthn.addVirtualAuthenticator', { options });
+    // A virtual authenticator would answer the offer in the name field by itself.
+    await window.addInitScript('PublicKeyCredential.isConditionalMediationAvailable = async () => false');
+    await window.goto(`${url}/settings`);
+    await press(window, 'Add a passkey');
+    await window.locator('.passkeys li').waitFor();
+    await window.goto(page);
+    await press(window, 'Use a passkey');
+    await isAsked('@kim');
+
+    const { makeRecoveryCode } = await gql(url, 'mutation { makeRecoveryCode { code } }', {}, (await register(url, 'lee')).token);
+    await press(window, 'Use another account');
+    await window.getByRole('link', { name: 'Forgot your password?' }).click();
+    await window.locator('a[href$="/recover"]').click();
+    await submit(window, { 'Recovery code': makeRecoveryCode.code, Handle: 'lee', 'New password': password });
+    await isAsked('@lee');
+    await window.getByText('Read: Your lists').waitFor();
+    await press(window, 'Do not allow');
+    await window.waitForURL(`${elsewhere}/back?error=access_denied&state=s`);
+
+    await window.goto(`${url}/oauth/authorize?${app.query({ redirect_uri: `${elsewhere}/other` })}`);
+    await window.getByRole('alert').getByText('redirect_uri').waitFor();
+    expect(window.complaints).toEqual([]);
+  });
+
+  test('masto in Node posts, pages and streams; its app, token and pushes survive a backup', async () => {
+    const [app, { token }] = [await newApp(url), await register(url, 'max')];
+    const accessToken = await app.logIn(token);
+    const masto = createRestAPIClient({ url, accessToken });
+    const { configuration } = await masto.v2.instance.fetch();
+    const streaming = createStreamingAPIClient({ streamingApiUrl: configuration.urls.streaming, accessToken });
+    const next = streaming.hashtag.subscribe({ tag: 'owls' }).values().next();
+    const picture = await masto.v2.media.create({ file: new Blob([new Uint8Array(sample('location.jpg'))]) });
+    const first = await masto.v1.statuses.create({ status: '', mediaIds: [picture.id] });
+    const { endpoint, ...keys } = pushes.newDevice('').subscription;
+    await masto.v1.push.subscription.create({ subscription: { endpoint, keys }, policy: 'all' });
+    const [backup, restored] = [join(directory.path, 'backup'), join(directory.path, 'restored')];
+    expect(await runStarling(['backup', backup, '--data', join(directory.path, 'data')])).toMatchObject({ code: 0 });
+
+    await untilSubscribed(url, 'hashtagTimeline', 1);
+    const second = await masto.v1.statuses.create({ status: '#owls' });
+    expect((await next).value).toMatchObject({ event: 'update', payload: { id: second.id } });
+    streaming.close();
+    const home: string[] = [];
+    for await (const page of masto.v1.timelines.home.list({ limit: 1 })) home.push(...page.map(({ id }) => id));
+    expect(home).toEqual([second.id, first.id]);
+
+    // A gateway that stops ends its streams, and does not cut them off after waiting for them.
+    const events = await fetch(`${url}/api/v1/streaming/user?access_token=${accessToken}`);
+    await Promise.all([events.text(), starling.stop(), runStarling(['restore', backup, '--data', restored])]);
+    starling = await startStarling({ dataDirectory: restored });
+    expect((await askAsApp(starling.url, 'GET /api/v1/apps/verify_credentials', accessToken)).body.name).toBe('Perch');
+    expect((await askAsApp(starling.url, 'GET /api/v1/push/subscription', accessToken)).body.endpoint).toBe(endpoint);
+    await expect(gql(starling.url, '{ viewer { id } }', {}, accessToken)).rejects.toThrow('token of an app');
+  });
+});

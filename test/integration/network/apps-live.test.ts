@@ -1,0 +1,198 @@
+import { once } from 'node:events';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { WebSocket } from 'ws';
+import { limits } from '../../../src/limits.ts';
+import { setWay } from '../../../src/network/joining/ways.ts';
+import { register } from '../../support/graphql-client.ts';
+import { askAsApp, newApp, untilSubscribed } from '../../support/oauth-app.ts';
+import { startPushService } from '../../support/push-service.ts';
+import type { PushService } from '../../support/push-service.ts';
+import { eventually } from '../../support/wait-for.ts';
+import { startWholeSystem } from '../../support/whole-system.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+
+let system: WholeSystem;
+let service: PushService;
+let url: string;
+
+beforeAll(async () => {
+  service = await startPushService();
+  system = await startWholeSystem({ livedIn: true, pushServices: service.url });
+  [url] = system.urls;
+});
+afterAll(async () => {
+  await system?.stop();
+  await service?.close();
+});
+
+async function person(name: string) {
+  const [app, { token: session }] = await Promise.all([newApp(url), register(url, `a_${name}`)]);
+  const token = await app.logIn(session);
+  async function ask(line: string, sent?: object) {
+    const { status, body } = await askAsApp(url, line.replace(/ (?!\/)/, ' /api/v1/'), token, sent);
+    if (status !== 200) throw new Error(`${line}: ${status} ${body.error}`);
+    return body;
+  }
+  const { id } = await ask('GET accounts/verify_credentials');
+  const post = async (status: string, more = {}): Promise<string> => (await ask('POST statuses', { status, ...more })).id;
+  return { id, token, ask, post, revoke: () => app.revoke(token), tokenFor: async (scope: string) => (await newApp(url, scope)).logIn(session) };
+}
+
+/** At the other gateway. */
+async function listen(query: string, { protocol = [] as string[], headers = {} } = {}) {
+  const socket = new WebSocket(`${system.urls[1]}/api/v1/streaming${query}`, protocol, { headers, origin: 'https://app.example' });
+  const frames: { stream?: string[]; event?: string; payload: string; status?: number }[] = [];
+  socket.on('message', (data: Buffer) => frames.push(JSON.parse(data.toString())));
+  await once(socket, 'open');
+  onTestFinished(() => socket.terminate());
+  const told = () =>
+    frames.map(({ stream, event, payload, status }) => {
+      if (stream === undefined) return String(status);
+      const { type, last_status: last, id } = event === 'delete' ? { type: null, last_status: null, id: payload } : JSON.parse(payload);
+      return `${stream.join('/')} ${event} ${type ?? last?.id ?? id}`;
+    });
+  return {
+    socket,
+    send: (stream: string, more = {}) => socket.send(JSON.stringify({ type: 'subscribe', stream, ...more })),
+    /** Exactly these have come since the last call. */
+    async gets(...wanted: string[]) {
+      await expect.poll(() => told().toSorted(), { timeout: 15_000, interval: 10 }).toEqual(wanted.toSorted());
+      return frames.splice(0);
+    },
+  };
+}
+
+describe('discovery', () => {
+  // Read in their sources, or seen against a mock.
+  const firstRequests = {
+    Phanpy: '/.well-known/oauth-authorization-server preferences /api/v2/instance /.well-known/nodeinfo timelines/home?limit=20 followed_tags?limit=200',
+    Pinafore: 'instance custom_emojis lists filters timelines/home?limit=20',
+    Elk: '/nodeinfo/2.0 timelines/home?limit=30 markers?timeline[]=notifications notifications?limit=30',
+    tut: 'instance timelines/home notifications accounts/relationships?id[]=ME',
+    Tusky: '/api/v2/filters announcements notifications?min_id=0 markers?timeline[]=home',
+    'Ice Cubes': 'timelines/home?limit=50 preferences lists',
+    Ivory: 'timelines/home?limit=40 accounts/ME timelines/home?min_id=ME notifications?limit=80 accounts/ME/statuses?pinned=1',
+    others: 'instance/ instance/rules instance/peers instance/activity instance/languages instance/domain_blocks instance/translation_languages',
+    'pages about the server': 'instance/extended_description instance/privacy_policy /oauth/userinfo',
+  };
+
+  test('what clients ask at first is answered as the schema says', async () => {
+    const { ask, id } = await person('first');
+    for (const { account } of await ask('GET timelines/public?limit=3')) await ask(`POST accounts/${account.id}/follow`);
+    for (const path of Object.values(firstRequests).join(' ').split(' ')) await ask(`GET ${path.replace('ME', id)}`);
+    await expect(ask('GET push/subscription')).rejects.toThrow('404 Record not found');
+  });
+
+  test('the documents tell where streams are, who may join and who lives here', async () => {
+    const { host } = new URL(url);
+    await setWay(system.node.readSide!.database, 'INVITED');
+    const { body } = await askAsApp(url, 'GET /api/v1/instance', 'an ended token');
+    await setWay(system.node.readSide!.database, 'OPEN');
+    expect(body).toMatchObject({ uri: host, registrations: false, urls: { streaming_api: `ws://${host}` } });
+    expect(body.version).toMatch(/^4\.2\.0 \(compatible; Starling \d/);
+    expect(body.stats.user_count).toBeGreaterThan(50);
+    const template = /template="(.*?)"/.exec(await (await fetch(`${url}/.well-known/host-meta`)).text())![1]!;
+    const finger = (resource: string) => fetch(template.replace('{uri}', encodeURIComponent(resource)));
+    for (const known of [`acct:Hiro@${host}`, `${url}/@hiro`]) expect(await (await finger(known)).json()).toMatchObject({ subject: `acct:hiro@${host}` });
+    const unknown = await Promise.all(['', 'acct:hiro@elsewhere.example', `acct:no_one@${host}`].map(finger));
+    expect(unknown.map(({ status }) => status)).toEqual([400, 404, 404]);
+  });
+});
+
+describe('streaming', () => {
+  test('each stream of a socket gets its own once, and nothing that is closed or muted', async () => {
+    const [ada, bob, cy] = await Promise.all([person('ada'), person('bob'), person('cy')]);
+    await ada.ask(`POST accounts/${bob.id}/follow`);
+    const { id: list } = await ada.ask('POST lists', { title: 'Near' });
+    await ada.ask(`POST lists/${list}/accounts`, { account_ids: [bob.id] });
+    const { socket, send, gets } = await listen('', { protocol: [ada.token] });
+    for (const stream of ['user', 'user', 'direct', 'public:local', 'public:remote', 'public:media', 'hashtag', 'list']) send(stream, { tag: 'Cats', list });
+    await untilSubscribed(url, 'listTimeline', 1);
+
+    const post = await bob.post('#cats');
+    const [first] = await gets(...['user', 'public:local', 'hashtag/Cats', `list/${list}`].map((stream) => `${stream} update ${post}`));
+    expect(JSON.parse(first!.payload)).toEqual(await ada.ask(`GET statuses/${post}`));
+    send('list', { type: 'unsubscribe', list });
+    await untilSubscribed(url, 'listTimeline', 0);
+    await cy.post('#cats for my followers', { visibility: 'private' });
+    await cy.post('@a_bob #cats', { visibility: 'direct' });
+    await ada.ask(`POST accounts/${cy.id}/mute`);
+    await cy.post('@a_ada #cats');
+    await bob.ask(`PUT statuses/${post}`, { status: '#cats!' });
+    await gets(`user status.update ${post}`);
+    const repost = (await bob.ask(`POST statuses/${post}/reblog`)).id;
+    await gets(`user update ${repost}`);
+    await bob.ask(`DELETE statuses/${post}`);
+    await bob.ask(`POST accounts/${ada.id}/follow`);
+    await gets(`user delete ${post}`, `user delete ${repost}`, 'user notification follow');
+    const message = await bob.post('@a_ada psst', { visibility: 'direct' });
+    await gets(`direct conversation ${message}`, 'user notification mention');
+    await bob.ask(`DELETE statuses/${message}`);
+    await gets(`direct delete ${message}`, `user delete ${message}`);
+
+    const [[code]] = await Promise.all([once(socket, 'close'), ada.revoke()]);
+    expect(code).toBe(1008);
+    for (const field of ['homeTimelineChanges', 'notifications', 'postChanges', 'messageChanges']) await untilSubscribed(url, field, 0);
+  });
+
+  test('a token comes in query or header too, and is held to its scopes; mistakes leave the socket open', async () => {
+    const [dee, eve] = await Promise.all([person('dee'), person('eve')]);
+    for (const query of ['', '?access_token=none']) await expect(listen(query)).rejects.toThrow('401');
+    const posts = await listen(`/?stream=user&access_token=${await dee.tokenFor('read:statuses')}`, { protocol: ['any'] });
+    const news = await listen('?stream=user:notification', { headers: { authorization: `Bearer ${await dee.tokenFor('read:notifications')}` } });
+    const { id: list } = await eve.ask('POST lists', { title: 'Mine' });
+    for (const stream of ['user:notification', 'constructor', 'hashtag', 'list']) posts.send(stream, { list });
+    posts.socket.send('{');
+    for (const stream of ['user', 'direct']) news.send(stream);
+    await posts.gets('403', '400', '400', '404', '400');
+    await eve.ask(`POST accounts/${dee.id}/follow`);
+    await news.gets('403', '403', 'user:notification notification follow');
+    await posts.gets(`user update ${await dee.post('still here')}`);
+    for (let at = 0; at < limits.subscriptionsPerSocketMax; at++) posts.send('hashtag', { tag: `t${at}` });
+    await posts.gets('429');
+  });
+
+  test('server-sent events come until the client leaves or its token ends', async () => {
+    const fay = await person('fay');
+    const open = (path: string, token = fay.token) => fetch(`${system.urls[1]}/api/v1/streaming${path}`, { headers: { authorization: `Bearer ${token}` } });
+    const refused = await Promise.all([open(''), open('/user', 'none'), open('/user', await fay.tokenFor('write')), open('/hashtag?tag=!')]);
+    expect(refused.map(({ status }) => status)).toEqual([404, 401, 403, 400]);
+    expect(await (await open('/health', 'none')).text()).toBe('OK');
+    await (await open('/public/local')).body!.cancel();
+    await untilSubscribed(url, 'publicTimeline', 0);
+
+    const { body, headers } = await open('/hashtag?tag=owls');
+    expect(Object.fromEntries(headers)).toMatchObject({ 'content-type': 'text/event-stream', 'access-control-allow-origin': '*' });
+    const id = await fay.post('two\nlines #owls');
+    let text = '';
+    for await (const part of body!.pipeThrough(new TextDecoderStream())) if ((text += part).endsWith('\n\n')) await fay.revoke();
+    expect(text).toMatch(new RegExp(`^:thump\nevent: update\ndata: \\{"id":"${id}".*\\}\n\n$`));
+  });
+});
+
+test.each([true, false])('an app is pushed what it has chosen, from whom it has chosen (standard: %s)', async (standard) => {
+  const [me, friend, stranger] = await Promise.all([person(`me_${standard}`), person(`friend_${standard}`), person(`far_${standard}`)]);
+  await me.ask(`POST accounts/${friend.id}/follow`);
+  const [mine, theirs] = [await me.post('mine'), await friend.post('theirs')];
+  await me.ask(`POST statuses/${theirs}/reblog`);
+  const device = service.newDevice((await me.ask('GET /api/v2/instance')).configuration.vapid.public_key);
+  const { endpoint, p256dh, auth } = device.subscription;
+  const subscription = { endpoint, standard, keys: { p256dh, auth: Buffer.from(auth, 'base64url').toString('base64') } };
+  await expect(me.ask('POST push/subscription', { subscription: { ...subscription, endpoint: url } })).rejects.toThrow('public name');
+  await me.ask('POST push/subscription', { subscription, data: { alerts: { favourite: true, mention: true, update: true, status: true } } });
+  expect(await me.ask('PUT push/subscription', { policy: 'followed' })).toMatchObject({ standard, alerts: { mention: true, status: false } });
+
+  await friend.ask(`POST statuses/${mine}/reblog`);
+  for (const other of [stranger, friend]) await other.ask(`POST statuses/${mine}/favourite`);
+  await friend.ask(`PUT statuses/${theirs}`, { status: 'edited' });
+  await friend.post(`@a_me_${standard} secret`, { visibility: 'direct' });
+  await eventually(() => device.got.length >= 3, 'the pushes have come');
+  expect(device.encoding).toBe(standard ? 'aes128gcm' : 'aesgcm');
+  expect(device.got.toSorted((a, b) => a.body.localeCompare(b.body))).toMatchObject([
+    { notification_type: 'update', body: 'edited' },
+    { notification_type: 'favourite', title: `a_friend_${standard} liked your post`, notification_id: expect.any(Number) },
+    { notification_type: 'mention', body: 'New message' },
+  ]);
+  await me.ask('DELETE push/subscription');
+  await expect(me.ask('PUT push/subscription', {})).rejects.toThrow('404');
+});
