@@ -1,15 +1,24 @@
 import { useState } from 'preact/hooks';
 import { t } from '../../base/texts.ts';
-import type { Post } from '../data/types.ts';
+import { lazy } from '../../parts/lazy.tsx';
+import { Time } from '../../parts/time.tsx';
+import type { Post, QuotedPost } from '../data/types.ts';
+import { useChanges } from '../edits/use-changes.ts';
 import { MutedText } from '../peace/muted-text.tsx';
 import { Gallery } from '../pictures/gallery.tsx';
 import { LongText } from './long-text.tsx';
+import { openPostDialog } from './post-dialog.tsx';
 
-/** Text and pictures: behind the warning, if there is one. Of a sensitive post without one, only the pictures are. */
+const PollCard = lazy(async () => (await import('../polls/poll.tsx')).PollCard, { isQuiet: true });
+const QuoteCard = lazy(async () => (await import('../quotes/quote.tsx')).QuoteCard, { isQuiet: true });
+
+/** Text, pictures, poll and quote: behind the warning, if there is one. Of a sensitive post without one, only the pictures are. */
 export function PostText({ post, isFocal = false }: { readonly post: Post; readonly isFocal?: boolean }) {
   const { text, media, contentWarning, sensitive } = post;
   const [isOpen, setOpen] = useState(false);
   const [isWanted, setWanted] = useState(false);
+  useChanges(post);
+  const isShown = contentWarning === null || isOpen;
   if (post.viewerMutedWords?.length && !isWanted) return <MutedText onShow={() => setWanted(true)} />;
   const warning = contentWarning ?? (sensitive && media.length > 0 ? t('Marked as sensitive') : null);
   const words = text !== '' && <LongText text={text} language={post.language} />;
@@ -26,12 +35,19 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
       )}
       {contentWarning !== null && isOpen && words}
       {media.length > 0 && <Gallery media={media} isHidden={warning !== null && !isOpen} onShow={() => setOpen(true)} isSharp={isFocal} />}
+      {isShown && post.poll && <PollCard key={post.id} id={post.id} poll={post.poll} />}
+      {isShown && post.quote && <QuoteCard quote={post.quote} />}
+      {post.editedAt && (
+        <button class="post-edited" type="button" aria-haspopup="dialog" onClick={() => openPostDialog('versions', post.id)}>
+          {t('Edited')} · <Time at={post.editedAt} />
+        </button>
+      )}
     </>
   );
 }
 
 /** A post in words alone, without what it hides. */
-export function gistOf({ contentWarning, text, media, sensitive, viewerMutedWords }: Post): string {
+export function gistOf({ contentWarning, text, media, sensitive, viewerMutedWords }: QuotedPost): string {
   if (viewerMutedWords?.length) return t('Has a word that you have muted');
   return contentWarning || text || (!sensitive && media[0]?.description) || t('A picture|{count} pictures', { count: media.length });
 }
