@@ -7,6 +7,10 @@ import { readSchemaText } from './schema.ts';
 import { addSiteRoutes } from './site/routes.ts';
 import { addGraphiqlRoutes } from './site/graphiql.ts';
 import { addManifestRoute } from './site/manifest.ts';
+import { instanceRoutes } from './mastodon/discovery/instance.ts';
+import { wellKnownRoutes } from './mastodon/discovery/well-known.ts';
+import { pushRoutes } from './mastodon/push/routes.ts';
+import { eventStreamRoutes } from './mastodon/streaming/event-stream.ts';
 import { mastodonRoutes } from './mastodon/routes.ts';
 import { mediaRoutes } from './media/routes.ts';
 
@@ -19,7 +23,8 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
     addManifestRoute(app, services.about);
     await addRestRoutes(app, { services, answerOperation, admit, ready });
     await app.register(mediaRoutes(services));
-    await app.register(mastodonRoutes(services, { admit, askerOf }, oauthRoutes));
+    const forApps = [...oauthRoutes, ...instanceRoutes, ...wellKnownRoutes, ...pushRoutes, ...eventStreamRoutes(app)];
+    await app.register(mastodonRoutes(services, { admit, askerOf }, forApps));
     await addSiteRoutes(app, { folder: site, about: services.about, ask: answerOperation, admit, publicUrl: services.publicUrl, mediaUrl });
   };
 }

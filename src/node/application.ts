@@ -1,5 +1,6 @@
 import type { Meters } from '../meters/meter-reports.ts';
 import type { Readiness, Routes } from '../gateway/http/server.ts';
+import type { SocketRoute } from '../gateway/websocket/websocket.ts';
 import type { Transport } from '../transport/transport.ts';
 import type { Logger } from '../logger.ts';
 import type { EventTypes } from '../events/event-types.ts';
@@ -56,6 +57,7 @@ export interface Face {
 export interface StartedFace {
   readonly services: GatewayServices;
   readonly routes?: Routes;
+  readonly socketRoute?: SocketRoute;
   /** In the place of the node's own readiness. */
   readonly ready?: () => Promise<Readiness>;
 }

@@ -20,6 +20,7 @@ import { isEnded } from '../network/accounts/ended-sessions.ts';
 import type { Face, GatewayPorts, StartedFace } from './application.ts';
 import { networkApi } from '../network/api.ts';
 import { createReadModel } from '../network/read-model.ts';
+import { streamingSocket } from '../network/mastodon/streaming/socket.ts';
 import { networkRoutes } from '../network/routes.ts';
 import type { NetworkServices } from '../network/context.ts';
 import { startWebPush } from '../network/web-push/web-push.ts';
@@ -100,6 +101,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   return {
     services,
     routes: networkRoutes(services, site, config.mediaUrl),
+    socketRoute: streamingSocket(services),
     async ready() {
       const { ready, details } = await ports.ready();
       if (liveFeed.stoppedBy === null) return { ready, details: { ...details, liveFeed: 'running' } };

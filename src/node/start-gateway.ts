@@ -39,7 +39,7 @@ export async function startGateway(
     passwords: createPasswords(),
     attempts: createPostgresAttemptLimits({ database, clock, namespace: log.namespace }),
   };
-  const { services = machine, routes, ready = ports.ready } = (await face.start?.(machine, ports, config, stack)) ?? {};
+  const { services = machine, routes, socketRoute, ready = ports.ready } = (await face.start?.(machine, ports, config, stack)) ?? {};
   const schema = createSchema(face.api);
   const trustedProxies = parseTrustedProxies(config.trustedProxies);
   const origins = new Origins(config);
@@ -52,7 +52,7 @@ export async function startGateway(
     isDatabaseBusy: () => database.isBusy(),
     routes,
     ready,
-    attach: (server) => attachWebSocket(server, { path: '/graphql', schema, services, trustedProxies, origins }),
+    attach: (server) => attachWebSocket(server, { path: '/graphql', schema, services, trustedProxies, origins, socketRoute }),
   });
   stack.push('gateway', () => gateway.close());
   return gateway.listen(config);

@@ -44,7 +44,9 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
   let windows: Windows;
   let [url, elsewhere, script] = ['', '', ''];
   const webApp = createServer((request, answer) =>
-    answer.writeHead(200, { 'content-type': 'text/html' }).end(request.url!.startsWith('/?') ? `<body><script type="module">${script}</script>` : ''),
+    answer
+      .writeHead(200, { 'content-type': 'text/html' })
+      .end(request.url!.startsWith('/?') ? `<body><script type="module">${script}</script>` : ''),
   );
 
   beforeAll(async () => {
@@ -55,7 +57,8 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     // Passkeys need a name.
     url = starling.url.replace('127.0.0.1', 'localhost');
     provider.open(`${url}/provider`);
-    script = (await build({ entryPoints: [fileAt('../support/masto-page.js')], bundle: true, format: 'esm', write: false })).outputFiles[0]!.text;
+    script = (await build({ entryPoints: [fileAt('../support/masto-page.js')], bundle: true, format: 'esm', write: false })).outputFiles[0]!
+      .text;
     await once(webApp.listen(0, '127.0.0.1'), 'listening');
     elsewhere = `http://127.0.0.1:${(webApp.address() as AddressInfo).port}`;
   });
@@ -111,7 +114,11 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     await register(url, 'bore');
     const [home] = await Promise.all([toot('timeline', '--once'), toot('reblog', id!), toot('mute', 'bore')]);
     expect(home.stdout).toContain('And at dawn');
-    expect(await web.evaluate(`masto.v1.statuses.$select('${id}').fetch()`)).toMatchObject({ favourited: true, reblogged: true, repliesCount: 1 });
+    expect(await web.evaluate(`masto.v1.statuses.$select('${id}').fetch()`)).toMatchObject({
+      favourited: true,
+      reblogged: true,
+      repliesCount: 1,
+    });
     expect(await web.evaluate('(async () => await masto.v1.mutes.list())()')).toMatchObject([{ acct: 'bore' }]);
 
     await site.goto(`${url}/settings`);

@@ -10,13 +10,27 @@ const scope = 'read write follow push';
 await (query.has('code') ? listen() : askPermission());
 
 async function askPermission() {
-  const { clientId, clientSecret } = await createRestAPIClient({ url }).v1.apps.create({ clientName: 'Perch', redirectUris: redirectUri, scopes: scope });
+  const { clientId, clientSecret } = await createRestAPIClient({ url }).v1.apps.create({
+    clientName: 'Perch',
+    redirectUris: redirectUri,
+    scopes: scope,
+  });
   const codeVerifier = crypto.randomUUID().repeat(2);
   sessionStorage.secrets = JSON.stringify({ clientId, clientSecret, codeVerifier });
   const digest = new Uint8Array(await crypto.subtle.digest('SHA-256', new TextEncoder().encode(codeVerifier)));
-  const challenge = btoa(String.fromCodePoint(...digest)).replaceAll('+', '-').replaceAll('/', '_').replace('=', '');
+  const challenge = btoa(String.fromCodePoint(...digest))
+    .replaceAll('+', '-')
+    .replaceAll('/', '_')
+    .replace('=', '');
   const server = await (await fetch(`${url}/.well-known/oauth-authorization-server`)).json();
-  const asked = { response_type: 'code', client_id: clientId, redirect_uri: redirectUri, scope, code_challenge: challenge, code_challenge_method: 'S256' };
+  const asked = {
+    response_type: 'code',
+    client_id: clientId,
+    redirect_uri: redirectUri,
+    scope,
+    code_challenge: challenge,
+    code_challenge_method: 'S256',
+  };
   location.assign(`${server.authorization_endpoint}?${new URLSearchParams(asked).toString()}`);
 }
 
@@ -29,7 +43,8 @@ async function listen() {
   for await (const { event, payload } of streaming.user.subscribe()) {
     if (event !== 'update') continue;
     const article = Object.assign(document.createElement('article'), { id: payload.id, innerHTML: payload.content });
-    for (const { previewUrl, description } of payload.mediaAttachments) article.append(Object.assign(new Image(), { src: previewUrl, alt: description }));
+    for (const { previewUrl, description } of payload.mediaAttachments)
+      article.append(Object.assign(new Image(), { src: previewUrl, alt: description }));
     document.body.append(article);
   }
 }

@@ -2,6 +2,7 @@ import { createDecipheriv, createECDH, createPublicKey, hkdfSync, randomBytes, v
 import type { ECDH } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
+import type { IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import type { PushMessage } from '../../src/network/web-push/message.ts';
@@ -15,6 +16,7 @@ export interface Device {
   requests: number;
   /** Whom the last sender named as its contact. */
   subject?: string;
+  encoding?: string | undefined;
 }
 
 export type PushService = Awaited<ReturnType<typeof startPushService>>;
@@ -30,7 +32,9 @@ export async function startPushService() {
       if (device.status === 'silence') return;
       const status = claims?.aud !== url ? 403 : body.length > 4_096 ? 413 : request.headers['ttl'] ? device.status : 400;
       if (status === 201) {
-        device.got.push(JSON.parse(decrypt(body, secret, device.subscription.auth)) as PushMessage);
+        device.encoding = request.headers['content-encoding'];
+        const open = device.encoding === 'aesgcm' ? decryptDraft : decrypt;
+        device.got.push(JSON.parse(open(body, secret, device.subscription.auth, request.headers)) as PushMessage);
         device.subject = claims!.sub;
       }
       answer.writeHead(status, { location: device.subscription.endpoint }).end();
@@ -62,11 +66,24 @@ export async function startPushService() {
 const bytes = (text: string) => Buffer.from(text, 'base64url');
 
 function claimsOf(authorization: string, serverKey: string): { aud: string; sub: string } | undefined {
-  const [, head, claims = '', signature = ''] = /^vapid t=([\w-]+)\.([\w-]+)\.([\w-]+),/.exec(authorization) ?? [];
+  const [, head, claims = '', signature = ''] = /^(?:vapid t=|WebPush )([\w-]+)\.([\w-]+)\.([\w-]+)/.exec(authorization) ?? [];
   const coordinate = (from: number) => bytes(serverKey).toString('base64url', from, from + 32);
   const key = createPublicKey({ format: 'jwk', key: { kty: 'EC', crv: 'P-256', x: coordinate(1), y: coordinate(33) } });
   const isSigned = verify('sha256', Buffer.from(`${head}.${claims}`), { key, dsaEncoding: 'ieee-p1363' }, bytes(signature));
   return isSigned ? JSON.parse(bytes(claims).toString()) : undefined;
+}
+
+/** As draft 4 of RFC 8291 has it, which apps expect. */
+function decryptDraft(body: Buffer, secret: ECDH, auth: string, headers: IncomingHttpHeaders): string {
+  const salt = bytes(/salt=([\w-]+)/.exec(String(headers['encryption']))![1]!);
+  const sender = bytes(/dh=([\w-]+)/.exec(String(headers['crypto-key']))![1]!);
+  const material = Buffer.from(hkdfSync('sha256', secret.computeSecret(sender), bytes(auth), 'Content-Encoding: auth\0', 32));
+  const keys = [secret.getPublicKey(), sender].flatMap((key) => [Buffer.of(0, key.length), key]);
+  const infoOf = (name: string) => Buffer.concat([Buffer.from(`Content-Encoding: ${name}\0P-256\0`), ...keys]);
+  const derive = (name: string, length: number) => Buffer.from(hkdfSync('sha256', material, salt, infoOf(name), length));
+  const cipher = createDecipheriv('aes-128-gcm', derive('aesgcm', 16), derive('nonce', 12)).setAuthTag(body.subarray(-16));
+  const padded = Buffer.concat([cipher.update(body.subarray(0, -16)), cipher.final()]);
+  return padded.toString('utf8', 2 + padded.readUInt16BE());
 }
 
 function decrypt(body: Buffer, secret: ECDH, auth: string): string {

@@ -51,8 +51,9 @@ export async function loadSavedSessions(directory: DataDirectory, database: Data
     for await (const line of lines) {
       const rows = isOfTable(line) ? others : batch;
       if (rows.push(line) < sessionsPerStatementMax) continue;
-      if (rows === batch) await flush();
-      else await loadTables(database, others.splice(0));
+      // Sessions first: other rows refer to them.
+      if (batch.length > 0) await flush();
+      await loadTables(database, others.splice(0));
     }
   } catch (cause) {
     if ((cause as NodeJS.ErrnoException).code === 'ENOENT') return;

@@ -14,6 +14,7 @@ const tables = [
   { name: 'starling.app_tokens', by: 'token_hash' },
   { name: 'starling.app_notes', by: 'user_id, kind, name' },
   { name: 'starling.addresses', by: 'user_id' },
+  { name: 'starling.push_subscriptions', by: 'token_hash', where: `subscription ? 'app'` },
   { name: 'starling.push_keys', by: 'single' },
   { name: 'starling.read_marks', by: 'user_id' },
   { name: 'starling.conversation_marks', by: 'user_id, conversation' },

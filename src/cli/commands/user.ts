@@ -4,6 +4,7 @@ import { hashPassword } from '../../gateway/sessions/passwords.ts';
 import { isDeletedAccount, listAccounts, similarHandles } from '../../network/accounts/operator-queries.ts';
 import type { Command } from '../../actors/decider.ts';
 import { parseName } from '../../network/accounts/names.ts';
+import { forgetAddress } from '../../network/addresses/confirm.ts';
 import type { Node } from '../../node/node.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandContext, CommandGroup, CommandModule } from '../command.ts';
@@ -106,19 +107,35 @@ const givePassword: CommandModule = {
     name: 'user password',
     summary: 'Give a user another password, and end all sessions of that user.',
     positionals: [{ name: 'HANDLE', says: 'whose password it is' }],
-    options: { ...passwordOption, ...jsonOption },
+    options: {
+      'end-other-ways': { says: 'for a stolen account: also remove its passkeys, recovery code, provider and e-mail address' },
+      ...passwordOption,
+      ...jsonOption,
+    },
     notes: passwordNotes,
   },
   async run(given, context) {
     const { password, generated } = await readNewPassword(given, context);
-    const user = await context.doJob(passwordJob, { handle: given.positionals[0], password }, await moderated(given));
+    const endOtherWays = given.switches.has('end-other-ways');
+    // A running system of an earlier version refuses an argument that it does not know.
+    const wanted = { handle: given.positionals[0], password, ...(endOtherWays && { endOtherWays }) };
+    const user = await context.doJob(passwordJob, wanted, await moderated(given));
+    if (endOtherWays) context.terminal.say('Passkeys, recovery code, provider and e-mail address are removed.');
     const sentence = `${user.handle} has ${generated ? `the new password ${password}` : 'a new password'}, and is signed out everywhere.`;
     return answer(given, context, { ...user, ...(generated && { password }) }, sentence);
   },
 };
 
-export const passwordJob = job('password', { handle: aHandle, password: aText }, async (node, { handle, password }, context) =>
-  send(node, handle, { type: 'ChangePassword', passwordHash: await hashPassword(password), byOperator: true }, context),
+export const passwordJob = job(
+  'password',
+  { handle: aHandle, password: aText, endOtherWays: optional(aSwitch) },
+  async (node, { handle, password, endOtherWays }, context) => {
+    const given = { passwordHash: await hashPassword(password), byOperator: true } as const;
+    if (!endOtherWays) return send(node, handle, { type: 'ChangePassword', ...given }, context);
+    const user = await send(node, handle, { type: 'ResetWaysIn', kept: [], keepsIdentity: false, ...given }, context);
+    await forgetAddress(readSideOf(node).database, user.id);
+    return user;
+  },
 );
 
 const suspend: CommandModule = {

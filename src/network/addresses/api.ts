@@ -2,6 +2,8 @@ import { networkOf } from '../../gateway/attempts/client-network.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import { allowAttempt } from '../accounts/check-password.ts';
 import { demandProof } from '../accounts/proof.ts';
+import { findWaysUpTo } from '../accounts/queries.ts';
+import { noPassword } from '../accounts/ways-in.ts';
 import { loadViewer, waitForLogTail, waitForPosition } from '../context.ts';
 import type { Context } from '../context.ts';
 import { countMail } from '../mail/allowance.ts';
@@ -71,8 +73,10 @@ export const addresses = {
       const { services } = context;
       const link = await findLink(services.database, input.token);
       if (link?.purpose !== 'undo') return linkInvalid;
-      // First, so that the link is still good if this fails.
-      const ended = await sendCommand(context, { type: 'EndSessions' }, null, link.userId);
+      await waitForLogTail(services);
+      const older = await findWaysUpTo(services.database, link.userId, link.place);
+      // First, so that the link is still good if this fails. The password ends too, or a thief would come back before the new one is chosen.
+      const ended = await sendCommand(context, { type: 'ResetWaysIn', passwordHash: noPassword, ...older }, null, link.userId);
       if (!ended.accepted) return refused(ended.rejection);
       await services.sessions.endAll(link.userId, ended.position);
       await waitForPosition(services, ['network'], ended.position);

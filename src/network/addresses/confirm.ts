@@ -1,5 +1,7 @@
 import type { UserId } from '../../events/ids.ts';
+import { placeText } from '../../events/position.ts';
 import { limits } from '../../limits.ts';
+import type { Database } from '../../projections/postgres/database.ts';
 import { allowAttempt } from '../accounts/check-password.ts';
 import { waitForLogTail } from '../context.ts';
 import type { NetworkServices } from '../context.ts';
@@ -40,7 +42,8 @@ export async function proposeAddress(
 }
 
 /** Puts the address of a link in the place of the user's, or with null none. False if the link was used meanwhile. */
-export function replaceAddress({ mail, random }: NetworkServices, userId: UserId, confirmed: Link | null): Promise<boolean> {
+export async function replaceAddress({ mail, random, logTail }: NetworkServices, userId: UserId, confirmed: Link | null): Promise<boolean> {
+  const tail = await logTail();
   return mail.transaction(async (session, send) => {
     await lockAddress(session, userId);
     if (confirmed && !(await takeLink(session, confirmed))) return false;
@@ -50,7 +53,7 @@ export function replaceAddress({ mail, random }: NetworkServices, userId: UserId
     if (!mail.on || old === undefined || old.address === confirmed?.recipient?.address) return true;
 
     const goodForMs = limits.undoLinkMs;
-    const link = await makeLink(session, random, { purpose: 'undo', userId, recipient: old, goodForMs });
+    const link = await makeLink(session, random, { purpose: 'undo', userId, recipient: old, goodForMs, place: tail && placeText(tail) });
     if (link === undefined) return true;
     await send(old, (t, site) => ({
       subject: t('Your address on {site} was changed', { site }),
@@ -62,6 +65,15 @@ export function replaceAddress({ mail, random }: NetworkServices, userId: UserId
       goodForMs,
     }));
     return true;
+  });
+}
+
+/** Without a mail, and with all links: the address may be a thief's. */
+export function forgetAddress(database: Database, userId: UserId): Promise<void> {
+  return database.transaction({}, async (session) => {
+    await lockAddress(session, userId);
+    await storeAddress(session, userId, null);
+    await dropLinks(session, userId, ['confirm', 'reset', 'undo']);
   });
 }
 

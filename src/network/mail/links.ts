@@ -16,6 +16,8 @@ export interface Link {
   /** Later links have higher ones. */
   readonly number: string;
   readonly purpose: Purpose;
+  /** Of an undo: where the log ended when the address was changed. */
+  readonly place: string;
   readonly userId: UserId;
   readonly handle: Handle;
   /** What it confirms or brings back; null for a reset. */
@@ -30,21 +32,27 @@ export interface Link {
 export async function makeLink(
   session: Session,
   random: Random,
-  { purpose, userId, goodForMs, recipient }: { purpose: Purpose; userId: UserId; goodForMs: number; recipient?: Recipient },
+  {
+    purpose,
+    userId,
+    goodForMs,
+    recipient,
+    place,
+  }: { purpose: Purpose; userId: UserId; goodForMs: number; recipient?: Recipient; place?: string | undefined },
 ): Promise<{ token: string; path: string; expiresAt: number } | undefined> {
   // Mail programs would cut a dash off the end of a link, so no base64url.
   const token = Buffer.from(random.bytes(20)).toString('hex');
   const [made] = await session.query<{ expiresAt: number }>({
     text: `insert into starling.links (token_hash, purpose, user_id, place, address, language, expires_at)
-      select $1, $2, id, sessions_from, $4, $5, ${inMs('$6')} from ${live}.users where id = $3 and not ${isAway('users.id')}
+      select $1, $2, id, coalesce($7::bigint, sessions_from), $4, $5, ${inMs('$6')} from ${live}.users where id = $3 and not ${isAway('users.id')}
       returning floor(extract(epoch from expires_at) * 1000)::float8 as "expiresAt"`,
-    values: [hashOf(token), purpose, userId, recipient?.address ?? null, recipient?.language ?? null, goodForMs],
+    values: [hashOf(token), purpose, userId, recipient?.address ?? null, recipient?.language ?? null, goodForMs, place ?? null],
   });
   // What stands behind the # reaches no proxy and no log.
   return made && { token, path: `${purpose}#${token}`, ...made };
 }
 
-const unexpired = `select token_hash as hash, number, purpose, user_id as "userId", handle, refused,
+const unexpired = `select token_hash as hash, number, purpose, links.place, user_id as "userId", handle, refused,
     case when address is not null then json_build_object('address', address, 'language', language) end as recipient,
     purpose <> 'undo' and links.place <> sessions_from as outdated
   from starling.links join ${live}.users on id = user_id where expires_at > now() and not ${isAway('users.id')}`;

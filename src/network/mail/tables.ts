@@ -21,7 +21,7 @@ create table if not exists starling.links (
   number bigint generated always as identity,
   purpose text not null,
   user_id uuid not null,
-  -- What the user had as sessions_from when the link was made.
+  -- What the user had as sessions_from when the link was made. Of an undo: where the log ended then.
   place bigint not null,
   -- What the link confirms or brings back.
   address text,

@@ -14,7 +14,14 @@ export const oauthRoutes = [
   route('GET /oauth/userinfo', 'profile', async ({ context }) => {
     const viewer = found(await loadViewer({ ...context, viewerId: viewerOf(context) }));
     const { uri, url, avatar } = await accountOf(viewer, context);
-    return { iss: `${context.asker.publicUrl}/`, sub: uri, name: viewer.name, preferred_username: viewer.handle, profile: url, picture: avatar };
+    return {
+      iss: `${context.asker.publicUrl}/`,
+      sub: uri,
+      name: viewer.name,
+      preferred_username: viewer.handle,
+      profile: url,
+      picture: avatar,
+    };
   }),
   // RFC 8414. Phanpy uses PKCE only if it finds it here.
   route('GET /.well-known/oauth-authorization-server', null, ({ context }) => {

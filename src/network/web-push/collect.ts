@@ -7,10 +7,12 @@ import type { Position } from '../../events/position.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { newlyMentioned } from '../edits/events.ts';
+import { concernedInApps } from '../mastodon/push/concerned.ts';
+import type { AppPushPorts } from '../mastodon/push/concerned.ts';
 import { addresseesOf } from '../timelines/pushes/who-gets-a-push.ts';
 import { pushLifeSeconds } from './queue.ts';
 
-interface Ports {
+interface Ports extends AppPushPorts {
   readonly log: EventLog;
   readonly database: Session;
   readonly clock: Clock;
@@ -54,27 +56,28 @@ async function collectBetween(ports: Ports, checkpoint: Position, tail: Position
 }
 
 /** Rows and checkpoint in one statement. False when another gateway was faster: so each post is queued once. */
-async function advance(
-  { log, database, clock }: Ports,
-  from: Position,
-  to: Position,
-  commits: readonly RecordedCommit[],
-): Promise<boolean> {
+async function advance(ports: Ports, from: Position, to: Position, commits: readonly RecordedCommit[]): Promise<boolean> {
+  const { log, database, clock } = ports;
   const recent = commits.filter(({ time }) => time > clock.now() - pushLifeSeconds * 1_000);
   const told = recent.flatMap(({ commit, events }) =>
     events.flatMap((event, index) =>
       concernedBy(event, log.namespace).map((user) => ({ user, place: placeText({ logId: log.id, commit, index }) })),
     ),
   );
+  const inApps = await concernedInApps(ports, log.id, recent);
+  const columnsOf = (rows: typeof told) => [plainArray(rows.map(({ user }) => user)), plainArray(rows.map(({ place }) => place))];
   const moved = await database.query({
     name: 'collect-pushes',
     text: `with moved as (update starling.push_checkpoints set place = $3 where log_id = $1 and place = $2 returning place),
+      told as (select user_id, place, bool_or(on_site) as on_site
+        from (select *, true from unnest($4::uuid[], $5::bigint[]) union all select *, false from unnest($6::uuid[], $7::bigint[]))
+          as concerned (user_id, place, on_site) group by user_id, place),
       queued as (insert into starling.pushes (token_hash, place)
-        select token_hash, told.place from unnest($4::uuid[], $5::bigint[]) as told (user_id, place)
+        select token_hash, told.place from told
         join starling.sessions using (user_id) join starling.push_subscriptions using (token_hash)
-        where exists (select from moved) order by told.place for key share of push_subscriptions)
+        where (on_site or subscription ? 'app') and exists (select from moved) order by told.place for key share of push_subscriptions)
       select place from moved`,
-    values: [log.id, placeText(from), placeText(to), plainArray(told.map(({ user }) => user)), plainArray(told.map(({ place }) => place))],
+    values: [log.id, placeText(from), placeText(to), ...columnsOf(told), ...columnsOf(inApps)],
   });
   return moved.length > 0;
 }

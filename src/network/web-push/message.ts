@@ -6,6 +6,7 @@ import { directionOf } from '../../texts/text.ts';
 import type { Language } from '../../texts/text.ts';
 import type { ReadMarks } from '../notifications/read-marks.ts';
 import type { ReadModel } from '../read-model.ts';
+import type { PostRow } from '../rows.ts';
 import type { Subscription } from './tables.ts';
 
 export interface PushMessage {
@@ -44,23 +45,25 @@ export async function messageAbout(
   const [thread = post.id] = await readModel.threadIds([post.id]);
   return {
     title: t(told.kind === 'MENTION' ? '{name} mentioned you' : told.kind === 'QUOTE' ? '{name} quoted you' : '{name} answered', { name }),
-    // A locked screen shows nothing that stands behind a warning.
-    body: post.contentWarning || post.text || t('A picture|{count} pictures', { count: post.media?.length ?? 1 }),
+    body: bodyOf(post, t),
     path: `@${handle}/${numberOf(post.position)}`,
     tag: thread,
     unread: await readModel.countNotifications(recipient, positionOrNull(position.logId, await readMarks.find(recipient)), unreadMax),
   };
 }
 
+/** A locked screen shows nothing that stands behind a warning. */
+export function bodyOf(post: PostRow, t: Translate): string {
+  return post.contentWarning || post.text || t('A picture|{count} pictures', { count: post.media?.length ?? 1 });
+}
+
 /** What `web/public/service-worker.js` reads. */
-export function payloadOf({ title, body, ...rest }: PushMessage, lang: Language): string {
-  return JSON.stringify({
-    ...rest,
-    title: cut(title, titleCodePointsMax),
-    body: cut(body, bodyCodePointsMax),
-    lang,
-    dir: directionOf(lang),
-  });
+export function payloadOf(message: PushMessage, lang: Language): string {
+  return JSON.stringify({ ...message, ...fitted(message), lang, dir: directionOf(lang) });
+}
+
+export function fitted({ title, body }: Pick<PushMessage, 'title' | 'body'>) {
+  return { title: cut(title, titleCodePointsMax), body: cut(body, bodyCodePointsMax) };
 }
 
 function cut(text: string, max: number): string {

@@ -23,7 +23,7 @@ export async function enqueue(database: Session, users: readonly UserId[], messa
   await database.query({
     text: `insert into starling.pushes (token_hash, messages)
       select token_hash, $2::json from starling.sessions join starling.push_subscriptions using (token_hash)
-      where user_id = any($1::uuid[]) for key share of push_subscriptions`,
+      where user_id = any($1::uuid[]) and not subscription ? 'app' for key share of push_subscriptions`,
     values: [plainArray(users), JSON.stringify(messages)],
   });
 }

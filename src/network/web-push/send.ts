@@ -32,12 +32,13 @@ export interface Sending {
 class NotPublic extends Error {}
 
 /** Encrypts a payload for one device, and hands it to its push service (RFC 8030). Redirects are not followed. */
-export async function send({ endpoint, p256dh, auth, site }: Subscription, payload: string, sending: Sending): Promise<Delivery> {
+export async function send({ endpoint, p256dh, auth, site, app }: Subscription, payload: string, sending: Sending): Promise<Delivery> {
   const { keys, contact, ownServices, signal } = sending;
   const url = parseEndpoint(endpoint, ownServices);
   if (url === undefined) return { outcome: 'gone', why: 'the service is no longer allowed' };
   const vapidDetails = { ...keys, subject: subjectOf(contact, site) };
-  const { headers, body } = generateRequestDetails({ endpoint, keys: { p256dh, auth } }, payload, { vapidDetails, TTL: pushLifeSeconds });
+  const options = { vapidDetails, TTL: pushLifeSeconds, contentEncoding: app?.standard === false ? 'aesgcm' : 'aes128gcm' } as const;
+  const { headers, body } = generateRequestDetails({ endpoint, keys: { p256dh, auth } }, payload, options);
   try {
     const lookup = ownServices.includes(url.origin) ? undefined : publicLookup(sending);
     const { statusCode = 0, headers: answered } = await post(url, { headers, lookup, signal }, body);

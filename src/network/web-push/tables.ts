@@ -2,7 +2,7 @@ import type { KeptTables } from '../../projections/migrate.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { Language } from '../../texts/text.ts';
 
-/** A backup has the keys alone: it must not push again, and a page renews its subscription whenever it starts. */
+/** A backup has the keys, and the subscriptions of apps: it must not push again, and a page renews its subscription whenever it starts. */
 export const webPushTables: KeptTables = {
   name: 'Web Push',
   schema: 'starling',
@@ -41,6 +41,16 @@ export interface Subscription {
   readonly language: Language;
   /** Our address, as that device knows it. */
   readonly site: string;
+  /** Of a Mastodon app, in place of the three choices above. */
+  readonly app?: AppAlerts;
+}
+
+export interface AppAlerts {
+  /** Mastodon's types of notifications. */
+  readonly types: readonly string[];
+  readonly policy: 'all' | 'followed' | 'follower' | 'none';
+  /** Encrypted as RFC 8291 says. Otherwise as its draft did, which most apps still expect. */
+  readonly standard: boolean;
 }
 
 /** Of VAPID (RFC 8292), in base64url. */
@@ -49,10 +59,10 @@ export interface PushKeys {
   readonly privateKey: string;
 }
 
-/** A browser is told for one session: who had it before is told no more. */
+/** A browser is told for one session: who had it before is told no more. An app may have the same keys for several accounts. */
 export async function saveSubscription(database: Session, sessionId: string, subscription: Subscription): Promise<void> {
   await database.query({
-    text: `with former as (delete from starling.push_subscriptions where subscription->>'auth' = $3 and token_hash <> $1)
+    text: `with former as (delete from starling.push_subscriptions where subscription->>'auth' = $3 and token_hash <> $1 and not subscription ? 'app')
       insert into starling.push_subscriptions select token_hash, $2::jsonb from starling.sessions where token_hash = $1 for key share
       on conflict (token_hash) do update set subscription = excluded.subscription`,
     values: [Buffer.from(sessionId, 'base64url'), JSON.stringify(subscription), subscription.auth],

@@ -7,6 +7,7 @@ import type { Translate } from '../../texts/catalogue.ts';
 import { languageNames } from '../../texts/text.ts';
 import type { Language } from '../../texts/text.ts';
 import type { AboutSite } from '../about/about.ts';
+import { payloadForApp } from '../mastodon/push/payload.ts';
 import { pushOfMessage } from '../messages/push.ts';
 import { collect } from './collect.ts';
 import { messageAbout, payloadOf } from './message.ts';
@@ -90,15 +91,18 @@ export function startWebPush(ports: Ports, ownServices: readonly string[]): WebP
     const { language } = subscription;
     const [{ send }, { translatorOf }] = await Promise.all([import('./send.ts'), import('../../texts/catalogue.ts')]);
     let message = push.messages?.[language];
+    let payload: string | undefined;
     if (push.place !== null) {
       const position = positionOf(log.id, push.place);
       if (!(await caughtUp.waitFor(['network'], position, pauseMs, true))) return postpone(database, push);
-      message = await messageAbout(ports, { recipient, position }, subscription, translatorOf(language));
+      if (subscription.app) payload = await payloadForApp(ports, { recipient, position }, subscription, translatorOf(language));
+      else message = await messageAbout(ports, { recipient, position }, subscription, translatorOf(language));
       if (subscription.messages) message ??= await pushOfMessage(database, recipient, position, translatorOf(language));
     }
-    if (message === undefined) return finish(database, push);
+    payload ??= message && payloadOf(message, language);
+    if (payload === undefined) return finish(database, push);
     const { contact } = await about.read();
-    const delivery = await send(subscription, payloadOf(message, language), { keys: await keys(), contact, ownServices, signal });
+    const delivery = await send(subscription, payload, { keys: await keys(), contact, ownServices, signal });
     if (delivery.outcome === 'gone') return endSubscriptionOf(database, push);
     if (delivery.outcome !== 'sent') complain(`${new URL(subscription.endpoint).host} ${delivery.outcome} a push: ${delivery.why}`);
     return delivery.outcome === 'deferred' ? postpone(database, push, delivery.retryAfterSeconds) : finish(database, push);

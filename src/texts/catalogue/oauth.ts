@@ -197,46 +197,46 @@ export const oauthTexts = {
     ja: 'このアプリは登録されていません。アプリでこのサーバーを削除し、もう一度追加してください。',
     ar: 'هذا التطبيق غير مسجّل هنا. أزل هذا الخادم من التطبيق ثم أضفه من جديد.',
   },
- "{name} follows you now": {
-  "de": "{name} folgt dir jetzt",
-  "es": "{name} ahora te sigue",
-  "fr": "{name} te suit désormais",
-  "ja": "{name}さんにフォローされました",
-  "ar": "بدأ {name} بمتابعتك"
- },
- "{name} would like to follow you": {
-  "de": "{name} möchte dir folgen",
-  "es": "{name} quiere seguirte",
-  "fr": "{name} aimerait te suivre",
-  "ja": "{name}さんからフォローリクエストが届きました",
-  "ar": "يودّ {name} متابعتك"
- },
- "{name} liked your post": {
-  "de": "{name} gefällt dein Beitrag",
-  "es": "A {name} le gusta tu publicación",
-  "fr": "{name} a aimé ta publication",
-  "ja": "{name}さんがあなたの投稿にいいねしました",
-  "ar": "أعجب {name} بمنشورك"
- },
- "{name} reposted your post": {
-  "de": "{name} hat deinen Beitrag geteilt",
-  "es": "{name} compartió tu publicación",
-  "fr": "{name} a repartagé ta publication",
-  "ja": "{name}さんがあなたの投稿をリポストしました",
-  "ar": "أعاد {name} نشر منشورك"
- },
- "{name} edited a post": {
-  "de": "{name} hat einen Beitrag bearbeitet",
-  "es": "{name} editó una publicación",
-  "fr": "{name} a modifié une publication",
-  "ja": "{name}さんが投稿を編集しました",
-  "ar": "عدّل {name} منشورًا"
- },
- "A poll of {name} has ended": {
-  "de": "Eine Umfrage von {name} ist beendet",
-  "es": "Ha terminado una encuesta de {name}",
-  "fr": "Un sondage de {name} est terminé",
-  "ja": "{name}さんのアンケートが終了しました",
-  "ar": "انتهى استطلاع {name}"
- }
+  '{name} follows you now': {
+    de: '{name} folgt dir jetzt',
+    es: '{name} ahora te sigue',
+    fr: '{name} te suit désormais',
+    ja: '{name}さんにフォローされました',
+    ar: 'بدأ {name} بمتابعتك',
+  },
+  '{name} would like to follow you': {
+    de: '{name} möchte dir folgen',
+    es: '{name} quiere seguirte',
+    fr: '{name} aimerait te suivre',
+    ja: '{name}さんからフォローリクエストが届きました',
+    ar: 'يودّ {name} متابعتك',
+  },
+  '{name} liked your post': {
+    de: '{name} gefällt dein Beitrag',
+    es: 'A {name} le gusta tu publicación',
+    fr: '{name} a aimé ta publication',
+    ja: '{name}さんがあなたの投稿にいいねしました',
+    ar: 'أعجب {name} بمنشورك',
+  },
+  '{name} reposted your post': {
+    de: '{name} hat deinen Beitrag geteilt',
+    es: '{name} compartió tu publicación',
+    fr: '{name} a repartagé ta publication',
+    ja: '{name}さんがあなたの投稿をリポストしました',
+    ar: 'أعاد {name} نشر منشورك',
+  },
+  '{name} edited a post': {
+    de: '{name} hat einen Beitrag bearbeitet',
+    es: '{name} editó una publicación',
+    fr: '{name} a modifié une publication',
+    ja: '{name}さんが投稿を編集しました',
+    ar: 'عدّل {name} منشورًا',
+  },
+  'A poll of {name} has ended': {
+    de: 'Eine Umfrage von {name} ist beendet',
+    es: 'Ha terminado una encuesta de {name}',
+    fr: 'Un sondage de {name} est terminé',
+    ja: '{name}さんのアンケートが終了しました',
+    ar: 'انتهى استطلاع {name}',
+  },
 } satisfies Texts;

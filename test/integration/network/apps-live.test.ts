@@ -35,7 +35,14 @@ async function person(name: string) {
   }
   const { id } = await ask('GET accounts/verify_credentials');
   const post = async (status: string, more = {}): Promise<string> => (await ask('POST statuses', { status, ...more })).id;
-  return { id, token, ask, post, revoke: () => app.revoke(token), tokenFor: async (scope: string) => (await newApp(url, scope)).logIn(session) };
+  return {
+    id,
+    token,
+    ask,
+    post,
+    revoke: () => app.revoke(token),
+    tokenFor: async (scope: string) => (await newApp(url, scope)).logIn(session),
+  };
 }
 
 /** At the other gateway. */
@@ -65,14 +72,16 @@ async function listen(query: string, { protocol = [] as string[], headers = {} }
 describe('discovery', () => {
   // Read in their sources, or seen against a mock.
   const firstRequests = {
-    Phanpy: '/.well-known/oauth-authorization-server preferences /api/v2/instance /.well-known/nodeinfo timelines/home?limit=20 followed_tags?limit=200',
+    Phanpy:
+      '/.well-known/oauth-authorization-server preferences /api/v2/instance /.well-known/nodeinfo timelines/home?limit=20 followed_tags?limit=200',
     Pinafore: 'instance custom_emojis lists filters timelines/home?limit=20',
     Elk: '/nodeinfo/2.0 timelines/home?limit=30 markers?timeline[]=notifications notifications?limit=30',
     tut: 'instance timelines/home notifications accounts/relationships?id[]=ME',
     Tusky: '/api/v2/filters announcements notifications?min_id=0 markers?timeline[]=home',
     'Ice Cubes': 'timelines/home?limit=50 preferences lists',
     Ivory: 'timelines/home?limit=40 accounts/ME timelines/home?min_id=ME notifications?limit=80 accounts/ME/statuses?pinned=1',
-    others: 'instance/ instance/rules instance/peers instance/activity instance/languages instance/domain_blocks instance/translation_languages',
+    others:
+      'instance/ instance/rules instance/peers instance/activity instance/languages instance/domain_blocks instance/translation_languages',
     'pages about the server': 'instance/extended_description instance/privacy_policy /oauth/userinfo',
   };
 
@@ -93,7 +102,8 @@ describe('discovery', () => {
     expect(body.stats.user_count).toBeGreaterThan(50);
     const template = /template="(.*?)"/.exec(await (await fetch(`${url}/.well-known/host-meta`)).text())![1]!;
     const finger = (resource: string) => fetch(template.replace('{uri}', encodeURIComponent(resource)));
-    for (const known of [`acct:Hiro@${host}`, `${url}/@hiro`]) expect(await (await finger(known)).json()).toMatchObject({ subject: `acct:hiro@${host}` });
+    for (const known of [`acct:Hiro@${host}`, `${url}/@hiro`])
+      expect(await (await finger(known)).json()).toMatchObject({ subject: `acct:hiro@${host}` });
     const unknown = await Promise.all(['', 'acct:hiro@elsewhere.example', `acct:no_one@${host}`].map(finger));
     expect(unknown.map(({ status }) => status)).toEqual([400, 404, 404]);
   });
@@ -106,7 +116,8 @@ describe('streaming', () => {
     const { id: list } = await ada.ask('POST lists', { title: 'Near' });
     await ada.ask(`POST lists/${list}/accounts`, { account_ids: [bob.id] });
     const { socket, send, gets } = await listen('', { protocol: [ada.token] });
-    for (const stream of ['user', 'user', 'direct', 'public:local', 'public:remote', 'public:media', 'hashtag', 'list']) send(stream, { tag: 'Cats', list });
+    for (const stream of ['user', 'user', 'direct', 'public:local', 'public:remote', 'public:media', 'hashtag', 'list'])
+      send(stream, { tag: 'Cats', list });
     await untilSubscribed(url, 'listTimeline', 1);
 
     const post = await bob.post('#cats');
@@ -139,7 +150,9 @@ describe('streaming', () => {
     const [dee, eve] = await Promise.all([person('dee'), person('eve')]);
     for (const query of ['', '?access_token=none']) await expect(listen(query)).rejects.toThrow('401');
     const posts = await listen(`/?stream=user&access_token=${await dee.tokenFor('read:statuses')}`, { protocol: ['any'] });
-    const news = await listen('?stream=user:notification', { headers: { authorization: `Bearer ${await dee.tokenFor('read:notifications')}` } });
+    const news = await listen('?stream=user:notification', {
+      headers: { authorization: `Bearer ${await dee.tokenFor('read:notifications')}` },
+    });
     const { id: list } = await eve.ask('POST lists', { title: 'Mine' });
     for (const stream of ['user:notification', 'constructor', 'hashtag', 'list']) posts.send(stream, { list });
     posts.socket.send('{');
@@ -154,8 +167,14 @@ describe('streaming', () => {
 
   test('server-sent events come until the client leaves or its token ends', async () => {
     const fay = await person('fay');
-    const open = (path: string, token = fay.token) => fetch(`${system.urls[1]}/api/v1/streaming${path}`, { headers: { authorization: `Bearer ${token}` } });
-    const refused = await Promise.all([open(''), open('/user', 'none'), open('/user', await fay.tokenFor('write')), open('/hashtag?tag=!')]);
+    const open = (path: string, token = fay.token) =>
+      fetch(`${system.urls[1]}/api/v1/streaming${path}`, { headers: { authorization: `Bearer ${token}` } });
+    const refused = await Promise.all([
+      open(''),
+      open('/user', 'none'),
+      open('/user', await fay.tokenFor('write')),
+      open('/hashtag?tag=!'),
+    ]);
     expect(refused.map(({ status }) => status)).toEqual([404, 401, 403, 400]);
     expect(await (await open('/health', 'none')).text()).toBe('OK');
     await (await open('/public/local')).body!.cancel();
@@ -179,8 +198,14 @@ test.each([true, false])('an app is pushed what it has chosen, from whom it has 
   const { endpoint, p256dh, auth } = device.subscription;
   const subscription = { endpoint, standard, keys: { p256dh, auth: Buffer.from(auth, 'base64url').toString('base64') } };
   await expect(me.ask('POST push/subscription', { subscription: { ...subscription, endpoint: url } })).rejects.toThrow('public name');
-  await me.ask('POST push/subscription', { subscription, data: { alerts: { favourite: true, mention: true, update: true, status: true } } });
-  expect(await me.ask('PUT push/subscription', { policy: 'followed' })).toMatchObject({ standard, alerts: { mention: true, status: false } });
+  await me.ask('POST push/subscription', {
+    subscription,
+    data: { alerts: { favourite: true, mention: true, update: true, status: true } },
+  });
+  expect(await me.ask('PUT push/subscription', { policy: 'followed' })).toMatchObject({
+    standard,
+    alerts: { mention: true, status: false },
+  });
 
   await friend.ask(`POST statuses/${mine}/reblog`);
   for (const other of [stranger, friend]) await other.ask(`POST statuses/${mine}/favourite`);

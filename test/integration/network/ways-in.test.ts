@@ -76,7 +76,11 @@ const joinAs = async (sub: string, handle = sub, more = {}) =>
 test('the undo of an address ends the ways in that came since, and an operator can end all', async () => {
   const { token } = await person('robbed');
   const link = async (as: string) => expect(await no('linkProvider', await visit('robber', 'Link', as), as)).toBeUndefined();
-  const newCode = async (as: string) => ({ handle: 'robbed', code: (await call('makeRecoveryCode', undefined, as, 'code')).code, newPassword: password });
+  const newCode = async (as: string) => ({
+    handle: 'robbed',
+    code: (await call('makeRecoveryCode', undefined, as, 'code')).code,
+    newPassword: password,
+  });
   const own = await addPasskey(token);
   await smtp.giveAddress(system.urls[0], token, 'robbed@example.org');
   await smtp.giveAddress(system.urls[0], token, 'robber@example.org');

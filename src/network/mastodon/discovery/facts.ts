@@ -16,7 +16,12 @@ let version: string | undefined;
 
 /** What the documents about this server say, each in its own way. */
 export async function readFacts({ services, asker }: Context) {
-  const [about, way, counts, pushKey] = await Promise.all([services.about.read(), readWay(services.database), recentCounts(services), services.webPush.publicKey()]);
+  const [about, way, counts, pushKey] = await Promise.all([
+    services.about.read(),
+    readWay(services.database),
+    recentCounts(services),
+    services.webPush.publicKey(),
+  ]);
   version ??= readVersion().version;
   const joining = { isOpen: way === 'OPEN' || way === 'APPROVAL', needsApproval: way === 'APPROVAL' };
   return { about, counts, pushKey, version, root: asker.publicUrl, ...joining };

@@ -18,8 +18,16 @@ export const instanceRoutes = [
   route('GET /api/v2/instance', null, async ({ context }) => instanceV2(await readFacts(context))),
   route('GET instance', null, async ({ context }) => instanceV1(await readFacts(context))),
   route('GET instance/rules', null, async ({ context }) => rulesOf(await context.services.about.read())),
-  route('GET instance/extended_description', null, page(({ description, contact }) => [description, contact])),
-  route('GET instance/privacy_policy', null, page(({ privacy, language }) => [privacy, ...whatIsKept.map((text) => translatorOf(language)(text))])),
+  route(
+    'GET instance/extended_description',
+    null,
+    page(({ description, contact }) => [description, contact]),
+  ),
+  route(
+    'GET instance/privacy_policy',
+    null,
+    page(({ privacy, language }) => [privacy, ...whatIsKept.map((text) => translatorOf(language)(text))]),
+  ),
   route('GET instance/translation_languages', null, () => ({})),
   ...['peers', 'activity', 'languages', 'domain_blocks'].map((list) => route(`GET instance/${list}`, null, () => [])),
 ];
@@ -34,7 +42,14 @@ function instanceV2(facts: Facts) {
     usage: { users: { active_month: counts.activeUsers } },
     thumbnail: { url: `${root}/preview.png`, blurhash: null, versions: {} },
     icon: [192, 512].map((size) => ({ src: `${root}/icon-${size}.png`, size: `${size}x${size}` })),
-    registrations: { enabled: isOpen, approval_required: needsApproval, reason_required: needsApproval, message: null, min_age: null, url: null },
+    registrations: {
+      enabled: isOpen,
+      approval_required: needsApproval,
+      reason_required: needsApproval,
+      message: null,
+      min_age: null,
+      url: null,
+    },
     contact: { email: emailOf(facts), account: null },
   };
 }
@@ -115,7 +130,12 @@ function emailOf({ about }: Facts): string {
 /** When the site was described is not kept, and apps need a time. */
 function page(paragraphsOf: (about: About) => string[]) {
   return async ({ context: { services, asker } }: Call) => ({
-    content: htmlOf(paragraphsOf(await services.about.read()).join('\n\n').trim(), asker.publicUrl),
+    content: htmlOf(
+      paragraphsOf(await services.about.read())
+        .join('\n\n')
+        .trim(),
+      asker.publicUrl,
+    ),
     updated_at: timeOf(services.clock.now()),
   });
 }

@@ -34,11 +34,22 @@ const titles = {
 } as const;
 
 /** A push as Mastodon's apps read it. Undefined unless the recipient is told of that event now, and the app wants it. */
-export async function payloadForApp(ports: Ports, wanted: Wanted, { app, language, site }: Subscription, t: Translate): Promise<string | undefined> {
+export async function payloadForApp(
+  ports: Ports,
+  wanted: Wanted,
+  { app, language, site }: Subscription,
+  t: Translate,
+): Promise<string | undefined> {
   const news = (await ofNotification(ports, wanted, t)) ?? (await ofMessage(ports, wanted, t));
   if (!news || !app?.types.includes(news.type) || !(await fitsPolicy(ports, app, wanted.recipient, news.from))) return undefined;
   // Mastodon sends the token along. Here no token is stored, and apps fail without the field.
-  const rest = { access_token: '', notification_type: news.type, preferred_locale: language, icon: `${site}/icon-192.png`, ...fitted(news) };
+  const rest = {
+    access_token: '',
+    notification_type: news.type,
+    preferred_locale: language,
+    icon: `${site}/icon-192.png`,
+    ...fitted(news),
+  };
   // Apps for iOS need a number, and it has more digits than one of JavaScript.
   return `{"notification_id":${numberOf(wanted.position)},${JSON.stringify(rest).slice(1)}`;
 }
@@ -49,7 +60,12 @@ async function ofNotification({ readModel }: Ports, wanted: Wanted, t: Translate
   const { kind, actor, postId } = told;
   const [post] = postId === null ? [] : await readModel.postsById([{ id: postId, viewer: wanted.recipient }]);
   if (post === null) return undefined;
-  return { type: typeOfKind[kind], from: actor.id, title: t(titles[kind], { name: actor.name }), body: post ? bodyOf(post, t) : `@${actor.handle}` };
+  return {
+    type: typeOfKind[kind],
+    from: actor.id,
+    title: t(titles[kind], { name: actor.name }),
+    body: post ? bodyOf(post, t) : `@${actor.handle}`,
+  };
 }
 
 async function ofMessage({ database }: Ports, { recipient, position }: Wanted, t: Translate) {

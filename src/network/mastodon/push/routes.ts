@@ -18,7 +18,8 @@ const policies = ['all', 'followed', 'follower', 'none'] as const;
 export const pushRoutes = [
   route('POST push/subscription', 'push', async ({ context, params, request }) => {
     // They come in both alphabets of base64, with and without padding.
-    const key = (name: string) => Buffer.from(params.required(`subscription[keys][${name}]`).replaceAll(' ', '+'), 'base64').toString('base64url');
+    const key = (name: string) =>
+      Buffer.from(params.required(`subscription[keys][${name}]`).replaceAll(' ', '+'), 'base64').toString('base64url');
     await subscribe(context, {
       endpoint: params.required('subscription[endpoint]'),
       p256dh: key('p256dh'),
@@ -50,7 +51,11 @@ function parseAlerts(params: Params, before: AppAlerts): AppAlerts {
   const wanted = params.text('data[policy]') ?? params.text('policy') ?? before.policy;
   const policy = policies.find((each) => each === wanted);
   if (policy === undefined) throw invalid(`"policy" is one of ${policies.join(', ')}.`);
-  return { ...before, policy, types: params.names('data[alerts]') ? types.filter((type) => params.flag(`data[alerts][${type}]`)) : before.types };
+  return {
+    ...before,
+    policy,
+    types: params.names('data[alerts]') ? types.filter((type) => params.flag(`data[alerts][${type}]`)) : before.types,
+  };
 }
 
 const keyOf = ({ session }: Context) => Buffer.from(session!.sessionId, 'base64url');

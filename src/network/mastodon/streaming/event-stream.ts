@@ -23,7 +23,10 @@ export function eventStreamRoutes(app: FastifyInstance): Route[] {
   };
   return [
     route('GET streaming/health', null, ({ reply }) => reply.type('text/plain; charset=utf-8').send('OK')),
-    ...streamKinds.map((kind): Route => ({ ...route(`GET streaming/${kind.replaceAll(':', '/')}`, scopeOfStream(kind), serve(kind)), lasting: true })),
+    ...streamKinds.map((kind): Route => ({
+      ...route(`GET streaming/${kind.replaceAll(':', '/')}`, scopeOfStream(kind), serve(kind)),
+      lasting: true,
+    })),
   ];
 }
 

@@ -42,7 +42,8 @@ function converse(services: NetworkServices, client: Client, session: SignedIn, 
   const comeAgain = () => client.socket.close(tryAgainCode, 'Try again');
 
   async function obey(type: string | undefined, params: Params): Promise<void> {
-    if (type !== 'subscribe' && type !== 'unsubscribe') throw new Refusal(400, 'A message is short JSON whose "type" is subscribe or unsubscribe.');
+    if (type !== 'subscribe' && type !== 'unsubscribe')
+      throw new Refusal(400, 'A message is short JSON whose "type" is subscribe or unsubscribe.');
     const name = parseStream(params.text('stream') ?? '', params);
     const key = JSON.stringify(name);
     if (type === 'unsubscribe') open.get(key)?.abort();

@@ -31,23 +31,32 @@ export function relayPosts<Item extends FeedItem>(listener: Listener, field: str
   relay(listener, field, stream, async (item, context) => {
     if (item instanceof Removal) return [['delete', numberOf(item.entry.position)]];
     const post = item instanceof PushedPost && item.entry?.row;
-return post && (!onlyMedia || post.media?.length) ? [['update', await newStatusOf(post, context)]] : [];
+    return post && (!onlyMedia || post.media?.length) ? [['update', await newStatusOf(post, context)]] : [];
   });
 }
 
 export async function relayEdits(listener: Listener): Promise<void> {
   const { liveFeed, readModel } = listener.context.services;
   const stream = await liveFeed.posts.watch(viewerOf(listener.context), undefined, readModel);
-  relay(listener, 'postChanges', stream, async ({ postChanges: post }, context) => [['status.update', post && (await statusOf(post, context))]]);
+  relay(listener, 'postChanges', stream, async ({ postChanges: post }, context) => [
+    ['status.update', post && (await statusOf(post, context))],
+  ]);
 }
 
 export function relayNotifications(listener: Listener): void {
   const stream = listener.context.services.liveFeed.notifications(viewerOf(listener.context), undefined);
-  relay(listener, 'notifications', stream, async ({ notifications: edge }, context) => [['notification', edge && (await notificationOf(edge.node, context))]]);
+  relay(listener, 'notifications', stream, async ({ notifications: edge }, context) => [
+    ['notification', edge && (await notificationOf(edge.node, context))],
+  ]);
 }
 
 /** `field`: of the Subscription type, for the metrics. */
-export function relay<Item extends Pushed>(listener: Listener, field: string, stream: LiveStream<Item>, eventsOf: (item: Item, context: Context) => Promise<Event[]>): void {
+export function relay<Item extends Pushed>(
+  listener: Listener,
+  field: string,
+  stream: LiveStream<Item>,
+  eventsOf: (item: Item, context: Context) => Promise<Event[]>,
+): void {
   const { signal } = listener;
   const { services, session, asker } = listener.context;
   if (signal.aborted) return stream.end();

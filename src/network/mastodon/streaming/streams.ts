@@ -72,6 +72,7 @@ export function parseStream(kind: string, params: Params): StreamName {
 /** From now on: apps ask for what they have missed. @throws {Refusal} */
 export async function openStream([kind, about = '']: StreamName, listener: Listener): Promise<void> {
   const scope = scopeOfStream(kind);
-  if (!allows(listener.context.session!, scope)) throw new Refusal(403, `This stream is outside the authorized scopes: it needs "${scope}".`);
+  if (!allows(listener.context.session!, scope))
+    throw new Refusal(403, `This stream is outside the authorized scopes: it needs "${scope}".`);
   await streams[kind]!(listener, about);
 }
