@@ -122,7 +122,7 @@ describe('streaming', () => {
 
     const post = await bob.post('#cats');
     const [first] = await gets(...['user', 'public:local', 'hashtag/Cats', `list/${list}`].map((stream) => `${stream} update ${post}`));
-    expect(JSON.parse(first!.payload)).toEqual(await ada.ask(`GET statuses/${post}`));
+    expect(JSON.parse(first!.payload.replaceAll(system.urls[1], url))).toEqual(await ada.ask(`GET statuses/${post}`));
     send('list', { type: 'unsubscribe', list });
     await untilSubscribed(url, 'listTimeline', 0);
     await cy.post('#cats for my followers', { visibility: 'private' });

@@ -2,21 +2,9 @@ import { numberOf } from '../../../events/position.ts';
 import type { Context } from '../../context.ts';
 import type { NotificationRow } from '../../notifications/queries.ts';
 import { accountOf } from './account.ts';
+import { typeOfKind } from './notification-types.ts';
 import { originalOf } from './status.ts';
 import { timeOf } from './time.ts';
-
-export const typeOfKind = {
-  FOLLOW: 'follow',
-  FOLLOW_REQUEST: 'follow_request',
-  MENTION: 'mention',
-  REPLY: 'mention',
-  CONVERSATION: 'mention',
-  REPOST: 'reblog',
-  LIKE: 'favourite',
-  QUOTE: 'quote',
-  EDIT: 'update',
-  POLL: 'poll',
-} as const;
 
 /** Null if its post has gone: apps fail over one without. */
 export async function notificationOf({ position, kind, createdAt, actor, postId }: NotificationRow, context: Context) {

@@ -8,7 +8,7 @@ import { pushOfMessage } from '../../messages/push.ts';
 import type { ReadModel } from '../../read-model.ts';
 import { bodyOf, fitted } from '../../web-push/message.ts';
 import type { AppAlerts, Subscription } from '../../web-push/tables.ts';
-import { typeOfKind } from '../entities/notification.ts';
+import { typeOfKind } from '../entities/notification-types.ts';
 
 interface Ports {
   readonly readModel: ReadModel;

@@ -2,7 +2,7 @@ import type { Context } from '../../context.ts';
 import { subscribe } from '../../web-push/api.ts';
 import { deleteSubscription } from '../../web-push/tables.ts';
 import type { AppAlerts, Subscription } from '../../web-push/tables.ts';
-import { typeOfKind } from '../entities/notification.ts';
+import { typeOfKind } from '../entities/notification-types.ts';
 import { route } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { found, invalid } from '../transport/refusal.ts';

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { finished, PassThrough } from 'node:stream';
-import type { FastifyInstance, FastifyReply } from 'fastify';
+import type { Routes } from '../../../gateway/http/server.ts';
 import { limits } from '../../../limits.ts';
 import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
@@ -8,7 +8,7 @@ import { Refusal } from '../transport/refusal.ts';
 import { openStream, parseStream, scopeOfStream, streamKinds } from './streams.ts';
 
 /** Streaming by server-sent events: one stream a request. They end with `app`, which would otherwise wait for them. */
-export function eventStreamRoutes(app: FastifyInstance): Route[] {
+export function eventStreamRoutes(app: Parameters<Routes>[0]): Route[] {
   const open = new Set<AbortController>();
   app.addHook('preClose', async () => open.forEach((ending) => ending.abort()));
   const serve = (kind: string) => (call: Call) => {
@@ -30,7 +30,7 @@ export function eventStreamRoutes(app: FastifyInstance): Route[] {
   ];
 }
 
-async function sendEvents(kind: string, { context, params, reply }: Call, ending: AbortController): Promise<FastifyReply> {
+async function sendEvents(kind: string, { context, params, reply }: Call, ending: AbortController): Promise<Call['reply']> {
   const { clock, sessions } = context.services;
   const { signal } = ending;
   // An answer behind another on one connection would never hear that the client has gone.

@@ -1,0 +1,13 @@
+/** What apps call each kind of notification. */
+export const typeOfKind = {
+  FOLLOW: 'follow',
+  FOLLOW_REQUEST: 'follow_request',
+  MENTION: 'mention',
+  REPLY: 'mention',
+  CONVERSATION: 'mention',
+  REPOST: 'reblog',
+  LIKE: 'favourite',
+  QUOTE: 'quote',
+  EDIT: 'update',
+  POLL: 'poll',
+} as const;
