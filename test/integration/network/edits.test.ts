@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { forgetDeleted } from '../../../src/cli/copy/forget.ts';
+import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
 import { systemClock } from '../../../src/clock.ts';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
@@ -46,7 +47,6 @@ const texts = async (person: Online, list: string) => (await nodes(person, list,
 const told = async (person: Online, { id }: Id) =>
   (await nodes(person, 'notifications', 'id kind post { id }')).filter(({ post }: { post?: Id }) => post?.id === id);
 const since = async () => `since: "${(await now(ada, 'publicTimeline { pageInfo { position } }')).pageInfo.position}"`;
-const pushed = ({ entries }: { entries: readonly unknown[] }) => expect.poll(() => entries, { timeout: 10_000 });
 
 async function commitsOf(log: EventLog): Promise<RecordedCommit[]> {
   const end = (await system.node.log.tail())!.position.commit;
@@ -106,8 +106,8 @@ test('who is newly mentioned is told, who stays is not told again, and who share
   const [toBob, toCat] = [bob.listen(news), cat.listen(news)];
   await Promise.all([toBob.connected, toCat.connected]);
   await edit(post, 'text: "hello @cat @dan"');
-  await pushed(toBob).toEqual([{ node: { kind: 'EDIT' } }]);
-  await pushed(toCat).toEqual([{ node: { kind: 'MENTION' } }]);
+  await expect.poll(() => toBob.entries, { timeout: 10_000 }).toEqual([{ node: { kind: 'EDIT' } }]);
+  await expect.poll(() => toCat.entries, { timeout: 10_000 }).toEqual([{ node: { kind: 'MENTION' } }]);
   expect(await told(dan, post)).toEqual(before);
   expect(await read(ada, post, 'mentions { handle }')).toEqual({ mentions: [{ handle: 'cat' }, { handle: 'dan' }] });
   await edit(post, 'text: "hello @cat"');
@@ -120,13 +120,13 @@ test('the new text is pushed to who may see it, and to nobody else', async () =>
   await bob.act('mute', 'handle: "dan"');
   const [home, changes] = [bob.listen('postChanges { text }'), bob.listen(`homeTimelineChanges(${await since()}) { __typename }`)];
   const [toCat, toDan] = [cat, dan].map((person) => person.listen(`postChanges(ids: ["${closed.id}", "${open.id}"]) { text }`));
-  for (const each of [toCat!, toDan!]) await pushed(each).toEqual([{ text: 'missed' }]);
+  for (const each of [toCat!, toDan!]) await expect.poll(() => each.entries, { timeout: 10_000 }).toEqual([{ text: 'missed' }]);
   await edit(closed, 'text: "for @dan #inner"');
   await edit(open, 'text: "end"');
-  await pushed(toCat!).toEqual([{ text: 'missed' }, { text: 'end' }]);
-  await pushed(toDan!).toEqual([{ text: 'missed' }, { text: 'for @dan #inner' }, { text: 'end' }]);
-  await pushed(home).toContainEqual({ text: 'end' });
-  await pushed(changes).toEqual([{ __typename: 'TimelineReset' }]);
+  await expect.poll(() => toCat!.entries, { timeout: 10_000 }).toEqual([{ text: 'missed' }, { text: 'end' }]);
+  await expect.poll(() => toDan!.entries, { timeout: 10_000 }).toEqual([{ text: 'missed' }, { text: 'for @dan #inner' }, { text: 'end' }]);
+  await expect.poll(() => home.entries, { timeout: 10_000 }).toContainEqual({ text: 'end' });
+  await expect.poll(() => changes.entries, { timeout: 10_000 }).toEqual([{ __typename: 'TimelineReset' }]);
   expect((await texts(bob, 'homeTimeline')).join()).not.toContain('for @');
   expect(await read(cat, closed, 'edits { text }')).toBeNull();
   for (const list of ['hashtagTimeline(tag: "inner")', 'search(text: "inner", type: POSTS)']) expect(await texts(ada, list)).toEqual([]);
@@ -149,6 +149,29 @@ test('pictures are described anew and taken out, and a report keeps what was rep
   const [{ post: evidence }] = (await now(dan, 'moderation { cases { post { text pictures { url } edits { text } } } }')).cases;
   expect(evidence).toMatchObject({ text: 'rude', edits: [{ text: '' }, { text: 'rude' }, { text: 'kind' }] });
   expect((await download(evidence.pictures[1].url)).status).toBe(200);
+});
+
+test('who was edited out of a closed post can report it, and moderators read nothing that came later', async () => {
+  const post = await ada.post('dodo @cat', { visibility: 'FOLLOWERS' });
+  await edit(post, 'text: "harmless"');
+  await system.caughtUp();
+  expect(await cat.act('report', `postId: "${post.id}" author: "ada" reason: "rude"`)).toBeUndefined();
+  await edit(post, 'text: "private"');
+  const found = await now(dan, `moderation { case(handle: "ada", postId: "${post.id}") { post { text edits { text } } } }`);
+  expect(found.case.post).toEqual({ text: 'harmless', edits: [{ text: 'harmless' }, { text: 'dodo @cat' }] });
+});
+
+test('a plain post costs no statement for what it does not have', async () => {
+  const plain = await ada.post('plain');
+  const rich = await ada.post('rich', { quote: plain.id, poll: { options: ['a', 'b'], seconds: 6_000 } });
+  await edit(rich, 'text: "richer"');
+  const query = vi.spyOn(system.node.readSide!.database, 'query');
+  const statements = async (post: Id) => {
+    await read(ada, post, 'editedAt edits { text } quote { state } poll { ended }');
+    return query.mock.calls.filter(([{ name = '' }]) => ['versions', 'quote-states', 'tallies'].includes(name)).length;
+  };
+  expect([await statements(plain), await statements(rich)]).toEqual([0, 3]);
+  query.mockRestore();
 });
 
 test('a quote shows its post until that is hidden, revoked or deleted', async () => {
@@ -236,13 +259,16 @@ test('all rows are the same in any batches, applied twice, and after a replay', 
   const rowsOf = (schema: string) =>
     Promise.all(tables.map((table) => database.query({ text: `select * from ${schema}.${table} order by 1, 2, 3` })));
   for (const size of [7, commits.length]) {
-    const schema = `batches${size}` as SchemaName;
+    const schema: SchemaName = `batches${size}`;
     await database.query({ text: inSchema(`create schema ${schema}; ${networkProjection.tables.map(tableSql).join(';')}`, schema) });
     for (let at = 0; at < commits.length; at += size)
       for (let time = 0; time < 2; time += 1) await networkProjection.write(database, schema, commits.slice(at, at + size));
     while (await networkProjection.cleanUp!.step(database, schema));
     expect(await rowsOf(schema)).toEqual(await rowsOf(live));
   }
+  expect(await verifySystem({ log: system.node.log, database }, { sample: { users: 10, seed: 1 } }, context)).toMatchObject({
+    sound: true,
+  });
   const before = await rowsOf(live);
   expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, context))).not.toMatch(/"outcome":"(?!equal)/);
   expect(await rowsOf(live)).toEqual(before);
