@@ -174,13 +174,14 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     const masto = createRestAPIClient({ url, accessToken });
     const { configuration } = await masto.v2.instance.fetch();
     const streaming = createStreamingAPIClient({ streamingApiUrl: configuration.urls.streaming, accessToken });
+    onTestFinished(() => streaming.close());
     const next = streaming.hashtag.subscribe({ tag: 'owls' }).values().next();
     const picture = await masto.v2.media.create({ file: new Blob([new Uint8Array(sample('location.jpg'))]) });
     const first = await masto.v1.statuses.create({ status: '', mediaIds: [picture.id] });
     const { endpoint, ...keys } = pushes.newDevice('').subscription;
     await masto.v1.push.subscription.create({ subscription: { endpoint, keys }, policy: 'all' });
     const [backup, restored] = [join(directory.path, 'backup'), join(directory.path, 'restored')];
-    expect(await runStarling(['backup', backup, '--data', join(directory.path, 'data')])).toMatchObject({ code: 0 });
+    expect(await runStarling(['backup', backup, '--data', join(directory.path, 'data')])).toMatchObject({ exitCode: 0 });
 
     await untilSubscribed(url, 'hashtagTimeline', 1);
     const second = await masto.v1.statuses.create({ status: '#owls' });

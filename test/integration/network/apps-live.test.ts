@@ -131,9 +131,11 @@ describe('streaming', () => {
     await cy.post('@a_ada #cats');
     await bob.ask(`PUT statuses/${post}`, { status: '#cats!' });
     await gets(`user status.update ${post}`);
-    const repost = (await bob.ask(`POST statuses/${post}/reblog`)).id;
+    const far = await (await person('far')).post('from afar', { visibility: 'unlisted' });
+    const repost = (await bob.ask(`POST statuses/${far}/reblog`)).id;
     await gets(`user update ${repost}`);
     await bob.ask(`DELETE statuses/${post}`);
+    await bob.ask(`POST statuses/${far}/unreblog`);
     await bob.ask(`POST accounts/${ada.id}/follow`);
     await gets(`user delete ${post}`, `user delete ${repost}`, 'user notification follow');
     const message = await bob.post('@a_ada psst', { visibility: 'direct' });
