@@ -97,6 +97,8 @@ test('the token of an app opens no other face', async () => {
   const socket = new WebSocket(`${url}/graphql`, 'graphql-transport-ws');
   socket.on('open', () => socket.send(JSON.stringify({ type: 'connection_init', payload: headers })));
   expect((await once(socket, 'close'))[0]).toBe(4403);
+  // Released gateways look up only what begins so.
+  expect(token).not.toMatch(/^st_/);
   expect(await works(`st_${token.slice(3)}`)).toBe(false);
 });
 
