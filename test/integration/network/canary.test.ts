@@ -185,17 +185,16 @@ test('no subscription pushes a secret to an outsider, live or when it resumes', 
   }
 });
 
-test('nor does a query, a route or a log line tell one', async ({ annotate }) => {
+test.for(Object.keys(mayFind))('queries, routes and log lines tell %s no more', async (name, { annotate }) => {
   await system.caughtUp();
-  for (const reader of readers) {
-    const answers = await walk(system.urls[0], reader.token, questionsOf(reader));
-    walked.set(reader.handle, answers);
-    expect.soft(leaksTo(reader, answers)).toEqual([]);
-    expect.soft(secretsIn([...answers.values()].join())).toEqual(mayFind[reader.handle]);
-    await annotate(
-      `${reader.handle}: ${answers.size} questions, ${[...answers.values()].filter((text) => secretsIn(text).length > 0).length} answers with a secret`,
-    );
-  }
+  const reader = readers.find(({ handle }) => handle === name)!;
+  const answers = await walk(system.urls[0], reader.token, questionsOf(reader));
+  walked.set(reader.handle, answers);
+  expect.soft(leaksTo(reader, answers)).toEqual([]);
+  expect.soft(secretsIn([...answers.values()].join())).toEqual(mayFind[reader.handle]);
+  await annotate(
+    `${reader.handle}: ${answers.size} questions, ${[...answers.values()].filter((text) => secretsIn(text).length > 0).length} answers with a secret`,
+  );
   expect(logLines).not.toEqual([]);
   expect(secretsIn(logLines.join())).toEqual([]);
 });
