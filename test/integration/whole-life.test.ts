@@ -69,7 +69,9 @@ test('a system that has used everything stays sound through a backup, a restore,
   system = await startWholeSystem({ data });
   expect.soft(await look(system, token)).toEqual(before);
   const left = JSON.stringify(await readAll(system.node.log));
-  expect.soft([...new Set(left.match(/(?:said|private)_\w+/g))].toSorted()).toEqual(['private_june_moves', 'said_june_moves', 'said_petes_chess']);
+  expect
+    .soft([...new Set(left.match(/(?:said|private)_\w+/g))].toSorted())
+    .toEqual(['private_june_moves', 'said_june_moves', 'said_petes_chess']);
   expect(people.filter((person) => left.includes(digestOf(person)))).toEqual(['june_moves']);
   await eventually(async () => (await sql('select from starling.invitations')).length === 0, 'a node sweeps by itself');
 }, 90_000);
@@ -93,7 +95,10 @@ async function doEverything({ node }: WholeSystem, person: (typeof people)[numbe
   const { version, ...description } = undescribed;
   await createAbout(node).describe({ ...description, name: 'Harbour' }, version, me);
 
-  await node.readSide!.database.query({ text: `insert into starling.addresses values ($1, $2, 'en')`, values: [me, `${person}@example.org`] });
+  await node.readSide!.database.query({
+    text: `insert into starling.addresses values ($1, $2, 'en')`,
+    values: [me, `${person}@example.org`],
+  });
   const keyId = digestOf('key');
   await does('AddPasskey', { keyId, credentialId: secret, publicKey: secret, domain: 'localhost', name: secret });
   await does('RemovePasskey', { keyId });
@@ -128,7 +133,15 @@ async function doEverything({ node }: WholeSystem, person: (typeof people)[numbe
   await does('RevokeQuote', { postId: answer.post.postId, quotedId: own.post.postId });
   const quoting = await say(person, said, { quote: question.post });
   await does('Repost', quoting.post, friend);
-  await does('EditPost', { ...quoting.post, text: `${said} @${friend}`, details: { language: 'en' }, number: 1, asked: 'edit', changesNothing: false, formerHandles: [] });
+  await does('EditPost', {
+    ...quoting.post,
+    text: `${said} @${friend}`,
+    details: { language: 'en' },
+    number: 1,
+    asked: 'edit',
+    changesNothing: false,
+    formerHandles: [],
+  });
   const messageIds = [newId(), newId()];
   for (const messageId of messageIds) await does('SendMessage', { messageId, to: [other], text: secret, standing: 'answered' });
   await does('DeleteMessage', { messageId: messageIds[0] });

@@ -91,7 +91,9 @@ function personalFieldsOf({ posts, accounts, formerFaces, openReports }: Deleted
   const reportedPosts = new Set(reports.map(({ postId }) => postId));
   const reportedAccounts = new Set(reports.filter(({ postId }) => postId === undefined).map(({ userId }) => userStreamOf(userId)));
   const isKept = (stream: StreamName, event: DomainEvent) =>
-    onRecord.has(event.type) || (reportedAccounts.has(stream) && evidence.has(event.type)) || (isVersion(event) && reportedPosts.has(event.postId));
+    onRecord.has(event.type) ||
+    (reportedAccounts.has(stream) && evidence.has(event.type)) ||
+    (isVersion(event) && reportedPosts.has(event.postId));
   return ({ stream, commit }, event, index) => {
     if (event.type === 'MessageSent') {
       // A report of its sender does not keep it: moderators could not read it anyway.

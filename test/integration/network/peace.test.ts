@@ -290,7 +290,8 @@ test('who is limited reaches followers alone, and is neither found nor suggested
 });
 
 test('the rows go with their account, and a replay gives the same', async () => {
-  for (const handle of ['picky', 'seeker', 'no_shy', 'tired', 'wary']) await system.runJob({ job: 'delete-user', arguments: { handle } }, quiet);
+  for (const handle of ['picky', 'seeker', 'no_shy', 'tired', 'wary'])
+    await system.runJob({ job: 'delete-user', arguments: { handle } }, quiet);
   const text = ['muted_words', 'mute_ends', 'privacy'].map((table) => `select from ${live}.${table}`).join(' union all ');
   await eventually(async () => (await system.node.readSide!.database.query({ text })).length === 0, 'no row is left');
   const { does } = await person('stays');
