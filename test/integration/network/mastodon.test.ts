@@ -1,9 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { endpoints } from '../../../src/network/mastodon/endpoints/all.ts';
-import { systemClock } from '../../../src/clock.ts';
 import { limits } from '../../../src/limits.ts';
-import { silentLogger } from '../../../src/logger.ts';
-import { sweepMarks } from '../../../src/network/messages/marks.ts';
+import { deleteLeftovers } from '../../../src/network/leftovers.ts';
 import { live } from '../../../src/network/live-schema.ts';
 import { newApp } from '../../support/oauth-app.ts';
 import { gql } from '../../support/graphql-client.ts';
@@ -459,9 +457,9 @@ describe("as another's app", () => {
     const before = await count();
     await app.post('markers', 'home[last_read_id]=1');
     await gql(url, 'mutation { deleteAccount(input: {}) { position } }', {}, app.token);
-    const clock = { ...systemClock, sleep: () => system.caughtUp() };
-    const stop = sweepMarks({ database, clock, logger: silentLogger });
-    await eventually(async () => (await count()) === before, 'the sweep').finally(stop);
+    await system.caughtUp();
+    await deleteLeftovers({ ...system.node, database });
+    expect(await count()).toBe(before);
   });
 
   it('lets pages of other origins ask', async () => {
