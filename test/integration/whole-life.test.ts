@@ -29,7 +29,7 @@ const people = ['june_moves', 'lukas_b', 'petes_chess'] as const;
 const friend = 'mabel_1948';
 
 /** Kept tables whose rows are short-lived, or must not act a second time. */
-const notInBackups = 'case_looks challenges links mail_counts mails passes push_checkpoints push_subscriptions pushes sweeper_rests';
+const notInBackups = 'case_looks challenges links mail_counts mails passes push_checkpoints pushes sweeper_rests';
 
 test('a backup has every kept table that is not left out on purpose', async () => {
   const saved = await readFile('src/cli/backup/saved-tables.ts', 'utf8');
