@@ -1,11 +1,13 @@
 import { pino } from 'pino';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { WebSocket } from 'ws';
 import { openLogToFill } from '../../../src/cli/copy/log-address.ts';
 import { readCommits } from '../../../src/cli/copy/read-commits.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/events/ids.ts';
 import { hashPassword } from '../../../src/gateway/sessions/passwords.ts';
 import { live } from '../../../src/network/live-schema.ts';
+import { streamKinds } from '../../../src/network/mastodon/streaming/streams.ts';
 import { freshData } from '../../support/fresh-data.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { password } from '../../support/lived-in/people.ts';
@@ -132,6 +134,18 @@ function leaksTo({ handle }: Online, answers: Iterable<readonly [string, string]
   );
 }
 
+/** To every stream of the Mastodon API. */
+function listenAsApp(reader: Online) {
+  const socket = new WebSocket(`${system.urls[0].replace('http', 'ws')}/api/v1/streaming?access_token=${reader.token}`);
+  onTestFinished(() => socket.terminate());
+  const [frames, list] = [[] as string[], owned.get(reader.handle)!.listNumber];
+  socket.on('message', (frame: Buffer) => frames.push(frame.toString()));
+  socket.on('open', () => {
+    for (const stream of streamKinds) socket.send(JSON.stringify({ type: 'subscribe', stream, tag: 'moth', list }));
+  });
+  return { reader, frames };
+}
+
 test('no subscription pushes a secret to an outsider, live or when it resumes', async () => {
   const listen = (more: Values, isWanted: (field: string) => boolean) =>
     readers.flatMap((reader) => {
@@ -149,6 +163,7 @@ test('no subscription pushes a secret to an outsider, live or when it resumes', 
   }
   await system.caughtUp();
   const now = (await ada.ask('{ publicTimeline { pageInfo { position } } }')).publicTimeline.pageInfo.position;
+  const apps = readers.filter(({ token }) => token).map(listenAsApp);
   const open = listen({ since: [now] }, (field) => !field.includes('since'));
   await drain(open, 'opening');
 
@@ -167,6 +182,10 @@ test('no subscription pushes a secret to an outsider, live or when it resumes', 
 
   const streams = [...open, ...listen({ since: [since] }, (field) => /since|ids/.test(field))];
   await drain(streams, 'ending');
+  for (const { reader, frames } of apps) {
+    await eventually(() => frames.join().includes('ending moth'), 'the app has the last post');
+    await expect.poll(() => secretsIn(frames.join()), { message: reader.handle }).toEqual(mayFind[reader.handle]);
+  }
   for (const reader of readers) {
     const own = streams.filter((stream) => stream.reader === reader);
     await expect
