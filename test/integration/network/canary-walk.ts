@@ -78,7 +78,7 @@ function callsOf({ name, args }: GraphQLField<unknown, unknown>, values: Values)
 }
 
 /** Of all GET routes but those that never end, and built files. */
-export function pathsOf(values: Values, query: string): string[] {
+export function pathsOf(values: Values, search: string): string[] {
   const fill = (segment: string, at: number, all: string[]) => {
     const [, before, name] = /^(.*?)(:\w+|\*)/.exec(segment) ?? [];
     if (name === undefined) return [segment];
@@ -88,7 +88,7 @@ export function pathsOf(values: Values, query: string): string[] {
   const paths = [...routes]
     .filter((route) => !/\/streaming|\.(js|css|woff2|png)$/.test(route))
     .flatMap((route) => combined(route.split('/').map(fill), '/'));
-  return paths.flatMap((path) => (/search|statuses$|\/user$/.test(path) ? [path, `${path}?${query}`] : path));
+  return paths.flatMap((path) => (/search|statuses$|\/user$/.test(path) ? [path, `${path}?${search}`] : path));
 }
 
 function combined([first = [''], ...rest]: readonly string[][], between: string): string[] {

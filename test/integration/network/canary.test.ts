@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { pino } from 'pino';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { WebSocket } from 'ws';
@@ -75,7 +76,7 @@ beforeAll(async () => {
   answer = await ada.post('An open answer', { inReplyTo: root.id });
   since = (await ada.ask('mutation { lockAccount { position } }')).lockAccount.position;
   const early = await whisper('canaryearly');
-  for (const mark of ['like', 'bookmark']) expect(await former.act(mark, `id: "${early.id}"`)).toBeUndefined();
+  for (const mark of ['like', 'bookmark']) assert.equal(await former.act(mark, `id: "${early.id}"`), undefined);
   const account = (await (await fetch(`${url}/api/v1/accounts/lookup?acct=ada`)).json()) as { id: string };
   adaIds = { id: (await ada.ask('{ viewer { id } }')).viewer.id, number: account.id };
 });

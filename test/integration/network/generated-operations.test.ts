@@ -128,7 +128,7 @@ test(`any query and mutation, as anybody ${again}`, async () => {
 
 /** What anybody may ask for. All the rest is somebody's own. */
 const open = new Set(
-  `node viewer viewerRole user post postByUrl publicTimeline search hashtagTimeline suggestions statistics cluster
+  `node viewer viewerRole user post postByUrl publicTimeline search hashtagTimeline followsTag suggestions statistics cluster
   userTimeline throughput threadChanges postChanges
   about registrationOpen invitationValid register login loginByLink recoverAccount beginPasskeyLogin loginByPasskey
   appRequest identityProvider beginProviderLogin loginByProvider joinByProvider
@@ -148,7 +148,7 @@ test.each(['query', 'mutation', 'subscription'] as const)(
           const { query, variables } = generateOperation(schema, kind, known, random, field);
           const { data, errors } =
             kind === 'subscription' ? await subscribeOnce({ query, variables }) : await gqlAnswer(url, query, variables, token);
-          expect.soft(data?.[field] ?? null, `${handle || 'nobody'} asks ${query}`).toBeNull();
+          expect(data?.[field] ?? null, `${handle || 'nobody'} asks ${query}`).toBeNull();
           refused = errors[0]?.extensions?.code ?? '';
         }
         // Operators alone see the machine room.

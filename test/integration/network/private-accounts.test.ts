@@ -4,7 +4,6 @@ import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import { live } from '../../../src/network/live-schema.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { tableSql } from '../../../src/projections/projection.ts';
-import type { SchemaName } from '../../../src/projections/projection.ts';
 import { inSchema } from '../../../src/projections/tables/table-sql.ts';
 import { seededRandom } from '../../../src/random.ts';
 import { online, signUp } from '../../support/people-online.ts';
@@ -182,7 +181,7 @@ test('follows and requests are the same in any batches, applied twice, and after
       ['follows', 'follow_requests', 'users'].map((table) => database.query({ text: `select * from ${schema}.${table} order by 1, 2` })),
     );
   for (const size of [23, end]) {
-    const schema = `batches${size}` as SchemaName;
+    const schema = `batches${size}` as const;
     await database.query({ text: inSchema(`create schema ${schema}; ${networkProjection.tables.map(tableSql).join(';')}`, schema) });
     for (let at = 0; at < end; at += size)
       for (let time = 0; time < 2; time += 1) await networkProjection.write(database, schema, commits.slice(at, at + size));

@@ -66,27 +66,27 @@ export function ManageJoining() {
     <>
       <Head title={t('Invitations and requests')} hasBack />
       <Asked<Door> query={query}>
-        {({ viewerRole, about: { joining }, invitations, applications }, onChange) => (
+        {({ viewerRole, about: { joining }, invitations, applications }, reload) => (
           <div class="about">
             {(joining === 'APPROVAL' || applications.length > 0) && (
               <section>
                 <h2>{t('Requests to join')}</h2>
                 {applications.length === 0 && <p>{t('Nobody is waiting.')}</p>}
                 {applications.map((each) => (
-                  <ApplicationCard key={each.id} {...each} onChange={onChange} />
+                  <ApplicationCard key={each.id} {...each} onChange={() => void reload()} />
                 ))}
               </section>
             )}
             <section>
               <h2>{t('Who may join')}</h2>
-              {viewerRole === 'OPERATOR' ? <Ways way={joining} onChange={onChange} /> : <p>{whoMayJoin[joining]}</p>}
+              {viewerRole === 'OPERATOR' ? <Ways way={joining} onChange={() => void reload()} /> : <p>{whoMayJoin[joining]}</p>}
             </section>
             <section>
               <h2>{t('Invitations')}</h2>
               {joining === 'CLOSED' && <p class="joining-note">{t('While the site is closed, invitations let nobody in.')}</p>}
-              <NewInvitation onChange={onChange} />
+              <NewInvitation onChange={() => void reload()} />
               {invitations.map((each) => (
-                <InvitationCard key={each.code} {...each} onChange={onChange} />
+                <InvitationCard key={each.code} {...each} onChange={() => void reload()} />
               ))}
             </section>
           </div>
