@@ -8,6 +8,8 @@ import type { MutedWords } from './filters/muted-words.ts';
 import type { EventLog } from '../events/event-log.ts';
 import { comparePositions, placeOf, positionOf } from '../events/position.ts';
 import type { Position } from '../events/position.ts';
+import { FlagLoader } from './flag-loader.ts';
+import { sharedByRequests } from './shared-statement.ts';
 import type { Marks } from './reactions/queries.ts';
 import type { PostRow, UserRow } from './rows.ts';
 import type { ProfileFilter } from './timelines/queries.ts';
@@ -95,14 +97,14 @@ export class Loaders {
     return this.once('posts', () => new DataLoader((ids) => this.#readModel.postsById(ids.map((id) => ({ id, viewer: this.#viewerId })))));
   }
 
-  /** Between the viewer and another user. Only with a session. */
-  get relations(): DataLoader<UserId, Relation> {
-    return this.once('relations', () => new DataLoader((others) => this.#readModel.relations(this.#viewer(), others)));
+  /** Between the viewer and another user. */
+  get relations(): FlagLoader<UserId, Relation> {
+    return this.once('relations', () => new FlagLoader((others) => this.#readModel.relations(this.#viewerId, others)));
   }
 
   /** What the viewer did with a post. Only with a session. */
-  get marks(): DataLoader<PostId, Marks> {
-    return this.once('marks', () => new DataLoader((posts) => this.#readModel.marks(this.#viewer(), posts)));
+  get marks(): FlagLoader<PostId, Marks> {
+    return this.once('marks', () => new FlagLoader((posts) => this.#readModel.marks(this.#viewer(), posts)));
   }
 
   get mentions(): DataLoader<PostId, UserRow[]> {
@@ -152,10 +154,8 @@ export class Loaders {
 
 /** What requests look for in one turn of the event loop is read together. Under load, a statement for each would cost as much as all else that a like does. */
 export function shareReads(readModel: ReadModel): ReadModel {
-  // Nothing is remembered: each request wants the rows as they are now.
-  const options = { cache: false, batchScheduleFn: (read: () => void) => void setImmediate(read) };
-  const users = new DataLoader<UserId, UserRow | null>((ids) => readModel.usersById(ids), options);
-  const posts = new DataLoader<WantedPost, PostRow | null>((wanted) => readModel.postsById(wanted), options);
+  const users = new DataLoader<UserId, UserRow | null>((ids) => readModel.usersById(ids), sharedByRequests);
+  const posts = new DataLoader<WantedPost, PostRow | null>((wanted) => readModel.postsById(wanted), sharedByRequests);
   return {
     ...readModel,
     usersById: (ids) => Promise.all(ids.map((id) => users.load(id))),

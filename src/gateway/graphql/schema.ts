@@ -94,6 +94,8 @@ export function safeResolver({ type }: Pick<GraphQLField<unknown, unknown>, 'typ
   const resolve = resolver ?? defaultFieldResolver;
   return (source, args, context, info: GraphQLResolveInfo & { readonly isCompiled?: boolean }) => {
     const value = resolve(source, args, context, info);
+    // Nor in what is empty, as the pictures, poll and quote of most posts are.
+    if (value === null || (Array.isArray(value) && value.length === 0)) return value;
     if (info.isCompiled) return new Heard(value);
     if (!isList) return value;
     return value instanceof Promise ? value.then(entriesApart) : entriesApart(value);

@@ -7,6 +7,7 @@ import type { PageArguments } from '../../gateway/connections.ts';
 import type { AtLeast, Context } from '../context.ts';
 import { findOther } from '../accounts/names.ts';
 import { waitForAtLeast } from '../context.ts';
+import { ofRelation } from '../follows/api.ts';
 import { payloadOf, refused } from '../payloads.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import type { Payload } from '../payloads.ts';
@@ -56,12 +57,8 @@ export const blocks = {
   MutePayload: payload,
 
   User: {
-    async viewerBlocks({ id }: UserRow, _: unknown, { viewerId, loaders }: Context) {
-      return viewerId === null ? false : (await loaders.relations.load(id)).blocks;
-    },
-    async viewerMutes({ id }: UserRow, _: unknown, { viewerId, loaders }: Context) {
-      return viewerId === null ? false : (await loaders.relations.load(id)).mutes;
-    },
+    viewerBlocks: ofRelation('blocks'),
+    viewerMutes: ofRelation('mutes'),
     viewerMutesUntil({ id }: UserRow, _: unknown, { viewerId, loaders, services }: Context) {
       if (viewerId === null) return null;
       const read = (others: readonly UserId[]) => findMuteEnds(services.database, viewerId, others);

@@ -5,11 +5,11 @@ import type { PageArguments } from '../../gateway/connections.ts';
 import type { Context } from '../context.ts';
 import { findOther } from '../accounts/names.ts';
 import { waitForAtLeast } from '../context.ts';
-import { loadLock } from '../locks/api.ts';
 import { payloadOf, refused } from '../payloads.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import type { Payload } from '../payloads.ts';
 import { userConnection } from '../accounts/users-api.ts';
+import type { Relation } from './queries.ts';
 
 interface FollowInput {
   readonly handle: string;
@@ -41,16 +41,17 @@ export const follows = {
   },
 
   User: {
-    async viewerFollows({ id }: UserRow, _: unknown, { viewerId, loaders }: Context) {
-      return viewerId === null ? false : (await loaders.relations.load(id)).follows;
-    },
-    async followsViewer({ id }: UserRow, _: unknown, { viewerId, loaders }: Context) {
-      return viewerId === null ? false : (await loaders.relations.load(id)).followedBy;
-    },
+    viewerFollows: ofRelation('follows'),
+    followsViewer: ofRelation('followedBy'),
     followers: (user: UserRow, args: PageArguments, context: Context) => userConnection('followers', user.id, args, context),
     following: (user: UserRow, args: PageArguments, context: Context) => userConnection('following', user.id, args, context),
   },
 };
+
+/** Resolves a field of `User`. */
+export function ofRelation(name: keyof Relation) {
+  return ({ id }: UserRow, _: unknown, { viewerId, loaders }: Context) => viewerId !== null && loaders.relations.flag(id, name);
+}
 
 async function change(type: 'FollowUser' | 'UnfollowUser', input: FollowInput, context: Context): Promise<FollowPayload> {
   viewerOf(context);
@@ -74,7 +75,6 @@ async function isBlocked(otherId: UserId, context: Context): Promise<boolean> {
 /** The viewer's actor holds a follow that a block or the followee has ended, of which it was not told. */
 async function hasNoFollow(followeeId: UserId, position: Position, context: Context): Promise<boolean> {
   await waitForAtLeast(context, ['network'], position);
-  // In this order, and read anew, so that a request which is accepted in between is not made again.
-  if ((await loadLock(followeeId, context)).viewerRequested) return false;
-  return !(await context.loaders.relations.clear(followeeId).load(followeeId)).follows;
+  const { follows: isInForce, requested } = await context.loaders.relations.clear(followeeId).load(followeeId);
+  return !isInForce && !requested;
 }

@@ -3,12 +3,13 @@ import type { PostId } from '../posts/events.ts';
 import { positionOf } from '../../events/position.ts';
 import { readPages } from '../../projections/pages.ts';
 import type { List, Page, PageRange, Rows } from '../../projections/pages.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { isAway, isBlocked } from '../blocks/hidden.ts';
 import { userColumns, userRow } from '../rows.ts';
 import type { UserColumns, UserRow } from '../rows.ts';
 import { live } from '../live-schema.ts';
+import { hasRequested } from '../locks/queries.ts';
+import { sharedStatement } from '../shared-statement.ts';
 import type { Position } from '../../events/position.ts';
 
 /** Lists of users that a user or a post has. */
@@ -28,6 +29,10 @@ export interface Relation {
   readonly blocks: boolean;
   readonly blockedBy: boolean;
   readonly mutes: boolean;
+  readonly requested: boolean;
+  readonly requestedBy: boolean;
+  /** The other one has to be asked, by whoever wants to follow. */
+  readonly locked: boolean;
 }
 
 /**
@@ -81,19 +86,20 @@ export function readUserLists(
 }
 
 /** How `viewer` stands to each of `others`, in their order. */
-export async function findRelations(session: Session, viewer: UserId, others: readonly UserId[]): Promise<Relation[]> {
-  if (others.length === 0) return [];
-  const found = await session.query<{ follows: boolean; followed_by: boolean; blocks: boolean; blocked_by: boolean; mutes: boolean }>({
-    name: 'relations',
-    text: `
-      select
-        exists (select from ${live}.follows where follower = $1 and followee = other.id) as follows,
-        exists (select from ${live}.follows where follower = other.id and followee = $1) as followed_by,
-        exists (select from ${live}.blocks where blocker = $1 and blocked = other.id) as blocks,
-        exists (select from ${live}.blocks where blocker = other.id and blocked = $1) as blocked_by,
-        exists (select from ${live}.mutes where muter = $1 and muted = other.id) as mutes
-      from unnest($2::uuid[]) with ordinality as other (id, number) order by other.number`,
-    values: [viewer, plainArray(others)],
-  });
-  return found.map(({ followed_by, blocked_by, ...relation }) => ({ ...relation, followedBy: followed_by, blockedBy: blocked_by }));
+export function findRelations(session: Session, viewer: UserId | null, others: readonly UserId[]): Promise<Relation[]> {
+  return readRelations(session, { viewer, others });
 }
+
+const readRelations = sharedStatement<Relation, 'others'>(
+  'relations',
+  ['others'],
+  `select
+    exists (select from ${live}.follows where follower = asked.viewer and followee = other.id) as follows,
+    exists (select from ${live}.follows where follower = other.id and followee = asked.viewer) as "followedBy",
+    exists (select from ${live}.blocks where blocker = asked.viewer and blocked = other.id) as blocks,
+    exists (select from ${live}.blocks where blocker = other.id and blocked = asked.viewer) as "blockedBy",
+    exists (select from ${live}.mutes where muter = asked.viewer and muted = other.id) as mutes,
+    ${hasRequested('asked.viewer', 'other.id')} as requested, ${hasRequested('other.id', 'asked.viewer')} as "requestedBy",
+    exists (select from ${live}.locks where user_id = other.id and ended is null) as locked
+  from unnest(asked.others::uuid[]) with ordinality as other (id, number) order by other.number`,
+);

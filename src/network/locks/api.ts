@@ -1,5 +1,3 @@
-import DataLoader from 'dataloader';
-import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import type { PageArguments } from '../../gateway/connections.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';
@@ -8,10 +6,9 @@ import { findOther } from '../accounts/names.ts';
 import { userConnection } from '../accounts/users-api.ts';
 import { waitForAtLeast } from '../context.ts';
 import type { AtLeast, Context } from '../context.ts';
+import { ofRelation } from '../follows/api.ts';
 import { payloadOf, refused } from '../payloads.ts';
 import type { UserRow } from '../rows.ts';
-import { findLocks } from './queries.ts';
-import type { Lock } from './queries.ts';
 
 interface Input {
   readonly commandId?: string | null;
@@ -41,18 +38,12 @@ export const locks = {
     },
   },
 
-  User: { locked: ofLock('locked'), viewerRequested: ofLock('viewerRequested'), requestedViewer: ofLock('requestedViewer') },
+  User: {
+    locked: ({ id }: UserRow, _: unknown, { loaders }: Context) => loaders.relations.flag(id, 'locked'),
+    viewerRequested: ofRelation('requested'),
+    requestedViewer: ofRelation('requestedBy'),
+  },
 };
-
-export function loadLock(user: UserId, { loaders, services, viewerId }: Context): Promise<Lock> {
-  return loaders
-    .once('locks', () => new DataLoader((users: readonly UserId[]) => findLocks(services.database, viewerId, users)))
-    .load(user);
-}
-
-function ofLock(field: keyof Lock) {
-  return async ({ id }: UserRow, _: unknown, context: Context) => (await loadLock(id, context))[field];
-}
 
 function changeLock(locked: boolean) {
   return async (_: unknown, { input }: { input?: Input | null }, context: Context) =>

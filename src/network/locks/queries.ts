@@ -11,24 +11,6 @@ import { live } from '../live-schema.ts';
 export const hasRequested = (follower: UserSql, followee: UserSql): string =>
   `exists (select from ${live}.follow_requests where (follower, followee) = (${follower}, ${followee}))`;
 
-/** Of a user, as a viewer sees it. */
-export interface Lock {
-  readonly locked: boolean;
-  readonly viewerRequested: boolean;
-  readonly requestedViewer: boolean;
-}
-
-/** In the order of `users`. */
-export function findLocks(session: Session, viewer: UserId | null, users: readonly UserId[]): Promise<Lock[]> {
-  return session.query<Lock>({
-    name: 'locks',
-    text: `select exists (select from ${live}.locks where user_id = other.id and ended is null) as locked,
-        ${hasRequested('$1::uuid', 'other.id')} as "viewerRequested", ${hasRequested('other.id', '$1::uuid')} as "requestedViewer"
-      from unnest($2::uuid[]) with ordinality as other (id, number) order by number`,
-    values: [viewer, plainArray(users)],
-  });
-}
-
 export interface Logged {
   readonly event: DomainEvent;
   readonly user: UserId;

@@ -83,8 +83,8 @@ export const reactions = {
   },
 };
 
-async function hasMark(mark: keyof Marks, { id }: PostRow, { viewerId, loaders }: Context): Promise<boolean> {
-  return viewerId === null ? false : (await loaders.marks.load(id))[mark];
+function hasMark(mark: keyof Marks, { id }: PostRow, { viewerId, loaders }: Context): false | Promise<boolean> {
+  return viewerId !== null && loaders.marks.flag(id, mark);
 }
 
 async function markedPosts(

@@ -5,6 +5,7 @@ import { placeText, positionOrNull } from '../../events/position.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { live } from '../live-schema.ts';
+import { sharedStatement } from '../shared-statement.ts';
 
 /** What a user did with a post. */
 export interface Marks {
@@ -14,16 +15,18 @@ export interface Marks {
 }
 
 /** For each of the posts, in their order: has the user liked, reposted, bookmarked it? */
-export async function findMarks(session: Session, user: UserId, posts: readonly PostId[]): Promise<Marks[]> {
-  const has = (table: string) => `exists (select from ${live}.${table} where user_id = $1 and post_id = post.id)`;
-  return session.query<Marks>({
-    name: 'marks',
-    text: `
-      select ${has('likes')} as liked, ${has('reposts')} as reposted, ${has('bookmarks')} as bookmarked
-      from unnest($2::uuid[]) with ordinality as post (id, number) order by number`,
-    values: [user, plainArray(posts)],
-  });
+export function findMarks(session: Session, user: UserId, posts: readonly PostId[]): Promise<Marks[]> {
+  return readMarks(session, { viewer: user, posts });
 }
+
+const has = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = post.id)`;
+
+const readMarks = sharedStatement<Marks, 'posts'>(
+  'marks',
+  ['posts'],
+  `select ${has('likes')} as liked, ${has('reposts')} as reposted, ${has('bookmarks')} as bookmarked
+  from unnest(asked.posts::uuid[]) with ordinality as post (id, number) order by number`,
+);
 
 /** Whether a repost in force stands at each position, with the position that they were read at. */
 export async function findReposts(session: Session, logId: LogId, reposts: readonly Position[]) {

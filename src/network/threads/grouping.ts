@@ -1,6 +1,5 @@
 import { comparePositions } from '../../events/position.ts';
 import type { Connection } from '../../gateway/connections.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
 import { hiddenFrom, showsNobodyHidden } from '../blocks/hidden.ts';
 import type { Context } from '../context.ts';
 import { live } from '../live-schema.ts';
@@ -8,6 +7,7 @@ import type { PostId } from '../posts/events.ts';
 import { isMeantFor } from '../posts/may-see.ts';
 import { postColumns, postRow } from '../rows.ts';
 import type { PostColumns, PostRow } from '../rows.ts';
+import { sharedStatement } from '../shared-statement.ts';
 
 // A page in the order of its talk. Posts that hang together make one group, which stands where the newest of them does. Entries and cursors stay as they are.
 
@@ -92,14 +92,14 @@ type Above = { readonly id: PostId; readonly parent_id: PostId | null; readonly 
 
 /** Up to the first post that the viewer is not shown. One more row than is brought along is read whole: it is `inReplyTo` of the topmost. */
 const aboveSql = `
-  with recursive ${hiddenFrom('$1::uuid')},
+  with recursive ${hiddenFrom('asked.viewer')},
   above (id, parent_id, author_id, steps, number) as (
-    select null::uuid, *, 0 from unnest($2::uuid[], $3::uuid[], $4::int[])
+    select null::uuid, *, 0 from unnest(asked.parents::uuid[], asked.authors::uuid[], asked.first_steps::int[])
     union all
     select next.*, case when steps = 0 and next.author_id = above.author_id then 0 else steps + 1 end, number + 1
     from above cross join lateral (
       select id, in_reply_to, author_id from ${live}.posts
-      where id = above.parent_id and ${showsNobodyHidden('$1::uuid')} and ${isMeantFor('$1::uuid')}
+      where id = above.parent_id and ${showsNobodyHidden('asked.viewer')} and ${isMeantFor('asked.viewer')}
         and not exists (select from ${live}.hidden_answers where post_id = posts.id and hides) limit 1) next
     where number < ${aboveMax} and above.parent_id is not null)
   select above.id, parent_id, steps, whole.* from above left join lateral (
@@ -107,16 +107,14 @@ const aboveSql = `
     where post.id = above.id and steps <= ${broughtMax + 1} limit 1) whole on true
   where number > 0`;
 
+const aboveStatement = sharedStatement<Above, 'parents' | 'authors' | 'first_steps'>('above-answers', ['parents', 'authors', 'first_steps'], aboveSql);
+
 function readAbove(answers: readonly PostRow[], { services, viewerId }: Context) {
-  const columns = [
-    answers.map(({ inReplyTo }) => inReplyTo),
-    answers.map(({ author }) => author.id),
+  return aboveStatement(services.database, {
+    viewer: viewerId,
+    parents: answers.map(({ inReplyTo }) => inReplyTo),
+    authors: answers.map(({ author }) => author.id),
     // What is reposted stands for itself, and brings nothing along.
-    answers.map(({ entry }) => (entry ? broughtMax : 0)),
-  ];
-  return services.database.query<Above>({
-    name: 'above-answers',
-    text: aboveSql,
-    values: [viewerId, ...columns.map((each) => plainArray(each))],
+    first_steps: answers.map(({ entry }) => (entry ? broughtMax : 0)),
   });
 }
