@@ -2,7 +2,7 @@ import { findAddress } from '../addresses/table.ts';
 import { findMutedWords } from '../filters/queries.ts';
 import { findFollowedTags } from '../followed-tags/queries.ts';
 import { findLists } from '../lists/queries.ts';
-import { findLocks } from '../locks/queries.ts';
+import { findRelations } from '../follows/queries.ts';
 import { html } from '../site/html.ts';
 import { linkedText } from '../site/linked-text.ts';
 import { pageOf } from './pages.ts';
@@ -25,7 +25,7 @@ export async function* account(source: Source): AsyncGenerator<ExportedFile> {
     published: new Date(user.createdAt).toISOString(),
     icon: imageOf(source, user.avatar),
     image: imageOf(source, user.header),
-    manuallyApprovesFollowers: (await findLocks(database, null, [user.id]))[0]!.locked,
+    manuallyApprovesFollowers: (await findRelations(database, null, [user.id]))[0]!.locked,
     followers: `${id}/followers`,
     following: `${id}/following`,
     outbox: 'outbox.json',

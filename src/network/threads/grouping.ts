@@ -107,7 +107,11 @@ const aboveSql = `
     where post.id = above.id and steps <= ${broughtMax + 1} limit 1) whole on true
   where number > 0`;
 
-const aboveStatement = sharedStatement<Above, 'parents' | 'authors' | 'first_steps'>('above-answers', ['parents', 'authors', 'first_steps'], aboveSql);
+const aboveStatement = sharedStatement<Above, 'parents' | 'authors' | 'first_steps'>(
+  'above-answers',
+  ['parents', 'authors', 'first_steps'],
+  aboveSql,
+);
 
 function readAbove(answers: readonly PostRow[], { services, viewerId }: Context) {
   return aboveStatement(services.database, {

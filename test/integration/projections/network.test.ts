@@ -53,7 +53,7 @@ describe('network', () => {
     expect((await readModel.userLists(null, 'following', [writer.userId(1)], newest()))[0]!.rows.map(({ user }) => user.handle)).toEqual([
       'user_2',
     ]);
-    expect(await readModel.relations(writer.userId(1), [writer.userId(3), writer.userId(2)])).toEqual([
+    expect(await readModel.relations(writer.userId(1), [writer.userId(3), writer.userId(2)])).toMatchObject([
       { follows: false, followedBy: false, blocks: false, blockedBy: false, mutes: false },
       { follows: true, followedBy: false, blocks: false, blockedBy: false, mutes: false },
     ]);
@@ -90,11 +90,11 @@ describe('network', () => {
       [1, 3],
       [4, 2],
     ]);
-    expect(await readModel.relations(writer.userId(2), [writer.userId(1), writer.userId(4)])).toEqual([
+    expect(await readModel.relations(writer.userId(2), [writer.userId(1), writer.userId(4)])).toMatchObject([
       { follows: false, followedBy: false, blocks: false, blockedBy: false, mutes: false },
       { follows: false, followedBy: true, blocks: false, blockedBy: false, mutes: false },
     ]);
-    expect(await readModel.relations(writer.userId(4), [writer.userId(3), writer.userId(2)])).toEqual([
+    expect(await readModel.relations(writer.userId(4), [writer.userId(3), writer.userId(2)])).toMatchObject([
       { follows: false, followedBy: false, blocks: false, blockedBy: false, mutes: false },
       { follows: true, followedBy: false, blocks: false, blockedBy: false, mutes: false },
     ]);

@@ -2,7 +2,7 @@ import { limits } from '../../../limits.ts';
 import { accounts } from '../../accounts/api.ts';
 import { users } from '../../accounts/users-api.ts';
 import type { Context } from '../../context.ts';
-import { loadLock, locks } from '../../locks/api.ts';
+import { locks } from '../../locks/api.ts';
 import { privacy } from '../../privacy/api.ts';
 import { accountOf } from '../entities/account.ts';
 import { notesOf } from '../notes.ts';
@@ -77,7 +77,7 @@ async function credentialsOf(context: Context) {
 }
 
 export async function defaultsOf(context: Context) {
-  const [chosen, { locked }] = await Promise.all([postingDefaults.read(context), loadLock(context.viewerId!, context)]);
+  const [chosen, { locked }] = await Promise.all([postingDefaults.read(context), context.loaders.relations.load(context.viewerId!)]);
   return {
     privacy: chosen.get(nameOfPrivacy(locked)) ?? (locked ? 'private' : 'public'),
     sensitive: chosen.get('sensitive') ?? false,

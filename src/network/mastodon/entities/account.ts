@@ -4,7 +4,6 @@ import { plainArray } from '../../../projections/postgres/array-literals.ts';
 import { blocks } from '../../blocks/api.ts';
 import type { Context } from '../../context.ts';
 import { live } from '../../live-schema.ts';
-import { loadLock } from '../../locks/api.ts';
 import { media } from '../../media/api.ts';
 import type { UserRow } from '../../rows.ts';
 import { numberOfPlace } from '../ids.ts';
@@ -76,10 +75,9 @@ function linksTo(face: 'avatar' | 'header', { [face]: picture }: UserRow, contex
 }
 
 export async function relationshipOf(user: UserRow, context: Context) {
-  const [{ id }, relation, lock, mutedUntil] = await Promise.all([
+  const [{ id }, relation, mutedUntil] = await Promise.all([
     accountOf(user, context),
     context.loaders.relations.load(user.id),
-    loadLock(user.id, context),
     blocks.User.viewerMutesUntil(user, null, context),
   ]);
   return {
@@ -95,8 +93,8 @@ export async function relationshipOf(user: UserRow, context: Context) {
     muting: relation.mutes,
     muting_notifications: relation.mutes,
     muting_expires_at: timeOrNull(mutedUntil),
-    requested: lock.viewerRequested,
-    requested_by: lock.requestedViewer,
+    requested: relation.requested,
+    requested_by: relation.requestedBy,
     domain_blocking: false,
     endorsed: false,
     note: '',
