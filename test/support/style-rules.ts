@@ -43,6 +43,7 @@ export const leaves = [
   'outside-sources',
   'random',
   'rarely',
+  'repeat',
   'rate-settings',
   'registered',
   'semaphore',

@@ -56,6 +56,13 @@ async function append(user: UserId, ...events: [UserEvent, ...UserEvent[]]) {
   await log.append(userStreamOf(user), await log.head(userStreamOf(user)), { time: clock.now(), events });
 }
 
+test('who is quoted in an answer stays in the talk', async () => {
+  const [maria, ama, hiro] = await three();
+  const first = await maria.says('first');
+  await ama.says('fourth', await hiro.says('third', await ama.says('second', first), `quote: "${first}"`));
+  expect(await maria.heard()).toEqual(['second', 'third', 'fourth']);
+});
+
 test('lines of threads inside each other are refused as too complex', async () => {
   const query = '{ post(id: "x") { linesBelow(first: 500) { post { linesAbove { post { text } } } } } }';
   expect((await gqlAnswer(system.urls[0], query)).errors).toMatchObject([{ extensions: { code: 'QUERY_TOO_COMPLEX' } }]);
