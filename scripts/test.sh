@@ -13,4 +13,6 @@ beside=$?
 wait $faults || exit
 [ $beside = 0 ] || { echo 'types, lint or tests failed while the faults ran: see above' >&2; exit $beside; }
 
-exec vitest run --project cluster --project contracts --project e2e --project integration
+vitest run --project contracts --project e2e --project integration || exit
+# These look at times too.
+exec vitest run --maxWorkers 2 --project cluster
