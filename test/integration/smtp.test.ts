@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { systemClock } from '../../src/clock.ts';
 import type { Clock } from '../../src/clock.ts';
 import { readConfig } from '../../src/config.ts';
-import { readAddress } from '../../src/network/mail/address.ts';
+import { readAddress } from '../../src/outside/mail-address.ts';
 import { compose } from '../../src/network/mail/letter.ts';
 import { deliver } from '../../src/network/mail/smtp.ts';
 import { startSmtpServer } from '../support/smtp-server.ts';

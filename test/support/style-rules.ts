@@ -40,7 +40,7 @@ export const leaves = [
   'logger',
   'metrics',
   'nats',
-  'outside-sources',
+  'outside',
   'random',
   'rarely',
   'repeat',

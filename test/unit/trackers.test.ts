@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { csvLine, openKeptFile } from '../../src/cli/track/kept-file.ts';
 import { Matcher, parseKeywords } from '../../src/network/trackers/matcher.ts';
 import { textOfHtml } from '../../src/network/trackers/sources/mastodon.ts';
-import { parseOutsideSources } from '../../src/outside-sources.ts';
+import { parseOutsideSources } from '../../src/outside/sources.ts';
 import { belongsTo } from '../../src/network/trackers/sources/web-socket.ts';
 import { tempDir } from '../support/temp-dir.ts';
 

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import type { ClientAuth, Configuration } from 'openid-client';
 import { apiError } from '../../gateway/errors.ts';
 import type { Logger } from '../../logger.ts';
-import type { ProviderAddress } from './address.ts';
+import type { ProviderAddress } from '../../outside/provider-address.ts';
 
 /** What ties the provider's answer to one question. */
 export interface Flow {

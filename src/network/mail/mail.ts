@@ -9,7 +9,7 @@ import { enqueue } from './queue.ts';
 import type { Recipient } from './recipient.ts';
 import { startSender } from './sender.ts';
 import type { SenderPorts } from './sender.ts';
-import type { MailServer } from './server.ts';
+import type { MailServer } from '../../outside/mail-server.ts';
 
 /** With `userId`, a mail that still waits leaves with that account. */
 type Send = (to: Recipient & { readonly userId?: UserId }, write: WriteLetter) => Promise<void>;

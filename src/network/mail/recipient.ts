@@ -1,7 +1,7 @@
 import { badUserInput } from '../../gateway/errors.ts';
 import { languageOfTag } from '../../texts/text.ts';
 import type { Language } from '../../texts/text.ts';
-import { readAddress } from './address.ts';
+import { readAddress } from '../../outside/mail-address.ts';
 
 export interface Recipient {
   readonly address: string;

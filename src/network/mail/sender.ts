@@ -2,7 +2,7 @@ import type { GatewayServices } from '../../gateway/context.ts';
 import { createRarely } from '../../rarely.ts';
 import { finish, leaseNext, postpone, readBacklog } from './queue.ts';
 import type { QueuedMail } from './queue.ts';
-import type { MailServer } from './server.ts';
+import type { MailServer } from '../../outside/mail-server.ts';
 import { deliver } from './smtp.ts';
 
 /** Pauses before a mail is tried again, doubled each time. */

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import type { Clock } from '../../clock.ts';
 import type { QueuedMail } from './queue.ts';
-import type { MailServer } from './server.ts';
+import type { MailServer } from '../../outside/mail-server.ts';
 
 /** `refused`: there is no such mailbox. `rejected`: the server does not want this text. `deferred`: another attempt may help. */
 export type Delivery = { readonly outcome: 'sent' } | { readonly outcome: 'refused' | 'rejected' | 'deferred'; readonly reason: string };

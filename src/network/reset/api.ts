@@ -12,7 +12,7 @@ import type { SessionPayload } from '../accounts/sessions-api.ts';
 import { findAddresses, findOwners } from '../addresses/table.ts';
 import { waitForLogTail, waitForPosition } from '../context.ts';
 import type { Context } from '../context.ts';
-import { readAddress } from '../mail/address.ts';
+import { readAddress } from '../../outside/mail-address.ts';
 import { countMail } from '../mail/allowance.ts';
 import { findLink, takeLink } from '../mail/links.ts';
 import type { Link } from '../mail/links.ts';

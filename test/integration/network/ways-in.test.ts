@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { limits } from '../../../src/limits.ts';
-import { parseProviderAddress } from '../../../src/network/identities/address.ts';
+import { parseProviderAddress } from '../../../src/outside/provider-address.ts';
 import { live } from '../../../src/network/live-schema.ts';
 import { warningsOfPasskeys } from '../../../src/network/passkeys/table.ts';
 import { makeAuthenticator } from '../../support/authenticator.ts';

@@ -5,7 +5,7 @@ import type { Source, SourceName } from '../message.ts';
 import { jetstream } from './jetstream.ts';
 import { mastodon } from './mastodon.ts';
 import { ndjsonFile } from './ndjson-file.ts';
-import type { OutsideSource } from '../../../outside-sources.ts';
+import type { OutsideSource } from '../../../outside/sources.ts';
 import { ownPosts } from './own-posts.ts';
 
 /** A replay or an outage may take longer: then it waits again. */

@@ -1,5 +1,5 @@
-import { parseUrl } from '../../words/parse-url.ts';
-import { readAddress } from './address.ts';
+import { parseUrl } from '../words/parse-url.ts';
+import { readAddress } from './mail-address.ts';
 
 /** The SMTP server that takes all mails. It may have a password, so it is never shown. */
 export interface MailServer {

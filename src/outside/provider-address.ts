@@ -1,4 +1,4 @@
-import { parseUrl } from '../../words/parse-url.ts';
+import { parseUrl } from '../words/parse-url.ts';
 
 export interface ProviderAddress {
   readonly issuer: string;

@@ -1,4 +1,4 @@
-import { parseUrl } from './words/parse-url.ts';
+import { parseUrl } from '../words/parse-url.ts';
 
 /** A stream outside of this system that the operator allows. */
 export interface OutsideSource {
