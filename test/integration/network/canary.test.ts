@@ -223,6 +223,9 @@ test.for(Object.keys(mayFind))('queries, routes and log lines tell %s no more', 
 const ofThisRun =
   /^(cluster|machineRoom|statistics|sessions|tracker|webPushKey|node.*on Run|\/metrics|\/readyz|\/rest\/(track|health|statistics)|\/api\/v.\/(instance$|apps))/;
 
+/** Each database makes its own key for Web Push, and the site's pages for apps are dated when they are asked for. */
+const comparable = (answer: string) => answer.replaceAll(/"(public_key|updated_at)":"[^"]*"/g, '');
+
 test('in a world with other secrets, an outsider gets the same bytes', async () => {
   const { node } = system;
   const data = await freshData('other-world');
@@ -245,7 +248,7 @@ test('in a world with other secrets, an outsider gets the same bytes', async () 
     await tokenOf(other.urls[0], 'stranger'),
     [...here.keys()].filter((question) => !ofThisRun.test(question)),
   );
-  for (const [question, text] of there) expect.soft(text, question).toBe(here.get(question));
+  for (const [question, text] of there) expect.soft(comparable(text), question).toBe(comparable(here.get(question)!));
 });
 
 test('the walk finds a leak that is made on purpose', async () => {
