@@ -1,6 +1,6 @@
 import { createServer, request } from 'node:http';
 import { connect } from 'node:net';
-import type { AddressInfo } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
 
 /** A reverse proxy that serves a gateway below a path. Like nginx by default, it sends a `Host` of its own. */
 export async function startPathProxy(path: string) {
@@ -15,6 +15,9 @@ export async function startPathProxy(path: string) {
     forwarded.on('error', () => answer.destroy());
     incoming.pipe(forwarded);
   });
+  // `closeAllConnections` leaves out WebSockets, and one with unread bytes never ends by itself.
+  const sockets = new Set<Socket>();
+  server.on('connection', (socket) => sockets.add(socket));
   server.on('upgrade', ({ url = '', headers }, client, head) => {
     const lines = Object.entries({ ...headers, host: `127.0.0.1:${port}` }).map(([name, value]) => `${name}: ${String(value)}\r\n`);
     const gateway = connect(port, '127.0.0.1');
@@ -29,7 +32,7 @@ export async function startPathProxy(path: string) {
     /** Where requests go from now on. */
     forwardTo: (gatewayUrl: string) => void (port = Number(new URL(gatewayUrl).port)),
     async close() {
-      server.closeAllConnections();
+      for (const socket of sockets) socket.destroy();
       await new Promise((resolve) => server.close(resolve));
     },
   };
