@@ -223,8 +223,8 @@ test.for(Object.keys(mayFind))('queries, routes and log lines tell %s no more', 
 const ofThisRun =
   /^(cluster|machineRoom|statistics|sessions|tracker|webPushKey|node.*on Run|\/metrics|\/readyz|\/rest\/(track|health|statistics)|\/api\/v.\/(instance$|apps))/;
 
-/** Each database makes its own key for Web Push, and the site's pages for apps are dated when they are asked for. */
-const comparable = (answer: string) => answer.replaceAll(/"(public_key|updated_at)":"[^"]*"/g, '');
+/** What does not come from the log: the key for Web Push, the time of asking, and how many people have a session. */
+const comparable = (text: string) => text.replaceAll(/"(public_key|updated_at|active_month|activeMonth)":[^,}]*/g, '');
 
 test('in a world with other secrets, an outsider gets the same bytes', async () => {
   const { node } = system;
