@@ -10,6 +10,7 @@ import { postColumns, postCountColumns, postCounts, postRow, userColumns, userCo
 import { live } from '../live-schema.ts';
 import { isLimited } from '../moderation/limited.ts';
 import { maySee } from './may-see.ts';
+import { sharedStatement } from '../shared-statement.ts';
 
 /** `viewer`: who looks, null for nobody. */
 export interface WantedPost {
@@ -98,16 +99,17 @@ export async function findPostIdAt(session: Session, position: Position): Promis
 
 /** The users whom each post mentions, in the order of the text, without those whom a block hides from the viewer. */
 export async function findMentions(session: Session, viewer: UserId | null, posts: readonly PostId[]): Promise<UserRow[][]> {
-  const found = await session.query<UserColumns & { number: string }>({
-    name: 'mentions',
-    text: `
-      select post.number, ${userColumns} from unnest($1::uuid[]) with ordinality as post (id, number)
-      join ${live}.mentions on mentions.post_id = post.id join ${live}.users on users.handle = mentions.handle
-      where not ${isBlocked('$2::uuid', 'users.id')}
-      order by post.number, mentions.number`,
-    values: [plainArray(posts), viewer],
-  });
+  const found = await readMentions(session, { viewer, posts });
   const byPost = posts.map((): UserRow[] => []);
   for (const columns of found) byPost[Number(columns.number) - 1]!.push(userRow(columns));
   return byPost;
 }
+
+const readMentions = sharedStatement<UserColumns & { number: string }, 'posts'>(
+  'mentions',
+  ['posts'],
+  `select post.number, ${userColumns} from unnest(asked.posts::uuid[]) with ordinality as post (id, number)
+    join ${live}.mentions on mentions.post_id = post.id join ${live}.users on users.handle = mentions.handle
+    where not ${isBlocked('asked.viewer', 'users.id')}
+    order by post.number, mentions.number`,
+);

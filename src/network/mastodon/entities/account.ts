@@ -1,6 +1,5 @@
 import DataLoader from 'dataloader';
 import type { UserId } from '../../../events/ids.ts';
-import { plainArray } from '../../../projections/postgres/array-literals.ts';
 import { blocks } from '../../blocks/api.ts';
 import type { Context } from '../../context.ts';
 import { live } from '../../live-schema.ts';
@@ -9,6 +8,7 @@ import type { UserRow } from '../../rows.ts';
 import { numberOfPlace } from '../ids.ts';
 import { htmlOf } from './html.ts';
 import { dayOf, timeOrNull } from './time.ts';
+import { sharedStatement } from '../../shared-statement.ts';
 
 export type Account = ReturnType<typeof shape>;
 
@@ -19,16 +19,19 @@ interface Facts {
   readonly posted_at: number | null;
 }
 
-const selectFacts = `select coalesce((select place from ${live}.users where id = wanted.id), 0) as place,
+const readFacts = sharedStatement<Facts, 'ids'>(
+  'account-facts',
+  ['ids'],
+  `select coalesce((select place from ${live}.users where id = wanted.id), 0) as place,
     exists (select from ${live}.locks where user_id = wanted.id and ended is null) as locked,
     (select created_at::float8 from ${live}.posts where author_id = wanted.id order by place desc limit 1) as posted_at
-  from unnest($1::uuid[]) with ordinality as wanted (id, number) order by number`;
+  from unnest(asked.ids::uuid[]) with ordinality as wanted (id, number) order by number`,
+);
 
 /** Made once for each user of an answer. */
 export function accountOf(user: UserRow, context: Context): Promise<Account> {
   async function read(users: readonly UserRow[]): Promise<Account[]> {
-    const values = [plainArray(users.map(({ id }) => id))];
-    const facts = await context.services.database.query<Facts>({ name: 'account-facts', text: selectFacts, values });
+    const facts = await readFacts(context.services.database, { viewer: null, ids: users.map(({ id }) => id) });
     return users.map((each, at) => shape(each, facts[at]!, context));
   }
   return context.loaders.once('accounts', () => new DataLoader<UserRow, Account, UserId>(read, { cacheKeyFn: ({ id }) => id })).load(user);

@@ -18,6 +18,8 @@ import { htmlOf, quoteLineOf } from './html.ts';
 import { pollOf } from './poll.ts';
 import { timeOf, timeOrNull } from './time.ts';
 import { filterResultOf, tagLinkOf } from './words.ts';
+import { sharedStatement } from '../../shared-statement.ts';
+import type { PostId } from '../../posts/events.ts';
 
 /** A post that the viewer may see, or the repost that its `entry` names. Null if who reposted has gone. The rows of a page share their statements. */
 export function statusOf(row: PostRow, context: Context): Promise<object | null> {
@@ -107,17 +109,24 @@ export async function repostOf(row: PostRow, context: Context) {
 }
 
 const wanted = 'unnest($1::uuid[]) with ordinality as wanted (id, number)';
-const has = (table: string) => `exists (select from ${live}.${table} where user_id = $2 and post_id = wanted.id)`;
+const has = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = wanted.id)`;
 
 /** Each status has them all, so they come in one statement. */
-const loadFacts = loaderOfPosts<Record<'liked' | 'reposted' | 'bookmarked' | 'pinned' | 'muted', boolean> & { quotes: number }>(
+const readFacts = sharedStatement<Record<'liked' | 'reposted' | 'bookmarked' | 'pinned' | 'muted', boolean> & { quotes: number }, 'ids'>(
   'status-facts',
+  ['ids'],
   `select ${has('likes')} as liked, ${has('reposts')} as reposted, ${has('bookmarks')} as bookmarked, ${has('pins')} as pinned,
     (select count(*)::int from ${live}.quotes where quoted_id = wanted.id) as quotes,
-    exists (select from ${live}.left_threads where user_id = $2)
-      and exists (select from ${live}.left_threads where user_id = $2 and thread_id = ${threadOf('wanted.id')}) as muted
-  from ${wanted} order by number`,
+    exists (select from ${live}.left_threads where user_id = asked.viewer)
+      and exists (select from ${live}.left_threads where user_id = asked.viewer and thread_id = ${threadOf('wanted.id')}) as muted
+  from unnest(asked.ids::uuid[]) with ordinality as wanted (id, number) order by number`,
 );
+
+function loadFacts(id: PostId, { loaders, services, viewerId: viewer }: Context) {
+  return loaders
+    .once('status facts', () => new DataLoader((ids: readonly PostId[]) => readFacts(services.database, { viewer, ids })))
+    .load(id);
+}
 
 const loadParent = loaderOfPosts<{ place: string | null; author_place: string }>(
   'status-parents',
