@@ -79,7 +79,7 @@ export const settings = {
   oidc: {
     environment: 'STARLING_OIDC',
     placeholder: 'URL',
-    says: 'an OpenID provider to log in by: https://CLIENT:SECRET@ISSUER?name=NAME; with &join=always its people can join whatever the way of joining is',
+    says: 'an OpenID provider to log in by: https://CLIENT:SECRET@ISSUER?name=NAME. Add &join=always to admit its people even when registration is closed',
   },
   pushServices: {
     environment: 'STARLING_PUSH_SERVICES',

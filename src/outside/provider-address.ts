@@ -7,7 +7,7 @@ export interface ProviderAddress {
   readonly secret: string;
   /** What buttons call it. */
   readonly name: string;
-  /** Its people may open an account whatever the way of joining is. */
+  /** Its people may open an account even when registration is closed. */
   readonly admitsAll: boolean;
 }
 

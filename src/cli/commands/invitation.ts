@@ -71,7 +71,7 @@ const end: CommandModule = {
   spec: {
     ...systemSettings,
     name: 'invitation end',
-    summary: 'End an invitation. Who has joined by it stays.',
+    summary: 'End an invitation. People who used it keep their accounts.',
     positionals: [{ name: 'CODE', says: 'or the whole link' }],
   },
   run: async (given, context) =>

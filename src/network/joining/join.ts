@@ -23,7 +23,7 @@ export interface Newcomer {
   readonly name: string;
   readonly invitation?: string | null | undefined;
   readonly reason?: string | null | undefined;
-  /** Somebody whom the operator trusts has let this person in, whatever the way of joining is. */
+  /** Somebody whom the operator trusts has let this person in, even when registration is closed. */
   readonly admitted?: boolean | undefined;
   readonly mailbox?: Applicant['mailbox'];
   readonly commandId?: string | null | undefined;
