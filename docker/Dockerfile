@@ -1,6 +1,6 @@
 # Starling in a container: built where the compiler is, run where it is not. Build it from the root of the project:
 # docker build --file docker/Dockerfile --tag starling:local .
-ARG NODE=22.23.3-bookworm-slim
+ARG NODE=26.10.0-bookworm-slim
 
 FROM node:${NODE} AS build
 WORKDIR /app
