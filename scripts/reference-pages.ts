@@ -27,7 +27,7 @@ async function commandsPage(): Promise<string> {
   );
   return page(
     '# Commands',
-    'How is Starling started, filled, looked at and repaired? `npx starling COMMAND --help` explains each argument, and lists the settings that a command takes.',
+    'How is Starling started, filled, looked at and repaired? `npx starling COMMAND --help` explains its arguments, settings and traps: read it before you import, replay, restore or copy a log.',
     table(
       ['exit code', 'means'],
       Object.entries({ 0: 'done', 1: 'it failed, or found something wrong', 2: 'it was called wrongly', 130: 'it was interrupted' }),
@@ -38,17 +38,14 @@ async function commandsPage(): Promise<string> {
   );
 }
 
-/** Their notes are to be read before one runs them, since they are about data. Those of others stand in `--help` alone. */
-const withNotes = ['import', 'replay', 'restore', 'log', 'verify'];
-
-function commandSection({ name, summary, positionals = [], options = {}, notes = [] }: CommandSpec): string[] {
+function commandSection({ name, summary, positionals = [], options = {} }: CommandSpec): string[] {
   const words = positionals.map((each) => (each.optional ? `[${each.name}]` : each.name));
   const flags = Object.entries(options).map(([flag, { placeholder, needed }]) => {
     const text = placeholder === undefined ? `--${flag}` : `--${flag} ${placeholder}`;
     return needed ? text : `[${text}]`;
   });
   const usage = code(['starling', name, ...words, ...flags].join(' '));
-  return [`## ${name}`, usage, ...[summary, ...(withNotes.includes(name) ? notes : [])].map(escaped)];
+  return [`## ${name}`, usage, escaped(summary)];
 }
 
 function settingsPage(): string {
@@ -59,7 +56,7 @@ function settingsPage(): string {
   ]);
   return page(
     '# Settings',
-    'What can be set, and how? A flag goes before the variable, and that before the default. An empty variable counts as not set. Settings that may hold a password have no flag, since everybody on a machine can see those. A variable that begins with `STARLING_` and is no setting gets a warning.',
+    'What can be set, and how? A flag goes before the variable, and that before the default. An empty variable counts as not set. Settings that may hold a password have no flag, since everybody on a machine can see those. Unknown `STARLING_` variables get a warning.',
     table(['variable', 'flag', 'meaning'], rows),
     '## Other variables',
     table(
@@ -106,6 +103,34 @@ const inner = new Set<string>([
   'sweepDoubtfulMax',
   'memberSilentMs',
   'membersMax',
+  'addresseesMax',
+  'reportsPerDecisionMax',
+  'mailKeptMs',
+  'resetLinkMs',
+  'operatorLinkMs',
+  'confirmLinkMs',
+  'undoLinkMs',
+  'mediaStoreMs',
+  'mediaFreeBytesMin',
+  'mailboxSizeMax',
+  'rememberedCommandsMs',
+  'caughtUpTimeoutMs',
+  'drainMs',
+  'requestWaitMs',
+  'proofMs',
+  'logInLinkMs',
+  'challengesPerAddressMax',
+  'resumeEntriesMax',
+  'subscriberBufferEntriesMax',
+  'subscriberExecutionsWaitingMax',
+  'throughputEveryMsMin',
+  'throughputEveryMsMax',
+  'conversationPeopleMax',
+  'mediaWaitingMax',
+  'mediaDecodeMs',
+  'exportsAtOnceMax',
+  'readyLagCommitsMax',
+  'readyStillMs',
 ] satisfies (keyof typeof limits)[]);
 
 function withUnit(name: keyof typeof limits): string {
@@ -146,7 +171,7 @@ function limitsPage(): string {
   endTable();
   return page(
     '# Limits',
-    'What is refused, and from where on? These are no settings. [`src/limits.ts`](../src/limits.ts) has their reasons, and those inside the machine.',
+    'What is refused, and from where on? These are no settings. [`src/limits.ts`](../src/limits.ts) has their reasons, and the rest.',
     ...parts,
   );
 }

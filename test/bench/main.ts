@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,14 +8,13 @@ import type { Result, Run } from './harness.ts';
 import { findInput, readTexts } from './input.ts';
 import { parseOptions, usage } from './options.ts';
 import type { Options } from './options.ts';
-import { runScenario, scenarioNames } from './scenarios.ts';
+import { runScenario, usualScenarios } from './scenarios.ts';
 import { fullSizes, quickSizes } from './sizes.ts';
 import { createStand } from './stand.ts';
 import { createProgress, table } from './table.ts';
-import { allResults, withResults } from './readme.ts';
+import { allResults } from './results-page.ts';
 
 const results = fileURLToPath(new URL('results', import.meta.url));
-const readme = fileURLToPath(new URL('README.md', import.meta.url));
 
 process.exitCode = await main(process.argv.slice(2));
 
@@ -36,11 +35,10 @@ async function main(argv: readonly string[]): Promise<number> {
   const { found, failed, label } = await measure(options);
   if (found.length > 0) process.stdout.write(`${table(found, facts, label)}\n`);
   // Some scenarios alone would take the place of all the others.
-  const isWhole = !options.quick && options.scenarios.length === scenarioNames.length;
+  const isWhole = !options.quick && usualScenarios.every((name) => options.scenarios.includes(name));
   const folder = options.out ?? (isWhole ? results : undefined);
   const run: Run = { machine: facts, data: label, results: found };
   if (folder !== undefined && found.length > 0) await writeResults(folder, run);
-  if (folder === results && found.length > 0) await writeFile(readme, withResults(await readFile(readme, 'utf8'), run));
   return failed ? 1 : 0;
 }
 

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { scenarioNames } from './scenarios.ts';
+import { scenarioNames, usualScenarios } from './scenarios.ts';
 import type { ScenarioName } from './scenarios.ts';
 
 export interface Options {
@@ -12,12 +12,12 @@ export interface Options {
 
 export const usage = `npm run bench [-- [options] SCENARIO…]
 
-Measures Starling against its targets, each scenario beside a floor of the same run. Without a scenario: all of them.
+Measures Starling against its targets, each scenario beside a floor of the same run. Without a scenario: all but the long ones.
 Scenarios: ${scenarioNames.join(', ')}
 
   --data FOLDER   folder of follows.tsv.gz and posts.txt.gz (else STARLING_TEST_DATA, else ../shared/data, else a generated population)
   --quick         small and short: shows that everything runs; the figures mean little
-  --out FOLDER    where JSON and SVG go (a run of everything: test/bench/results, and the table into test/bench/README.md; else nowhere)
+  --out FOLDER    where JSON and SVG go (a run of everything: test/bench/results; else nowhere)
   --help          this text
 `;
 
@@ -31,7 +31,7 @@ export function parseOptions(argv: readonly string[]): Options {
   const unknown = positionals.filter((name) => !scenarioNames.includes(name as ScenarioName));
   if (unknown.length > 0) throw new Error(`no scenario is called ${unknown.join(', ')}; there are ${scenarioNames.join(', ')}`);
   return {
-    scenarios: positionals.length === 0 ? scenarioNames : scenarioNames.filter((name) => positionals.includes(name)),
+    scenarios: positionals.length === 0 ? usualScenarios : scenarioNames.filter((name) => positionals.includes(name)),
     data: values.data,
     quick: values.quick ?? false,
     out: values.out,

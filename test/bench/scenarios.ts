@@ -36,4 +36,8 @@ const scenarios = {
 export type ScenarioName = keyof typeof scenarios;
 export const scenarioNames = Object.keys(scenarios) as readonly ScenarioName[];
 
+/** They run only when they are named. */
+const long = new Set<string>(['million', 'busy-day']);
+export const usualScenarios = scenarioNames.filter((name) => !long.has(name));
+
 export const runScenario = (name: ScenarioName, stand: Stand): Promise<readonly Result[]> => scenarios[name](stand);

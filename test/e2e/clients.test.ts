@@ -27,9 +27,8 @@ afterAll(async () => {
   await directory.remove();
 });
 
-test('the client of the page runs as it stands: it posts, reads, and is pushed what comes', async () => {
-  const [, code] = /```js\n([\s\S]+?)```/.exec(readPage('docs/clients.md'))!;
-  const client = spawn(process.execPath, ['--input-type=module', '--eval', code!], {
+test('the example of a client runs as it stands: it posts, reads, and is pushed what comes', async () => {
+  const client = spawn(process.execPath, ['examples/client.mjs'], {
     cwd: fileURLToPath(new URL('../..', import.meta.url)),
     env: { ...process.env, STARLING_URL: starling.graphqlUrl },
   });
@@ -49,12 +48,12 @@ test('the client of the page runs as it stands: it posts, reads, and is pushed w
   expect(output).toBe('read: Hello from a client\npushed: News\n');
 });
 
-test('the shell client of the page about REST runs as it stands', async () => {
-  const [, script] = /```sh\n(#!\/bin\/sh\n[\s\S]+?)```/.exec(readPage('docs/rest.md'))!;
+test('the example of a REST client runs as it stands', async () => {
+  const script = readPage('examples/client.sh');
   const run = (...given: string[]) =>
     new Promise<string>((resolve, reject) => {
       const env = { ...process.env, STARLING_URL: starling.url };
-      execFile('sh', ['-c', script!, 'client.sh', ...given], { env }, (error, output) => (error ? reject(error) : resolve(output)));
+      execFile('sh', ['-c', script, 'client.sh', ...given], { env }, (error, output) => (error ? reject(error) : resolve(output)));
     });
   await run('grace', 'correct horse', 'Found a moth & "fixed" it = done');
   const [written, followed, feed] = (await run('alan', 'correct horse', 'Hello', 'grace')).trim().split('\n');

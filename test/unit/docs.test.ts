@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { referencePages } from '../../scripts/reference-pages.ts';
 import { isErrorCode, statusOf } from '../../src/gateway/errors.ts';
 import type { Run } from '../bench/harness.ts';
-import { allResults, withResults } from '../bench/readme.ts';
+import { allResults } from '../bench/results-page.ts';
 import { readPage } from '../support/page-links.ts';
 
 // The pages say what the code says.
@@ -15,9 +15,7 @@ test.each(Object.entries(referencePages))(
 );
 
 test('the table of the bench shows its newest results', () => {
-  const page = readPage('test/bench/README.md');
   const run = JSON.parse(readPage('test/bench/results/results.json')) as Run;
-  expect(page).toBe(withResults(page, run));
   expect(readPage('test/bench/results/results.md')).toBe(allResults(run));
 });
 

@@ -1,29 +1,6 @@
 import type { Run } from './harness.ts';
 import { cells, figure, headings } from './table.ts';
 
-const begin = '<!-- results: written by npm run bench -->';
-const end = '<!-- end of results -->';
-
-/** What people ask first. */
-const headlines = new Set([
-  'import, 64 in flight',
-  'replay of all projections, time',
-  'home timeline pages of 20',
-  'home timeline pages over a Redis fan-out',
-  'home timeline pages over plain SQL',
-  'posts, durable, over plain SQL',
-  'posts, durable',
-  'post to 3,469 subscribers, same document',
-]);
-
-/** The page with the headlines of this run in place of those before. */
-export function withResults(page: string, run: Run): string {
-  const [from, to] = [page.indexOf(begin), page.indexOf(end)];
-  if (from < 0 || to < from) throw new Error(`the page lacks the lines "${begin}" and "${end}"`);
-  const results = run.results.filter(({ title }) => headlines.has(title));
-  return `${page.slice(0, from + begin.length)}\n\n${markdown({ ...run, results })}\n\n${page.slice(to)}`;
-}
-
 export function allResults(run: Run): string {
   return `# All results of the bench\n\n${markdown(run)}\n`;
 }
