@@ -10,6 +10,12 @@ import { wordsOf } from '../../words/search-words.ts';
 /** New words wait in a list of this many kilobytes, which each search reads to its end. */
 const pendingWords = 'with (gin_pending_list_limit = 256)';
 
+/** The log is cut into spans of 16,384 commits, and into long ones of 32 of those: so many low bits of a place do not count. */
+export const spanBits = { short: 24, long: 29 } as const;
+
+/** SQL of the two spans of a post, by which the index gives the posts of one time alone. The number of the long one is inverted. */
+export const spansOfPost = `(array[place >> ${spanBits.short}, ~(place >> ${spanBits.long})])`;
+
 /** Public posts. An unlisted one is not found. */
 export const postWords = table({
   name: 'post_words',
@@ -19,7 +25,7 @@ export const postWords = table({
     words: 'text[] collate "C" not null',
   },
   key: ['post_id'],
-  indexes: { post_words_by_word: `using gin (words) ${pendingWords}` },
+  indexes: { post_words_by_word: `using gin (words, ${spansOfPost}) ${pendingWords}` },
   addedBy: { PostCreated: wordsOfPost },
   changedBy: { PostEdited: wordsOfPost },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
@@ -28,6 +34,9 @@ export const postWords = table({
 
 /** SQL of what to match with the beginnings of words. PostgreSQL adds nothing of a language to it. */
 export const wordsOfUser = 'array_to_tsvector(handle_words || name_words)';
+
+/** SQL of the first one and two letters of each word. Too many words begin so to read them all. */
+export const initialsOfUser = '((handle_words || name_words)::varchar(1)[]::text[] || (handle_words || name_words)::varchar(2)[]::text[])';
 
 export const userWords = table({
   name: 'user_words',
@@ -38,7 +47,7 @@ export const userWords = table({
     name_words: 'text[] collate "C" not null',
   },
   key: ['user_id'],
-  indexes: { user_words_by_word: `using gin (${wordsOfUser}) ${pendingWords}` },
+  indexes: { user_words_by_word: `using gin (${wordsOfUser}, ${initialsOfUser}) ${pendingWords}` },
   addedBy: {
     UserRegistered: ({ handle, name }, { user }) => ({
       user_id: user,
