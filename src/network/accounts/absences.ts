@@ -10,7 +10,7 @@ export const absences = table({
     state: 'text collate "C" not null',
   },
   key: ['user_id'],
-  indexes: { absences_leaving: "(user_id) where state = 'leaving'" },
+  indexes: { absences_leaving: "(place) where state = 'leaving'" },
   addedBy: {
     AccountSuspended: (_, { user }) => ({ user_id: user, state: 'suspended' }),
     AccountDeleted: (_, { user }) => ({ user_id: user, state: 'leaving' }),

@@ -20,8 +20,11 @@ export const follows = table({
   addedBy: {
     UserFollowed: ({ followeeId }, { user, time }) => ({ follower: user, followee: followeeId, followed_at: time }),
   },
-  unless: `${wasDeleted('new.followee')} or exists (select from schema.blocks
-    where (blocker, blocked) = (new.followee, new.follower) or (blocker, blocked) = (new.follower, new.followee))`,
+  unless: [
+    wasDeleted('new.followee'),
+    'exists (select from schema.blocks where (blocker, blocked) = (new.followee, new.follower))',
+    'exists (select from schema.blocks where (blocker, blocked) = (new.follower, new.followee))',
+  ],
   removedBy: {
     UserUnfollowed: ({ followeeId }, { user }) => ({ follower: user, followee: followeeId }),
     FollowerRemoved: ({ followerId }, { user }) => ({ follower: followerId, followee: user }),

@@ -73,9 +73,13 @@ const deliveries = table({
     MessageSent: ({ messageId, to }, { user }) =>
       forEach([user, ...to], (conversation) => ({ message_id: messageId, conversation, sender: user })),
   },
-  unless: `${wasDeleted('new.user_id')} or exists (select from schema.block_spans span
-    where ((blocker, blocked) = (new.user_id, new.sender) or (blocker, blocked) = (new.sender, new.user_id))
-      and span.place < new.place and (ended is null or ended > new.place))`,
+  unless: [
+    wasDeleted('new.user_id'),
+    ...['new.user_id, new.sender', 'new.sender, new.user_id'].map(
+      (pair) => `exists (select from schema.block_spans span
+        where (blocker, blocked) = (${pair}) and span.place < new.place and (ended is null or ended > new.place))`,
+    ),
+  ],
   removedBy: {
     MessageDeleted: ({ messageId }) => ({ message_id: messageId }),
     AccountDeleted: (_, { user }) => [{ user_id: user }, { sender: user }],

@@ -43,8 +43,10 @@ export const notifications = table({
     },
   },
   // A like that stands in the log after the end of its post tells nobody.
-  unless: `${wasDeleted('new.recipient')}
-    or (new.kind in ('LIKE', 'REPOST') and not exists (select from schema.posts where posts.id = new.about))`,
+  unless: [
+    wasDeleted('new.recipient'),
+    `new.kind in ('LIKE', 'REPOST') and not exists (select from schema.posts where posts.id = new.about)`,
+  ],
   changedBy: {
     UserFollowed: ({ followeeId }, { user }) => ({ ...notified(followeeId, 'FOLLOW', user, user), undone: false }),
     UserUnfollowed: ({ followeeId }, { user }) => ({ ...notified(followeeId, 'FOLLOW', user, user), undone: true }),

@@ -34,7 +34,7 @@ export const reposts = table({
   indexes: { reposts_by_post: '(post_id, place)', reposts_by_user: '(user_id, place)' },
   addedBy: { PostReposted: ({ postId }, { user, time }) => ({ user_id: user, post_id: postId, reacted_at: time }) },
   // Timelines rely on it that no closed post is reposted.
-  unless: `${thePostIsGone} or exists (select from schema.posts where posts.id = new.post_id and closed)`,
+  unless: [thePostIsGone, 'exists (select from schema.posts where posts.id = new.post_id and closed)'],
   removedBy: {
     RepostUndone: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
     PostDeleted: ({ postId }) => ({ post_id: postId }),

@@ -27,7 +27,9 @@ export function projectionOf({
       startLoad(
         schema,
         tables.map(withoutCondition),
-        tables.flatMap(({ name: table, unless }) => (unless === undefined ? [] : [`delete from schema.${table} new where ${unless}`])),
+        tables.flatMap(({ name: table, unless = [] }) =>
+          [unless].flat().map((condition) => `delete from schema.${table} new where ${condition}`),
+        ),
       ),
   };
 }

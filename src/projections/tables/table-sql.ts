@@ -73,7 +73,7 @@ export function addSql(table: Table, columns: readonly string[], counts: readonl
     : batch;
   return `insert into schema.${table.name} (${[...columns, ...counted].join(', ')})
     select ${[...columns.map((column) => valueSql(table, column)), ...amounts].join(', ')} from ${rows} as new (${columns.join(', ')})
-    ${table.unless === undefined ? '' : `where not (${table.unless})`}`;
+    ${table.unless === undefined ? '' : `where not (${[table.unless].flat().join(' or ')})`}`;
 }
 
 /** `gone`: SQL of a table with this name, whose rows say what to remove. */

@@ -24,8 +24,11 @@ export interface TableShape<Columns extends ColumnTypes = ColumnTypes> {
 export interface Table<Columns extends ColumnTypes = ColumnTypes, Whole = Row, Part = Row> extends TableShape<Columns> {
   /** A row whose key is there already is left out. */
   readonly addedBy: ByEvent<Whole | readonly Whole[]>;
-  /** SQL of a condition under which a row is left out; `new` is the row, and `schema.` stands before names of tables. */
-  readonly unless?: string;
+  /**
+   * SQL of a condition under which a row is left out; `new` is the row, and `schema.` stands before names of tables.
+   * Alternatives are a list: a replay makes a join of each, while with `or` it would read a whole table for each row.
+   */
+  readonly unless?: string | readonly string[];
   /** For columns that follow from older rows: a query that gives the new rows, from those in `batch`. */
   readonly completedBy?: string;
   /** With `appendedByReplay`, a replay completes rows at its end: those that meet this condition. */
