@@ -276,7 +276,7 @@ export const limits = {
   /** Users whose home timelines `verify` compares by default, and the entries of each. Some users have tens of thousands. */
   verifyUsersDefault: 500,
   verifyEntriesPerUserMax: 1_000,
-  /** Records in one file of answers or pushes. Each takes some 300 bytes of memory. */
+  /** Records in one file of pushes, which `verify` holds in memory. */
   verifyRecordsMax: 5_000_000,
   /** How long a node may take to stop before it is forced to. */
   stopTimeoutMs: 20_000,

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
-import { readdir, writeFile } from 'node:fs/promises';
-import { constants, setPriority } from 'node:os';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { lowerPriority } from '../disk/process-priority.ts';
 import type { Job, Outcome } from './decoder.ts';
 import { encode } from './encode.ts';
 import { MediaRefused } from './picture.ts';
@@ -32,15 +32,8 @@ async function write(path: string, content: Buffer) {
   return { bytes: content.length, sha256: createHash('sha256').update(content).digest('hex') };
 }
 
-/** Others get the CPU first, and this process is the first to go when memory runs out. The lowest priority would starve on a busy machine. */
+/** Others get the CPU first, and this process is the first to go when memory runs out. */
 async function stepBack(): Promise<void> {
   await writeFile('/proc/self/oom_score_adj', '1000').catch(() => undefined);
-  // On Linux each thread has a priority of its own.
-  for (const thread of await readdir('/proc/self/task').catch(() => [0])) {
-    try {
-      setPriority(Number(thread), constants.priority.PRIORITY_BELOW_NORMAL);
-    } catch {
-      // It is lower already.
-    }
-  }
+  await lowerPriority(process.pid);
 }

@@ -63,12 +63,17 @@ export function storeAt(address: StoreAddress, clock: Clock): MediaStore {
 /** The pictures that have a file there. None in a folder that no gateway has made yet. @throws {MediaStoreUnavailable} */
 export async function listPictures(address: StoreAddress, clock: Clock, signal: AbortSignal): Promise<Set<string>> {
   const ids = new Set<string>();
-  if ('folder' in address && !(await exists(filesOf(address)))) return ids;
+  for await (const id of picturesOfFiles(address, clock, signal)) ids.add(id);
+  return ids;
+}
+
+/** The same one by one: a picture comes once for each of its files. */
+export async function* picturesOfFiles(address: StoreAddress, clock: Clock, signal: AbortSignal): AsyncGenerator<string> {
+  if ('folder' in address && !(await exists(filesOf(address)))) return;
   for await (const { key } of storeAt(address, clock).list()) {
     signal.throwIfAborted();
-    ids.add(key.slice(0, key.indexOf('.')));
+    yield key.slice(0, key.indexOf('.'));
   }
-  return ids;
 }
 
 const filesOf = ({ folder }: { readonly folder: string }) => join(folder, 'files');

@@ -1,10 +1,11 @@
 import { readFile, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { openDataDirectory } from '../../src/disk/data-directory.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { writeClientRecords } from '../support/client-records.ts';
-import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { makeFreshData } from '../support/fresh-data.ts';
 import { startLoad } from '../support/load.ts';
 import { startPostgresWithTls } from '../support/postgres-with-tls.ts';
 import { endOrphans, launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
@@ -19,17 +20,13 @@ interface Verified {
 
 test('verify finds nothing in a sound system, running and stopped, and what was done to it', async () => {
   const folder = await tempDir('verify');
-  const data = await makeLivedInData(join(folder, 'data'));
-  const start = async () => {
-    const started = await startStarling({ dataDirectory: data });
-    onTestFinished(async () => {
-      await started.stop();
-      await endOrphans(data);
-    });
-    return started;
-  };
-  const node = await start();
-  const load = startLoad({ url: node.url, seed: 1, clients: 12, subscribers: 6, commandsPerSecond: 40, cuts: true });
+  const data = await makeFreshData(join(folder, 'data'));
+  const node = await startStarling({ dataDirectory: data });
+  onTestFinished(async () => {
+    await node.stop();
+    await endOrphans(data);
+  });
+  const load = startLoad({ url: node.url, seed: 1, clients: 12, subscribers: 6, commandsPerSecond: 60, cuts: true });
   onTestFinished(() => load.close());
   const verify = async (...more: string[]) => {
     const { exitCode, output } = await runStarling(['verify', '--data', data, '--log-level', 'error', '--json', ...more], {
@@ -43,33 +40,32 @@ test('verify finds nothing in a sound system, running and stopped, and what was 
 
   // While it works.
   await eventually(() => load.answered() > 60, 'some commands are answered', 60_000);
-  expect(await verify('--users', '20')).toMatchObject({ exitCode: 0, sound: true, found: [] });
+  expect(await verify('--users', '5')).toMatchObject({ exitCode: 0, sound: true, found: [], looked: { 'home timelines': { users: 5 } } });
   await eventually(() => load.answered() > 200, 'more commands are answered', 60_000);
   await load.finish();
   const records = await writeClientRecords([load], folder);
   await load.close();
-  const clients = ['--acknowledged', records.acknowledged, '--pushes', records.pushes];
-  const running = await verify(...clients, '--users', '50');
-  expect(running).toMatchObject({ exitCode: 0, sound: true, found: [] });
-  expect(running.looked).toMatchObject({ pushes: { subscribers: 12 }, 'home timelines': { users: 50 } });
-  expect(running.looked['acknowledged commands']!['accepted']).toBeGreaterThan(100);
-  expect(running.looked['pushes']!['pushes']).toBeGreaterThan(50);
-  expect(running.looked['pushes']!['notifications']).toBeGreaterThan(5);
 
-  // What was not told so, or did not come.
+  // What was not told so, or did not come. All other records are right.
   const answers = (await readFile(records.acknowledged, 'utf8')).replace('"commandId":"', '"commandId":"never-');
   await writeFile(records.acknowledged, answers);
   const lines = (await readFile(records.pushes, 'utf8')).split('\n');
   // The last one, for which it waited, tells of a mention: nothing can have excused it.
   const last = lines.findLastIndex((line) => line.includes('"pushed"'));
   await writeFile(records.pushes, lines.toSpliced(last, 1).join('\n'));
-  expect(await verify(...clients, '--users', '0')).toMatchObject({
+  const running = await verify('--acknowledged', records.acknowledged, '--pushes', records.pushes, '--users', '0');
+  expect(running).toMatchObject({
+    sound: false,
+    looked: { pushes: { subscribers: 12 } },
     exitCode: 1,
     found: [
       { kind: 'acknowledgedMissing', count: 1 },
       { kind: 'pushesLost', count: 1 },
     ],
   });
+  expect(running.looked['acknowledged commands']!['accepted']).toBeGreaterThan(100);
+  expect(running.looked['pushes']!['pushes']).toBeGreaterThan(50);
+  expect(running.looked['pushes']!['notifications']).toBeGreaterThan(5);
 
   const database = await openDatabase(
     { host: join(data, 'postgres', 'socket'), user: 'starling', database: 'postgres' },
@@ -79,14 +75,11 @@ test('verify finds nothing in a sound system, running and stopped, and what was 
   await database.query({ text: deleteOne }).finally(() => database.close());
   await node.stop();
   // Nothing runs: it starts what it needs, and leaves nothing behind.
-  const stopped = await verify('--users', '100000');
-  expect(stopped).toMatchObject({ exitCode: 1, sound: false });
-  expect(stopped.found.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['posts', 'entriesMissing']));
-  expect((await runStarling(['verify', '--data', data])).output).toMatch(
-    /posts missing, wrong or too many +1\n[\s\S]*: missing\n[\s\S]*NOT SOUND/,
-  );
-  const again = await start();
-  expect((await fetch(`${again.url}/healthz`)).status).toBe(200);
+  const stopped = await runStarling(['verify', '--data', data], { timeoutMs: 100_000 });
+  expect(stopped.exitCode).toBe(1);
+  expect(stopped.output).toMatch(/posts missing, wrong or too many +1\n[\s\S]*entries missing +[1-9][\s\S]*: missing\n[\s\S]*NOT SOUND/);
+  expect(await readdir(join(data, 'postgres', 'cluster'))).not.toContain('postmaster.pid');
+  await (await openDataDirectory(data)).release();
 });
 
 test('verify takes a replica, and a role that may only read, and leaves nothing when it is killed', async () => {

@@ -22,12 +22,16 @@ import { usePostgres } from './projections/setup.ts';
 import { createWriter, handleOf, postIdOf, runIdOf } from './projections/writer.ts';
 import type { Writer } from './projections/writer.ts';
 import { eventTypes } from '../../src/network/events.ts';
-import { faultKinds } from '../../src/cli/verify/findings.ts';
+import { createFindings, faultKinds } from '../../src/cli/verify/findings.ts';
 import type { Database, Session, Statement } from '../../src/projections/postgres/database.ts';
 import { systemClock } from '../../src/clock.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { networkProjection } from '../../src/network/tables.ts';
 import { replay } from '../../src/projections/replay/replay.ts';
+import { compareProjection } from '../../src/cli/verify/compare-read-models.ts';
+import { withRebuilt } from '../../src/cli/verify/rebuild.ts';
+import type { Projection } from '../../src/projections/projection.ts';
+import { statisticsProjection } from '../../src/projections/statistics/projection.ts';
 import { compareWithModel } from '../support/model/verify-with-model.ts';
 
 const postgres = usePostgres();
@@ -71,12 +75,36 @@ async function commitsOf(log: EventLog): Promise<RecordedCommit[]> {
   return Promise.all(Array.from({ length: count }, async (_, at) => (await log.commitAt({ logId: log.id, commit: at + 1, index: 0 }))!));
 }
 
+const copyOfSmall = postgres.copiesOf(async () => (await smallNetwork()).writer.log);
+
+type Damage = readonly [sql: string, found: Partial<Record<FaultKind, number>>];
+
+/** Rebuilds the rows once. Each damage is done, compared and rolled back. `modelled`: those that the tests' own model must notice too. */
+async function expectFound(
+  { log, database }: { log: EventLog; database: Database },
+  projection: Projection,
+  damages: readonly Damage[],
+  modelled: RegExp,
+) {
+  await withRebuilt(projection, { ...quiet, log, scratch: database }, async (rebuilt) => {
+    await rebuilt.advanceTo((await log.tail())!.position.commit);
+    for (const [sql, expected] of damages)
+      await database.transaction({}, async (live) => {
+        await live.query({ text: sql.replaceAll('$9', `'${handleOf(9)}'`).replaceAll('$8', `'${handleOf(8)}'`) });
+        const findings = createFindings(5);
+        await compareProjection({ ...quiet, log, live, rebuilt, findings }, projection, sample);
+        expect.soft(faultsOf(findings.report()), sql).toEqual(expected);
+        const damaged: Database = { ...database, transaction: (_, work) => work(live) };
+        if (modelled.test(sql)) expect.soft((await compareWithModel(log, damaged)).length > 0, sql).toBe(sql !== 'select');
+        await live.query({ text: 'rollback and chain' });
+      });
+  });
+}
+
 describe('a sound system', () => {
   test('is all zeros, and everything was looked at', async () => {
-    const { writer, last } = await smallNetwork();
-    const projected = await postgres.project(writer.log);
-    await projected.reach(last);
-    const report = await verify(writer.log, projected.database, {
+    const { log, database } = await copyOfSmall();
+    const report = await verify(log, database, {
       answers: [],
       subscribers: [],
       media: { folder: await tempDir('media') },
@@ -158,20 +186,18 @@ test('a query that takes everybody for away as soon as one is, is noticed by the
 });
 
 test('all tables of a read model are looked at as of one moment', async () => {
-  const { writer, last } = await smallNetwork();
-  const { database, reach } = await postgres.project(writer.log);
-  await reach(last);
+  const { log, database } = await copyOfSmall();
   // In the middle of it everything goes.
   const meanwhile = intercepted(database, async (statement, session) => {
     if (statement.text.includes('from network4.follows')) await database.query({ text: 'delete from network4.posts' });
     return session.query(statement);
   });
-  expect(faultsOf(await verify(writer.log, meanwhile))).toEqual({});
-  expect(faultsOf(await verify(writer.log, database))).toMatchObject({ posts: 20 });
+  expect(faultsOf(await verify(log, meanwhile))).toEqual({});
+  expect(faultsOf(await verify(log, database))).toMatchObject({ posts: 20 });
 });
 
 describe('read models', () => {
-  const faults: readonly (readonly [string, Partial<Record<FaultKind, number>>])[] = [
+  const faults: readonly Damage[] = [
     ['delete from network4.users where handle = $9', { users: 1, lists: 1, entriesMissing: 2, notifications: 1 }],
     [`update network4.users set handle = 'somebody' where handle = $9`, { users: 1 }],
     [`update network4.users set name = 'somebody' where handle = $9`, { users: 1 }],
@@ -225,21 +251,27 @@ describe('read models', () => {
       `insert into network4.posts select '00000000-0000-0000-0000-000000000000', id, 7, 7, null, null, '', null, false, null, false, false, null, null, null, null, null, 0, 0, 0 from network4.users where handle = $9`,
       { posts: 1, entriesForeign: 1 },
     ],
+  ];
+  test.each([networkProjection, statisticsProjection])('damaged rows of $name are found', async (projection) => {
+    const own = faults.filter(([sql]) => sql.includes('statistics.') === (projection === statisticsProjection));
+    await expectFound(await copyOfSmall(), projection, own, /^delete/);
+  });
+
+  const checkpoints: readonly Damage[] = [
     [`update starling.checkpoints set place = place + 1024 where projection = 'network4'`, { beyondLog: 1 }],
     [`delete from starling.checkpoints where projection = 'network4'`, { noCheckpoint: 1 }],
+    [`delete from starling.checkpoints where projection = 'network4'; delete from statistics.runs`, { noCheckpoint: 1, statistics: 1 }],
     ['delete from starling.checkpoints', { noCheckpoint: 2 }],
   ];
-  const copyOfSmall = postgres.copiesOf(async () => (await smallNetwork()).writer.log);
-  test.each(faults)('%s', async (sql, expected) => {
+  test.each(checkpoints)('%s', async (sql, expected) => {
     const { log, database } = await copyOfSmall();
-    await database.query({ text: sql.replaceAll('$9', `'${handleOf(9)}'`).replaceAll('$8', `'${handleOf(8)}'`) });
+    await database.query({ text: sql });
     const report = await verify(log, database);
     expect(report.sound).toBe(false);
     expect(faultsOf(report)).toEqual(expected);
-    if (/^delete from (?!starling)/.test(sql)) expect(await compareWithModel(log, database)).not.toEqual([]);
   });
 
-  const marks: readonly (readonly [string, Partial<Record<FaultKind, number>>])[] = [
+  const marks: readonly Damage[] = [
     ['select', {}],
     ['delete from network4.likes', { marks: 1, lists: 1 }],
     ['delete from network4.reposts', { marks: 1, lists: 1, entriesMissing: 1 }],
@@ -269,17 +301,10 @@ describe('read models', () => {
     for (const [user, event] of done) await writer.append(userStreamOf(writer.userId(user)), [event]);
     return writer.log;
   });
-  test.each(marks)('%s', async (sql, expected) => {
-    const { log, database } = await copyOfMarked();
-    await database.query({ text: sql });
-    expect(faultsOf(await verify(log, database))).toEqual(expected);
-    expect((await compareWithModel(log, database)).length > 0).toBe(sql !== 'select');
-  });
+  test('damaged marks are found', async () => expectFound(await copyOfMarked(), networkProjection, marks, /./));
 
   test('of another log are refused', async () => {
-    const { writer, last } = await smallNetwork();
-    const { database, reach } = await postgres.project(writer.log);
-    await reach(last);
+    const { database } = await copyOfSmall();
     await expect(
       verify((await smallNetwork(createMemoryLog({ eventTypes, random: seededRandom(2) }))).writer.log, database),
     ).rejects.toThrow(/holds the read models of the log/);
@@ -293,7 +318,7 @@ describe('read models', () => {
   }
 
   test('a timeline that is out of order is noticed', async () => {
-    const { log, database } = await projected();
+    const { log, database } = await copyOfSmall();
     const reversed = intercepted(database, async (statement, session) => {
       const rows = await session.query(statement);
       return statement.name?.startsWith('home-timeline') ? rows.toReversed() : rows;
@@ -477,7 +502,7 @@ describe('what clients were told', () => {
         .map((record) => `${JSON.stringify(record)}\n`)
         .join(''),
     );
-    const report = await verify(log, undefined, { answers: await readCommandRecords(file, log) });
+    const report = await verify(log, undefined, { answers: readCommandRecords(file, log) });
     const { doubledCommands, ...faults } = faultsOf(report);
     expect(doubledCommands).toBe(1);
     return faults;
@@ -517,7 +542,7 @@ describe('what clients were told', () => {
       ['{"handle":"a","commandId":"c","outcome":"accepted","position":"x"}', /r.ndjson:2: "position" is no position/],
     ] as const) {
       await writeFile(file, `${good}\n${line}\n`);
-      await expect(readCommandRecords(file, writer.log)).rejects.toThrow(message);
+      await expect(verify(writer.log, undefined, { answers: readCommandRecords(file, writer.log) })).rejects.toThrow(message);
     }
     await writeFile(file, '{"kind":"pushed","subscriber":"a","postId":"b"}');
     await expect(readPushRecords(file, writer.log)).rejects.toThrow(/r.ndjson:1: "a" has not subscribed before/);

@@ -1,3 +1,4 @@
+import { tmpdir } from 'node:os';
 import { resolve } from 'node:path';
 import { readConfig } from '../../config.ts';
 import type { EventLog } from '../../events/event-log.ts';
@@ -14,6 +15,7 @@ import type { Terminal } from '../terminal/terminal.ts';
 import type { Report, Section } from '../verify/findings.ts';
 import { openSystem } from '../verify/open-system.ts';
 import { readCommandRecords, readPushRecords } from '../verify/records.ts';
+import { stepBack } from '../verify/step-back.ts';
 import { verifySystem } from '../verify/verify-system.ts';
 import type { VerifyOptions } from '../verify/verify-system.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
@@ -38,8 +40,9 @@ export const spec: CommandSpec = {
   settings: ['data', 'log', 'space', 'publicUrl', 'logLevel'],
   environment: [...serverSettings, 'media'],
   notes: [
-    'It changes nothing, and Starling may run meanwhile. Run it after a crash, a restore, a move or an upgrade. Exit code: 0 sound, 1 something was found.',
+    'It changes nothing, and Starling may run meanwhile: it takes one core, at low priority. Run it after a crash, a restore, a move or an upgrade. Exit code: 0 sound, 1 something was found.',
     'It rebuilds the read models in temporary tables, which need as much room. With a read-only replica, or a role without the right TEMPORARY, it starts a PostgreSQL for them below TMPDIR.',
+    'Its memory does not grow with the log: it sorts on disk, 0.3 KB a commit, in the data directory or else below TMPDIR.',
     'For a cluster, name the log and the database: --log jetstream with NATS_URL and DATABASE_URL. Without DATABASE_URL it reads the log alone.',
     'It waits until the rows of deleted accounts are gone. Where Starling does not run, nobody removes them, and it reads the log alone.',
   ],
@@ -58,8 +61,13 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const display = createProgressDisplay(terminal, clock);
   const stack = createShutdownStack(logger);
   try {
-    const system = await openSystem(config, { clock, random: systemRandom, logger }, stack);
-    const options = { sample, media, ...(await readRecords(given, system.log)) };
+    const system = await stepBack(await openSystem(config, { clock, random: systemRandom, logger }, stack), config.dataDirectory);
+    const sort = {
+      // TMPDIR is often in memory.
+      folders: [config.dataDirectory, tmpdir()],
+      onFull: () => logger.warn({}, 'less than 1 GB of disk is free, so verify sorts in memory: make room, or name another TMPDIR'),
+    };
+    const options = { sample, media, sort, ...(await readRecords(given, system.log)) };
     const report = await verifySystem(system, options, { signal: interrupts.signal, report: display.show });
     display.finish();
     if (given.switches.has('json')) terminal.print(JSON.stringify(report, null, 2));
@@ -81,7 +89,7 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
 async function readRecords({ text }: Arguments, log: EventLog): Promise<Pick<VerifyOptions, 'answers' | 'subscribers'>> {
   const { acknowledged, pushes } = text;
   return {
-    ...(acknowledged !== undefined && { answers: await readCommandRecords(resolve(acknowledged), log) }),
+    ...(acknowledged !== undefined && { answers: readCommandRecords(resolve(acknowledged), log) }),
     ...(pushes !== undefined && { subscribers: await readPushRecords(resolve(pushes), log) }),
   };
 }

@@ -1,4 +1,5 @@
 import { live as schema } from '../../network/live-schema.ts';
+import { eachRow } from './compare-tables.ts';
 import type { Comparing } from './compare-tables.ts';
 
 /** Finds closed posts where everybody looks. Rebuilt rows would have the same mistake. */
@@ -11,7 +12,7 @@ export async function checkClosedPosts({ live, findings }: Comparing): Promise<v
   };
   for (const [table, belongs] of Object.entries(places)) {
     const text = `select id from ${schema}.posts where closed and exists (select from ${schema}.${table} where ${belongs})`;
-    for (const { id } of await live.query<{ id: string }>({ text }))
+    for await (const { id } of eachRow<{ id: string }>(live, text))
       findings.found('posts', `post ${id} is for followers, and open to all in ${table}`);
   }
 }

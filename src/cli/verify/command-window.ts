@@ -1,14 +1,13 @@
-import { hash } from 'node:crypto';
 import type { CommandId } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
 
 /**
  * The commands of one stream that its actor must still remember: the last 256, and at least those of the last 24 hours.
- * It does not use the code of the actors, because a check must not share their mistakes. A command takes some 60 bytes.
+ * It does not use the code of the actors, because a check must not share their mistakes.
  */
 export class CommandWindow {
-  readonly #commits = new Map<number, number>();
-  #entries: { readonly key: number; readonly commit: number; time: number }[] = [];
+  readonly #commits = new Map<CommandId, number>();
+  #entries: { readonly commandId: CommandId; readonly commit: number; time: number }[] = [];
   #first = 0;
 
   /** Adds a command. Returns the commit that carried it out before, if there is one within the window. */
@@ -16,10 +15,9 @@ export class CommandWindow {
     // Dated by a clock that ran ahead: such a command is at least as old as this one.
     for (let at = this.#entries.length - 1; at >= this.#first && this.#entries[at]!.time > time; at -= 1) this.#entries[at]!.time = time;
     this.#forget(time);
-    const key = keyOf(commandId);
-    const earlier = this.#commits.get(key);
-    this.#commits.set(key, commit);
-    this.#entries.push({ key, commit, time });
+    const earlier = this.#commits.get(commandId);
+    this.#commits.set(commandId, commit);
+    this.#entries.push({ commandId, commit, time });
     return earlier;
   }
 
@@ -30,16 +28,11 @@ export class CommandWindow {
       const oldest = this.#entries[this.#first];
       if (oldest === undefined || size <= rememberedCommandsMin) break;
       if (size <= rememberedCommandsMax && oldest.time >= now - rememberedCommandsMs) break;
-      if (this.#commits.get(oldest.key) === oldest.commit) this.#commits.delete(oldest.key);
+      if (this.#commits.get(oldest.commandId) === oldest.commit) this.#commits.delete(oldest.commandId);
       this.#first += 1;
     }
     if (this.#first < rememberedCommandsMin || this.#first * 2 < this.#entries.length) return;
     this.#entries = this.#entries.slice(this.#first);
     this.#first = 0;
   }
-}
-
-/** A hash of 48 bits: it is the same for one in 10^14 pairs of ids. */
-function keyOf(commandId: CommandId): number {
-  return Number.parseInt(hash('sha256', commandId).slice(0, 12), 16);
 }

@@ -19,6 +19,7 @@ const memoryBytesMax = 256 * 1024 ** 2;
 /** Looks whether the memory of gateways gives the same first pages as their queries: each viewer's home, the profile of the next one, and the public timeline. */
 export async function compareMemory({ live, log, findings, report, signal }: Comparing, viewers: readonly Viewer[]): Promise<void> {
   const memory = await loadTimelineIndex(live, log, memoryBytesMax);
+  let compared = 0;
   for (const [index, { id: viewer, handle }] of viewers.entries()) {
     signal.throwIfAborted();
     const owner = viewers[(index + 1) % viewers.length]!.id;
@@ -30,8 +31,10 @@ export async function compareMemory({ live, log, findings, report, signal }: Com
     ] as const;
     for (const [what, remembered, read] of pages)
       if (remembered !== undefined && !isSame(remembered, read)) findings.found('entriesInMemory', `${what}, as ${handle} sees it`);
+    compared += pages.filter(([, remembered]) => remembered !== undefined).length;
     report({ phase: 'timelines in memory', done: index + 1, total: viewers.length, unit: 'users' });
   }
+  findings.looked('home timelines', { 'pages from memory': compared });
 }
 
 function isSame({ entries, hasNextPage }: IndexedPage, { rows, ...read }: Page<PostRow>): boolean {

@@ -46,7 +46,7 @@ export async function compareQueries(comparing: Comparing, sample: Sample): Prom
 
 /** Returns how many entries were compared. */
 async function compareHome({ live, rebuilt, log, findings }: Comparing, viewer: Viewer): Promise<number> {
-  const [shown, expected] = await Promise.all([homeOf(live, log.id, viewer), homeOf(rebuilt, log.id, viewer)]);
+  const [shown, expected] = [await homeOf(live, log.id, viewer), await homeOf(rebuilt, log.id, viewer)];
   const missing = new Map(expected.map(({ position, what }) => [placeOf(position), what]));
   const seen = new Set<bigint>();
   for (const [index, { position, what }] of shown.entries()) {

@@ -8,7 +8,7 @@ import type { Projection } from '../../projections/projection.ts';
 import { compareQueries } from './compare-queries.ts';
 import { compareTables } from './compare-tables.ts';
 import type { Comparing } from './compare-tables.ts';
-import { noTimeLimits, withRebuilt } from './rebuild.ts';
+import { unhurried, withRebuilt } from './rebuild.ts';
 import type { Rebuilt } from './rebuild.ts';
 import type { Sample } from './sample.ts';
 
@@ -55,17 +55,21 @@ function compareSnapshot(projection: Projection, rebuilt: Rebuilt, ports: Ports)
   return database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (live) => {
     // The lock keeps a replay from swapping in tables that the snapshot cannot see. It must come first, and `unlimited` has taken a snapshot already.
     await live.query({
-      text: `commit and chain; lock table ${schema}.${projection.tables[0]!.name} in access share mode; ${noTimeLimits}`,
+      text: `commit and chain; lock table ${schema}.${projection.tables[0]!.name} in access share mode; ${unhurried}`,
     });
     if (await projection.cleanUp?.isNeeded(live, schema)) return false;
     const commit = await checkpointOf(projection, live, ports);
     if (commit === undefined) return true;
     findings.looked('read models', { [`${projection.name} at commit`]: commit });
     await rebuilt.advanceTo(commit);
-    await compareTables({ ...ports, live, rebuilt }, projection);
-    if (projection.name === 'network') await compareQueries({ ...ports, live, rebuilt }, ports.sample);
+    await compareProjection({ ...ports, live, rebuilt }, projection, ports.sample);
     return true;
   });
+}
+
+export async function compareProjection(comparing: Comparing, projection: Projection, sample: Sample): Promise<void> {
+  await compareTables(comparing, projection);
+  if (projection.name === 'network') await compareQueries(comparing, sample);
 }
 
 /** The commit that the live rows stand at. Undefined where there is nothing to compare. */

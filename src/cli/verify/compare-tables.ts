@@ -24,7 +24,7 @@ const kinds: readonly (readonly [FaultKind, readonly string[]])[] = [
   ['statistics', ['runs', 'seconds', 'types']],
 ];
 
-const rowsPerFetch = 5_000;
+const rowsPerFetch = 1_000;
 
 type Row = Readonly<Record<string, unknown>>;
 
@@ -32,7 +32,8 @@ type Row = Readonly<Record<string, unknown>>;
 export async function compareTables(comparing: Comparing, { name, schema, tables }: Projection): Promise<void> {
   const { live, rebuilt, findings, report } = comparing;
   for (const [index, { name: table }] of tables.entries()) {
-    const [found, expected] = await Promise.all([digestTable(live, schema, table), digestTable(rebuilt, schema, table)]);
+    // One after the other: verify takes one core at the most.
+    const [found, expected] = [await digestTable(live, schema, table), await digestTable(rebuilt, schema, table)];
     const kind = kinds.find(([, names]) => names.includes(table))?.[0] ?? 'rows';
     if (!isDeepStrictEqual(found, expected)) await compareRows(comparing, `${schema}.${table}`, kind);
     findings.looked('read models', { [table === 'types' ? 'kinds of events in runs' : table]: found.rows });
@@ -69,15 +70,18 @@ async function keyOf(session: Session, table: string): Promise<string[]> {
 }
 
 /** `id`: the key in hexadecimal digits, which every server and JavaScript sort alike. */
-async function* rowsOf(session: Session, table: string, key: readonly string[]): AsyncGenerator<{ id: string; row: Row }, void> {
+function rowsOf(session: Session, table: string, key: readonly string[]) {
   const id = `encode(convert_to(jsonb_build_array(${key.join()})::text, 'UTF8'), 'hex') collate "C"`;
-  await session.query({
-    text: `declare compared no scroll cursor for select ${id} as id, to_jsonb(whole) as row from ${table} whole order by 1`,
-  });
+  return eachRow<{ id: string; row: Row }>(session, `select ${id} as id, to_jsonb(whole) as row from ${table} whole order by 1`);
+}
+
+/** For results of any size. A session reads one at a time, to its end. */
+export async function* eachRow<Found extends object>(session: Session, query: string): AsyncGenerator<Found, void> {
+  await session.query({ text: `declare compared no scroll cursor for ${query}` });
   for (;;) {
-    const rows = await session.query<{ id: string; row: Row }>({ text: `fetch ${rowsPerFetch} from compared` });
-    if (rows.length === 0) break;
+    const rows = await session.query<Found>({ text: `fetch ${rowsPerFetch} from compared` });
     yield* rows;
+    if (rows.length < rowsPerFetch) break;
   }
   await session.query({ text: 'close compared' });
 }

@@ -51,8 +51,8 @@ export interface Fault {
 export interface Findings {
   /** The report then has the faults of this section, also those with count 0. `facts`: what was checked, in words and numbers. */
   looked(section: Section, facts: Readonly<Record<string, number>>): void;
-  /** `example`: where it is and what is wrong, without any text of users. */
-  found(kind: FaultKind, example: string): void;
+  /** `example`: where it is and what is wrong, without any text of users. `order`: which are the first, if they are found in another order. */
+  found(kind: FaultKind, example: string, order?: number): void;
   /** The read models cannot be compared yet. */
   postponed(): void;
   report(): Report;
@@ -70,7 +70,7 @@ export interface Report {
 
 export function createFindings(examplesMax: number): Findings {
   const looked: Partial<Record<Section, Readonly<Record<string, number>>>> = {};
-  const found = new Map<FaultKind, { count: number; examples: string[] }>();
+  const found = new Map<FaultKind, { count: number; examples: { example: string; order: number }[] }>();
   let isPostponed = false;
   return {
     postponed() {
@@ -79,17 +79,21 @@ export function createFindings(examplesMax: number): Findings {
     looked(section, facts) {
       looked[section] = { ...looked[section], ...facts };
     },
-    found(kind, example) {
+    found(kind, example, order = Infinity) {
       const fault = found.get(kind) ?? { count: 0, examples: [] };
       found.set(kind, fault);
       fault.count += 1;
-      if (fault.examples.length < examplesMax || faultKinds[kind][0] === 'pictures') fault.examples.push(example);
+      fault.examples.splice(fault.examples.findLastIndex((each) => each.order <= order) + 1, 0, { example, order });
+      if (fault.examples.length > examplesMax && faultKinds[kind][0] !== 'pictures') fault.examples.pop();
     },
     report() {
       const all = Object.entries(faultKinds) as [FaultKind, (typeof faultKinds)[FaultKind]][];
       const faults = all
         .filter(([kind, [section]]) => looked[section] !== undefined || found.has(kind))
-        .map(([kind, [section, says]]) => ({ kind, section, says, count: 0, examples: [], ...found.get(kind) }));
+        .map(([kind, [section, says]]) => {
+          const { count = 0, examples = [] } = found.get(kind) ?? {};
+          return { kind, section, says, count, examples: examples.map(({ example }) => example) };
+        });
       return { sound: found.size === 0, ...(isPostponed && { postponed: true }), looked, faults };
     },
   };

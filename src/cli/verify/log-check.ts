@@ -1,75 +1,76 @@
-import type { RecordedCommit } from '../../events/event-log.ts';
-import type { StreamName } from '../../events/ids.ts';
+import type { CommandId, StreamName } from '../../events/ids.ts';
 import type { LmdbEventLog } from '../../events/lmdb/log.ts';
 import { CommandWindow } from './command-window.ts';
 import type { Findings } from './findings.ts';
-import type { Visitor } from './log-walk.ts';
+import type { Check, Visitor } from './log-walk.ts';
+import { createSorter } from './sorter.ts';
+import type { Sorting } from './sorter.ts';
+
+/** A commit without its events. */
+type Link = readonly [firstVersion: number, predecessor: number | null, events: number, time: number, commandId: CommandId | null];
 
 interface StreamEnd {
-  version: number;
-  commit: number;
-  readonly commands: CommandWindow;
+  readonly version: number;
+  readonly commit: number;
 }
 
-export interface LogCheck extends Visitor {
-  readonly seen: { readonly commits: number; readonly events: number; readonly streams: number };
-  /** Compares the index of stream ends with the commits that were read. */
-  compareIndex(log: Pick<LmdbEventLog, 'indexedHead'>): void;
-}
-
-/** Checks each commit: chains are complete and in order, and no command has two effects. */
-export function createLogCheck(findings: Findings): LogCheck {
-  const streams = new Map<StreamName, StreamEnd>();
+/** Checks each stream: its chain is complete and in order, it ends where the log's index says, and no command has two effects. */
+export function createLogCheck(log: Partial<Pick<LmdbEventLog, 'indexedHead'>>, findings: Findings, sorting: Sorting): Visitor & Check {
+  const links = createSorter<Link>(sorting);
   const unread = new Set<number>();
+  const seen = { commits: 0, events: 0, streams: 0 };
   let last = 0;
-  let commits = 0;
-  let events = 0;
 
-  function checkChain(commit: RecordedCommit, end: StreamEnd | undefined): void {
-    const { stream, firstVersion, predecessor } = commit;
-    const place = `commit ${commit.commit} (${stream}, version ${firstVersion})`;
+  function checkChain(stream: string, commit: number, [firstVersion, predecessor]: Link, end: StreamEnd | undefined): void {
     // Its predecessor could not be read, and is already counted for that.
     if (predecessor !== null && unread.has(predecessor)) return;
+    const found = (kind: 'outOfOrder' | 'brokenChains', what: string) =>
+      findings.found(kind, `commit ${commit} (${stream}, version ${firstVersion}): ${what}`, commit);
     const version = end === undefined ? 0 : end.version + 1;
     const before = end?.commit ?? null;
-    if (end !== undefined && firstVersion < version) findings.found('outOfOrder', `${place}: version ${end.version} stands before it`);
-    else if (firstVersion !== version) findings.found('brokenChains', `${place}: version ${version} comes next`);
-    else if (predecessor !== before)
-      findings.found('brokenChains', `${place}: follows commit ${predecessor}, and ${before ?? 'none'} is before it`);
+    if (end !== undefined && firstVersion < version) found('outOfOrder', `version ${end.version} stands before it`);
+    else if (firstVersion !== version) found('brokenChains', `version ${version} comes next`);
+    else if (predecessor !== before) found('brokenChains', `follows commit ${predecessor}, and ${before ?? 'none'} is before it`);
+  }
+
+  function checkEnd(stream: StreamName, { version, commit }: StreamEnd): void {
+    const head = log.indexedHead?.(stream, commit);
+    // The stream may have grown since, or end with a commit that cannot be read.
+    if (head === undefined || (head !== 'no-stream' && (head.position.commit > last || unread.has(head.position.commit)))) return;
+    if (head === 'no-stream' || head.version !== version || head.position.commit !== commit)
+      findings.found('wrongEnds', `${stream}: ends with version ${version} in commit ${commit}, and the index says otherwise`, commit);
   }
 
   return {
-    get seen() {
-      return { commits, events, streams: streams.size };
-    },
-    visit(commit) {
-      const { stream, firstVersion, time, metadata } = commit;
-      const end = streams.get(stream);
-      if (commit.commit <= last) findings.found('outOfOrder', `commit ${commit.commit} was read after commit ${last}`);
-      checkChain(commit, end);
-      const now = end ?? { version: 0, commit: 0, commands: new CommandWindow() };
-      if (end === undefined) streams.set(stream, now);
-      const earlier = metadata && now.commands.add(metadata.commandId, commit.commit, time);
-      if (earlier !== undefined)
-        findings.found('doubledCommands', `${stream}: command ${metadata?.commandId} in commits ${earlier} and ${commit.commit}`);
-      now.version = firstVersion + commit.events.length - 1;
-      now.commit = commit.commit;
-      last = commit.commit;
-      commits += 1;
-      events += commit.events.length;
-    },
-    compareIndex(log) {
-      for (const [stream, { version, commit }] of streams) {
-        const head = log.indexedHead(stream, commit);
-        // The stream may have grown since, or end with a commit that cannot be read.
-        if (head === undefined || (head !== 'no-stream' && (head.position.commit > last || unread.has(head.position.commit)))) continue;
-        if (head === 'no-stream' || head.version !== version || head.position.commit !== commit)
-          findings.found('wrongEnds', `${stream}: ends with version ${version} in commit ${commit}, and the index says otherwise`);
-      }
+    visit({ commit, stream, firstVersion, predecessor, events, time, metadata }) {
+      if (commit <= last) findings.found('outOfOrder', `commit ${commit} was read after commit ${last}`, commit);
+      links.add(stream, commit, [firstVersion, predecessor, events.length, time, metadata?.commandId ?? null]);
+      last = commit;
+      seen.commits += 1;
+      seen.events += events.length;
     },
     undecodable(commit, why) {
       if (commit !== undefined) unread.add(commit);
       findings.found('undecodable', why);
+    },
+    async finish() {
+      await links.drain('streams', (stream) => {
+        const commands = new CommandWindow();
+        let end: StreamEnd | undefined;
+        seen.streams += 1;
+        return {
+          take(link, commit) {
+            const [firstVersion, , events, time, commandId] = link;
+            checkChain(stream, commit, link, end);
+            const earlier = commandId === null ? undefined : commands.add(commandId, commit, time);
+            if (earlier !== undefined)
+              findings.found('doubledCommands', `${stream}: command ${commandId} in commits ${earlier} and ${commit}`, commit);
+            end = { version: firstVersion + events - 1, commit };
+          },
+          end: () => checkEnd(stream as StreamName, end!),
+        };
+      });
+      findings.looked('log', seen);
     },
   };
 }

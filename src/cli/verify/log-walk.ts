@@ -20,6 +20,14 @@ export interface Visitor {
   afterBatch?(): Promise<void>;
 }
 
+/** Sees every commit, and then says what it has found. */
+export interface Check {
+  /** A walk before that of `visit`, for a check that has to learn first what is worth keeping. */
+  survey?(commit: RecordedCommit): void;
+  visit(commit: RecordedCommit): void;
+  finish(): void | Promise<void>;
+}
+
 export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report }: JobContext, phase = 'log'): LogWalk {
   let after: Position | 'start' = 'start';
   let stopped = false;

@@ -1,81 +1,91 @@
-import type { EventLog } from '../../events/event-log.ts';
+import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { userIdOf, userOfStream } from '../../events/ids.ts';
 import type { Handle, UserId } from '../../events/ids.ts';
 import { isOpen } from '../../network/posts/events.ts';
 import type { PostId } from '../../network/posts/events.ts';
 import { comparePositions, placeOf, placeOfEvent, positionOf } from '../../events/position.ts';
+import type { Position } from '../../events/position.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import { entitiesOf } from '../../words/entities.ts';
 import type { Findings } from './findings.ts';
-import type { PushesCheck } from './pushes.ts';
+import type { Check } from './log-walk.ts';
 import type { Subscriber } from './records.ts';
 
 interface Told {
   readonly actor: UserId;
   readonly postId: PostId | null;
-  readonly place: string;
+  place: string;
 }
 
 /**
  * Compares the notifications that subscribers were pushed with the log: each once and in order, and none lost that held the whole time. Where something
  * was undone, or one of the two hid the other for a while, both are right.
+ * The survey finds what they were to be told while they listened. Of the rest of the log, only what bears on that is kept.
  */
-export function createNotifiedCheck(
-  { id: logId, namespace }: EventLog,
-  subscribers: readonly Subscriber[],
-  findings: Findings,
-): PushesCheck {
+export function createNotifiedCheck({ id: logId, namespace }: EventLog, subscribers: readonly Subscriber[], findings: Findings): Check {
   const all = subscribers.filter(({ timeline }) => timeline === 'notifications');
-  const subscribed = new Set(all.map(({ userId }) => userId));
-  /** Of subscribers, from their registration on. */
+  const subscribed = new Map<UserId, Subscriber[]>();
+  for (const each of all) subscribed.set(each.userId, [...(subscribed.get(each.userId) ?? []), each]);
+  const pushed = new Set(all.flatMap(({ notified }) => notified.map((position) => String(placeOf(position)))));
+  const registered = new Map<UserId, number>();
   const toldTo = new Map<UserId, Map<string, Told>>();
-  const gone = new Set<UserId | PostId | null>();
+  /** Users, posts and pairs of them that would excuse a lost notification, and whether they do. */
+  const excuses = new Map<string, boolean>();
   const deleted = new Set<UserId>();
   /** Places of edits and of ends of polls. Whom they tell is not judged. */
   const news = new Set<string>();
-  const unsure = new Set<string>();
+  /** Threads that subscribers have left, and who. */
+  const left = new Map<PostId | null, Set<UserId>>();
+  /** Of the answers in those. */
   const threads = new Map<PostId | null, PostId | null>();
   const threadOf = (post: PostId | null) => threads.get(post) ?? post;
   /** Who has muted a word or kept strangers apart at any time. */
   const filtering = new Set<UserId>();
 
-  function note(event: DomainEvent, actor: UserId, place: string): void {
-    const tell = (recipient: UserId, postId: PostId | null) => {
-      const [told, key] = [toldTo.get(recipient), `${event.type} ${actor} ${postId}`];
-      // Who likes, unlikes and likes again is announced once.
-      if (recipient !== actor && !told?.has(key)) told?.set(key, { actor, postId, place });
-    };
-    if (event.type === 'UserRegistered' && subscribed.has(actor)) toldTo.set(actor, new Map());
-    if (event.type === 'PostEdited' || event.type === 'PollEnded') news.add(place);
-    if (event.type === 'UserFollowed') tell(event.followeeId, null);
-    if (event.type === 'PostLiked' || event.type === 'PostReposted') tell(event.authorId, event.postId);
-    if (event.type === 'PostCreated') {
-      if (event.inReplyTo) tell(event.inReplyTo.authorId, event.postId);
-      if (event.details?.quote) tell(event.details.quote.authorId, event.postId);
-      for (const other of event.details?.to ?? []) tell(other, event.postId);
-      // Of a closed answer they are told only while they follow its author.
-      if ((event.details?.to ?? event.details?.quote) && !isOpen(event.details)) unsure.add(`${actor} ${event.postId}`);
-      if (event.inReplyTo) threads.set(event.postId, threadOf(event.inReplyTo.postId));
-      for (const handle of entitiesOf(event.text).handles) tell(userIdOf(handle as Handle, namespace), event.postId);
+  /** The subscribers whom an event tells. Who likes, unlikes and likes again is announced once: these have one key. */
+  function toldBy(event: DomainEvent, actor: UserId, place: string) {
+    const postId = 'postId' in event ? (event.postId as PostId) : null;
+    return recipientsOf(event, namespace)
+      .filter((recipient) => recipient !== actor && (registered.get(recipient) ?? Infinity) < Number(place))
+      .map((recipient) => ({ recipient, postId, key: `${event.type} ${actor} ${postId}` }));
+  }
+
+  function survey(event: DomainEvent, actor: UserId, place: string): void {
+    if (subscribed.has(actor)) noteOfSubscriber(event, actor, place);
+    if ((event.type === 'PostEdited' || event.type === 'PollEnded') && pushed.has(place)) news.add(place);
+    for (const { recipient, postId, key } of toldBy(event, actor, place)) {
+      if (!pushed.has(place) && !subscribed.get(recipient)!.some((each) => listensAt(each, positionOf(logId, place)))) continue;
+      const told = { actor, postId, place };
+      toldTo.get(recipient)!.set(key, told);
+      for (const each of excusesOf(told, recipient)) excuses.set(each, false);
     }
   }
 
-  function excuse(event: DomainEvent, user: UserId): void {
-    if (event.type === 'PostDeleted') gone.add(event.postId);
-    if (event.type === 'AnswerHidden') gone.add(event.postId);
-    if (event.type === 'ThreadLeft') unsure.add(`${user} left ${event.postId}`);
-    if (event.type === 'AccountSuspended' || event.type === 'AccountDeleted') gone.add(user);
-    if (event.type === 'AccountRestored') gone.delete(user);
+  function noteOfSubscriber(event: DomainEvent, user: UserId, place: string): void {
+    if (event.type === 'UserRegistered') {
+      registered.set(user, Number(place));
+      toldTo.set(user, new Map());
+    }
+    if (event.type === 'ThreadLeft') left.set(event.postId, (left.get(event.postId) ?? new Set<UserId>()).add(user));
     if (event.type === 'AccountDeleted') deleted.add(user);
-    if (event.type === 'PostEdited' || event.type === 'PostUnliked' || event.type === 'RepostUndone') unsure.add(`${user} ${event.postId}`);
-    if (event.type === 'UserUnfollowed') unsure.add(`${user} ${event.followeeId}`);
-    if (event.type === 'FollowerRemoved') unsure.add(`${event.followerId} ${user}`);
-    if (event.type === 'UserMuted') unsure.add(`${event.mutedId} ${user}`);
     if (event.type === 'WordMuted' || (event.type === 'PrivacyChosen' && event.choice === 'strangersApart')) filtering.add(user);
-    if (event.type === 'UserBlocked') unsure.add(`${event.blockedId} ${user}`).add(`${user} ${event.blockedId}`);
   }
 
-  function check({ name, userId, since, until, notified }: Subscriber): void {
+  function visit(event: DomainEvent, actor: UserId, place: string): void {
+    for (const { recipient, key } of toldBy(event, actor, place)) {
+      const told = toldTo.get(recipient)!.get(key);
+      if (told && Number(place) < Number(told.place)) told.place = place;
+    }
+    if (event.type === 'PostCreated' && event.inReplyTo) {
+      const thread = threadOf(event.inReplyTo.postId);
+      if (left.has(thread) || left.has(event.postId)) threads.set(event.postId, thread);
+    }
+    for (const each of excusedBy(event, actor)) if (excuses.has(each)) excuses.set(each, true);
+    if (event.type === 'AccountRestored' && excuses.has(actor)) excuses.set(actor, false);
+  }
+
+  function check(subscriber: Subscriber): void {
+    const { name, userId, since, notified } = subscriber;
     const told = new Map([...(toldTo.get(userId)?.values() ?? [])].map((each) => [each.place, each]));
     const seen = new Set<string>();
     for (const [index, position] of notified.entries()) {
@@ -89,32 +99,60 @@ export function createNotifiedCheck(
       else if (before !== undefined && comparePositions(position, before) < 0) findings.found('pushesUnordered', what);
       seen.add(place);
     }
-    const [from, to] = [since ?? notified[0], until ?? notified.at(-1)];
-    if (from === undefined || to === undefined || filtering.has(userId)) return;
+    if (filtering.has(userId) || deleted.has(userId)) return;
     for (const [place, each] of told) {
-      const position = positionOf(logId, place);
-      const isExpected = comparePositions(position, from) > 0 && comparePositions(position, to) <= 0;
-      const isGone = gone.has(each.actor) || gone.has(each.postId) || deleted.has(userId);
-      const isUnsure =
-        unsure.has(`${each.actor} ${userId}`) ||
-        unsure.has(`${each.actor} ${each.postId}`) ||
-        unsure.has(`${userId} left ${threadOf(each.postId)}`);
-      if (isExpected && !isGone && !isUnsure && !seen.has(place)) findings.found('pushesLost', `${name}: notification at ${place}`);
+      if (seen.has(place) || !listensAt(subscriber, positionOf(logId, place))) continue;
+      const isExcused = excusesOf(each, userId).some((key) => excuses.get(key)) || left.get(threadOf(each.postId))?.has(userId);
+      if (!isExcused) findings.found('pushesLost', `${name}: notification at ${place}`);
     }
   }
 
-  return {
-    visit({ stream, commit, events }) {
+  const eachEvent =
+    (take: typeof visit) =>
+    ({ stream, commit, events }: RecordedCommit) => {
       const user = userOfStream(stream);
-      if (user === undefined) return;
-      for (const [index, event] of events.entries()) {
-        note(event, user, String(placeOfEvent(commit, index)));
-        excuse(event, user);
-      }
-    },
+      if (user === undefined || all.length === 0) return;
+      for (const [index, event] of events.entries()) take(event, user, String(placeOfEvent(commit, index)));
+    };
+
+  return {
+    survey: eachEvent(survey),
+    visit: eachEvent(visit),
     finish() {
       for (const subscriber of all) check(subscriber);
       findings.looked('pushes', { notifications: all.reduce((sum, { notified }) => sum + notified.length, 0) });
     },
   };
+}
+
+function listensAt({ since, until, notified }: Subscriber, position: Position): boolean {
+  const [from, to] = [since ?? notified[0], until ?? notified.at(-1)];
+  return from !== undefined && to !== undefined && comparePositions(position, from) > 0 && comparePositions(position, to) <= 0;
+}
+
+function recipientsOf(event: DomainEvent, namespace: string): UserId[] {
+  if (event.type === 'UserFollowed') return [event.followeeId];
+  if (event.type === 'PostLiked' || event.type === 'PostReposted') return [event.authorId];
+  if (event.type !== 'PostCreated') return [];
+  const mentioned = entitiesOf(event.text).handles.map((handle) => userIdOf(handle as Handle, namespace));
+  return [event.inReplyTo?.authorId, event.details?.quote?.authorId, ...(event.details?.to ?? []), ...mentioned].filter(
+    (id) => id !== undefined,
+  );
+}
+
+function excusesOf({ actor, postId }: Told, recipient: UserId): string[] {
+  return [actor, `${actor} ${recipient}`, ...(postId === null ? [] : [postId, `${actor} ${postId}`])];
+}
+
+function excusedBy(event: DomainEvent, user: UserId): string[] {
+  if (event.type === 'PostDeleted' || event.type === 'AnswerHidden') return [event.postId];
+  if (event.type === 'AccountSuspended' || event.type === 'AccountDeleted') return [user];
+  if (event.type === 'PostEdited' || event.type === 'PostUnliked' || event.type === 'RepostUndone') return [`${user} ${event.postId}`];
+  // Of a closed answer they are told only while they follow its author.
+  if (event.type === 'PostCreated' && (event.details?.to ?? event.details?.quote) && !isOpen(event.details))
+    return [`${user} ${event.postId}`];
+  if (event.type === 'UserUnfollowed') return [`${user} ${event.followeeId}`];
+  if (event.type === 'FollowerRemoved') return [`${event.followerId} ${user}`];
+  if (event.type === 'UserMuted') return [`${event.mutedId} ${user}`];
+  return event.type === 'UserBlocked' ? [`${event.blockedId} ${user}`, `${user} ${event.blockedId}`] : [];
 }

@@ -1,4 +1,3 @@
-import type { RecordedCommit } from '../../events/event-log.ts';
 import { userOfStream } from '../../events/ids.ts';
 import type { LogId, UserId } from '../../events/ids.ts';
 import type { PostId } from '../../network/posts/events.ts';
@@ -6,6 +5,7 @@ import { comparePositions } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import type { Findings } from './findings.ts';
 import { createFollowsInForce } from './follows-in-force.ts';
+import type { Check } from './log-walk.ts';
 import type { Subscriber } from './records.ts';
 
 // The live feed promises: an entry is pushed exactly once where the relation (a follow, or authorship) held the whole time, from the entry
@@ -15,12 +15,8 @@ import type { Subscriber } from './records.ts';
 // Nobody writes down when a push was delivered, but it was before `until`. So two cases are judged, and what lies between is not:
 // - lost: not pushed, though nothing changed between the entry and `until`;
 // - foreign: pushed, though the relation held at no time since the entry.
-
-/** Compares the pushes that subscribers got with the log. */
-export interface PushesCheck {
-  visit(commit: RecordedCommit): void;
-  finish(): void;
-}
+//
+// Of the log it keeps what the subscribers got or should have got, and whom they follow.
 
 interface Entry {
   readonly id: PostId;
@@ -39,24 +35,37 @@ interface Watched extends Subscriber {
   readonly follows: Map<UserId, Interval[]>;
   /** Whom the subscriber has muted at any time: their entries may come or not. */
   readonly muted: Set<UserId>;
-  /** Entries for which the relation held when they were made. */
+  /** Entries for which the relation held when they were made, while it listened. */
   readonly candidates: Entry[];
+  /** Where its first and last push stand. */
+  span?: readonly (Position | undefined)[];
 }
 
-/** Of timelines. Notifications are checked in `notified-check.ts`. */
-export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber[], findings: Findings): PushesCheck {
+/** Compares the pushes of timelines with the log. Notifications are checked in `notified-check.ts`. */
+export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber[], findings: Findings): Check {
   const ofTimelines = subscribers.filter(({ timeline }) => timeline !== 'notifications');
   const all = ofTimelines.map((subscriber): Watched => ({ ...subscriber, follows: new Map(), muted: new Set(), candidates: [] }));
   const entries = new Map<PostId, Entry>();
   const relations = createRelations(all);
-  const pushed = new Set(all.flatMap(({ pushes }) => pushes));
+  const pushed = new Set<PostId>();
+  for (const { pushes } of all) for (const id of pushes) pushed.add(id);
+  const subscribed = new Set(all.map(({ userId }) => userId));
+  const followed = new Set<UserId>();
   const unjudged = new Set<PostId>();
-  const followsBegunBy = createFollowsInForce();
+  const followsBegunBy = createFollowsInForce(subscribed, followed);
   /** Who has muted a word at any time: a post may come or not. */
   const filtering = new Set<UserId>();
 
+  function listensAt(subscriber: Watched, position: Position): boolean {
+    const { pushes, since, until } = subscriber;
+    const isKnown = (id: PostId) => entries.has(id) && !unjudged.has(id);
+    subscriber.span ??= [pushes.find(isKnown), pushes.findLast(isKnown)].map((id) => id && entries.get(id)!.position);
+    const [from, to] = [since ?? subscriber.span[0], until ?? subscriber.span[1]];
+    return from !== undefined && to !== undefined && !isAfter(position, from) && !isAfter(to, position);
+  }
+
   function create(id: PostId, author: UserId, position: Position): void {
-    const audience = relations.audienceOf(author);
+    const audience = relations.audienceOf(author).filter((subscriber) => listensAt(subscriber, position));
     if (audience.length === 0 && !pushed.has(id)) return;
     const entry = { id, author, position, deleted: undefined };
     entries.set(id, entry);
@@ -64,6 +73,17 @@ export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber
   }
 
   return {
+    survey({ stream, commit, events }) {
+      const author = userOfStream(stream);
+      if (author === undefined) return;
+      for (const [index, event] of events.entries()) {
+        if (event.type === 'UserFollowed' && subscribed.has(author)) followed.add(event.followeeId);
+        if ((event.type !== 'PostCreated' && event.type !== 'PostReposted') || !pushed.has(event.postId)) continue;
+        // Whether an answer or a repost shows depends on more than the follow: they are not judged.
+        if (event.type === 'PostReposted' || event.inReplyTo) unjudged.add(event.postId);
+        else entries.set(event.postId, { id: event.postId, author, position: { logId, commit, index }, deleted: undefined });
+      }
+    },
     visit(commit) {
       const user = userOfStream(commit.stream);
       if (user === undefined) return;
@@ -76,11 +96,8 @@ export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber
           relations.end(user, event.blockedId, position);
           relations.end(event.blockedId, user, position);
         } else if (event.type === 'UserMuted') relations.mute(user, event.mutedId);
-        // Whether an answer or a repost shows depends on more than the follow: they are not judged.
-        else if (event.type === 'PostReposted') unjudged.add(event.postId);
-        else if (event.type === 'PostCreated' && event.inReplyTo) unjudged.add(event.postId);
-        else if (event.type === 'PostCreated') create(event.postId, user, position);
-        else if (event.type === 'WordMuted') filtering.add(user);
+        else if (event.type === 'PostCreated' && !event.inReplyTo) create(event.postId, user, position);
+        else if (event.type === 'WordMuted' && subscribed.has(user)) filtering.add(user);
         else if (event.type === 'PostDeleted') {
           const entry = entries.get(event.postId);
           if (entry) entry.deleted ??= position;

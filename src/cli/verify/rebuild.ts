@@ -23,12 +23,13 @@ export async function takesTemporaryTables(session: Session): Promise<boolean> {
   return (await session.query({ text })).length > 0;
 }
 
-/** Older servers do not have all of these settings. */
-export const noTimeLimits = `select set_config(name, '0', true) from pg_settings
-  where name in ('statement_timeout', 'transaction_timeout', 'idle_in_transaction_session_timeout')`;
+/** A transaction of verify takes its time, and one core. Older servers have no `transaction_timeout`. */
+export const unhurried = `set local statement_timeout = 0; set local idle_in_transaction_session_timeout = 0;
+  set local max_parallel_workers_per_gather = 0; set local max_parallel_maintenance_workers = 0;
+  select set_config('transaction_timeout', '0', true) where current_setting('transaction_timeout', true) is not null`;
 
 /** One long transaction would keep vacuum from the live tables. */
-const nextTransaction = `commit and chain; set local plan_cache_mode = auto; set local default_statistics_target = 10; ${noTimeLimits}`;
+const nextTransaction = `commit and chain; set local plan_cache_mode = auto; set local default_statistics_target = 10; ${unhurried}`;
 
 /** Gives `work` the empty tables of a projection. */
 export function withRebuilt(

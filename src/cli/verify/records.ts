@@ -88,23 +88,23 @@ interface Log {
 }
 
 /** @throws {JobFailed} which names the first wrong line. */
-export async function readCommandRecords(file: string, log: Log): Promise<CommandAnswer[]> {
-  const answers: CommandAnswer[] = [];
-  for await (const { record, wrong } of linesOf(file)) {
+export async function* readCommandRecords(file: string, log: Log): AsyncGenerator<CommandAnswer> {
+  for await (const { record, wrong } of linesOf(file, Infinity)) {
     const commandId = parseCommandId(textOf(record['commandId']));
     if (commandId === undefined) throw wrong('"commandId" is missing or none');
     const outcome = (['accepted', 'rejected', 'unknown'] as const).find((name) => name === record['outcome']);
     if (outcome === undefined) throw wrong('"outcome" is accepted, rejected or unknown');
     const type = typeof record['type'] === 'string' ? record['type'] : 'command';
-    answers.push({ userId: whoOf(record, log, wrong), commandId, outcome, position: positionOf(record, 'position', log, wrong), type });
+    yield { userId: whoOf(record, log, wrong), commandId, outcome, position: positionOf(record, 'position', log, wrong), type };
   }
-  return answers;
 }
 
 /** @throws {JobFailed} which names the first wrong line. */
 export async function readPushRecords(file: string, log: Log): Promise<Subscriber[]> {
   const subscribers = new Map<string, Subscriber>();
-  for await (const { record, wrong } of linesOf(file)) {
+  /** Many get the same post, and share one text of its id. */
+  const postIds = new Map<PostId, PostId>();
+  for await (const { record, wrong } of linesOf(file, limits.verifyRecordsMax)) {
     const { kind, subscriber: name } = record;
     if (typeof name !== 'string' || name === '') throw wrong('"subscriber" is missing');
     const known = subscribers.get(name);
@@ -122,8 +122,9 @@ export async function readPushRecords(file: string, log: Log): Promise<Subscribe
     } else if (kind === 'pushed' || kind === 'removed') {
       const postId = parsePostId(textOf(record['postId']));
       if (postId === undefined) throw wrong('"postId" is missing or none');
-      if (kind === 'pushed') known.pushes.push(postId);
-      else known.removed.add(postId);
+      if (!postIds.has(postId)) postIds.set(postId, postId);
+      if (kind === 'pushed') known.pushes.push(postIds.get(postId)!);
+      else known.removed.add(postIds.get(postId)!);
     } else if (kind === 'reset') {
       known.resetAt = positionOf(record, 'position', log, wrong);
     } else if (kind === 'until') {
@@ -165,14 +166,14 @@ function positionOf(record: Readonly<Record<string, unknown>>, name: string, log
   return position;
 }
 
-async function* linesOf(file: string): AsyncGenerator<{ record: Readonly<Record<string, unknown>>; wrong: Wrong }> {
+async function* linesOf(file: string, recordsMax: number): AsyncGenerator<{ record: Readonly<Record<string, unknown>>; wrong: Wrong }> {
   let number = 0;
   const wrong = (what: string) => new JobFailed('RECORD_INVALID', `${file}:${number}: ${what}`);
   try {
     for await (const line of createInterface({ input: createReadStream(file), crlfDelay: Infinity })) {
       number += 1;
       if (line.trim() === '') continue;
-      if (number > limits.verifyRecordsMax) throw wrong(`a file holds at most ${limits.verifyRecordsMax} records`);
+      if (number > recordsMax) throw wrong(`a file holds at most ${recordsMax} records`);
       const record = parseRecord(line);
       if (record === undefined) throw wrong('a JSON object is wanted');
       yield { record, wrong };

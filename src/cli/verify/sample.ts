@@ -16,13 +16,22 @@ export interface Viewer {
 
 /** Of those who are neither suspended nor deleted. The same seed draws the same users. */
 export async function drawViewers(session: Session, { users, seed }: Sample): Promise<Viewer[]> {
-  const text = `select id, handle from ${networkProjection.schema}.users where not exists (select from ${networkProjection.schema}.absences where user_id = id) order by id`;
-  const all = await session.query<Viewer>({ text });
-  if (all.length <= users) return all;
+  const present = `${networkProjection.schema}.users where not exists (select from ${networkProjection.schema}.absences where user_id = id)`;
+  const [all] = await session.query<{ count: number }>({ text: `select count(*)::int from ${present}` });
+  if (all!.count <= users) return session.query<Viewer>({ text: `select id, handle from ${present} order by id` });
+  const text = `select id, handle from (select id, handle, row_number() over (order by id) - 1 as rank from ${present}) ranked
+    join unnest($1::bigint[]) with ordinality drawn (rank, turn) using (rank) order by turn`;
+  return session.query<Viewer>({ text, values: [drawRanks(users, all!.count, seed)] });
+}
+
+/** The first steps of a Fisher-Yates shuffle, which keeps only the numbers that it has moved. */
+function drawRanks(count: number, of: number, seed: number): number[] {
   const random = seededRandom(seed);
-  for (let index = 0; index < users; index += 1) {
-    const other = index + Math.floor(random.float() * (all.length - index));
-    [all[index], all[other]] = [all[other]!, all[index]!];
-  }
-  return all.slice(0, users);
+  const moved = new Map<number, number>();
+  return Array.from({ length: count }, (_, index) => {
+    const other = index + Math.floor(random.float() * (of - index));
+    const drawn = moved.get(other) ?? other;
+    moved.set(other, moved.get(index) ?? index);
+    return drawn;
+  });
 }

@@ -1,3 +1,4 @@
+import { tmpdir } from 'node:os';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import type { LmdbEventLog } from '../../events/lmdb/log.ts';
 import type { Database } from '../../projections/postgres/database.ts';
@@ -9,6 +10,9 @@ import { createFindings } from './findings.ts';
 import type { Report } from './findings.ts';
 import { createLogCheck } from './log-check.ts';
 import { createLogWalk } from './log-walk.ts';
+import type { Check } from './log-walk.ts';
+import type { SortSizes, Sorting } from './sorter.ts';
+import { createSpill } from './spill.ts';
 import { createNotifiedCheck } from './notified-check.ts';
 import { createPushesCheck } from './pushes.ts';
 import type { CommandAnswer, Subscriber } from './records.ts';
@@ -22,10 +26,12 @@ const verifyExamplesMax = 5;
 export interface VerifyOptions {
   readonly sample: Sample;
   /** What clients wrote down about their answers and pushes. */
-  readonly answers?: readonly CommandAnswer[];
+  readonly answers?: AsyncIterable<CommandAnswer>;
   readonly subscribers?: readonly Subscriber[];
   /** Where the pictures are, if they are to be read too. */
   readonly media?: StoreAddress | undefined;
+  /** Where notes are sorted: the first of these folders that has room. Default: TMPDIR. */
+  readonly sort?: { readonly folders: readonly string[]; readonly onFull?: () => void; readonly sizes?: SortSizes };
 }
 
 export interface System {
@@ -37,27 +43,39 @@ export interface System {
 }
 
 /** Checks the log, and compares the read models and the records of clients with it. The system may go on working. @throws {DatabaseOfAnotherLog} */
-export async function verifySystem({ log, database, scratch }: System, options: VerifyOptions, context: JobContext): Promise<Report> {
-  const findings = createFindings(verifyExamplesMax);
-  const logCheck = createLogCheck(findings);
-  const events = createEventsCheck(log.namespace, findings);
-  const acknowledged = options.answers && createAcknowledgedCheck(options.answers, findings);
-  const pushes = options.subscribers && createPushesCheck(log.id, options.subscribers, findings);
-  const notified = options.subscribers && createNotifiedCheck(log, options.subscribers, findings);
-  const media = options.media && createMediaCheck(options.media, findings);
-  const visit = (commit: RecordedCommit) => {
-    for (const check of [logCheck, events, acknowledged, pushes, notified, media]) check?.visit(commit);
-  };
-  const walk = createLogWalk(log, { visit, undecodable: logCheck.undecodable }, context);
+export async function verifySystem(system: System, options: VerifyOptions, context: JobContext): Promise<Report> {
+  const { folders = [tmpdir()], onFull, sizes } = options.sort ?? {};
+  const spill = createSpill(folders, onFull);
+  try {
+    return await runChecks(system, options, { ...context, spill, sizes });
+  } finally {
+    spill.close();
+  }
+}
 
-  if (database) await compareReadModels({ log, database, scratch: scratch ?? database, sample: options.sample, findings, ...context });
-  await walk.to((await log.tail())?.position.commit ?? 0);
-  const { indexedHead } = log;
-  if (indexedHead) logCheck.compareIndex({ indexedHead });
-  acknowledged?.finish();
-  pushes?.finish();
-  notified?.finish();
-  await media?.finish(database, context);
-  findings.looked('log', logCheck.seen);
+async function runChecks(
+  { log, database, scratch }: System,
+  { sample, answers, subscribers, media }: VerifyOptions,
+  context: Sorting,
+): Promise<Report> {
+  const findings = createFindings(verifyExamplesMax);
+  const logCheck = createLogCheck(log, findings, context);
+  const checks: Check[] = [
+    // It finishes first: what people delete after the walk is soon gone from the store.
+    ...(media ? [createMediaCheck(media, database, findings, context)] : []),
+    logCheck,
+    createEventsCheck(log.namespace, findings, context),
+    ...(answers ? [await createAcknowledgedCheck(answers, findings, context)] : []),
+    ...(subscribers ? [createPushesCheck(log.id, subscribers, findings), createNotifiedCheck(log, subscribers, findings)] : []),
+  ];
+  const all = (step: 'survey' | 'visit') => (commit: RecordedCommit) => {
+    for (const check of checks) check[step]?.(commit);
+  };
+
+  if (database) await compareReadModels({ log, database, scratch: scratch ?? database, sample, findings, ...context });
+  const last = (await log.tail())?.position.commit ?? 0;
+  if (subscribers) await createLogWalk(log, { visit: all('survey'), undecodable: () => undefined }, context, 'pushes').to(last);
+  await createLogWalk(log, { visit: all('visit'), undecodable: logCheck.undecodable }, context).to(last);
+  for (const check of checks) await check.finish();
   return findings.report();
 }

@@ -1,0 +1,33 @@
+import { realpath, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { postgresFolder } from '../../disk/data-directory.ts';
+import { lowerPriority, lowPriority } from '../../disk/process-priority.ts';
+import type { Database, Session } from '../../projections/postgres/database.ts';
+import type { System } from './verify-system.ts';
+
+/** A shorter log is done in seconds, and would take ten times as long on a busy machine. */
+const commitsMin = 10_000;
+
+/** Lets a node on this machine have the CPU first: before this process, and before those that work for it in the PostgreSQL of the data directory. */
+export async function stepBack(system: System, dataDirectory: string): Promise<System> {
+  const { log, database } = system;
+  if (((await log.tail())?.position.commit ?? 0) < commitsMin) return system;
+  await lowerPriority(process.pid);
+  const cluster = await realpath(join(dataDirectory, postgresFolder, 'cluster')).catch(() => undefined);
+  if (database === undefined || cluster === undefined) return system;
+  const transaction: Database['transaction'] = (settings, work) =>
+    database.transaction(settings, async (session) => {
+      await lowerBackend(session, cluster);
+      return work(session);
+    });
+  return { ...system, database: { ...database, transaction } };
+}
+
+async function lowerBackend(session: Session, cluster: string): Promise<void> {
+  const { pid } = (await session.query<{ pid: number }>({ text: 'select pg_backend_pid() as pid' }))[0]!;
+  // The number means another process here, if the server is in another container or on another machine.
+  if ((await realpath(`/proc/${pid}/cwd`).catch(() => undefined)) !== cluster) return;
+  await lowerPriority(pid);
+  // Linux may share the CPU among sessions first, and each backend leads one of its own.
+  await writeFile(`/proc/${pid}/autogroup`, String(lowPriority)).catch(() => undefined);
+}

@@ -1,0 +1,45 @@
+import { openLogToFill } from '../../src/cli/copy/log-address.ts';
+import { systemClock } from '../../src/clock.ts';
+import type { RecordedCommit } from '../../src/events/event-log.ts';
+import type { UserEvent } from '../../src/events/event-types.ts';
+import { newLogId, newNamespace, userIdOf, userStreamOf } from '../../src/events/ids.ts';
+import type { CommandId, Handle } from '../../src/events/ids.ts';
+import { silentLogger } from '../../src/logger.ts';
+import type { PostId } from '../../src/network/posts/events.ts';
+import { seededRandom } from '../../src/random.ts';
+
+/** Writes the log of a data directory in which everybody does the same, however many there are: ten commits each. One in a hundred leaves. */
+export async function writeGrowingLog(directory: string, people: number): Promise<void> {
+  const random = seededRandom(1);
+  const about = { id: newLogId(random), namespace: newNamespace(random), dense: true };
+  const log = await openLogToFill({ engine: 'lmdb', directory }, about, { clock: systemClock, random, logger: silentLogger });
+  const ids = Array.from({ length: people }, (_, user) => userIdOf(`u${user}` as Handle, about.namespace));
+  const idOf = (user: number) => ids[user % people]!;
+  const postOf = (user: number, number: number) => `01900000-000${number}-7000-8000-${String(user % people).padStart(12, '0')}` as PostId;
+  const next = (user: number) => ({ postId: postOf(user + 1, 0), authorId: idOf(user + 1) });
+  const eventsOf = (user: number): UserEvent[] => [
+    { type: 'UserRegistered', handle: `u${user}` as Handle, name: 'Somebody', passwordHash: 'none' },
+    ...[1, 2, 3, 5, 8].map((step) => ({ type: 'UserFollowed' as const, followeeId: idOf(user + step) })),
+    { type: 'PostCreated', postId: postOf(user, 0), text: `the first post of number ${user}` },
+    { type: 'PostCreated', postId: postOf(user, 1), text: 'an answer', inReplyTo: next(user) },
+    { type: 'PostReposted', ...next(user) },
+    user % 100 === 99 ? { type: 'AccountDeleted' } : { type: 'PostLiked', ...next(user) },
+  ];
+  const batch: RecordedCommit[] = [];
+  await log.begin();
+  for (let commit = 1; commit <= 10 * people; commit += 1) {
+    const [user, firstVersion] = [(commit - 1) % people, Math.floor((commit - 1) / people)];
+    batch.push({
+      commit,
+      stream: userStreamOf(idOf(user)),
+      firstVersion,
+      predecessor: firstVersion === 0 ? null : commit - people,
+      time: 1_700_000_000_000 + commit,
+      metadata: { commandId: `command number ${firstVersion}` as CommandId, fingerprint: 'print' },
+      events: [eventsOf(user)[firstVersion]!],
+    });
+    if (batch.length === 10_000 || commit === 10 * people) await log.append(batch.splice(0));
+  }
+  await log.finish();
+  await log.close();
+}
