@@ -26,9 +26,14 @@ export interface Activity {
   /** By type: of the command, the read model, or the subscription. */
   readonly counts: { readonly [kind in ActivityKind]: Readonly<Record<string, number>> };
   readonly times: { readonly [stage in Stage]: StageSums };
+  /** How long all requests of people took together, by any API. Older nodes do not tell it. */
+  readonly servedSeconds?: number;
   /** Events that the replay in this process has read, and how many there are; null while none runs. */
   readonly replay: { readonly done: number; readonly total: number } | null;
 }
+
+/** What machines ask all day. */
+const probes: ReadonlySet<unknown> = new Set(['/healthz', '/readyz', '/metrics']);
 
 const reportEveryMs = 1_000;
 const type = 'ActivityReport';
@@ -65,6 +70,7 @@ export async function readActivity(metrics: Metrics, nodeId: string): Promise<Ac
     nodeId,
     counts: { commands: ofCommands, projected: ofProjections, pushes: ofPushes },
     times: { gateway, transport, actor, log, projection, push },
+    servedSeconds: (await sumsOf(metrics.httpSeconds, ({ route }) => !probes.has(route))).seconds,
     replay: total === 0 ? null : { done, total },
   };
 }

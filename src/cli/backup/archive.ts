@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { constants, createGzip, gunzipSync } from 'node:zlib';
 import { extract, Header } from 'tar';
+import type { GiveWay } from '../../pace.ts';
 import { JobFailed } from '../control/protocol.ts';
 import { damaged, manifestName } from './manifest.ts';
 import { syncPath } from '../../disk/sync-path.ts';
@@ -27,12 +28,18 @@ export async function pack(
   folder: string,
   names: readonly string[],
   target: string,
-  options: { replace: boolean; signal: AbortSignal; more?: AsyncIterable<Entry> | undefined },
+  options: { replace: boolean; signal: AbortSignal; more?: AsyncIterable<Entry> | undefined; giveWay?: GiveWay },
 ): Promise<void> {
-  const draft = `${folder}.tar.gz`;
+  const draft = draftOf(folder);
   try {
     await pipeline(
       tarOf(folder, names, options.more),
+      async function* (blocks: AsyncIterable<Buffer>) {
+        for await (const block of blocks) {
+          yield block;
+          await options.giveWay?.();
+        }
+      },
       createGzip({ chunkSize: maxReadSize }),
       createWriteStream(draft, { mode: 0o600, flags: 'wx' }),
       { signal: options.signal },
@@ -45,6 +52,9 @@ export async function pack(
     await rm(draft, { force: true });
   }
 }
+
+/** Where the archive grows. */
+export const draftOf = (folder: string) => `${folder}.tar.gz`;
 
 export async function entryOf(folder: string, name: string): Promise<Entry> {
   const path = join(folder, name);

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import type { GiveWay } from '../../pace.ts';
 import { JobFailed } from '../control/protocol.ts';
 
 export const manifestName = 'manifest.json';
@@ -30,10 +31,10 @@ export interface Manifest {
   readonly files: readonly { readonly name: string; readonly bytes: number; readonly sha256: string }[];
 }
 
-export async function createManifest(about: Omit<Manifest, 'files'>, files: readonly string[]): Promise<Manifest> {
+export async function createManifest(about: Omit<Manifest, 'files'>, files: readonly string[], giveWay?: GiveWay): Promise<Manifest> {
   return {
     ...about,
-    files: await Promise.all(files.map(async (file) => ({ name: basename(file), ...(await digest(file)) }))),
+    files: await Promise.all(files.map(async (file) => ({ name: basename(file), ...(await digest(file, giveWay)) }))),
   };
 }
 
@@ -69,12 +70,13 @@ export function damaged(what: string, cause?: unknown): JobFailed {
   return new JobFailed('BACKUP_DAMAGED', `the backup is damaged or no backup of Starling: ${what}`, { cause });
 }
 
-export async function digest(file: string): Promise<{ bytes: number; sha256: string }> {
+export async function digest(file: string, giveWay?: GiveWay): Promise<{ bytes: number; sha256: string }> {
   const sum = createHash('sha256');
   let bytes = 0;
   for await (const chunk of createReadStream(file)) {
     sum.update(chunk as Buffer);
     bytes += (chunk as Buffer).length;
+    await giveWay?.();
   }
   return { bytes, sha256: sum.digest('hex') };
 }

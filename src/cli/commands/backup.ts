@@ -10,7 +10,9 @@ import { formatPosition } from '../../events/position.ts';
 import type { Node } from '../../node/node.ts';
 import { deleteLeftovers } from '../../network/leftovers.ts';
 import { forgetDeletedOwners } from '../../network/trackers/deleted-owners.ts';
-import { assertReplaceable, pack, refuseToReplace } from '../backup/archive.ts';
+import { createGiveWay } from '../../pace.ts';
+import { syncAlong } from '../backup/sync-along.ts';
+import { assertReplaceable, draftOf, pack, refuseToReplace } from '../backup/archive.ts';
 import { type Manifest, createManifest, formatFor, manifestName } from '../backup/manifest.ts';
 import { gatherBeside } from '../backup/partial.ts';
 import { saveSessions, savedSessionsName } from '../backup/saved-sessions.ts';
@@ -73,6 +75,8 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
     context.signal.throwIfAborted();
     context.report({ phase, done: 0, total: 0, unit: 'files' });
   };
+  const giveWay = createGiveWay(node.pace, node.clock);
+  const write = (path: string, writing: Promise<void>) => (node.pace.isGentle() ? syncAlong(path, writing, node.clock) : writing);
   return gatherBeside(file, async (folder) => {
     step('saving sessions');
     const { database } = readSideOf(node);
@@ -81,7 +85,7 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
     const sessionsFile = await open(join(folder, savedSessionsName), 'wx', 0o600);
     const { sessions, others } = await saveSessions(database, sessionsFile).finally(() => sessionsFile.close());
     step('copying the log');
-    await log.backup(join(folder, logFileName));
+    await write(join(folder, logFileName), log.backup(join(folder, logFileName)));
     step('listing pictures');
     const { rows, pictures, lacking, more } = await gatherPictures(node, withoutMedia ? undefined : node.media, folder, context);
     step('checking the copy');
@@ -95,10 +99,12 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
         ...(pictures > 0 && { pictures }),
       },
       [join(folder, logFileName), join(folder, savedSessionsName)],
+      giveWay,
     );
     await writeFile(join(folder, manifestName), `${JSON.stringify(manifest, null, 2)}\n`);
     step('packing');
-    await pack(folder, [manifestName, logFileName, savedSessionsName], file, { replace, signal: context.signal, more });
+    const names = [manifestName, logFileName, savedSessionsName];
+    await write(draftOf(folder), pack(folder, names, file, { replace, signal: context.signal, more, giveWay }));
     return { ...manifest, lacking };
   }).catch((cause: unknown) => {
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;

@@ -71,7 +71,8 @@ export const rollbackJob = job('rollback', { projection: aProjection }, (node, {
 
 function optionsOf(node: Node, only: string | undefined, { signal }: JobContext) {
   const chosen = projections.filter(({ name }) => only === undefined || name === only);
-  return { projections: chosen, log: node.log, database: readSideOf(node).database, clock: node.clock, logger: node.logger, signal };
+  const { log, clock, logger, pace } = node;
+  return { projections: chosen, log, database: readSideOf(node).database, clock, logger, pace, signal };
 }
 
 function describe(result: ProjectionReplay, count: (value: number) => string): string[] {

@@ -5,6 +5,9 @@ import { openCommitSource } from '../runner/apply.ts';
 /** Events of one transaction of a replay: more would only grow old in memory before they are written. */
 export const eventsPerReplayBatchMax = 4_096;
 
+/** The same while people are served: its rows are made in one turn of the event loop. */
+export const eventsPerGentleBatchMax = 256;
+
 /** Hands over every commit after `place` up to `targetCommit`, in order and in large batches, reading ahead. @throws when the log ends before. */
 export async function forEachCommit(
   log: EventLog,

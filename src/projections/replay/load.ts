@@ -1,3 +1,6 @@
+import type { Clock } from '../../clock.ts';
+import { createGiveWay } from '../../pace.ts';
+import type { Pace } from '../../pace.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { applyOrHalve, createPredecessorCheck, isForRows, writeUpTo } from '../runner/apply.ts';
 import type { Database } from '../postgres/database.ts';
@@ -6,7 +9,12 @@ import { eventsPerReplayBatchMax, forEachCommit } from './catch-up.ts';
 import { startLoad } from './shadow.ts';
 import type { Shadow } from './shadow.ts';
 
+/** Events of one transaction while people are served: its rows become text in one turn of the event loop. */
+const eventsPerGentleLoadMax = 1_024;
+
 export interface LoadOptions {
+  readonly pace: Pace;
+  readonly clock: Clock;
   readonly log: EventLog;
   readonly database: Database;
   /** Events of one transaction. */
@@ -22,10 +30,11 @@ export interface LoadOptions {
  * @throws {CannotApply} @throws {LogCorrupt} @throws {DatabaseUnavailable}
  */
 export async function load(shadows: readonly Shadow[], furthest: number, options: LoadOptions): Promise<void> {
-  const { log, signal, count, eventsPerBatch = eventsPerReplayBatchMax } = options;
+  const { log, signal, count, pace, clock, eventsPerBatch = eventsPerReplayBatchMax } = options;
   if (furthest === 0) return;
   const loads = shadows.map((shadow) => createLoad(shadow, options));
   const check = createPredecessorCheck(0);
+  const giveWay = createGiveWay(pace, clock);
   const reading = new AbortController();
   let reached = 0;
   let commits = 0;
@@ -58,7 +67,9 @@ export async function load(shadows: readonly Shadow[], furthest: number, options
         reached = commit.commit;
         commits += 1;
         events += commit.events.length;
-        if (events >= eventsPerBatch) writeBatch();
+        if (events >= eventsPerBatch || (events >= eventsPerGentleLoadMax && pace.isGentle())) writeBatch();
+        const resting = giveWay();
+        if (resting) await resting;
       }
       await writtenBefore;
       if (reached >= furthest) break;

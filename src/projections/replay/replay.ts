@@ -2,6 +2,8 @@ import type { Clock } from '../../clock.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import { lastCommitFrom } from '../../events/confirmed-end.ts';
 import type { Logger } from '../../logger.ts';
+import { createGiveWay, fullSpeed } from '../../pace.ts';
+import type { Pace } from '../../pace.ts';
 import { applyCommits, cleanUpStep } from '../runner/apply.ts';
 import type { Held } from '../runner/apply.ts';
 import { advance, findCheckpoint, replayLock } from '../runner/checkpoints.ts';
@@ -10,7 +12,7 @@ import type { Database, Session } from '../postgres/database.ts';
 import { migrate } from '../migrate.ts';
 import { commitOfPlace, placeOfEvent } from '../../events/position.ts';
 import type { Projection, ProjectionName } from '../projection.ts';
-import { forEachCommit } from './catch-up.ts';
+import { eventsPerGentleBatchMax, forEachCommit } from './catch-up.ts';
 import { compareDigests, digestTable } from './digest.ts';
 import type { TableComparison } from './digest.ts';
 import { load } from './load.ts';
@@ -29,6 +31,7 @@ export interface ReplayOptions {
   readonly database: Database;
   readonly clock: Clock;
   readonly logger: Logger;
+  readonly pace?: Pace;
   /** Swap although rows differ. */
   readonly force?: boolean;
   readonly onProgress?: (progress: ReplayProgress) => void;
@@ -73,23 +76,27 @@ export function replay(options: ReplayOptions): Promise<ReplayReport> {
 }
 
 async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>): Promise<ReplayReport> {
-  const { projections, log, database, clock, logger } = options;
+  const { projections, log, database, clock, logger, pace = fullSpeed } = options;
   const signal = options.signal ?? new AbortController().signal;
   const shadows = await Promise.all(projections.map((projection) => beginShadow(database, projection, log)));
   const furthest = Math.max(0, ...shadows.map(({ targetCommit }) => targetCommit));
   const progress = createProgress(clock, furthest, options.onProgress);
   try {
     progress.enter('loading');
-    await load(shadows, furthest, { ...options, signal, count: progress.count });
+    await load(shadows, furthest, { ...options, pace, signal, count: progress.count });
     progress.enter('comparing');
     const compared = await Promise.all(
       shadows.map(async (shadow): Promise<Omit<ProjectionReplay, 'swapped'>> => {
-        await finishShadow(database, shadow);
-        while (await cleanUpStep(database, shadow.projection, shadow.held)) signal.throwIfAborted();
+        await finishShadow(database, shadow, pace);
+        const giveWay = createGiveWay(pace, clock);
+        while (await cleanUpStep(database, shadow.projection, shadow.held)) {
+          signal.throwIfAborted();
+          await giveWay();
+        }
         const projection = shadow.projection.name;
         if (shadow.notComparable !== undefined) return { projection, outcome: 'not-comparable', detail: shadow.notComparable, tables: [] };
         if (shadow.live === undefined) return { projection, outcome: 'built', tables: [] };
-        const rebuilt = await fewAtOnce(shadow.projection.tables, ({ name }) => digestTable(database, shadow.held.schema, name));
+        const rebuilt = await fewAtOnce(shadow.projection.tables, pace, ({ name }) => digestTable(database, shadow.held.schema, name));
         const tables = compareDigests(await shadow.live, rebuilt);
         return { projection, outcome: tables.every(({ equal }) => equal) ? 'equal' : 'different', tables };
       }),
@@ -100,11 +107,17 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
       progress.enter('catching up');
       for (const { projection, held } of shadows) await catchUp(options, projection, held, signal);
       progress.enter('swapping');
-      for (const { projection, held } of shadows) {
-        await swapIn(database, clock, projection, 'shadow', async (session, place) => {
-          await assertAlone();
-          await bringUpTo(log, session, projection, held, place, signal);
-        });
+      for (const [at, { projection, held }] of shadows.entries()) {
+        await swapIn(
+          database,
+          clock,
+          projection,
+          { from: 'shadow', isEqual: compared[at]!.outcome === 'equal' },
+          async (session, place) => {
+            await assertAlone();
+            await bringUpTo(options, session, projection, held, place, signal);
+          },
+        );
       }
     } else {
       for (const { projection } of shadows) await dropShadow(database, projection);
@@ -120,14 +133,25 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
 }
 
 /** To the end of the log as it is now; what comes meanwhile is left to the swap, which holds it off. */
-async function catchUp({ log, database }: ReplayOptions, projection: Projection, held: Held, signal: AbortSignal): Promise<void> {
+async function catchUp(
+  { log, database, clock, pace = fullSpeed }: ReplayOptions,
+  projection: Projection,
+  held: Held,
+  signal: AbortSignal,
+): Promise<void> {
   const end = (await log.tail())?.position.commit ?? 0;
-  await forEachCommit(log, held.place, end, { signal }, (commits) => applyCommits(database, projection, held, commits));
+  const giveWay = createGiveWay(pace, clock);
+  await forEachCommit(log, held.place, end, { signal, eventsPerBatch: batchAt(pace) }, async (commits) => {
+    await applyCommits(database, projection, held, commits);
+    await giveWay();
+  });
 }
+
+const batchAt = (pace: Pace) => (pace.isGentle() ? eventsPerGentleBatchMax : undefined);
 
 /** The last step, inside the transaction of the swap. */
 async function bringUpTo(
-  log: EventLog,
+  { log, pace = fullSpeed }: ReplayOptions,
   session: Session,
   projection: Projection,
   held: Held,
@@ -136,13 +160,19 @@ async function bringUpTo(
 ): Promise<void> {
   if (place === null) return;
   const live = commitOfPlace(place);
-  await forEachCommit(log, held.place, Math.min(live, await lastCommitFrom(log, live)), { signal }, async (commits) => {
-    const last = commits.at(-1)!;
-    const to = String(placeOfEvent(last.commit, last.events.length - 1));
-    await advance(session, { projection: held.schema, epoch: held.epoch }, held.place, to);
-    await projection.write(session, held.schema, commits);
-    held.place = to;
-  });
+  await forEachCommit(
+    log,
+    held.place,
+    Math.min(live, await lastCommitFrom(log, live)),
+    { signal, eventsPerBatch: batchAt(pace) },
+    async (commits) => {
+      const last = commits.at(-1)!;
+      const to = String(placeOfEvent(last.commit, last.events.length - 1));
+      await advance(session, { projection: held.schema, epoch: held.epoch }, held.place, to);
+      await projection.write(session, held.schema, commits);
+      held.place = to;
+    },
+  );
 }
 
 /** Puts back the rows from before the last swap, after bringing them up to the log. What was live is kept, so a roll-back can be rolled back. */
@@ -151,7 +181,7 @@ export function rollback(
 ): Promise<{ readonly projections: readonly ProjectionName[] }> {
   const database = withoutTimeLimits(options.database);
   return alone(database, async (assertAlone) => {
-    const { projections, log, clock, logger } = options;
+    const { projections, clock, logger } = options;
     const signal = options.signal ?? new AbortController().signal;
     const kept: { projection: Projection; held: Held }[] = [];
     for (const projection of projections) {
@@ -168,9 +198,9 @@ export function rollback(
     }
     for (const { projection, held } of kept) {
       await catchUp({ ...options, database }, projection, held, signal);
-      await swapIn(database, clock, projection, 'old', async (session, place) => {
+      await swapIn(database, clock, projection, { from: 'old', isEqual: false }, async (session, place) => {
         await assertAlone();
-        await bringUpTo(log, session, projection, held, place, signal);
+        await bringUpTo(options, session, projection, held, place, signal);
       });
     }
     logger.info({ projections: projections.map(({ name }) => name) }, 'rolled back to the rows from before the last replay');
@@ -184,9 +214,10 @@ export function rollback(
  */
 async function alone<T>(database: Database, work: (assertAlone: () => Promise<void>) => Promise<T>): Promise<T> {
   return database.transaction({}, async (session) => {
-    await session.query({ text: 'set local idle_in_transaction_session_timeout = 0' });
     const [lock] = await session.query<{ taken: boolean }>({ text: 'select pg_try_advisory_xact_lock($1) as taken', values: [replayLock] });
     if (!lock!.taken) throw new ReplayRunning('another replay or roll-back is running on this database: wait for its end');
+    // Last, and without values: a statement with values keeps its snapshot until the next one, and with it every old version of every live row.
+    await session.query({ text: 'set local idle_in_transaction_session_timeout = 0' });
     return work(async () => {
       await session.query({ text: 'select' }).catch((cause: unknown) => {
         throw new DatabaseUnavailable('the connection to PostgreSQL was lost meanwhile: run it again', { cause });

@@ -1,5 +1,6 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { lastCommitFrom } from '../../events/confirmed-end.ts';
+import type { Pace } from '../../pace.ts';
 import type { Held } from '../runner/apply.ts';
 import {
   createSchema,
@@ -21,6 +22,8 @@ import type { TableDigest } from './digest.ts';
 
 /** Keys and indexes of one projection that a replay makes at the same time: more would be quicker on many cores, and leave no connection to whoever reads. */
 const replayConnectionsPerProjection = 2;
+
+const oneCore = 'set local max_parallel_maintenance_workers = 0; set local max_parallel_workers_per_gather = 0';
 
 /** A projection that is built anew beside the live one, and what the live one was when this began. */
 export interface Shadow {
@@ -114,30 +117,36 @@ export function startLoad(projection: Projection, schema: SchemaName): Loader {
 }
 
 /** After the last load: rows as `write` would have made them, then indexes and keys. Few at a time, since readers of the live rows share the connections. */
-export async function finishShadow(database: Database, { projection, held, loader }: Shadow): Promise<void> {
+export async function finishShadow(database: Database, { projection, held, loader }: Shadow, pace: Pace): Promise<void> {
   const carryOut = (statements: readonly string[]) =>
     database.transaction({ synchronousCommit: false }, async (session) => {
       await session.query({
         text: 'set local enable_seqscan = on; set local default_statistics_target = 10',
       });
+      if (pace.isGentle()) await session.query({ text: oneCore });
       for (const sql of statements) await session.query({ text: inSchema(sql, held.schema) });
     });
   const unindexed = projection.tables.filter(({ indexedAfterLoad }) => indexedAfterLoad);
-  await carryOut(loader.afterLoad());
+  // Each by itself: while a transaction lasts, live rows keep all their old versions, and readers pass over these.
+  for (const sql of loader.afterLoad()) await carryOut([sql]);
   await fewAtOnce(
     unindexed.flatMap(({ indexes }) => indexes),
+    pace,
     (sql) => carryOut([sql]),
   );
   await carryOut(unindexed.map(({ key }) => key));
-  await fewAtOnce(projection.tables, ({ name }) => carryOut([`analyze schema.${name}`]));
+  await fewAtOnce(projection.tables, pace, ({ name }) => carryOut([`analyze schema.${name}`]));
 }
 
-/** Results in the order of `items`. */
-export async function fewAtOnce<T, Result>(items: readonly T[], work: (item: T) => Promise<Result>): Promise<Result[]> {
+/** One at a time while people are served. Results in the order of `items`. */
+export async function fewAtOnce<T, Result>(items: readonly T[], pace: Pace, work: (item: T) => Promise<Result>): Promise<Result[]> {
   const results: Result[] = [];
   const left = [...items.entries()];
-  const one = async () => {
-    for (let next = left.shift(); next !== undefined; next = left.shift()) results[next[0]] = await work(next[1]);
+  const one = async (_: unknown, connection: number) => {
+    while (left.length > 0 && (connection === 0 || !pace.isGentle())) {
+      const [at, item] = left.shift()!;
+      results[at] = await work(item);
+    }
   };
   await Promise.all(Array.from({ length: replayConnectionsPerProjection }, one));
   return results;

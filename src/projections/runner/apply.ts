@@ -11,6 +11,7 @@ import type { Clock } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import { observeDelay } from '../../metrics.ts';
 import type { Metrics } from '../../metrics.ts';
+import type { Pace } from '../../pace.ts';
 import type { CaughtUp } from './caught-up.ts';
 import type { Checkpoint } from './checkpoints.ts';
 import type { Lease } from './lease.ts';
@@ -176,6 +177,8 @@ export const chainCheckStreamsMax = 100_000;
  */
 export function createPredecessorCheck(startedAfter: number): (commit: RecordedCommit) => void {
   const last = new Map<StreamName, number>();
+  // A new iterator would pass over all that was deleted, each time.
+  let byAge: Iterator<[StreamName, number], undefined> | undefined;
   let forgotten = startedAfter;
   return ({ stream, commit, predecessor }) => {
     const known = last.get(stream);
@@ -187,7 +190,7 @@ export function createPredecessorCheck(startedAfter: number): (commit: RecordedC
     }
     last.set(stream, commit);
     if (last.size > chainCheckStreamsMax) {
-      const [oldest] = last;
+      const oldest = (byAge ??= last.entries()).next().value;
       last.delete(oldest![0]);
       forgotten = Math.max(forgotten, oldest![1]);
     }
@@ -239,6 +242,8 @@ export interface ProjectionOptions {
   readonly logger: Logger;
   readonly metrics: Metrics;
   readonly caughtUp?: CaughtUp;
+  /** Of cleaning up. */
+  readonly pace?: Pace;
   /** Told how many events each batch applied, for the reports of this node. */
   readonly onApplied?: (events: number) => void;
   /** May a request wait for the rows just now? By default one always may. */

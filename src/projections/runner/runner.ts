@@ -1,5 +1,6 @@
 import { LogEndLost, LogUnavailable } from '../../events/event-log.ts';
 import type { RecordedCommit } from '../../events/event-log.ts';
+import { fullSpeed } from '../../pace.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { ProjectionName } from '../projection.ts';
 import {
@@ -140,18 +141,27 @@ async function look(runner: Runner): Promise<State> {
 
 /** 3. Following: applies what the log brings, while this node has the lease. */
 async function follow(runner: Runner): Promise<State> {
-  const { projection, database, log, clock, looking, isAwaited = () => true } = runner;
+  const { projection, database, log, clock, looking, pace = fullSpeed, isAwaited = () => true } = runner;
   const until = AbortSignal.any([runner.stopping.signal, runner.lease!.lost, looking.signal]);
   const { epoch, place } = runner.claimed!;
   const held: Held = { schema: projection.schema, epoch, place };
   const source = openCommitSource(log, runner.position ?? 'start', { readAheadEvents: 2 * eventsPerBatchMax, signal: until });
   const { after } = projection.cleanUp ?? {};
   let isClean = after === undefined;
+  let cleanAt = 0;
   try {
     for (;;) {
-      isClean ||= !(await cleanUpStep(database, projection, held));
-      // One step for each batch, and one after the other where nothing waits.
-      if (!isClean && source.waiting() === 0 && !until.aborted) continue;
+      const now = clock.monotonicMs();
+      if (!isClean && now >= cleanAt) {
+        isClean = !(await cleanUpStep(database, projection, held));
+        cleanAt = clock.monotonicMs() + pace.restMsAfter(clock.monotonicMs() - now);
+      }
+      // At most one step for each batch, and one after the other where nothing waits. Events end the rest between two.
+      if (!isClean && source.waiting() === 0 && !until.aborted) {
+        const restMs = cleanAt - clock.monotonicMs();
+        await rest(clock, () => (source.waiting() === 0 ? restMs : 0), until);
+        continue;
+      }
       const commits = await source.take(eventsPerBatchMax);
       if (commits === undefined) return looking.signal.aborted ? look : leave;
       if (after !== undefined && commits.some((commit) => commit.events.some(({ type }) => type === after))) isClean = false;
