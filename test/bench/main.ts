@@ -53,7 +53,14 @@ async function measure(options: Options): Promise<{ found: readonly Result[]; fa
       folder,
       generate: options.quick && options.data === undefined,
     });
-    const stand = createStand({ sizes, input, folder, texts: await readTexts(input, 1_000), progress: (text) => progress.show(text) });
+    const stand = createStand({
+      sizes,
+      busyDay: options.busyDay,
+      input,
+      folder,
+      texts: await readTexts(input, 1_000),
+      progress: (text) => progress.show(text),
+    });
     const found: Result[] = [];
     let failed = false;
     // Ctrl-C ends the children too: they end when their channel to us is gone.

@@ -7,6 +7,7 @@ import type { Child } from './calls.ts';
 import type { Input } from './input.ts';
 import type { LoadPlan, LoadResult } from './load.ts';
 import type { LoadCalls } from './load-process.ts';
+import type { Options } from './options.ts';
 import type { ResumePlan, ResumeResult } from './resume-load.ts';
 import type { Sizes } from './sizes.ts';
 import type { SystemCalls } from './system-process.ts';
@@ -25,6 +26,7 @@ export interface Person {
 /** What all scenarios share: the sizes, the data, the load process, and the system that holds the data. */
 export interface Stand {
   readonly sizes: Sizes;
+  readonly busyDay: Options['busyDay'];
   readonly input: Input;
   /** Where systems and floors keep their files. */
   readonly folder: string;
@@ -51,6 +53,7 @@ export interface Stand {
 
 export function createStand(options: {
   sizes: Sizes;
+  busyDay: Options['busyDay'];
   input: Input;
   folder: string;
   texts: readonly string[];
@@ -64,6 +67,7 @@ export function createStand(options: {
 
   const stand: Stand = {
     sizes,
+    busyDay: options.busyDay,
     input,
     folder,
     texts,

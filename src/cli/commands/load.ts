@@ -80,6 +80,7 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const everybodyHasSignedUp = () => waitForOthers('Everybody has signed up. It goes on with a line on standard input.');
   const everybodyIsThere = () => waitForOthers('Everybody is there. The turns begin with a line on standard input.');
   const onSecond = (second: Second) => {
+    records?.second(second);
     display.finish();
     if (terminal.motion || second.at % 5 === 0) terminal.say(secondLine(second));
   };
