@@ -20,6 +20,8 @@ import { systemRandom } from '../random.ts';
 import type { Role } from '../settings.ts';
 import { startActivityReports } from '../meters/activity-reports.ts';
 import { startMeters } from '../meters/meter-reports.ts';
+import { watchPace } from '../meters/watch-pace.ts';
+import type { Pace } from '../pace.ts';
 import type { Transport } from '../transport/transport.ts';
 import { joinCluster } from './join-cluster.ts';
 import type { LaunchedDatabase } from './launch-database.ts';
@@ -60,6 +62,8 @@ export interface Node {
   readonly readSide: ReadSide | undefined;
   readonly actors: ActorHost | undefined;
   readonly commands: CommandClient;
+  /** For long jobs. */
+  readonly pace: Pace;
   /** May a load balancer send clients here? */
   readonly ready: () => Promise<Readiness>;
   /** Address of the gateway, if there is one. */
@@ -100,6 +104,8 @@ export async function startNode(application: Application, config: Config, option
   stack.push('meters', () => meters.stop());
   const activity = startActivityReports({ transport, space, nodeId: id, clock, metrics });
   stack.push('reports of activity', () => activity.stop());
+  const pace = await watchPace({ transport, space, clock });
+  stack.push('pace of jobs', () => pace.stop());
   let actors: ActorHost | undefined;
   const describe = () => actors ?? { activeActors: 0, commandsAnswered: 0 };
   const membership = await joinCluster(
@@ -117,6 +123,7 @@ export async function startNode(application: Application, config: Config, option
     transport,
     space,
     meters,
+    pace,
     membership,
     clock,
     random,

@@ -1,4 +1,5 @@
 import type { Result } from './harness.ts';
+import { measureBusyDay } from './scenarios/busy-day.ts';
 import { measureCluster } from './scenarios/cluster.ts';
 import { measureFanOut } from './scenarios/fan-out.ts';
 import { measureApps } from './scenarios/apps.ts';
@@ -31,6 +32,7 @@ const scenarios = {
   memory: measureMemory,
   scaling: measureScaling,
   cluster: measureCluster,
+  'busy-day': measureBusyDay,
 } satisfies Record<string, (stand: Stand) => Promise<readonly Result[]>>;
 
 export type ScenarioName = keyof typeof scenarios;

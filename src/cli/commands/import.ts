@@ -15,6 +15,7 @@ import type { CommandContext } from '../command.ts';
 import { type ImportSummary, importNetwork } from '../import/import-network.ts';
 import { type Intake, openIntake } from '../import/pictures/intake.ts';
 import { postsFormats } from '../import/posts-format.ts';
+import { pacedCommands } from '../import/sending/paced-commands.ts';
 import { counted } from '../terminal/counted.ts';
 import { duration } from '../terminal/progress.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
@@ -115,7 +116,7 @@ export const importJob = job('import', takes, async (node, { password, ...wish }
   try {
     const summary = await importNetwork(
       { ...wish, passwordHash: password === undefined ? noPassword : await hashPassword(password) },
-      { commands: node.commands, namespace: node.log.namespace, clock: node.clock, openIntake: open, ...context },
+      { commands: pacedCommands(node), namespace: node.log.namespace, clock: node.clock, openIntake: open, ...context },
     );
     await waitUntilProjected(node, context);
     return summary;

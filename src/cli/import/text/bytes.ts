@@ -1,10 +1,13 @@
 import { open, stat } from 'node:fs/promises';
 import { pipeline } from 'node:stream';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { createGunzip } from 'node:zlib';
 import { ImportFileError } from './import-file-error.ts';
 
-/** Of one read. What comes at once is worked on at once, and all others wait for it. */
+/** Of one read. The first is handed on whole, since it shows the format. */
 const blockBytes = 64 * 1024;
+/** What comes at once is worked on at once, and all others wait for it. */
+const pieceBytes = 8 * 1024;
 
 const gzip = Buffer.from([0x1f, 0x8b]);
 const unpack = 'unpack it, and import the file in it that has the posts: data/tweets.js from Twitter, outbox.json from Mastodon';
@@ -59,7 +62,8 @@ async function* checked(file: string, blocks: AsyncIterable<Buffer>): AsyncGener
   for await (const block of blocks) {
     const found = isFirst ? others.find(([beginning, at]) => block.toString('latin1', at, at + beginning.length) === beginning) : undefined;
     if (found !== undefined) throw new ImportFileError(file, undefined, found[2]);
+    const size = isFirst ? blockBytes : pieceBytes;
     isFirst = false;
-    yield block;
+    for (let at = 0; at < block.length; at += size) yield await nextTurn(block.subarray(at, at + size));
   }
 }
