@@ -4,6 +4,7 @@ import type { Config } from '../../config.ts';
 import { DataDirectoryError } from '../../disk/data-directory-error.ts';
 import { postgresFolder } from '../../disk/data-directory.ts';
 import { exists } from '../../disk/exists.ts';
+import { syncPath } from '../../disk/sync-path.ts';
 import type { LmdbEventLog } from '../../events/lmdb/log.ts';
 import { logFileName, openLmdbLog } from '../../events/lmdb/log.ts';
 import { formatPosition } from '../../events/position.ts';
@@ -76,7 +77,8 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
     context.report({ phase, done: 0, total: 0, unit: 'files' });
   };
   const giveWay = createGiveWay(node.pace, node.clock);
-  const write = (path: string, writing: Promise<void>) => (node.pace.isGentle() ? syncAlong(path, writing, node.clock) : writing);
+  const write = (path: string, writing: Promise<void>) =>
+    node.pace.isGentle() ? syncAlong(writing, () => syncPath(path), node.clock) : writing;
   return gatherBeside(file, async (folder) => {
     step('saving sessions');
     const { database } = readSideOf(node);

@@ -4,13 +4,12 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { finished } from 'node:stream/promises';
 import type { CommandRecord, PushRecord } from '../verify/records.ts';
-import type { Second } from './run-load.ts';
 
 /** What the clients were told, for `starling verify --acknowledged … --pushes …`, and the figures of each second as it ends. */
 export interface Records {
   command(record: CommandRecord): void;
   push(record: PushRecord): void;
-  second(second: Second): void;
+  second(second: object): void;
   close(): Promise<void>;
 }
 

@@ -112,7 +112,7 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
           database,
           clock,
           projection,
-          { from: 'shadow', isEqual: compared[at]!.outcome === 'equal' },
+          { kind: 'shadow', isEqual: compared[at]!.outcome === 'equal' },
           async (session, place) => {
             await assertAlone();
             await bringUpTo(options, session, projection, held, place, signal);
@@ -198,7 +198,7 @@ export function rollback(
     }
     for (const { projection, held } of kept) {
       await catchUp({ ...options, database }, projection, held, signal);
-      await swapIn(database, clock, projection, { from: 'old', isEqual: false }, async (session, place) => {
+      await swapIn(database, clock, projection, { kind: 'old', isEqual: false }, async (session, place) => {
         await assertAlone();
         await bringUpTo(options, session, projection, held, place, signal);
       });

@@ -17,7 +17,7 @@ const swapLockTriesMax = 100;
 const approaches = 3;
 
 interface Incoming {
-  readonly from: 'shadow' | 'old';
+  readonly kind: 'shadow' | 'old';
   /** Its rows were compared with the live ones. */
   readonly isEqual: boolean;
 }
@@ -34,14 +34,14 @@ export async function swapIn(
   database: Database,
   clock: Clock,
   projection: Projection,
-  { from, isEqual }: Incoming,
+  { kind, isEqual }: Incoming,
   bringUpTo: (session: Session, place: string | null) => Promise<void>,
 ): Promise<void> {
   const name = projection.schema;
-  const incoming = `${name}_${from}` as const;
+  const incoming = `${name}_${kind}` as const;
   await database.transaction({}, async (session) => {
     await lockSchemas(session);
-    await prepare(session, projection, from);
+    await prepare(session, projection, kind);
     for (let done = 0; done < approaches; done++) await bringUpTo(session, (await findCheckpoint(session, name))?.place ?? null);
 
     const [live] = await session.query<{ place: string | null; epoch: string; generation: string }>({
@@ -53,7 +53,7 @@ export async function swapIn(
     const explained = live?.place == null || (place !== null && BigInt(place) >= BigInt(live.place));
     const isSame = isEqual && place === live?.place && !(await projection.cleanUp?.isNeeded(session, incoming));
     if (live !== undefined) await lockTables(session, clock, projection, name);
-    if (from === 'old') await rename(session, incoming, `${name}_shadow`);
+    if (kind === 'old') await rename(session, incoming, `${name}_shadow`);
     if (!explained) await dropSchema(session, name);
     else if (live !== undefined) await rename(session, name, `${name}_old`);
     await rename(session, `${name}_shadow`, name);
@@ -66,23 +66,23 @@ export async function swapIn(
 }
 
 /** What may take long, and holds up neither readers nor the runner. */
-async function prepare(session: Session, projection: Projection, from: Incoming['from']): Promise<void> {
+async function prepare(session: Session, projection: Projection, kind: Incoming['kind']): Promise<void> {
   const name = projection.schema;
   const hasLive = (await findCheckpoint(session, name)) !== undefined;
   // A replay that was killed may have left a shadow.
-  if (from === 'old') await dropSchema(session, `${name}_shadow`);
+  if (kind === 'old') await dropSchema(session, `${name}_shadow`);
   else if (hasLive) await dropSchema(session, `${name}_old`);
   // Autovacuum lets go of a table only for somebody who has waited a second.
-  await session.query({ text: `lock table ${tablesOf(projection, `${name}_${from}`)} in access exclusive mode` });
+  await session.query({ text: `lock table ${tablesOf(projection, `${name}_${kind}`)} in access exclusive mode` });
   if (hasLive) await session.query({ text: `lock table ${tablesOf(projection, name)} in share update exclusive mode` });
-  await giveToOwner(session, `${name}_${from}`);
+  await giveToOwner(session, `${name}_${kind}`);
 }
 
 const tablesOf = ({ tables }: Projection, schema: SchemaName) => tables.map((table) => `${schema}.${table.name}`).join(', ');
 
-async function rename(session: Session, from: SchemaName, to: SchemaName): Promise<void> {
-  await session.query({ text: `alter schema ${from} rename to ${to}` });
-  await session.query({ text: 'update starling.checkpoints set projection = $2 where projection = $1', values: [from, to] });
+async function rename(session: Session, kind: SchemaName, to: SchemaName): Promise<void> {
+  await session.query({ text: `alter schema ${kind} rename to ${to}` });
+  await session.query({ text: 'update starling.checkpoints set projection = $2 where projection = $1', values: [kind, to] });
 }
 
 /**

@@ -1,0 +1,103 @@
+import { expect, test } from 'vitest';
+import { systemClock } from '../../../src/clock.ts';
+import { userStreamOf } from '../../../src/events/ids.ts';
+import { silentLogger } from '../../../src/logger.ts';
+import { createMetrics } from '../../../src/metrics.ts';
+import { networkProjection } from '../../../src/network/tables.ts';
+import type { Database } from '../../../src/projections/postgres/database.ts';
+import { replay } from '../../../src/projections/replay/replay.ts';
+import { findCheckpoint, replayLock } from '../../../src/projections/runner/checkpoints.ts';
+import { startProjection } from '../../../src/projections/runner/runner.ts';
+import { newNodeId } from '../../support/node-id.ts';
+import { eventually } from '../../support/wait-for.ts';
+import { usePostgres } from './setup.ts';
+import { createWriter } from './writer.ts';
+
+const postgres = usePostgres();
+const ports = { projections: [networkProjection], clock: systemClock, logger: silentLogger };
+const locksHere = 'pg_locks where database = (select oid from pg_database where datname = current_database())';
+
+async function startWithPosts(count: number) {
+  const writer = createWriter();
+  await writer.register(1);
+  for (let post = 1; post < count; post++) await writer.post(1, post);
+  const projected = await postgres.project(writer.log, ports.projections);
+  await projected.reach(await writer.post(1, count));
+  return { writer, log: writer.log, ...projected };
+}
+
+test('a replay beside people rests, builds one index at a time on one core, and holds no snapshot for its lock', async () => {
+  const { log, database } = await startWithPosts(1_500);
+  let [rests, building] = [0, 0];
+  const seen = new Set<string>();
+  const look = `select current_setting('max_parallel_maintenance_workers') as workers, backend_xmin as snapshot from pg_stat_activity
+    where pid in (select pid from ${locksHere} and objid = ${replayLock % 2 ** 32})`;
+  const transaction: Database['transaction'] = (options, work) =>
+    database.transaction(options, (session) =>
+      work({
+        async query<Row extends object>(statement: { text: string }) {
+          if (!/^create (unique )?index/.test(statement.text)) return session.query<Row>(statement);
+          seen.add(JSON.stringify([++building, ...(await session.query({ text: look }))]));
+          return session.query<Row>(statement).finally(() => building--);
+        },
+      }),
+    );
+  const pace = { isGentle: () => true, restMsAfter: () => (rests++, 0) };
+  const { projections } = await replay({ ...ports, log, database: { ...database, transaction }, pace });
+  expect(projections).toMatchObject([{ outcome: 'equal', swapped: true }]);
+  expect(rests).toBeGreaterThan(0);
+  expect([...seen]).toEqual(['[1,{"workers":"0","snapshot":null}]']);
+});
+
+test('a swap that waits for a vacuum holds up nobody, and equal rows leave gateways their memory', async () => {
+  const { writer, log, database, reach } = await startWithPosts(1);
+  const generation = async () => (await findCheckpoint(database, 'network4'))!.generation;
+  const before = await generation();
+  const { replaying } = await database.transaction({}, async (vacuum) => {
+    await vacuum.query({ text: 'set local idle_in_transaction_session_timeout = 0; lock network4.follows in share update exclusive mode' });
+    const begun = replay({ ...ports, log, database });
+    const waits = async () => (await database.query({ text: `select from ${locksHere} and not granted` })).length > 0;
+    await eventually(waits, 'the swap waits', 20_000);
+    await reach(await writer.post(1, 2), 5_000);
+    return { replaying: begun };
+  });
+  expect((await replaying).projections).toMatchObject([{ outcome: 'equal', swapped: true }]);
+  await reach(await writer.post(1, 3));
+  expect(await generation()).toBe(before);
+
+  expect(await database.query({ text: 'delete from network4.posts returning 1' })).toHaveLength(3);
+  await replay({ ...ports, log, database, force: true });
+  expect(await generation()).not.toBe(before);
+});
+
+test('events of others are applied while the removal of a deleted account rests', async () => {
+  const writer = createWriter();
+  for (const user of [1, 2]) await writer.register(user);
+  await writer.post(1, 1);
+  await writer.append(userStreamOf(writer.userId(1)), [{ type: 'AccountDeleted' }]);
+  const { log } = writer;
+  const database = await postgres.createDatabase();
+  let [steps, skippedMs] = [0, 0];
+  // The first step comes before the first event.
+  const pace = { isGentle: () => true, restMsAfter: () => (++steps === 2 ? 60_000 : 0) };
+  const clock = { ...systemClock, monotonicMs: () => systemClock.monotonicMs() + skippedMs };
+  const projection = networkProjection;
+  const running = await startProjection({
+    ...ports,
+    clock,
+    projection,
+    nodeId: newNodeId(),
+    log,
+    database,
+    pace,
+    metrics: createMetrics(),
+  });
+  postgres.cleanUp(() => running.stop());
+  await eventually(() => steps >= 2, 'the removal has begun');
+  const { commit } = await writer.post(2, 2);
+  await eventually(async () => (await running.status()).position?.commit === commit, 'the post can be read');
+  expect(steps).toBe(2);
+  skippedMs = 60_000;
+  await writer.post(2, 3);
+  await eventually(async () => !(await projection.cleanUp!.isNeeded(database, 'network4')), 'the rows are gone');
+});

@@ -1,0 +1,84 @@
+import { expect, it, vi } from 'vitest';
+import type { CommandClient, Wanted } from '../../src/actors/command-client.ts';
+import type { Answer } from '../../src/actors/messages.ts';
+import { syncAlong } from '../../src/cli/backup/sync-along.ts';
+import { gentleAheadMax, gentleUsersMax, pacedCommands } from '../../src/cli/import/sending/paced-commands.ts';
+import type { LogId, UserId } from '../../src/events/ids.ts';
+import { silentLogger } from '../../src/logger.ts';
+import { startActivityReports } from '../../src/meters/activity-reports.ts';
+import { watchPace } from '../../src/meters/watch-pace.ts';
+import { createMetrics } from '../../src/metrics.ts';
+import { createGiveWay, createPace } from '../../src/pace.ts';
+import { createCaughtUp } from '../../src/projections/runner/caught-up.ts';
+import { seededRandom } from '../../src/random.ts';
+import { createLocalTransport } from '../../src/transport/local-transport.ts';
+import { createManualClock } from '../support/manual-clock.ts';
+
+it('is gentle for a while after any gateway has served somebody, and not for probes', async () => {
+  const [clock, metrics] = [createManualClock(), createMetrics()];
+  const ports = { clock, metrics, random: seededRandom(1), logger: silentLogger, space: 'test', nodeId: 'other' };
+  const transport = createLocalTransport(ports);
+  const pace = await watchPace({ ...ports, transport });
+  const reports = startActivityReports({ ...ports, transport });
+  const isGentleAfter = async (route: string, ms: number) => {
+    metrics.httpSeconds.observe({ route, status: 200 }, 0.01);
+    await clock.advance(ms);
+    return pace.isGentle();
+  };
+  await clock.advance(2_000);
+  expect(await isGentleAfter('/readyz', 2_000)).toBe(false);
+  expect(await isGentleAfter('/api/v1/timelines/home', 2_000)).toBe(true);
+  expect(await isGentleAfter('/metrics', 30_000)).toBe(false);
+  await Promise.all([reports.stop(), pace.stop(), transport.close()]);
+});
+
+it('lets a job rest the longer the more people wait, but never for good, and not at all without them', async () => {
+  const clock = createManualClock();
+  const pace = createPace(clock);
+  const giveWay = createGiveWay(pace, clock);
+  const rests = async () => {
+    await giveWay();
+    await clock.advance(10);
+    return giveWay() !== undefined;
+  };
+  expect(await rests()).toBe(false);
+  const [few, many, crowd] = [10, 4_000, 1e9].map((ms) => (pace.served(ms), pace.restMsAfter(10)));
+  expect(few).toBeLessThan(0.1);
+  expect(many).toBeGreaterThan(2);
+  expect(crowd).toBeLessThanOrEqual(30);
+  expect(await rests()).toBe(true);
+});
+
+it('keeps an import in step with the read model while people are served, and only then', async () => {
+  const clock = createManualClock();
+  const pace = createPace(clock);
+  const caughtUp = createCaughtUp({ readModel: { position: async () => null }, clock });
+  const at = (commit: number) => ({ logId: 'log' as LogId, commit, index: 0 });
+  let sent = 0;
+  const sendAll: CommandClient['sendAll'] = async () => [{ outcome: 'accepted', position: at(++sent) } as Answer];
+  const commands = pacedCommands({ commands: { sendAll } as CommandClient, readSide: { caughtUp }, pace, clock });
+  const send = () => Promise.all(Array.from({ length: 500 }, () => commands.sendAll('user' as UserId, [{} as Wanted])));
+  await send();
+
+  sent = 0;
+  pace.served(1);
+  const sending = send();
+  expect(sent).toBe(gentleUsersMax);
+  await clock.advance(500);
+  expect(sent).toBe(gentleAheadMax + gentleUsersMax);
+  caughtUp.advanced('network', at(500));
+  await clock.advance(500);
+  expect(await sending).toHaveLength(500);
+  caughtUp.close();
+});
+
+it('syncs a backup while it grows, and fails if one of those syncs did', async () => {
+  const clock = createManualClock();
+  const sync = vi.fn<() => Promise<void>>(async () => undefined);
+  const written = syncAlong(clock.sleep(1_000), sync, clock).catch(String);
+  await clock.advance(500);
+  expect(sync.mock.calls.length).toBeGreaterThan(5);
+  sync.mockRejectedValueOnce(new Error('EIO'));
+  await clock.advance(500);
+  expect(await written).toContain('EIO');
+});
