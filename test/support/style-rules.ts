@@ -42,6 +42,7 @@ export const leaves = [
   'nats',
   'outside',
   'random',
+  'pace',
   'rarely',
   'repeat',
   'rate-settings',
