@@ -1,115 +1,266 @@
-import { BREAK, Kind, getVariableValues, isInputObjectType, isNonNullType, visit } from 'graphql';
-import type { ASTNode, DocumentNode, ExecutionResult, GraphQLError, GraphQLSchema, OperationDefinitionNode, TypeNode } from 'graphql';
-import { compileQuery, isCompiledQuery } from 'graphql-jit';
+import { defaultTypeResolver, getArgumentValues, getVariableValues, locatedError, responsePathAsArray, visit } from 'graphql';
+import type { GraphQLError, GraphQLResolveInfo, GraphQLSchema, OperationDefinitionNode, ResponsePath } from 'graphql';
 import { LRUCache } from 'lru-cache';
-import type { GatewayContext } from '../context.ts';
 import { documentsRememberedMax, prepareDocument } from './documents.ts';
-import type { GraphqlRequest, ParsedDocument, Variables } from './documents.ts';
-import { executionInfo } from './schema.ts';
+import type { GraphqlRequest } from './documents.ts';
+import { planOperation } from './plan.ts';
+import type { Field, Plan, Selection, Shape } from './plan.ts';
 
-// Operations that come often are compiled. To execute a page of twenty entries then takes a third of the time. `isMisread` keeps out what would go wrong.
+// An operation that comes often is compiled to a plan, and its answer is written straight as JSON. What all viewers see alike of a post or a person is
+// written once and kept: the pieces. All other fields are holes between them. `test/simulation/graphql` compares the answers with those of GraphQL itself.
 
-/** How often an operation is executed before it is compiled. That costs some milliseconds once. */
+/** How often an operation is executed before it is compiled. */
 export const compiledAfter = 2;
 
-/** A larger document is not compiled: each field costs some 0.1 ms, in which no other request is answered. Fields of fragments count wherever they are spread. */
+/** A larger document is not compiled, since plans stay in memory. Fields of fragments count wherever they are spread. */
 const compiledFieldsMax = 200;
 
 /** Errors that are told of the variables of one request, as in an execution by GraphQL itself. */
 const variableErrorsMax = 50;
 
-/** Executes an operation with the variables of a request. Without a promise where no resolver gave one. */
-type Execute = (request: GraphqlRequest, context: GatewayContext) => ExecutionResult | Promise<ExecutionResult>;
+/** Room for the pieces of all operations. */
+const piecesBytesMax = 32 * 1024 ** 2;
 
-interface Known {
-  requests: number;
-  /** Absent before it is compiled, null where it cannot be. */
-  execute?: Execute | null;
+/** JSON in UTF-8, one character for each byte. Such texts are joined and sent without being encoded again. */
+export type Json = string;
+
+/** `json`: of `data`; absent where nothing was executed. */
+export interface Executed {
+  readonly json?: Json | undefined;
+  readonly errors?: readonly GraphQLError[] | undefined;
 }
 
 /** The operations of one gateway, by their definition in a parsed document. */
 export class CompiledOperations {
   readonly #schema: GraphQLSchema;
-  readonly #known = new LRUCache<OperationDefinitionNode, Known>({ max: documentsRememberedMax });
+  readonly #pieces: Pieces;
+  readonly #known = new LRUCache<OperationDefinitionNode, { requests: number; plan?: Plan | undefined }>({ max: documentsRememberedMax });
 
-  constructor(schema: GraphQLSchema) {
+  constructor(schema: GraphQLSchema, bytesMax = piecesBytesMax) {
     this.#schema = schema;
+    this.#pieces = new Pieces(bytesMax);
   }
 
-  /** Undefined: GraphQL itself has to execute it, since it has not come often yet, or would be misread. */
-  find(definition: OperationDefinitionNode, parsed: ParsedDocument, request: GraphqlRequest): Execute | undefined {
+  /** Undefined: GraphQL itself has to execute it. */
+  execute(definition: OperationDefinitionNode, request: GraphqlRequest, context: unknown): Later<Executed> | undefined {
     let known = this.#known.get(definition);
     if (known === undefined) this.#known.set(definition, (known = { requests: 0 }));
-    if (known.requests++ < compiledAfter) return undefined;
-    if (known.execute === undefined) known.execute = this.#compile(definition, parsed, request);
-    return known.execute === null || hasMisreadValue(definition, request.variables) ? undefined : known.execute;
+    if (known.requests++ === compiledAfter) known.plan = this.#compile(definition, request.query);
+    if (known.plan === undefined) return undefined;
+    const declared = definition.variableDefinitions ?? [];
+    const { coerced, errors } = getVariableValues(this.#schema, declared, request.variables ?? {}, { maxErrors: variableErrorsMax });
+    return errors ? { errors } : new Execution(known.plan, this.#pieces, coerced, context).run();
   }
 
-  #compile(definition: OperationDefinitionNode, { measures }: ParsedDocument, { query, operationName }: GraphqlRequest): Execute | null {
+  #compile(definition: OperationDefinitionNode, query: string): Plan | undefined {
     const prepared = prepareDocument(this.#schema, query);
-    if ('errors' in prepared || measures.fields > compiledFieldsMax || isMisread(this.#schema, prepared.document, definition)) return null;
-    const compiled = compileQuery(this.#schema, prepared.document, operationName, executionInfo);
-    if (!isCompiledQuery(compiled)) return null;
-    return ({ variables = {} }, context) => {
-      const errors = this.#errorsOfVariables(definition, variables);
-      return errors.length > 0 ? { errors } : compiled.query({}, context, variables);
-    };
-  }
-
-  /** Compiled operations find them too, but tell them in other words, and each of any number. */
-  #errorsOfVariables({ variableDefinitions = [] }: OperationDefinitionNode, variables: Record<string, unknown>): readonly GraphQLError[] {
-    if (variableDefinitions.length === 0) return [];
-    return getVariableValues(this.#schema, variableDefinitions, variables, { maxErrors: variableErrorsMax }).errors ?? [];
+    if ('errors' in prepared || prepared.measures.fields > compiledFieldsMax) return undefined;
+    // With `@skip` and `@include` the fields differ from request to request.
+    let hasDirective = false;
+    visit(prepared.document, { Directive: () => void (hasDirective = true) });
+    return hasDirective ? undefined : planOperation(this.#schema, prepared.document, definition);
   }
 }
 
-// What `graphql-jit` gets wrong. A test compares the answers to all that it may compile with those of GraphQL itself.
+type Later<Value> = Value | Promise<Value>;
+type Row = Readonly<Record<string, unknown>>;
+type Path = ResponsePath | undefined;
 
-/** Must an operation not be compiled, whatever its variables are? */
-export function isMisread(schema: GraphQLSchema, document: DocumentNode, { variableDefinitions = [] }: OperationDefinitionNode): boolean {
-  return (
-    hasMisreadNode(document) ||
-    // It finds a variable that nobody sent, if it is named like a member of every JavaScript object.
-    variableDefinitions.some(({ variable, type }) => variable.name.value in Object.prototype || hasNeededDefault(schema, type))
-  );
+const rootValue: Row = Object.freeze({});
+const noArguments = Object.freeze({});
+
+/** Section 6 of the specification for one request. It makes no promise where no resolver gave one. */
+class Execution {
+  readonly #plan: Plan;
+  readonly #pieces: Pieces;
+  readonly #variables: Row;
+  readonly #context: unknown;
+  #errors: GraphQLError[] | undefined;
+
+  constructor(plan: Plan, pieces: Pieces, variables: Row, context: unknown) {
+    this.#plan = plan;
+    this.#pieces = pieces;
+    this.#variables = variables;
+    this.#context = context;
+  }
+
+  async run(): Promise<Executed> {
+    const { operation, root } = this.#plan;
+    try {
+      if (operation.operation === 'query') return { json: await this.#object(root, rootValue, undefined), errors: this.#errors };
+      let json = '';
+      for (const field of root.fields) json += await this.#field(field, rootValue, undefined, undefined);
+      return { json: `${json}}`, errors: this.#errors };
+    } catch (error) {
+      return { json: 'null', errors: [...(this.#errors ?? []), error as GraphQLError] };
+    }
+  }
+
+  #object(selection: Selection, row: Row, path: Path): Later<Json> {
+    if (selection.fields.length === 0) return '{}';
+    const kept = selection.pieces > 0 ? this.#pieces.of(selection, row['id']) : undefined;
+    let json = '';
+    let before: Later<Json>[] | undefined;
+    for (const field of selection.fields) {
+      const part = this.#field(field, row, path, kept);
+      if (typeof part === 'string') json += part;
+      else {
+        (before ??= []).push(json, part);
+        json = '';
+      }
+    }
+    return before ? joinLater(before, `${json}}`) : `${json}}`;
+  }
+
+  #list(field: Field, shape: Shape, values: Iterable<unknown>, path: Path): Later<Json> {
+    let json = '[';
+    let before: Later<Json>[] | undefined;
+    let at = 0;
+    for (const value of values) {
+      if (at > 0) json += ',';
+      const part = this.#value(field, shape, value, path, at++);
+      if (typeof part === 'string') json += part;
+      else {
+        (before ??= []).push(json, part);
+        json = '';
+      }
+    }
+    return before ? joinLater(before, `${json}]`) : `${json}]`;
+  }
+
+  /** With its key. A piece serves only for the very value that it was written from: so it is never old, and never another viewer's. */
+  #field(field: Field, row: Row, path: Path, kept: Kept | undefined): Later<Json> {
+    const { piece, start } = field;
+    const value = this.#resolve(field, row, path);
+    const isPiece = kept !== undefined && piece >= 0 && (typeof value === 'string' || typeof value === 'number');
+    if (isPiece && kept[2 * piece] === value) return kept[2 * piece + 1] as Json;
+    const json = this.#value(field, field.shape, value, path, field.key);
+    if (typeof json !== 'string') return json.then((late) => start + late);
+    // Null stands for an error here, and the next request has to hear of it too.
+    return isPiece && json !== 'null' ? this.#pieces.keep(kept, field, value, json) : start + json;
+  }
+
+  #resolve(field: Field, row: Row, path: Path): unknown {
+    const { definition, resolve } = field;
+    try {
+      const args = definition.args.length === 0 ? noArguments : getArgumentValues(definition, field.nodes[0]!, this.#variables);
+      if (resolve !== undefined) return resolve(row, args, this.#context, field.wantsInfo ? this.#info(field, path) : (undefined as never));
+      const property = row[definition.name];
+      return typeof property === 'function' ? property.call(row, args, this.#context, this.#info(field, path)) : property;
+    } catch (error) {
+      return Promise.reject(error);
+    }
+  }
+
+  /** What stands under `key` of `prev`. It rejects and never throws, so that all which was begun beside it is waited for. */
+  #value(field: Field, shape: Shape, value: unknown, prev: Path, key: string | number): Later<Json> {
+    try {
+      const json = this.#complete(field, shape, value, prev, key);
+      return typeof json === 'string' ? json : this.#orNull(json, field, shape, pathOf(prev, key));
+    } catch (error) {
+      return this.#orNull(Promise.reject(error), field, shape, pathOf(prev, key));
+    }
+  }
+
+  /** An error rises to the nearest place that may be null. */
+  #orNull(json: Promise<Json>, { nodes }: Field, { isNullable }: Shape, path: Path): Promise<Json> {
+    return json.catch((cause: unknown) => {
+      const error = locatedError(cause, nodes, responsePathAsArray(path));
+      if (!isNullable) throw error;
+      (this.#errors ??= []).push(error);
+      return 'null';
+    });
+  }
+
+  #complete(field: Field, shape: Shape, value: unknown, prev: Path, key: string | number): Later<Json> {
+    if (value === null || value === undefined) {
+      if (shape.isNullable) return 'null';
+      throw new Error(`Cannot return null for non-nullable field ${field.parentType.name}.${field.definition.name}.`);
+    }
+    if (typeof value === 'object') {
+      if (value instanceof Promise) return this.#completeLater(field, shape, value, prev, key);
+      if (value instanceof Error) throw value;
+    }
+    switch (shape.kind) {
+      case 'leaf':
+        return toJson(shape.of.serialize(value));
+      case 'list':
+        return this.#list(field, shape.of, value as Iterable<unknown>, pathOf(prev, key));
+      case 'object':
+        return this.#object(shape.of, value as Row, pathOf(prev, key));
+      case 'abstract': {
+        const typeName = (shape.of.resolveType ?? defaultTypeResolver)(value, this.#context, this.#info(field, prev), shape.of);
+        return this.#object(shape.selectionOf(typeName), value as Row, pathOf(prev, key));
+      }
+    }
+  }
+
+  #completeLater(field: Field, shape: Shape, value: Promise<unknown>, prev: Path, key: string | number): Promise<Json> {
+    return value.then((late) => this.#complete(field, shape, late, prev, key));
+  }
+
+  #info({ definition, nodes: fieldNodes, parentType, key }: Field, prev: Path): GraphQLResolveInfo {
+    const { schema, fragments, operation } = this.#plan;
+    const { name: fieldName, type: returnType } = definition;
+    const [path, variableValues] = [pathOf(prev, key), this.#variables];
+    return { fieldName, fieldNodes, returnType, parentType, path, schema, fragments, rootValue, operation, variableValues };
+  }
 }
 
-function hasMisreadNode(document: DocumentNode): boolean {
-  let found = false;
-  const stop = () => {
-    found = true;
-    return BREAK;
-  };
-  visit(document, {
-    // Where a field or a fragment stands several times, it mixes up the conditions.
-    Directive: stop,
-    // It lets the field vanish.
-    Field: ({ alias }) => (alias?.value === '__proto__' ? stop() : undefined),
-    // In a list or an object it takes one that was left out for null.
-    Variable: (_node, _key, parent) => (isValuePart(parent) ? stop() : undefined),
-  });
-  return found;
+function pathOf(prev: Path, key: string | number): ResponsePath {
+  return { prev, key, typename: undefined };
 }
 
-function isValuePart(parent: ASTNode | readonly ASTNode[] | undefined): boolean {
-  return parent !== undefined && (!('kind' in parent) || parent.kind === Kind.OBJECT_FIELD);
+function joinLater(parts: readonly Later<Json>[], end: Json): Promise<Json> {
+  return Promise.all(parts as readonly Promise<Json>[]).then((all) => all.reduce((json, part) => json + part) + end);
 }
 
-/** It wants a field of an input that must not be null, also if the field has a default. */
-function hasNeededDefault(schema: GraphQLSchema, type: TypeNode): boolean {
-  if (type.kind !== Kind.NAMED_TYPE) return hasNeededDefault(schema, type.type);
-  const input = schema.getType(type.name.value);
-  return (
-    isInputObjectType(input) &&
-    Object.values(input.getFields()).some((field) => isNonNullType(field.type) && field.defaultValue !== undefined)
-  );
+/** The pieces of one row, in pairs: a value, and its JSON with the key. */
+type Kept = (string | number | undefined)[];
+
+/** What a row and a piece take at the most, besides their texts. */
+const bytesPerRow = 160;
+const bytesPerPiece = 64;
+
+/** When their room is full all go at once: those that are still read are soon written again. */
+class Pieces {
+  readonly #bytesMax: number;
+  #rows = new WeakMap<Selection, Map<unknown, Kept>>();
+  #bytes = 0;
+
+  constructor(bytesMax: number) {
+    this.#bytesMax = bytesMax;
+  }
+
+  of(selection: Selection, id: unknown): Kept {
+    if (this.#bytes > this.#bytesMax) [this.#rows, this.#bytes] = [new WeakMap(), 0];
+    let rows = this.#rows.get(selection);
+    if (rows === undefined) this.#rows.set(selection, (rows = new Map()));
+    let kept = rows.get(id);
+    if (kept === undefined) {
+      rows.set(id, (kept = Array<undefined>(2 * selection.pieces)));
+      this.#bytes += bytesPerRow + bytesPerPiece * selection.pieces;
+    }
+    return kept;
+  }
+
+  keep(kept: Kept, { piece, start }: Field, value: string | number, json: Json): Json {
+    this.#bytes += start.length + json.length + (typeof value === 'string' ? 2 * value.length : 0);
+    kept[2 * piece] = value;
+    // `join` makes one text, where `+` would keep its parts.
+    return (kept[2 * piece + 1] = [start, json].join(''));
+  }
 }
 
-/** Of variables with a default, it misses one that must not be null and was left out, and passes null to an argument that must not be null. */
-export function hasMisreadValue({ variableDefinitions = [] }: OperationDefinitionNode, variables: Variables): boolean {
-  return variableDefinitions.some(({ variable, type, defaultValue }) => {
-    if (defaultValue === undefined) return false;
-    const given = variables?.[variable.name.value];
-    return given === null || (given === undefined && type.kind === Kind.NON_NULL_TYPE);
-  });
+const needsNoEscape = /^[ !#-[\]-~]*$/;
+
+export function toJson(value: unknown): Json {
+  if (typeof value === 'boolean') return value ? 'true' : 'false';
+  if (Number.isFinite(value)) return String(value);
+  if (typeof value === 'string' && needsNoEscape.test(value)) return `"${value}"`;
+  return Buffer.from(JSON.stringify(value)).toString('latin1');
+}
+
+export function bytesOf(json: Json): Buffer {
+  return Buffer.from(json, 'latin1');
 }

@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandler } from 'fastify';
 import { Kind, getOperationAST } from 'graphql';
-import type { ExecutionResult, GraphQLFormattedError, GraphQLSchema, OperationDefinitionNode } from 'graphql';
+import type { GraphQLFormattedError, GraphQLSchema, OperationDefinitionNode } from 'graphql';
 import mercurius from 'mercurius';
 import { limits } from '../../limits.ts';
 import type { GatewayContext, GatewayServices } from '../context.ts';
@@ -11,7 +11,8 @@ import type { AskingRequest, TrustedProxies } from './asker.ts';
 import { describeFault, NotAcceptable } from './faults.ts';
 import { acceptOnlyJson, acceptedType, contentType } from './bodies.ts';
 import { createContext } from '../context.ts';
-import { CompiledOperations } from '../graphql/compiled-operations.ts';
+import { CompiledOperations, bytesOf, toJson } from '../graphql/compiled-operations.ts';
+import type { Executed, Json } from '../graphql/compiled-operations.ts';
 import { findSession } from '../sessions/sessions-postgres.ts';
 import type { SignedIn } from '../sessions/sessions.ts';
 import { HttpAsker } from './asker.ts';
@@ -41,18 +42,21 @@ export async function addGraphqlRoute(
     ...options,
     services,
     // Mercurius writes into the context.
-    execute: ({ query, variables, operationName }, context) => app.graphql(query, { ...context }, variables, operationName),
+    async execute({ query, variables, operationName }, context) {
+      const { data, errors } = await app.graphql(query, { ...context }, variables, operationName);
+      return { json: data === undefined ? undefined : toJson(data), errors };
+    },
   });
 
   /** One after the other, so that an operation sees what the ones before it have changed. */
-  async function answerBatch(bodies: readonly unknown[], request: FastifyRequest): Promise<readonly Answer[]> {
+  async function answerBatch(bodies: readonly unknown[], request: FastifyRequest): Promise<Json> {
     if (bodies.length === 0) throw badUserInput('A batch has at least one operation.');
     if (bodies.length > limits.batchSizeMax)
       throw apiError('QUERY_TOO_COMPLEX', `A batch has at most ${limits.batchSizeMax} operations; this one has ${bodies.length}.`);
-    const answers: Answer[] = [];
+    const answers: Written[] = [];
     const spent = { complexity: 0 };
     for (const body of bodies) answers.push(await answerOperation(body, request.raw, spent));
-    return answers;
+    return `[${answers.map(jsonOf).join(',')}]`;
   }
 
   acceptOnlyJson(app);
@@ -73,7 +77,7 @@ export async function addGraphqlRoute(
       if (Array.isArray(parameters)) return sendAnswer(reply, 200, await answerBatch(parameters, request));
       const answer = await answerOperation(parameters, request.raw);
       // An operation that was executed is 200, also with errors.
-      return sendAnswer(reply, answer.data === undefined ? statusOf(answer.errors?.[0]?.extensions?.['code']) : 200, answer);
+      return sendAnswer(reply, answer.json === undefined ? statusOf(answer.errors?.[0]?.extensions?.['code']) : 200, jsonOf(answer));
     },
   });
   app.route({
@@ -86,11 +90,14 @@ export async function addGraphqlRoute(
     return sendError(reply, fault.error, fault.status);
   });
   app.setNotFoundHandler((_, reply) => sendError(reply, badUserInput('There is nothing here. GraphQL is at /graphql.'), 404));
-  return answerOperation;
+  return async (body, request) => {
+    const { json, ...rest } = await answerOperation(body, request);
+    return json === undefined ? rest : { data: JSON.parse(bytesOf(json).toString()) as unknown, ...rest };
+  };
 
   function sendError(reply: FastifyReply, error: unknown, status?: number): FastifyReply {
     const masked = maskError(error);
-    return sendAnswer(reply, status ?? statusOf(masked.extensions?.['code']), { errors: [masked] });
+    return sendAnswer(reply, status ?? statusOf(masked.extensions?.['code']), jsonOf({ errors: [masked] }));
   }
 }
 
@@ -100,14 +107,14 @@ function isMutation(schema: GraphQLSchema, { query, operationName }: GraphqlRequ
   return 'document' in parsed && getOperationAST(parsed.document, operationName)?.operation === 'mutation';
 }
 
-function sendAnswer(reply: FastifyReply, status: number, answer: Answer | readonly Answer[]): FastifyReply {
+function sendAnswer(reply: FastifyReply, status: number, answer: Json): FastifyReply {
   // RFC 9110 wants it with each 401.
   if (status === 401) void reply.header('www-authenticate', 'Bearer error="invalid_token"');
   return reply
     .code(status)
     .header('content-type', contentType(status, reply.request.headers.accept))
     .header('cache-control', 'no-store')
-    .send(JSON.stringify(answer));
+    .send(bytesOf(answer));
 }
 
 /** The answer to one operation. `data` is undefined when it was not executed: the document, the variables or the limits were at fault. */
@@ -116,20 +123,29 @@ export interface Answer {
   readonly errors?: readonly GraphQLFormattedError[];
 }
 
-/** Answers one operation of an HTTP request. `spent`: the complexity of all operations of a batch together. */
-export type AnswerOperation = (body: unknown, request: AskingRequest, spent?: { complexity: number }) => Promise<Answer>;
+/** Answers one operation of an HTTP request. */
+export type AnswerOperation = (body: unknown, request: AskingRequest) => Promise<Answer>;
 
-export function createAnswerer(options: {
+/** An answer whose data is JSON already. */
+type Written = Pick<Executed, 'json'> & Pick<Answer, 'errors'>;
+
+function jsonOf({ json, errors }: Written): Json {
+  if (json === undefined) return toJson({ errors });
+  return errors ? `{"data":${json},"errors":${toJson(errors)}}` : `{"data":${json}}`;
+}
+
+/** `spent`: the complexity of all operations of a batch together. */
+function createAnswerer(options: {
   readonly schema: GraphQLSchema;
   readonly services: GatewayServices;
   readonly trustedProxies?: TrustedProxies;
   /** Validates and executes an operation that is not compiled. */
-  readonly execute: (request: GraphqlRequest, context: GatewayContext) => Promise<ExecutionResult>;
-}): AnswerOperation {
+  readonly execute: (request: GraphqlRequest, context: GatewayContext) => Promise<Executed>;
+}): (body: unknown, request: AskingRequest, spent?: { complexity: number }) => Promise<Written> {
   const { schema, services, trustedProxies } = options;
   const { maskError, publicUrl } = services;
   const compiledOperations = new CompiledOperations(schema);
-  const failed = (errors: readonly unknown[]): Answer => ({ errors: errors.map((error) => maskError(error)) });
+  const failed = (errors: readonly unknown[]): Written => ({ errors: errors.map((error) => maskError(error)) });
 
   /** A token without a session refuses all operations but those that open one: clients send the old token along. */
   async function signIn(
@@ -155,9 +171,9 @@ export function createAnswerer(options: {
       spent.complexity = checkComplexity(parsed.measures, operation.operationName, operation.variables, spent.complexity);
       const session = await signIn(definition, request.headers.authorization);
       const context = createContext(services, session, new HttpAsker(request, { trustedProxies, publicUrl }));
-      const compiled = definition && compiledOperations.find(definition, parsed, operation);
-      const { data, errors } = await (compiled ?? options.execute)(operation, context);
-      return errors ? { data, ...failed(errors) } : { data };
+      const compiled = definition && compiledOperations.execute(definition, operation, context);
+      const { json, errors } = await (compiled ?? options.execute(operation, context));
+      return errors ? { json, ...failed(errors) } : { json };
     } catch (error) {
       return failed(errorsIn(error));
     }

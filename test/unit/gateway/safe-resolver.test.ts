@@ -1,8 +1,7 @@
 import { execute, parse } from 'graphql';
-import type { ExecutionResult } from 'graphql';
-import { compileQuery, isCompiledQuery } from 'graphql-jit';
 import { expect, test } from 'vitest';
-import { attachResolvers, createSchema, executionInfo } from '../../../src/gateway/graphql/schema.ts';
+import { attachResolvers, createSchema } from '../../../src/gateway/graphql/schema.ts';
+import { compile } from './compile.ts';
 import { unheardFailures } from '../../support/unheard-failures.ts';
 import { networkApi } from '../../../src/network/api.ts';
 
@@ -18,12 +17,9 @@ test.each([
   const schema = createSchema(networkApi);
   attachResolvers(schema, { Query: { publicTimeline: async () => ({ edges }) }, Post: { mentions: async () => fail() } });
   const document = parse(source);
-  const compiled = compileQuery(schema, document, undefined, executionInfo);
-  if (!isCompiledQuery(compiled)) throw new Error('it cannot be compiled');
-  const answers: ExecutionResult[] = [];
   const unheard = await unheardFailures(async () => {
-    answers.push(await execute({ schema, document }), await compiled.query({}, {}, {}));
+    expect(await execute({ schema, document })).toMatchObject({ data: null, errors: { length: 1 } });
+    expect(await compile(schema, source)()).toMatchObject({ json: 'null', errors: { length: 1 } });
   });
   expect(unheard).toEqual([]);
-  for (const { data, errors } of answers) expect([data, errors?.length]).toEqual([null, 1]);
 });

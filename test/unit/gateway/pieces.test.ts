@@ -1,0 +1,47 @@
+import { graphql } from 'graphql';
+import type { GraphQLScalarType } from 'graphql';
+import { expect, test, vi } from 'vitest';
+import { bytesOf } from '../../../src/gateway/graphql/compiled-operations.ts';
+import { createSchema } from '../../../src/gateway/graphql/schema.ts';
+import { compile } from './compile.ts';
+
+const source = '{ notes { id text at greeting } }';
+
+function start(notes: readonly object[], bytesMax?: number) {
+  const schema = createSchema({
+    typeDefs: `scalar DateTime interface Node { id: ID! } type Query { notes: [Note]! }
+      type Note implements Node { id: ID! text: String! at: DateTime greeting: String }`,
+    // Nothing says that the greeting depends on who asks.
+    resolvers: [{ Query: { notes: () => notes }, Note: { greeting: (_note: unknown, _: unknown, viewer?: string) => viewer } }],
+  });
+  const execute = compile(schema, source, bytesMax);
+  const compare = async (viewer?: string) => {
+    const [{ json, errors }, plain] = [await execute(viewer), await graphql({ schema, source, contextValue: viewer })];
+    expect(bytesOf(json!)).toEqual(Buffer.from(JSON.stringify(plain.data)));
+    expect(new Set(errors?.map((error) => error.toJSON()))).toEqual(new Set(plain.errors?.map((error) => error.toJSON())));
+  };
+  return { execute, compare, written: vi.spyOn(schema.getType('DateTime') as GraphQLScalarType, 'serialize') };
+}
+
+test('a piece is written once, and again when the room was full', async () => {
+  const notes = Array.from({ length: 10 }, (_, at) => ({ id: at, text: 'a'.repeat(1_000), at }));
+  const [roomy, narrow] = [start(notes), start(notes, 10_000)];
+  for (const { execute } of [roomy, roomy, narrow, narrow]) await execute();
+  expect(roomy.written).toHaveBeenCalledTimes(10);
+  expect(narrow.written).toHaveBeenCalledTimes(20);
+});
+
+test('no piece outlives a change, or goes to another viewer', async () => {
+  const note = { id: 'a', text: '', at: 1 };
+  const { compare } = start([note]);
+  for (const text of ['plain', '"', '\\', 'line\n', '\u007F\0', 'é', '海🌊', '\uD800', '']) {
+    note.text = text;
+    for (const viewer of ['ada', 'ben', undefined]) await compare(viewer);
+  }
+});
+
+test('an error inside an entry is told each time, as by GraphQL itself', async () => {
+  const { compare } = start([{ id: 'a', text: 'no date', at: 1e20 }, { id: 'b' }, { id: 'c', text: 'whole' }]);
+  await compare();
+  await compare();
+});
