@@ -18,6 +18,8 @@ import type { ReadModel } from './read-model.ts';
 import type { RelatedUserRow, Relation, UserList } from './follows/queries.ts';
 import type { Page, PageRange } from '../projections/pages.ts';
 import type { WantedPost } from './posts/queries.ts';
+import { when } from './timelines/facts.ts';
+import type { Facts, Soon } from './timelines/facts.ts';
 import type { TimelinePages } from './timelines/pages.ts';
 import type { Connection } from '../gateway/connections.ts';
 import { limits } from '../limits.ts';
@@ -82,11 +84,38 @@ export class Loaders {
   readonly #viewerId: UserId | null;
   #made: Map<string, unknown> | undefined;
   #madeAt: Position | undefined;
+  #facts: Facts | undefined;
 
   constructor({ readModel, timelinePages }: Reads, viewerId: UserId | null) {
     this.#readModel = readModel;
     this.#timelinePages = timelinePages;
     this.#viewerId = viewerId;
+  }
+
+  /** There once a page has found the gateway's memory up to date. They are for showing: what decides on a command asks the loaders below. */
+  get facts(): Facts | undefined {
+    return this.#facts;
+  }
+
+  /** `position`: they are no older than this. */
+  knowFacts(facts: Facts, position: Position): void {
+    if (this.#madeAt === undefined || comparePositions(position, this.#madeAt) >= 0) this.#facts = facts;
+  }
+
+  shownUser(id: UserId): Soon<UserRow | null> {
+    return this.#facts ? this.#facts.user(id) : this.users.load(id);
+  }
+
+  shownPost(id: PostId): Soon<PostRow | null> {
+    return this.#facts ? this.#facts.post(this.#viewerId, id) : this.posts.load(id);
+  }
+
+  shownRelation(other: UserId, name: keyof Relation): Soon<boolean> {
+    return when(this.#facts?.relation(this.#viewerId, other, name), (known) => known ?? this.relations.flag(other, name));
+  }
+
+  shownMark(post: PostRow, name: keyof Marks): Soon<boolean> {
+    return when(this.#facts?.mark(this.#viewer(), post, name), (known) => known ?? this.marks.flag(post.id, name));
   }
 
   get users(): DataLoader<UserId, UserRow | null> {
@@ -114,7 +143,7 @@ export class Loaders {
   /** Posts of users, by what else of their profile is wanted. `counts`: see `TimelinePages`. */
   profiles(filter: ProfileFilter, counts: boolean): PageLoader<UserId, Connection<PostRow>> {
     return this.once(`posts ${filter.replies} ${filter.reposts} ${counts}`, () =>
-      createPageLoader((users, range) => this.#timelinePages.profiles(this.#viewerId, users, filter, range, counts)),
+      createPageLoader((users, range) => this.#timelinePages.profiles(this.#viewerId, users, filter, range, counts && this)),
     );
   }
 
@@ -131,6 +160,7 @@ export class Loaders {
     // Once for each position, so that fields which ask for the same one share their statements.
     if (this.#madeAt !== undefined && comparePositions(position, this.#madeAt) <= 0) return;
     this.#made = undefined;
+    this.#facts = undefined;
     this.#madeAt = position;
   }
 

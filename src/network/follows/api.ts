@@ -50,7 +50,7 @@ export const follows = {
 
 /** Resolves a field of `User`. */
 export function ofRelation(name: keyof Relation) {
-  return ({ id }: UserRow, _: unknown, { viewerId, loaders }: Context) => viewerId !== null && loaders.relations.flag(id, name);
+  return ({ id }: UserRow, _: unknown, { viewerId, loaders }: Context) => viewerId !== null && loaders.shownRelation(id, name);
 }
 
 async function change(type: 'FollowUser' | 'UnfollowUser', input: FollowInput, context: Context): Promise<FollowPayload> {

@@ -39,7 +39,7 @@ export const locks = {
   },
 
   User: {
-    locked: ({ id }: UserRow, _: unknown, { loaders }: Context) => loaders.relations.flag(id, 'locked'),
+    locked: ({ id }: UserRow, _: unknown, { loaders }: Context) => loaders.shownRelation(id, 'locked'),
     viewerRequested: ofRelation('requested'),
     requestedViewer: ofRelation('requestedBy'),
   },

@@ -41,7 +41,7 @@ async function loadQuote(id: PostId, quotedId: PostId, { loaders, services, view
     'quote states',
     () => new DataLoader((posts: readonly PostId[]) => findQuoteStates(services.database, viewerId, posts)),
   );
-  const [state, post] = await Promise.all([states.load(id), loaders.posts.load(quotedId)]);
+  const [state, post] = await Promise.all([loaders.facts?.quoteState(viewerId, id) ?? states.load(id), loaders.shownPost(quotedId)]);
   if (state !== 'SHOWN') return { state };
   return post && !post.closed ? { state, post } : { state: 'UNAVAILABLE' };
 }

@@ -78,13 +78,13 @@ export const reactions = {
 
   PostEdge: {
     repostedBy({ node: { entry } }: Edge<PostRow>, _: unknown, context: Context) {
-      return entry?.repostedBy ? context.loaders.users.load(entry.repostedBy) : null;
+      return entry?.repostedBy ? context.loaders.shownUser(entry.repostedBy) : null;
     },
   },
 };
 
-function hasMark(mark: keyof Marks, { id }: PostRow, { viewerId, loaders }: Context): false | Promise<boolean> {
-  return viewerId !== null && loaders.marks.flag(id, mark);
+function hasMark(mark: keyof Marks, post: PostRow, { viewerId, loaders }: Context): boolean | Promise<boolean> {
+  return viewerId !== null && loaders.shownMark(post, mark);
 }
 
 async function markedPosts(

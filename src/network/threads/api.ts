@@ -25,7 +25,7 @@ const linesMax = 500;
 export const threads = {
   Post: {
     isReply: ({ inReplyTo }: PostRow) => inReplyTo !== null,
-    inReplyTo: ({ inReplyTo }: PostRow, _: unknown, { loaders }: Context) => (inReplyTo === null ? null : loaders.posts.load(inReplyTo)),
+    inReplyTo: ({ inReplyTo }: PostRow, _: unknown, { loaders }: Context) => (inReplyTo === null ? null : loaders.shownPost(inReplyTo)),
 
     async replies({ id }: PostRow, args: PageArguments, { services, loaders }: Context) {
       const kind: CursorKind = `replies/${id}`;

@@ -1,3 +1,4 @@
+import type { UserId } from '../../events/ids.ts';
 import { comparePositions } from '../../events/position.ts';
 import type { Connection } from '../../gateway/connections.ts';
 import { hiddenFrom, showsNobodyHidden } from '../blocks/hidden.ts';
@@ -8,6 +9,7 @@ import { isMeantFor } from '../posts/may-see.ts';
 import { postColumns, postRow } from '../rows.ts';
 import type { PostColumns, PostRow } from '../rows.ts';
 import { sharedStatement } from '../shared-statement.ts';
+import type { Facts } from '../timelines/facts.ts';
 
 // A page in the order of its talk. Posts that hang together make one group, which stands where the newest of them does. Entries and cursors stay as they are.
 
@@ -38,15 +40,14 @@ export async function groupPage({ edges, pageInfo }: Connection<PostRow>, contex
   const { mutedWords } = context.services;
   const words = loose.length === 0 ? [] : await mutedWords.of(context.viewerId, pageInfo.position);
   const parents = new Map<PostId, PostId | null>();
-  for (const found of loose.length === 0 ? [] : await readAbove(loose, context)) {
-    parents.set(found.id, found.parent_id);
-    if (found.post_id === null) continue;
-    const row = postRow(context.services.logId, found);
-    context.loaders.posts.prime(row.id, row);
-    if (found.steps <= broughtMax && mutedWords.foundIn(row, context.viewerId, words).length === 0) add(row, null);
+  const { facts } = context.loaders;
+  const above = loose.length === 0 ? [] : await (facts ? recallAbove(loose, facts, context.viewerId) : readAbove(loose, context));
+  for (const { id, parentId, brought } of above) {
+    parents.set(id, parentId);
+    if (brought && mutedWords.foundIn(brought, context.viewerId, words).length === 0) add(brought, null);
   }
   // So `inReplyTo` needs no statement of its own.
-  for (const { node } of edges)
+  for (const { node } of facts ? [] : edges)
     if (node.inReplyTo && posts.has(node.inReplyTo)) context.loaders.posts.prime(node.inReplyTo, posts.get(node.inReplyTo)!.node);
   return inOrder(posts, parents);
 }
@@ -85,7 +86,34 @@ function authorFirst({ node: a }: GroupedPost, { node: b }: GroupedPost): number
   return Number(b.author.id === b.parentAuthorId) - Number(a.author.id === a.parentAuthorId) || comparePositions(a.position, b.position);
 }
 
-type Above = { readonly id: PostId; readonly parent_id: PostId | null; readonly steps: number } & (
+/** A post above an answer of the page. */
+interface Above {
+  readonly id: PostId;
+  readonly parentId: PostId | null;
+  readonly brought: PostRow | null;
+}
+
+/** What is reposted stands for itself, and brings nothing along. */
+const firstStepsOf = ({ entry }: PostRow) => (entry ? broughtMax : 0);
+
+/** As `aboveSql`, from the gateway's memory. */
+async function recallAbove(answers: readonly PostRow[], facts: Facts, viewer: UserId | null): Promise<Above[]> {
+  const found: Above[] = [];
+  const climb = async (answer: PostRow) => {
+    let [below, steps] = [answer, firstStepsOf(answer)];
+    for (let number = 0; number < aboveMax && below.inReplyTo !== null; number += 1) {
+      const post = await facts.known(below.inReplyTo);
+      if (post === null || !facts.showsAbove(viewer, post)) return;
+      if (steps > 0 || post.row.author.id !== below.author.id) steps += 1;
+      below = post.row;
+      found.push({ id: below.id, parentId: below.inReplyTo, brought: steps <= broughtMax ? await facts.counted(below) : null });
+    }
+  };
+  await Promise.all(answers.map(climb));
+  return found;
+}
+
+type AboveColumns = { readonly id: PostId; readonly parent_id: PostId | null; readonly steps: number } & (
   | PostColumns
   | { readonly post_id: null }
 );
@@ -107,18 +135,22 @@ const aboveSql = `
     where post.id = above.id and steps <= ${broughtMax + 1} limit 1) whole on true
   where number > 0`;
 
-const aboveStatement = sharedStatement<Above, 'parents' | 'authors' | 'first_steps'>(
+const aboveStatement = sharedStatement<AboveColumns, 'parents' | 'authors' | 'first_steps'>(
   'above-answers',
   ['parents', 'authors', 'first_steps'],
   aboveSql,
 );
 
-function readAbove(answers: readonly PostRow[], { services, viewerId }: Context) {
-  return aboveStatement(services.database, {
+async function readAbove(answers: readonly PostRow[], { services, loaders, viewerId }: Context): Promise<Above[]> {
+  const found = await aboveStatement(services.database, {
     viewer: viewerId,
     parents: answers.map(({ inReplyTo }) => inReplyTo),
     authors: answers.map(({ author }) => author.id),
-    // What is reposted stands for itself, and brings nothing along.
-    first_steps: answers.map(({ entry }) => (entry ? broughtMax : 0)),
+    first_steps: answers.map(firstStepsOf),
+  });
+  return found.map((columns) => {
+    const row = columns.post_id === null ? null : postRow(services.logId, columns);
+    if (row) loaders.posts.prime(row.id, row);
+    return { id: columns.id, parentId: columns.parent_id, brought: columns.steps <= broughtMax ? row : null };
   });
 }

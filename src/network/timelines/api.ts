@@ -24,7 +24,7 @@ export const timelines = {
       const range = pageRange(args, 'home', logId);
       await waitForAtLeast(context, ['network'], args.atLeast);
       const page = await withoutMutedWords(context, range, (part) =>
-        timelinePages.home(viewerId, args.own ?? true, part, asksForCounts(info)),
+        timelinePages.home(viewerId, args.own ?? true, part, asksForCounts(info) && context.loaders),
       );
       // A deleted user may still have a session. An empty page is rare, so only there it costs a statement to find out.
       if (page.edges.length === 0 && (await isViewerGone({ ...context, viewerId }))) throw apiError('UNAUTHENTICATED');
@@ -35,7 +35,9 @@ export const timelines = {
       const { timelinePages, logId } = context.services;
       const range = pageRange(args, 'public', logId);
       await waitForAtLeast(context, ['network'], args.atLeast);
-      return withoutMutedWords(context, range, (part) => timelinePages.public(context.viewerId, part, asksForCounts(info)));
+      return withoutMutedWords(context, range, (part) =>
+        timelinePages.public(context.viewerId, part, asksForCounts(info) && context.loaders),
+      );
     },
 
     async hashtagTimeline(_: unknown, args: { tag: string } & PageArguments & AtLeast, context: Context) {

@@ -17,6 +17,7 @@ import type { PostRow } from '../rows.ts';
 import type { ReadModel } from '../read-model.ts';
 import { Entry, rowOfNewPost } from './entry.ts';
 import type { Posted } from './entry.ts';
+import type { Facts } from './facts.ts';
 import { loadTimelineIndex } from './memory/load.ts';
 import type { TimelineIndex } from './memory/timeline-index.ts';
 import type { Database } from '../../projections/postgres/database.ts';
@@ -30,7 +31,7 @@ import { mayBeginFollows } from '../locks/queries.ts';
 //
 // 1. Wait until the read model has applied it, so that whatever is shown can be read there too. It also says which follows hold.
 // 2. Tell the sessions whom it has logged out.
-// 3. Put it into the index of timelines, which makes the entry of each new post.
+// 3. Forget the facts that it changes, and put it into the index of timelines, which makes the entry of each new post.
 // 4. Hand it to the live feed, with those entries. Pages do not wait for a long fan-out: the next batches gather meanwhile.
 //
 // What fails is tried again from the same position, so that nothing is lost and nothing comes twice.
@@ -187,7 +188,9 @@ export class Follower {
     const end = lastPositionOf(log.id, commits.at(-1)!);
     const logged = eventsOf(log.id, commits);
     const committedAt = clock.now();
-    if (logged.length > 0) await this.waitForReadModel(end);
+    this.memory.isWaiting = true;
+    if (logged.length > 0 || this.#ports.bytesMax > 0) await this.waitForReadModel(end);
+    this.memory.isWaiting = false;
     const events = await this.#heedLocks(logged);
     if (this.isClosed) return;
     const projectedAt = clock.now();
@@ -197,6 +200,7 @@ export class Follower {
 
     this.#position = end;
     this.#ports.mutedWords?.take(events, end);
+    this.memory.forgetFacts(commits);
     await this.memory.take(events, end);
 
     this.#unpushed.push({ commits, events, end, committedAt, projectedAt });
@@ -278,6 +282,10 @@ const missedEventsPerTurn = 2_000;
 export class FollowedIndex {
   /** Undefined while it is being loaded. */
   index: TimelineIndex | undefined;
+  /** The first page that wants them puts them here. */
+  facts: Facts | undefined;
+  /** The log has more, and the read model may have applied it a moment ago. */
+  isWaiting = false;
   readonly #ports: FollowerPorts;
   readonly #follower: Follower;
   readonly #waiters = new Set<{ readonly position: Position; readonly answer: (reached: boolean) => void }>();
@@ -302,6 +310,7 @@ export class FollowedIndex {
   reload(outdated: TimelineIndex | undefined): void {
     if (this.index !== outdated) return;
     this.index = undefined;
+    this.facts = undefined;
     this.#onDropped?.();
   }
 
@@ -312,6 +321,15 @@ export class FollowedIndex {
       const cancel = this.#ports.clock.after(timeoutMs, () => waiter.answer(false));
       this.#waiters.add(waiter);
     });
+  }
+
+  forgetFacts(commits: readonly RecordedCommit[]): void {
+    const { facts } = this;
+    if (facts === undefined) return;
+    for (const { stream, events } of commits) {
+      const user = userOfStream(stream);
+      if (user === undefined || !events.every((event) => facts.forget(event, user))) this.facts = undefined;
+    }
   }
 
   /** Never rejects: pushes go on without an index. */

@@ -12,6 +12,7 @@ import type { ReadModel } from '../read-model.ts';
 import type { PageRange } from '../../projections/pages.ts';
 import { comesByTag, isInside, showsInHome, showsInPublic, showsOnProfile, withCounts } from './entry.ts';
 import type { Entry, Viewpoint } from './entry.ts';
+import { Facts } from './facts.ts';
 import type { FollowedIndex, FollowerPorts } from './follower.ts';
 import { everybody, placeOf, placeOfEntry } from './memory/timeline-index.ts';
 import type { EntryLists, TimelineIndex } from './memory/timeline-index.ts';
@@ -196,6 +197,15 @@ function insert(entries: Entry[], entry: Entry): void {
 /** The index is mostly a few milliseconds behind the read model. After that long the read model answers itself. */
 const indexBehindMs = 50;
 
+/** While the projection is at work its news may be on their way. So often PostgreSQL is asked all the same. */
+const askAgainMs = 20;
+
+/** How long pages do without facts that were not reliable. */
+const factsAgainMs = 200;
+
+/** Whether counts of posts and their authors are looked at; otherwise they may be old. An operation that gives its loaders gets them, and the facts. */
+export type Counts = boolean | { knowFacts(facts: Facts, position: Position): void };
+
 type EdgeOf = (entry: Entry) => Connection<PostRow>['edges'][number];
 
 interface FromMemory {
@@ -205,7 +215,7 @@ interface FromMemory {
   readonly edgeOf: EdgeOf;
 }
 
-/** Timelines: from memory, or from the read model where memory does not know the answer. They are never older than what the read model shows. */
+/** Timelines: from memory, or from the read model where memory does not know the answer. They are never older than what the read model has told. */
 export class TimelinePages {
   readonly #ports: FollowerPorts;
   readonly #memory: FollowedIndex;
@@ -213,6 +223,9 @@ export class TimelinePages {
   readonly #checkpoint: SharedRead<Checkpoint | undefined>;
   /** The index was too far behind when it was last asked. */
   #isBehind = false;
+  /** PostgreSQL had all rows of this index then. That holds as long as `told` stays the same map. */
+  #checked: { readonly index: TimelineIndex; readonly told: unknown; readonly position: Position; readonly at: number } | undefined;
+  #factsMadeAt = 0;
 
   constructor(ports: FollowerPorts, memory: FollowedIndex) {
     this.#ports = ports;
@@ -221,10 +234,8 @@ export class TimelinePages {
     this.#checkpoint = new SharedRead(() => findCheckpoint(ports.database, live));
   }
 
-  // `counts` false: nobody looks at the counts of posts and their authors, so they may be old.
-
   /** `own`: with what the viewer wrote and reposted. */
-  async home(viewer: UserId, own: boolean, range: PageRange, counts: boolean): Promise<Connection<PostRow>> {
+  async home(viewer: UserId, own: boolean, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
     const { readModel, log } = this.#ports;
     const found = await this.#remember(range, counts, {
       find: (index) => [homeIn(index, viewer, own, range)],
@@ -234,7 +245,7 @@ export class TimelinePages {
   }
 
   /** `viewer`: null when nobody is signed in. */
-  async public(viewer: UserId | null, range: PageRange, counts: boolean): Promise<Connection<PostRow>> {
+  async public(viewer: UserId | null, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
     const { readModel, log } = this.#ports;
     const found = await this.#remember(range, counts, {
       find: (index) => [publicIn(index, viewer, range)],
@@ -249,7 +260,7 @@ export class TimelinePages {
     users: readonly UserId[],
     filter: ProfileFilter,
     range: PageRange,
-    counts: boolean,
+    counts: Counts,
   ): Promise<readonly Connection<PostRow>[]> {
     const { readModel, log } = this.#ports;
     const found = await this.#remember(range, counts, {
@@ -271,40 +282,75 @@ export class TimelinePages {
   };
 
   /** Undefined if memory does not know all of the pages. */
-  async #remember(range: PageRange, counts: boolean, { find, edgeOf }: FromMemory): Promise<readonly Connection<PostRow>[] | undefined> {
+  async #remember(range: PageRange, counts: Counts, { find, edgeOf }: FromMemory): Promise<readonly Connection<PostRow>[] | undefined> {
     if (range.take === 'last' || range.count === 0) return undefined;
     const index = await this.#currentIndex();
     if (index === undefined) return undefined;
     const { position } = index;
     const pages = find(index);
+    const facts = counts ? await this.#factsOf(index) : undefined;
+    if (facts && typeof counts === 'object') counts.knowFacts(facts, position!);
     if (!pages.every((page) => page !== undefined)) return undefined;
-    const toEdge = counts ? await this.#countedEdges(edgeOf, pages) : edgeOf;
+    const toEdge = counts ? await this.#countedEdges(edgeOf, pages, facts) : edgeOf;
     return toEdge && pages.map(({ entries, ...page }) => connectionOf({ ...page, rows: entries, position }, this.#ports.log.id, toEdge));
   }
 
-  /**
-   * The index, if it knows all that the read model knows. It changes with the log, so take what you need at once.
-   * PostgreSQL is asked also where the projection runs in this process: that one hears of a replay or a successor only afterwards.
-   */
+  /** The index, if it knows all that the read model knows. It changes with the log, so take what you need at once. */
   async #currentIndex(): Promise<TimelineIndex | undefined> {
     const memory = this.#memory;
     const { index } = memory;
     if (!index?.position) return undefined;
-    const before = index.position;
-    const checkpoint = await this.#checkpoint.ask();
-    if (checkpoint?.generation !== index.generation) memory.reload(index);
-    const position = positionOrNull(before.logId, checkpoint?.place ?? null);
-    // A crash of the database may have taken rows back.
-    if (memory.index !== index || position === null || comparePositions(position, before) < 0) return undefined;
+    const position = this.#toldPosition(index) ?? (await this.#askPosition(index));
+    if (position === undefined) return undefined;
     if (index.hasReached(position)) this.#isBehind = false;
     else if (!this.#isBehind) this.#isBehind = !(await memory.waitFor(position, indexBehindMs));
     return this.#isBehind || memory.index !== index ? undefined : index;
   }
 
+  #toldPosition(index: TimelineIndex): Position | undefined {
+    const {
+      caughtUp: { told },
+      clock,
+    } = this.#ports;
+    const checked = this.#checked;
+    if (told === undefined || checked?.told !== told || checked.index !== index) return undefined;
+    if (this.#memory.isWaiting && clock.monotonicMs() - checked.at > askAgainMs) return undefined;
+    const position = told.get('network');
+    return position && comparePositions(position, checked.position) > 0 ? position : checked.position;
+  }
+
+  /** Undefined if a replay has swapped other rows in, or a crash of the database has taken rows back. */
+  async #askPosition(index: TimelineIndex): Promise<Position | undefined> {
+    const {
+      caughtUp: { told },
+      clock,
+    } = this.#ports;
+    const [memory, before] = [this.#memory, index.position!];
+    const checkpoint = await this.#checkpoint.ask();
+    if (checkpoint?.generation !== index.generation) memory.reload(index);
+    const position = positionOrNull(before.logId, checkpoint?.place ?? null);
+    const holds = memory.index === index && position !== null && comparePositions(position, before) >= 0;
+    if (this.#checked?.told !== told) memory.facts = undefined;
+    this.#checked = holds ? { index, told, position, at: clock.monotonicMs() } : undefined;
+    return this.#checked?.position;
+  }
+
+  /** Undefined unless every change of them would be heard of. */
+  async #factsOf(index: TimelineIndex): Promise<Facts | undefined> {
+    const { database, log, clock } = this.#ports;
+    const memory = this.#memory;
+    if (this.#checked?.told === undefined || memory.index !== index) return undefined;
+    if (memory.facts === undefined) [memory.facts, this.#factsMadeAt] = [new Facts(database, log.id, index), clock.monotonicMs()];
+    const { facts } = memory;
+    if (await facts.areReliable) return facts;
+    if (clock.monotonicMs() - this.#factsMadeAt > factsAgainMs) memory.facts = undefined;
+    return undefined;
+  }
+
   /** Edges with the counts of now. Undefined if one of the posts is gone by now. */
-  async #countedEdges(edgeOf: EdgeOf, pages: readonly IndexedPage[]): Promise<EdgeOf | undefined> {
+  async #countedEdges(edgeOf: EdgeOf, pages: readonly IndexedPage[], facts: Facts | undefined): Promise<EdgeOf | undefined> {
     const entries = pages.flatMap((page) => page.entries);
-    const rows = await this.#counts.rowsOf(entries);
+    const rows = await (facts ?? this.#counts).rowsOf(entries);
     const nodes = rows && new Map(entries.map((entry, index) => [entry, rows[index]!]));
     return nodes && ((entry) => ({ cursor: edgeOf(entry).cursor, node: nodes.get(entry)! }));
   }
@@ -326,7 +372,7 @@ export class TimelinePages {
   }
 }
 
-/** The counts of posts, which change all the time: read in one statement for all pages that ask at the same time. */
+/** The counts of posts where there are no facts: read in one statement for all pages that ask at the same time. */
 export class FreshCounts {
   readonly #read: SharedRead<ReadonlyMap<PostId, CountsOfPost>>;
   /** Whose counts the next statement reads. */

@@ -2,12 +2,13 @@ import type { Clock } from '../../clock.ts';
 import { comparePositions } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import type { ProjectionName } from '../projection.ts';
+import { swapped } from './checkpoints.ts';
 import type { Positions } from './checkpoints.ts';
 
 /** A projection that has stood still for a while is asked again after a sixteenth of that time. So polls get rarer. */
 const caughtUpQuietShare = 16;
 
-/** How often the database is asked where a projection stands, while a request waits for it. A projection in this process tells by itself, and is asked less. */
+/** How often the database is asked where a projection stands, while a request waits for it. One that tells by itself is asked less. */
 export const caughtUpPollMs = 3;
 export const caughtUpHintedPollMs = 50;
 
@@ -19,6 +20,10 @@ export interface CaughtUp {
   isAwaited(projection: ProjectionName): boolean;
   /** A projection in this process tells where it stands. */
   advanced(projection: ProjectionName, position: Position): void;
+  /** Somebody listens to `newsChannel` from now on, and says when the database is lost. Returns what takes the news. */
+  listen(): (news: string) => void;
+  /** Where projections stand, wherever they run. Undefined while nobody listens. It is another map once rows may have been swapped or lost. */
+  readonly told: ReadonlyMap<ProjectionName, Position> | undefined;
   /** The projection no longer runs in this process. */
   moved(projection: ProjectionName): void;
   /** The database may have crashed and lost the last rows. What is known of positions counts no more. */
@@ -41,7 +46,8 @@ export function createCaughtUp(options: { readModel: Positions; clock: Clock }):
   const { readModel, clock } = options;
   /** Undefined while the database is lost. Each connection to it gets a new map, so that late answers of the old one change nothing. */
   let known: Map<ProjectionName, Position> | undefined = new Map();
-  // Those in this process. They are asked too, in case they move elsewhere.
+  let isListening = false;
+  // Those that tell by themselves. They are asked too, in case they fall silent.
   const hinted = new Set<ProjectionName>();
   const waiters = new Set<Waiter>();
   const closing = new AbortController();
@@ -83,7 +89,7 @@ export function createCaughtUp(options: { readModel: Positions; clock: Clock }):
   const poll = async () => {
     polling = true;
     movedAt = clock.monotonicMs();
-    // A projection in this process mostly tells before the first poll.
+    // A projection mostly tells before the first poll.
     let pauseMs: number = hinted.size > 0 ? caughtUpHintedPollMs : 0;
     while (waiters.size > 0 && !closing.signal.aborted) {
       const now = clock.monotonicMs();
@@ -101,7 +107,25 @@ export function createCaughtUp(options: { readModel: Positions; clock: Clock }):
     for (const waiter of waiters) answer(waiter, false);
   };
 
-  return {
+  const beginWith = (positions: typeof known) => {
+    known = positions;
+    caughtUp.told = isListening ? known : undefined;
+  };
+
+  const hear = (news: string) => {
+    if (news === swapped) return beginWith(known && new Map());
+    const told = readModel.parseNews?.(news);
+    // A projection in this process, or a poll, may have been faster.
+    if (told && !reached([told.projection], told.position)) caughtUp.advanced(told.projection, told.position);
+  };
+
+  const caughtUp: CaughtUp & { told: CaughtUp['told'] } = {
+    told: undefined,
+    listen: () => {
+      isListening = true;
+      beginWith(known);
+      return hear;
+    },
     waitFor: (projections, position, timeoutMs, isPatient = false) => {
       if (reached(projections, position)) return Promise.resolve(true);
       if (closing.signal.aborted) return Promise.resolve(false);
@@ -117,8 +141,9 @@ export function createCaughtUp(options: { readModel: Positions; clock: Clock }):
       answerReached();
     },
     moved: (projection) => void hinted.delete(projection),
-    databaseLost: () => (known = undefined),
-    databaseBack: () => (known = new Map()),
+    databaseLost: () => beginWith(undefined),
+    databaseBack: () => beginWith(new Map()),
     close: () => closing.abort(),
   };
+  return caughtUp;
 }

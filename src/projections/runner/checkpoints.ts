@@ -220,6 +220,15 @@ export async function claimAgain(
   return onlySwaps ? claim(database, projection, logId, nodeId) : undefined;
 }
 
+/** PostgreSQL tells it to every node, as the transaction commits: a schema and the place that it has reached, or `swapped`. */
+export const newsChannel = 'starling_checkpoints';
+export const swapped = 'swapped';
+
+/** In the transaction that puts other rows in the place of the live ones. */
+export async function tellOfSwap(session: Session): Promise<void> {
+  await session.query({ text: `notify ${newsChannel}, '${swapped}'` });
+}
+
 /** First in each transaction that writes rows: moves the checkpoint, if it is still ours and still stands at `from`. @throws {FenceLost} */
 export async function advance(
   session: Session,
@@ -229,7 +238,8 @@ export async function advance(
 ): Promise<void> {
   const moved = await session.query({
     name: 'advance checkpoint',
-    text: `update starling.checkpoints set place = $4 where projection = $1 and epoch = $2 and place is not distinct from $3 returning 1`,
+    text: `update starling.checkpoints set place = $4 where projection = $1 and epoch = $2 and place is not distinct from $3
+      returning pg_notify('${newsChannel}', projection || ' ' || place)`,
     values: [held.projection, held.epoch, from, to],
   });
   if (moved.length === 0) throw new FenceLost(`${held.projection}: somebody else has taken it over`);
@@ -238,9 +248,18 @@ export async function advance(
 export interface Positions {
   /** The checkpoint of a projection: every event up to it is applied; null before the first. */
   position(projection: ProjectionName): Promise<Position | null>;
+  /** A message of `newsChannel`. Undefined for other schemas, such as that of a replay. */
+  parseNews?(news: string): { readonly projection: ProjectionName; readonly position: Position } | undefined;
 }
 
 export function positionsOf(session: Session, logId: LogId, projections: readonly Projection[]): Positions {
   const schemas = new Map(projections.map(({ name, schema }) => [name, schema]));
-  return { position: async (name) => positionOrNull(logId, (await findCheckpoint(session, schemas.get(name)!))?.place ?? null) };
+  return {
+    position: async (name) => positionOrNull(logId, (await findCheckpoint(session, schemas.get(name)!))?.place ?? null),
+    parseNews(news) {
+      const [, schema, place] = /^(\w+) (\d{1,16})$/.exec(news) ?? [];
+      const found = projections.find((projection) => projection.schema === schema);
+      return found && { projection: found.name, position: positionOf(logId, place!) };
+    },
+  };
 }

@@ -5,6 +5,7 @@ import { createRarely } from '../../rarely.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { Database } from '../postgres/database.ts';
 import { retryMsAfter } from './apply.ts';
+import { newsChannel } from './checkpoints.ts';
 import type { RunningProjection } from './runner.ts';
 
 /** How often the tables are looked for: somebody may drop them while the connection stays. */
@@ -15,15 +16,16 @@ export interface DatabaseWatch {
 }
 
 /**
- * Holds a connection open to notice when the database goes away and comes back. Projections do not wait for its disk, so a server that crashes loses
- * their last rows. Then the positions that are known here are wrong, and are read again. A database may also come back empty: then the tables are made again.
+ * Holds a connection open to hear where projections stand, and to notice when the database goes away and comes back. Projections do not wait for its disk,
+ * so a server that crashes loses their last rows. Then the positions that are known here are wrong, and are read again.
+ * A database may also come back empty: then the tables are made again.
  * @throws {DatabaseUnavailable} when it cannot even begin.
  */
 export async function watchDatabase(options: {
   database: Database;
   clock: Clock;
   logger: Logger;
-  caughtUp: Pick<CaughtUp, 'databaseLost' | 'databaseBack'>;
+  caughtUp: Pick<CaughtUp, 'listen' | 'databaseLost' | 'databaseBack'>;
   /** Those that run in this process. */
   projections: readonly Pick<RunningProjection, 'lookAgain'>[];
   /** Makes missing tables again. Returns whether there were any. */
@@ -34,11 +36,11 @@ export async function watchDatabase(options: {
   const { signal } = stopping;
   const stopped = new Promise<void>((resolve) => void signal.addEventListener('abort', () => resolve(), { once: true }));
 
-  /** Nothing is sent on this channel. What counts is the connection. */
+  const hear = caughtUp.listen();
   const connect = async () => {
     let onBroken = () => {};
     const broken = new Promise<void>((resolve) => (onBroken = resolve));
-    const close = await database.listen('starling_watch', () => {}, onBroken);
+    const close = await database.listen(newsChannel, hear, onBroken);
     return { broken, close };
   };
 

@@ -214,6 +214,8 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
     isAwaited: () => false,
     advanced: () => undefined,
     moved: () => undefined,
+    listen: () => () => undefined,
+    told: undefined,
     databaseLost: () => undefined,
     databaseBack: () => undefined,
     close: () => undefined,
