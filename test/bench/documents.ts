@@ -1,3 +1,5 @@
+import { queries } from '../../web/site/data/documents.ts';
+
 // What the load sends: the documents of an ordinary client, the same for floor and subject.
 
 const createPostDocument =
@@ -12,6 +14,7 @@ const request = (query: string, variables: object = {}) => JSON.stringify({ quer
 export const createPost = (text: string) => request(createPostDocument, { text });
 export const createAndReadPost = (text: string) => request(createAndReadPostDocument, { text });
 export const homeTimeline = request(`query { homeTimeline(first: 20) { ${pageFields} } }`);
+export const siteHome = request(queries.home, { first: 20 });
 export const publicTimeline = request(`query { publicTimeline(first: 20) { ${pageFields} } }`);
 export const searchPosts = (text: string) =>
   request(
@@ -35,6 +38,7 @@ export const repost = (id: string) =>
 export const expected = {
   mutation: '"userErrors":[]',
   homeTimeline: '{"data":{"homeTimeline":{"edges":[',
+  siteHome: '{"data":{"page":{"edges":[',
   publicTimeline: '{"data":{"publicTimeline":{"edges":[',
   searchPosts: '{"data":{"search":{"edges":[',
   userTimeline: '"posts":{"edges":[',

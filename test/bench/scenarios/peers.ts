@@ -82,7 +82,7 @@ async function comparePages(stand: Stand, starling: Server, sql: Server, redis: 
   const about = { scenario, unit: 'pages/s' };
   return [
     ratioResult(
-      { ...about, title: 'home timeline pages over a Redis fan-out', target: atLeast(1.5), floorIs: 'lists of post ids in Redis' },
+      { ...about, title: 'home timeline pages over a Redis fan-out', target: atLeast(1.6), floorIs: 'lists of post ids in Redis' },
       await interleave(rounds, pages(redis), pages(starling)),
     ),
     ratioResult(

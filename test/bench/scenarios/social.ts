@@ -2,6 +2,7 @@ import { createPost, expected, homeTimeline, like, repost } from '../documents.t
 import { interleave, median, ratioResult, spreadOf } from '../harness.ts';
 import type { Result } from '../harness.ts';
 import type { Stand } from '../stand.ts';
+import { measureSiteHome } from './home.ts';
 
 /** What likes, reposts and answers cost the home timeline, and likes and reposts beside posts. */
 export async function measureSocial(stand: Stand): Promise<readonly Result[]> {
@@ -62,6 +63,11 @@ export async function measureSocial(stand: Stand): Promise<readonly Result[]> {
       floor: { median: median(before.map((round) => round.subject)), unit: 'pages/s', what: 'the same without likes, reposts and answers' },
       notes: [`${social.likes} likes, ${social.reposts} reposts and ${social.replies} answers; each beside the constant gateway`],
     },
+    await measureSiteHome(
+      stand,
+      { scenario: 'social', title: "CPU of the site's home page, while people like and post" },
+      posts.map((id, at) => (at % 5 === 0 ? createPost(stand.texts[at % stand.texts.length]!) : like(id))),
+    ),
     await reactionResult('likes', like),
     await reactionResult('reposts', repost),
   ];
