@@ -1,5 +1,5 @@
 import type { Clock } from '../../clock.ts';
-import { findCheckpoint, lockSchemas } from '../runner/checkpoints.ts';
+import { findCheckpoint, lockSchemas, tellOfSwap } from '../runner/checkpoints.ts';
 import { giveToOwner } from '../owner.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { Database, Session } from '../postgres/database.ts';
@@ -40,6 +40,7 @@ export async function swapIn(
   const name = projection.schema;
   const incoming = `${name}_${kind}` as const;
   await database.transaction({}, async (session) => {
+    await tellOfSwap(session);
     await lockSchemas(session);
     await prepare(session, projection, kind);
     for (let done = 0; done < approaches; done++) await bringUpTo(session, (await findCheckpoint(session, name))?.place ?? null);

@@ -14,6 +14,7 @@ import { createShutdownStack } from '../../../src/node/shutdown-stack.ts';
 import { startGateway } from '../../../src/node/start-gateway.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
+import { tellOfSwap } from '../../../src/projections/runner/checkpoints.ts';
 import { watchDatabase } from '../../../src/projections/runner/database-watch.ts';
 import { seededRandom } from '../../../src/random.ts';
 import { queries } from '../../../web/site/data/documents.ts';
@@ -115,10 +116,10 @@ async function compare(after: string, viewers = [ada], first = 6) {
   }
 }
 
-const withoutStatements = () =>
+const withoutStatements = (first = 6) =>
   eventually(async () => {
     fast.statements.length = 0;
-    await read(fast, ada, 6);
+    await read(fast, ada, first);
     return fast.statements.length === 0;
   }, 'a page needs no statement');
 
@@ -161,15 +162,6 @@ async function setScene(): Promise<(readonly [UserId, DomainEvent])[][]> {
     by(jack, { postId: top.postId }, 'PostDeleted'),
   ];
 }
-
-test('the projection tells a gateway elsewhere where it stands', async () => {
-  const { node } = system;
-  const { database, positions } = node.readSide!;
-  const caughtUp = createCaughtUp({ readModel: { ...positions, position: async () => null }, clock: node.clock });
-  const watch = await watchDatabase({ ...node, database, caughtUp, projections: [], restore: async () => false });
-  stack.push('watch', () => (caughtUp.close(), watch.stop()));
-  expect(await caughtUp.waitFor(['network'], await append(ada, { type: 'ProfileChanged', bio: 'here' }), 10_000)).toBe(true);
-});
 
 test('a page is the same, byte for byte, after each kind of change', async () => {
   const stories = await setScene();
@@ -215,16 +207,13 @@ test('the likes of a deleted account go, though no event tells of them', async (
   await compare('the deletion', [ada, ben]);
 });
 
-test('nothing is kept over a lost connection, or a replay that mends a row', async () => {
-  await setScene();
+test.each([
+  ['a lost connection', async () => (fast.caughtUp.databaseLost(), fast.caughtUp.databaseBack())],
+  ['a replay', () => tellOfSwap(system.node.readSide!.database)],
+])('no fact outlives %s', async (_, happen) => {
   const { postId } = await post(cleo);
-  await withoutStatements();
+  await withoutStatements(1);
   await system.node.readSide!.database.query({ text: `update ${live}.posts set like_count = 77 where id = $1`, values: [postId] });
-  fast.caughtUp.databaseLost();
-  fast.caughtUp.databaseBack();
-  const isWrong = async () => (await read(fast, ada, 6)).includes('"likeCount":77');
-  expect(await isWrong()).toBe(true);
-  const context = { signal: new AbortController().signal, report: () => undefined };
-  await system.runJob({ job: 'replay', arguments: { projection: 'network', force: true } }, context);
-  await eventually(async () => !(await isWrong()), 'the mended count shows');
+  await happen();
+  await eventually(async () => (await read(fast, ada, 1)).includes('"likeCount":77'), 'the other count shows');
 });

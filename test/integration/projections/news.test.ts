@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { systemClock } from '../../../src/clock.ts';
+import { silentLogger } from '../../../src/logger.ts';
+import { networkProjection } from '../../../src/network/tables.ts';
+import { replay } from '../../../src/projections/replay/replay.ts';
+import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
+import { watchDatabase } from '../../../src/projections/runner/database-watch.ts';
+import { eventually } from '../../support/wait-for.ts';
+import { usePostgres } from './setup.ts';
+import { createWriter } from './writer.ts';
+
+const postgres = usePostgres();
+
+test('a node elsewhere is told where a projection stands, and of a replay, without asking', async () => {
+  const writer = createWriter();
+  const { database, readModel } = await postgres.project(writer.log, [networkProjection]);
+  const ports = { database, clock: systemClock, logger: silentLogger };
+  const caughtUp = createCaughtUp({ ...ports, readModel: { ...readModel, position: async () => null } });
+  const watch = await watchDatabase({ ...ports, caughtUp, projections: [], restore: async () => false });
+  postgres.cleanUp(() => (caughtUp.close(), watch.stop()));
+
+  const position = await writer.register(1);
+  expect(await caughtUp.waitFor(['network'], position, 10_000)).toBe(true);
+  const { told } = caughtUp;
+  expect(told?.get('network')).toEqual(position);
+
+  await replay({ ...ports, log: writer.log, projections: [networkProjection] });
+  await eventually(() => caughtUp.told !== told, 'what was told before counts no more');
+});
