@@ -30,7 +30,12 @@ const pages = buildPages({ configFile: join(root, 'web', 'vite.config.js'), logL
 // To find, read and link a thousand small modules takes longer than all else that a start does: so commands load a few large ones.
 const { metafile } = await build({
   metafile: true,
-  entryPoints: { main: join(dist, 'main.js'), embed: join(dist, 'cli', 'embed.js'), decoder: join(dist, 'media', 'decoder-process.js') },
+  entryPoints: {
+    main: join(dist, 'main.js'),
+    embed: join(dist, 'cli', 'embed.js'),
+    worker: join(dist, 'cli', 'worker.js'),
+    decoder: join(dist, 'media', 'decoder-process.js'),
+  },
   outdir: bundle,
   bundle: true,
   splitting: true,

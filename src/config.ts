@@ -17,6 +17,7 @@ import type { MailServer } from './outside/mail-server.ts';
 import { parseStoreAddress } from './media/store/address.ts';
 import type { StoreAddress } from './media/store/address.ts';
 import {
+  parseCores,
   parseCount,
   parseDatabaseConnections,
   parseDatabaseUrl,
@@ -49,6 +50,8 @@ export interface Config {
   /** False where it is the default: a node that keeps nothing then takes a temporary directory. */
   readonly dataDirectoryGiven: boolean;
   readonly roles: readonly Role[];
+  /** Undefined: `starling start` asks the machine, and all else stays in one process. */
+  readonly cores: number | undefined;
   readonly logEngine: LogEngine;
   /** Copies of a JetStream log, each on a server of its own. */
   readonly logReplicas: number;
@@ -59,8 +62,8 @@ export interface Config {
   readonly port: number;
   /** An existing PostgreSQL instead of the embedded one. May have a password, so it is never shown. */
   readonly databaseUrl: string | undefined;
-  /** The most connections of this process to PostgreSQL. */
-  readonly databaseConnections: number;
+  /** The most connections of this node to PostgreSQL; undefined where the operator has said nothing. */
+  readonly databaseConnections: number | undefined;
   /** NATS instead of the transport inside the process: one or more servers. May have a password, so it is never shown. */
   readonly natsUrl: readonly string[] | undefined;
   readonly natsFiles: NatsFiles;
@@ -155,13 +158,14 @@ export function readConfig(
     dataDirectory: read('data', parsePath) ?? resolve('data'),
     dataDirectoryGiven: textOf('data') !== undefined,
     roles: read('roles', parseRoles) ?? roles,
+    cores: read('cores', parseCores),
     logEngine: read('log', parseLogEngine) ?? 'lmdb',
     logReplicas: read('replicas', parseReplicas) ?? 1,
     eventStoreDbUrl: read('eventStoreDb', parseEventStoreDbUrl),
     host: read('host', parseHost) ?? '127.0.0.1',
     port: read('port', parsePort) ?? 8080,
     databaseUrl: read('database', (text) => completeDatabaseAddress(parseDatabaseUrl(text), environment)),
-    databaseConnections: read('databaseConnections', parseDatabaseConnections) ?? limits.databaseConnections,
+    databaseConnections: read('databaseConnections', parseDatabaseConnections),
     natsUrl: read('nats', parseNatsUrls),
     natsFiles: onlyGiven({
       nkeyFile: read('natsNkey', parsePath),

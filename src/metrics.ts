@@ -1,8 +1,11 @@
 import { readVersion } from './version.ts';
-import { Counter, Gauge, Histogram, Registry, collectDefaultMetrics } from 'prom-client';
+import { AggregatorRegistry, Counter, Gauge, Histogram, Registry, collectDefaultMetrics } from 'prom-client';
 
 /** Everything that `/metrics` shows. A process has one such object, which its parts share. */
 export type Metrics = ReturnType<typeof createMetrics>;
+
+/** What one process has measured, as JSON. */
+export type MetricValues = readonly { readonly name: string }[];
 
 const latencyBuckets = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
 
@@ -19,6 +22,15 @@ export function createMetrics(options: { process?: boolean } = {}) {
   if (options.process)
     gauge('starling_build_info', 'Version and source commit of this process', ['version', 'commit']).set({ ...readVersion() }, 1);
   const updates = new Set<() => Promise<void>>();
+  const others: (() => Promise<MetricValues>)[] = [];
+  const lookUp = () => Promise.all([...updates].map((update) => update()));
+
+  async function merged(): Promise<Registry> {
+    if (others.length === 0) return registry;
+    const all: MetricValues[] = await Promise.all([registry.getMetricsAsJSON(), ...others.map((read) => read())]);
+    return AggregatorRegistry.aggregate(all.map((values) => values.map((each) => ({ ...each, aggregator: aggregatorOf(each.name) }))));
+  }
+
   return {
     commands: counter('starling_commands_total', 'Commands answered by actors, by outcome', ['command', 'outcome']),
     appendSeconds: histogram('starling_append_seconds', 'Time from an append to its acknowledgement by the log'),
@@ -67,11 +79,24 @@ export function createMetrics(options: { process?: boolean } = {}) {
     },
     /** The page in the Prometheus text format. */
     async text(): Promise<string> {
-      await Promise.all([...updates].map((update) => update()));
-      return registry.metrics();
+      await lookUp();
+      return (await merged()).metrics();
     },
+    values: (): Promise<MetricValues> => lookUp().then(() => registry.getMetricsAsJSON()),
+    /** From now on the page has the `values` of another process of this node too. */
+    include: (read: () => Promise<MetricValues>): void => void others.push(read),
+    /** One metric over all processes of this node. */
+    ofNode: async (name: string) => (await merged()).getSingleMetric(name)!,
     contentType: registry.contentType,
   };
+}
+
+/** How the values of several processes become one. */
+function aggregatorOf(name: string): 'first' | 'min' | 'max' | 'sum' {
+  if (/_info$|^process_start_time/.test(name)) return 'first';
+  if (name === 'nodejs_eventloop_lag_min_seconds') return 'min';
+  // The process that is worst off counts. And all gateways see the same queue of mails.
+  return /^nodejs_eventloop_lag|_fds$|^starling_mails_waiting$/.test(name) ? 'max' : 'sum';
 }
 
 /** Older events than this were missed while something was away. Their delay says nothing about the system at work. */

@@ -139,6 +139,11 @@ function addressWith(protocol: RegExp, problem: string): (text: string) => strin
   };
 }
 
+export function parseCores(text: string): number {
+  if (/^[1-9]\d{0,3}$/.test(text)) return Number(text);
+  throw new Error(`"${text}" is not a number of cores: whole numbers from 1 on are`);
+}
+
 export function parseCount(text: string): number {
   if (!/^\d{1,9}$/.test(text)) throw new TypeError(`"${text}" is not a whole number`);
   return Number(text);

@@ -63,6 +63,12 @@ export const settings = {
     placeholder: 'LIST',
     says: `what this node does: ${roles.join(',')} (default: all)`,
   },
+  cores: {
+    environment: 'STARLING_CORES',
+    flag: 'cores',
+    placeholder: 'NUMBER',
+    says: 'cores to plan for: from 3 on, read models and gateways get processes of their own; not with NATS (default: those of the machine or container, at most one for each 500 MB of memory)',
+  },
   log: { environment: 'STARLING_LOG', flag: 'log', placeholder: 'ENGINE', says: `event log: ${logEngines.join(', ')} (default lmdb)` },
   replicas: {
     environment: 'STARLING_LOG_REPLICAS',
@@ -172,7 +178,7 @@ export const settings = {
     environment: 'STARLING_DATABASE_CONNECTIONS',
     flag: 'database-connections',
     placeholder: 'NUMBER',
-    says: 'the most connections of this process to PostgreSQL, from 10 on (default 16)',
+    says: 'the most connections of this node to PostgreSQL, from 10 on; several gateways need 12, and 6 each (default 16; with the embedded one as many as the cores need)',
   },
   nats: {
     environment: 'NATS_URL',

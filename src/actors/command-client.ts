@@ -10,7 +10,7 @@ import { MessageTooLarge, NoResponders, RequestTimeout, TransportClosed, command
 import type { Clock } from '../clock.ts';
 import type { Logger } from '../logger.ts';
 import type { Message, Transport } from '../transport/transport.ts';
-import type { Membership, Peer } from './cluster/members.ts';
+import type { MembersView, Peer } from './cluster/members.ts';
 import { commandDriftMs, commandMessage, formatOf, readAnswerMessage } from './messages.ts';
 
 /** What senders of commands (gateway, import, processes) hold. */
@@ -187,7 +187,7 @@ export type Outcome = { readonly answer: Answer } | 'not-handled' | 'lost';
 export interface TryPorts {
   readonly transport: Transport;
   readonly space: string;
-  readonly membership: Membership;
+  readonly membership: MembersView;
   readonly decider: Decider;
   readonly clock: Clock;
   readonly logger: Logger;

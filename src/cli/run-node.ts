@@ -18,6 +18,9 @@ export interface OwnNode {
 
 const loadNetwork = async () => (await import('../node/network.ts')).network;
 
+/** Where the build puts `worker.ts`. */
+const workerProgram = new URL('../../dist/bundle/worker.js', import.meta.url);
+
 export async function runNode(config: Config, roles: readonly Role[], logger: Logger): Promise<OwnNode> {
   // Otherwise whoever asks for a mail would choose the host of its link, by a header.
   if (roles.includes('gateway') && config.mail && config.publicUrl === undefined)
@@ -25,6 +28,8 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
   const { node, directory, stack } = await launchNode(loadNetwork, config, {
     roles,
     logger,
+    // A node that only runs a job has no gateway.
+    workerProgram: roles.includes('gateway') ? workerProgram : undefined,
     beforeServing: (...opened) => loadSavedSessions(...opened, logger),
   });
   try {

@@ -36,13 +36,16 @@ function normalised(event: DomainEvent, types: EventTypes): DomainEvent {
 
 /** `reserve`: bytes to leave free before the JSON, for an adapter to fill. */
 export function encodeCommit(commit: UnnumberedCommit, types: EventTypes, reserve = 0): Buffer {
-  const { stream, firstVersion, predecessor, time, metadata, events } = commit;
-  const command = metadata ? [metadata.commandId, metadata.fingerprint] : null;
-  const rows = events.map((event) => encodeEvent(event, types));
-  const json = JSON.stringify([envelopeVersion, stream, firstVersion, predecessor, time, command, rows]);
+  const json = JSON.stringify(envelopeOf(commit, types));
   const bytes = Buffer.allocUnsafe(reserve + Buffer.byteLength(json));
   bytes.write(json, reserve);
   return bytes;
+}
+
+/** The same before it is written as JSON. */
+export function envelopeOf({ stream, firstVersion, predecessor, time, metadata, events }: UnnumberedCommit, types: EventTypes): unknown[] {
+  const command = metadata ? [metadata.commandId, metadata.fingerprint] : null;
+  return [envelopeVersion, stream, firstVersion, predecessor, time, command, events.map((event) => encodeEvent(event, types))];
 }
 
 /** One event as it stands in a commit: its type, the version of its shape, its fields. */

@@ -9,6 +9,7 @@ import type { CaughtUp } from '../projections/runner/caught-up.ts';
 import type { ProjectionStatus } from '../projections/runner/statuses.ts';
 import type { Random } from '../random.ts';
 import type { ErrorMask } from './error-mask.ts';
+import type { Siblings } from './siblings.ts';
 import type { Operators } from './operators.ts';
 import type { AttemptLimits } from './attempts/attempt-limits.ts';
 import type { Passwords } from './sessions/passwords.ts';
@@ -37,6 +38,7 @@ export interface GatewayServices {
   readonly passwords: Passwords;
   readonly attempts: AttemptLimits;
   readonly cluster: ClusterView;
+  readonly siblings?: Siblings | undefined;
   readonly operators: Operators;
   /** Where people reach the gateway, if the operator has said it. */
   readonly publicUrl?: string | undefined;

@@ -17,7 +17,7 @@ import type { ShutdownStack } from './shutdown-stack.ts';
 import type { Clock } from '../clock.ts';
 import type { CommandClient } from '../actors/command-client.ts';
 import type { Database } from '../projections/postgres/database.ts';
-import type { DataDirectory } from '../disk/data-directory.ts';
+import type { Siblings } from '../gateway/siblings.ts';
 import type { KeptTables } from '../projections/migrate.ts';
 
 /** What runs on the machine: the network (`network.ts`), or something else. */
@@ -38,7 +38,6 @@ export interface WorkerPorts {
   readonly log: EventLog;
   readonly database: Database;
   readonly caughtUp: CaughtUp;
-  readonly directory: DataDirectory;
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -68,5 +67,7 @@ export interface GatewayPorts extends WorkerPorts {
   readonly space: string;
   readonly meters: Meters;
   readonly cluster: ClusterView;
+  /** Undefined for the only gateway of a node. */
+  readonly siblings?: Siblings;
   readonly ready: () => Promise<Readiness>;
 }

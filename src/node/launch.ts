@@ -3,6 +3,7 @@ import type { Config } from '../config.ts';
 import type { Role } from '../settings.ts';
 import { openDataDirectory } from '../disk/data-directory.ts';
 import { assertCanListen } from '../gateway/http/listening.ts';
+import { planProcesses } from './cores/plan.ts';
 import { launchDatabase, needsDatabase } from './launch-database.ts';
 import type { Logger } from '../logger.ts';
 import type { Node } from './node.ts';
@@ -22,6 +23,8 @@ export function keepsFiles({ logEngine, databaseUrl }: Config, roles: readonly R
 export interface LaunchOptions {
   readonly roles: readonly Role[];
   readonly logger: Logger;
+  /** A program that calls `runWorker` with the same application. Without it, all stays in this process. */
+  readonly workerProgram?: URL | undefined;
   /** Called when the tables are up to date, before anybody is served. */
   readonly beforeServing?: (directory: DataDirectory, database: Database) => Promise<void>;
 }
@@ -30,8 +33,9 @@ export interface LaunchOptions {
 export async function launchNode(
   loadApplication: () => Promise<Application>,
   config: Config,
-  { roles, logger, beforeServing }: LaunchOptions,
+  { roles, logger, workerProgram, beforeServing }: LaunchOptions,
 ): Promise<{ readonly node: Node; readonly directory: DataDirectory; readonly stack: ShutdownStack }> {
+  const plan = workerProgram && planProcesses(config);
   const directory =
     keepsFiles(config, roles) || config.dataDirectoryGiven ? await openDataDirectory(config.dataDirectory) : await openTemporaryDirectory();
   const stack = createShutdownStack(logger);
@@ -42,12 +46,14 @@ export async function launchNode(
     const database = needsDatabase(config, roles)
       ? await launchDatabase(config, directory, { logger, clock: systemClock }, stack)
       : undefined;
+    const workers = plan && (await import('./cores/workers.ts')).forkWorkers(workerProgram, plan, config, systemClock, stack);
     // Loaded only now: the checks above answer at once, and PostgreSQL starts while the modules load.
     const [{ startNode }, application] = await Promise.all([import('./node.ts'), loadApplication()]);
     const node = await startNode(application, config, {
       roles,
       directory,
       database,
+      workers,
       stack,
       logger,
       beforeServing: async (opened) => beforeServing?.(directory, opened),

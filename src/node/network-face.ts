@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import type { Config } from '../config.ts';
 import type { GatewayServices } from '../gateway/context.ts';
+import { alone } from '../gateway/siblings.ts';
 import { createAbout } from '../network/about/about.ts';
 import { MachineRoom } from '../network/machine-room/machine-room.ts';
 import { startEndingPolls } from '../network/polls/ends.ts';
@@ -36,17 +37,16 @@ const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
 export const networkFace: Face = { api: networkApi, isSessionEnded: isEnded, start };
 
 async function start(machine: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedFace> {
-  const { database, logId, metrics, sessions, throughput } = machine;
+  const { database, logId, metrics, sessions, throughput, siblings = alone } = machine;
   const readModel = createReadModel(database, logId);
   const about = createAbout(ports);
   const machineRoom = startMachineRoom(ports, stack);
   const mutedWords = new MutedWords(database);
-  stack.push('ends of mutes', startEndingMutes(ports));
   const rates = startRates(ports, config);
   stack.push('rates', () => rates.stop());
   const messageWatchers = new MessageWatchers(ports);
   stack.push('watchers of messages', () => messageWatchers.close());
-  const bytesMax = config.timelineMemoryMb * 1024 ** 2;
+  const bytesMax = Math.floor((config.timelineMemoryMb * 1024 ** 2) / siblings.count);
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
     readModel,
@@ -65,8 +65,6 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   stack.push('Web Push', () => webPush.close());
   const pictures = await startPictures(ports, config);
   stack.push('pictures', () => pictures.close());
-  const sweeper = startSweeper({ ...ports, pictures }, config);
-  stack.push('sweeper of pictures', () => sweeper.stop());
   const services: NetworkServices = {
     ...machine,
     about,
@@ -89,8 +87,13 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     provider: config.oidc && createProvider(config.oidc, config.origins, ports.logger),
     trackerSources: createSources(config.sources, ports),
   };
-  stack.push('ends of polls', startEndingPolls(services));
-  stack.push('ends of measures', startEnds(services));
+  if (siblings.isFirst) {
+    const sweeper = startSweeper({ ...ports, pictures }, config);
+    stack.push('sweeper of pictures', () => sweeper.stop());
+    stack.push('ends of mutes', startEndingMutes(ports));
+    stack.push('ends of polls', startEndingPolls(services));
+    stack.push('ends of measures', startEnds(services));
+  }
   // A rate would miss the first event of a series that does not begin with 0.
   for (const field of ['homeTimeline', 'userTimeline', 'publicTimeline', 'hashtagTimeline', 'throughput']) {
     metrics.pushes.inc({ field }, 0);

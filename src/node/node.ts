@@ -10,11 +10,12 @@ import type { DataDirectory } from '../disk/data-directory.ts';
 import type { EventLog } from '../events/event-log.ts';
 import type { LmdbEventLog } from '../events/lmdb/log.ts';
 import type { Readiness } from '../gateway/http/server.ts';
+import { limits } from '../limits.ts';
 import type { Logger } from '../logger.ts';
 import type { Metrics } from '../metrics.ts';
 import { createMetrics } from '../metrics.ts';
+import type { DatabaseTarget } from '../projections/postgres/address.ts';
 import type { Database } from '../projections/postgres/database.ts';
-import { readProjectionStatuses } from '../projections/runner/statuses.ts';
 import type { Random } from '../random.ts';
 import { systemRandom } from '../random.ts';
 import type { Role } from '../settings.ts';
@@ -22,9 +23,13 @@ import { startActivityReports } from '../meters/activity-reports.ts';
 import { startMeters } from '../meters/meter-reports.ts';
 import { watchPace } from '../meters/watch-pace.ts';
 import type { Pace } from '../pace.ts';
+import { measureTransport } from '../transport/transport.ts';
 import type { Transport } from '../transport/transport.ts';
+import { rolesOfMain } from './cores/plan.ts';
+import type { Workers } from './cores/workers.ts';
 import { joinCluster } from './join-cluster.ts';
 import type { LaunchedDatabase } from './launch-database.ts';
+import { loadGateway } from './load-gateway.ts';
 import { LogEnd } from './log-end.ts';
 import { showMetrics } from './node-metrics.ts';
 import { openLog } from './open-log.ts';
@@ -36,7 +41,7 @@ import type { ShutdownStack } from './shutdown-stack.ts';
 import { startActors } from './start-actors.ts';
 import type { Application } from './application.ts';
 
-// A node is one process of Starling. It may have every part of the system, or some of them, as its roles say.
+// A node is one process of Starling, with its workers where there are cores for them. It has every part of the system, or those that its roles say.
 //
 //   log         what happened
 //   transport   how nodes talk
@@ -56,6 +61,8 @@ export interface Node {
   readonly embeddedLog: LmdbEventLog | undefined;
   /** Resolves when the log has stopped for good: only a new start of the process helps. */
   readonly logStopped: Promise<Error>;
+  /** Resolves when one of its worker processes has died. The same helps. */
+  readonly workerFailed: Promise<Error> | undefined;
   readonly transport: Transport;
   readonly membership: Membership;
   /** Undefined for a node that has only actors. */
@@ -83,6 +90,8 @@ export interface NodeOptions {
   readonly logger: Logger;
   /** Undefined for a node that needs none. */
   readonly database: LaunchedDatabase | undefined;
+  /** Processes that take over the read models, and mostly the gateway. */
+  readonly workers?: Workers | undefined;
   /** Has what runs already. Each part is pushed when it has started, and they stop in reverse order. */
   readonly stack: ShutdownStack;
   /** Called when the tables are up to date, before anybody is served. */
@@ -91,15 +100,19 @@ export interface NodeOptions {
 
 /** Starts each part after those that it needs. When one fails, stop `stack`. */
 export async function startNode(application: Application, config: Config, options: NodeOptions): Promise<Node> {
-  const { roles, directory, logger, stack } = options;
+  const { roles, directory, logger, stack, workers } = options;
+  const ownRoles = workers ? rolesOfMain(workers.plan) : roles;
   const { eventTypes, decider, projections } = application;
   const [clock, random, metrics] = [systemClock, systemRandom, createMetrics({ process: true })];
   const [id, startedAt] = [Buffer.from(random.bytes(6)).toString('hex'), clock.now()];
-  const loadingGateway = roles.includes('gateway') ? loadGateway(application) : undefined;
+  const loadingGateway = ownRoles.includes('gateway') ? loadGateway(application) : undefined;
+  // When another part fails first, nobody waits for this one.
+  loadingGateway?.catch(() => undefined);
 
   const { log, embeddedLog, logStopped, space } = await openLog(config, directory, { eventTypes, clock, random, logger, metrics }, stack);
 
-  const transport = await openTransport(config, { nodeId: id, clock, random, logger, metrics }, stack);
+  const bareTransport = await openTransport(config, { nodeId: id, clock, random, logger, metrics }, stack);
+  const transport = measureTransport(bareTransport, clock, metrics);
   const meters = startMeters({ transport, space, nodeId: id, clock });
   stack.push('meters', () => meters.stop());
   const activity = startActivityReports({ transport, space, nodeId: id, clock, metrics });
@@ -121,6 +134,7 @@ export async function startNode(application: Application, config: Config, option
     nodeId: id,
     log,
     transport,
+    bareTransport,
     space,
     meters,
     pace,
@@ -132,9 +146,8 @@ export async function startNode(application: Application, config: Config, option
   };
 
   // Before the actors: a database that has more than the log is refused before anything is appended.
-  const readSide = options.database && (await openReadSide(await options.database.target, readSidePorts(), stack));
-
-  if (readSide && roles.includes('projections')) await application.startWorkers?.({ ...ports, ...readSide }, config, stack);
+  const target = await options.database?.target;
+  const readSide = target && (await startReadSide(target));
 
   if (roles.includes('actors')) actors = await startActors(config, directory, ports, stack);
   // An embedded log is opened once, and was compared with the database then.
@@ -144,45 +157,33 @@ export async function startNode(application: Application, config: Config, option
 
   const node = { ...ports, id, roles, startedAt, embeddedLog, logStopped, readSide, actors, commands, ready };
   await showMetrics(config, { ...ports, roles, ready, logDirectory: embeddedLog && directory.inside(logFolder) }, stack);
-  const gateway = loadingGateway && readSide && (await (await loadingGateway)(gatewayPorts(readSide), config, stack));
+  const gateway = loadingGateway
+    ? readSide && (await (await loadingGateway)({ ...node, ...readSide }, config, stack))
+    : target && (await workers?.startGateways(target, { ready, metrics: metrics.text, announce: membership.serve }, ports));
   logger.info({ node: id, roles, elapsedMs: clock.now() - startedAt }, 'node started');
-  return { ...node, url: gateway?.url, publicUrl: config.publicUrl, media: config.media };
+  return { ...node, workerFailed: workers?.failed, url: gateway?.url, publicUrl: config.publicUrl, media: config.media };
+
+  async function startReadSide(at: DatabaseTarget): Promise<ReadSide> {
+    const opened = await openReadSide(at, readSidePorts(), stack);
+    if (workers) return workers.startReadModels(at, opened, ports);
+    if (roles.includes('projections')) await application.startWorkers?.({ ...ports, ...opened }, config, stack);
+    return opened;
+  }
 
   function readSidePorts() {
     const onApplied = meters.count.bind(meters, 'eventsProjected');
     const isClusterUpToDate = () => (membership.understood().tables ?? 0) >= projections[0].version;
-    const { databaseConnections, natsUrl } = config;
+    const { databaseConnections = limits.databaseConnections, natsUrl } = config;
     return {
       ...ports,
-      roles,
+      roles: ownRoles,
       ...(options.beforeServing && { beforeServing: options.beforeServing }),
       keptTables: application.keptTables ?? [],
       isAlone: natsUrl === undefined,
-      databaseConnections,
+      databaseConnections: workers?.plan.connections.main ?? databaseConnections,
       onApplied,
       isCutOff: () => membership.isCutOff(),
       isClusterUpToDate,
     };
   }
-
-  function gatewayPorts(reading: ReadSide) {
-    const cluster = {
-      nodes: () => membership.members(),
-      understands: (generation: number) => generation <= membership.understood().events,
-      transport: transport.name,
-      eventLog: config.logEngine,
-      projections: () => readProjectionStatuses(reading.database, log, projections),
-    };
-    return { ...node, ...reading, cluster, ready };
-  }
-}
-
-/** Its modules take longest to load: that begins while the other parts start. */
-function loadGateway(application: Application) {
-  const loading = Promise.all([import('./start-gateway.ts'), application.loadFace()]).then(([{ startGateway }, face]) =>
-    startGateway.bind(null, face),
-  );
-  // When another part fails first, nobody waits for this one.
-  loading.catch(() => undefined);
-  return loading;
 }

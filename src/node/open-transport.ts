@@ -4,11 +4,10 @@ import type { Logger } from '../logger.ts';
 import type { Metrics } from '../metrics.ts';
 import type { Random } from '../random.ts';
 import { createLocalTransport } from '../transport/local-transport.ts';
-import { measureTransport } from '../transport/transport.ts';
 import type { Transport } from '../transport/transport.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 
-/** NATS where the configuration names its servers. Otherwise all parts run in this process. */
+/** NATS where the configuration names its servers. Otherwise all parts run in this node. */
 export async function openTransport(
   { natsUrl, natsFiles }: Config,
   ports: { nodeId: string; clock: Clock; random: Random; logger: Logger; metrics: Metrics },
@@ -27,5 +26,5 @@ export async function openTransport(
           name: `starling ${ports.nodeId}`,
         });
   stack.push('transport', () => transport.close());
-  return measureTransport(transport, ports.clock, ports.metrics);
+  return transport;
 }

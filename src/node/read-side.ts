@@ -3,6 +3,7 @@ import type { Role } from '../settings.ts';
 import type { EventLog } from '../events/event-log.ts';
 import type { Logger } from '../logger.ts';
 import type { Metrics } from '../metrics.ts';
+import type { Pace } from '../pace.ts';
 import type { CaughtUp } from '../projections/runner/caught-up.ts';
 import { createCaughtUp } from '../projections/runner/caught-up.ts';
 import {
@@ -40,7 +41,7 @@ export interface ReadSide {
   readonly caughtUp: CaughtUp;
   readonly projections: readonly Projection[];
   /** Those that this node runs. */
-  readonly running: readonly RunningProjection[];
+  readonly running: readonly Pick<RunningProjection, 'name' | 'status'>[];
 }
 
 /** How far each read model is. Of those that it fills itself a node knows more. @throws {DatabaseUnavailable} @throws {LogUnavailable} */
@@ -59,10 +60,13 @@ export interface ReadSidePorts {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: Metrics;
+  readonly pace?: Pace;
   /** Told how many events a projection has just applied. */
   readonly onApplied: (events: number) => void;
   /** No other node serves requests. */
   readonly isAlone: boolean;
+  /** Where requests wait in other processes of this node. */
+  readonly isAwaited?: CaughtUp['isAwaited'];
   /** This node does not hear the others just now. */
   readonly isCutOff: () => boolean;
   /** Every node reads the tables of this version, or later ones. */
@@ -91,7 +95,7 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   const caughtUp = createCaughtUp({ readModel: positions, clock });
   stack.push('waiting for read models', () => caughtUp.close());
   // Who waits on another node is not known here.
-  const isAwaited = ports.isAlone ? caughtUp.isAwaited : () => true;
+  const isAwaited = ports.isAlone ? (ports.isAwaited ?? caughtUp.isAwaited) : () => true;
   const running = roles.includes('projections')
     ? await startProjections(target, { ...ports, caughtUp, isAwaited, poolSize: share.projections }, stack)
     : [];

@@ -21,7 +21,7 @@ export async function startGateway(
   config: Config,
   stack: ShutdownStack,
 ): Promise<{ readonly url: string }> {
-  const { log, database, clock } = ports;
+  const { log, database, clock, siblings } = ports;
   const sessions = createPostgresSessions({ ...ports, isEnded: face.isSessionEnded });
   stack.push('sessions', () => sessions.close());
   const throughput = startThroughput(ports, stack);
@@ -37,7 +37,7 @@ export async function startGateway(
     pushCounts: new PushCounts(ports),
     sessions,
     passwords: createPasswords(),
-    attempts: createPostgresAttemptLimits({ database, clock, namespace: log.namespace }),
+    attempts: createPostgresAttemptLimits({ database, clock, siblings, namespace: log.namespace }),
   };
   const { services = machine, routes, socketRoute, ready = ports.ready } = (await face.start?.(machine, ports, config, stack)) ?? {};
   const schema = createSchema(face.api);

@@ -98,10 +98,14 @@ export function createLocalTransport({ clock, logger }: { clock: Clock; logger?:
 }
 
 /** Requests that wait for a reply, each with a time-out. */
-function createPendingReplies(clock: Clock) {
+export function createPendingReplies(clock: Clock) {
   const pending = new Set<(reason: Error) => void>();
   return {
-    add: (subject: string, timeoutMs: number, send: (resolve: (reply: Message) => void) => void): Promise<Message> =>
+    add: (
+      subject: string,
+      timeoutMs: number,
+      send: (resolve: (reply: Message) => void, fail: (reason: Error) => void) => void,
+    ): Promise<Message> =>
       new Promise((resolve, reject) => {
         const end = () => {
           cancel();
@@ -116,7 +120,7 @@ function createPendingReplies(clock: Clock) {
         send((reply) => {
           end();
           resolve(reply);
-        });
+        }, fail);
       }),
     failAll(reason: Error): void {
       for (const fail of pending) fail(reason);

@@ -1,6 +1,7 @@
 import type { Result } from './harness.ts';
 import { measureBusyDay } from './scenarios/busy-day.ts';
 import { measureCluster } from './scenarios/cluster.ts';
+import { measureCores } from './scenarios/cores.ts';
 import { measureFanOut } from './scenarios/fan-out.ts';
 import { measureApps } from './scenarios/apps.ts';
 import { measureHome } from './scenarios/home.ts';
@@ -31,6 +32,7 @@ const scenarios = {
   social: measureSocial,
   memory: measureMemory,
   scaling: measureScaling,
+  cores: measureCores,
   cluster: measureCluster,
   'busy-day': measureBusyDay,
 } satisfies Record<string, (stand: Stand) => Promise<readonly Result[]>>;

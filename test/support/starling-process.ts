@@ -11,6 +11,9 @@ import { shortLived } from './short-lived.ts';
 
 const thisVersion = fileURLToPath(new URL('../../bin/starling.js', import.meta.url));
 
+/** Tests do the same on every machine, unless whoever runs them asks for more cores. */
+const cores = process.env['STARLING_CORES'] ?? '2';
+
 export interface StarlingOptions {
   readonly dataDirectory: string;
   /** More arguments of `starling start`. */
@@ -113,7 +116,7 @@ export async function runScripted(
 /** Starts a command and leaves the rest to the caller. */
 export function launchStarling(args: readonly string[], env: Readonly<Record<string, string>> = {}, program = thisVersion, user?: number) {
   const child: ChildProcess = spawn(process.execPath, [...shortLived, program, ...args], {
-    env: { ...neutralEnvironment(), ...env },
+    env: { ...neutralEnvironment(), ...(args[0] === 'start' && program === thisVersion && { STARLING_CORES: cores }), ...env },
     stdio: ['ignore', 'pipe', 'pipe'],
     ...(user !== undefined && { uid: user, gid: user }),
   });

@@ -52,6 +52,12 @@ export interface Membership {
   stop(): Promise<void>;
 }
 
+/** What those need who only send commands. */
+export type MembersView = Pick<
+  Membership,
+  'members' | 'ownerOf' | 'isCutOff' | 'isAnswering' | 'lossesOf' | 'understood' | 'onChange' | 'nextChange'
+>;
+
 export interface Load {
   readonly activeActors: number;
   /** Since the node began. */

@@ -3,6 +3,7 @@ import { ConfigError } from '../../config.ts';
 import { userIdOf, userStreamOf } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
 import { createLogger } from '../../logger.ts';
+import { describePlan } from '../../node/cores/plan.ts';
 import type { Node } from '../../node/node.ts';
 import { roles as allRoles } from '../../settings.ts';
 import type { CommandContext } from '../command.ts';
@@ -24,10 +25,13 @@ export async function runUntilStopped(
   const logger = createLogger(config.logLevel);
   const [{ keepsFiles }, { runNode }] = await Promise.all([import('../../node/launch.ts'), import('../run-node.ts')]);
   terminal.say(`Starling starts${keepsFiles(config, config.roles) ? ` on ${config.dataDirectory}` : ''} …`);
+  const plan = config.roles.includes('gateway') ? describePlan(config) : undefined;
+  if (plan !== undefined) terminal.say(plan);
   const own = await runNode(config, config.roles, logger);
   const crash = watchCrashes(terminal);
   // A supervisor then starts it again. Without an end, it would refuse everything for ever.
   void own.node.logStopped.then((error) => crash.report(`the event log cannot go on: ${error.message}`));
+  void own.node.workerFailed?.then((error) => crash.report(`${error.message}: what was acknowledged is on disk, so start Starling again`));
   try {
     const demo =
       wantsDemo && !interrupts.signal.aborted

@@ -1,4 +1,6 @@
 import { readConfig } from '../../config.ts';
+import { coresOfMachine } from '../../node/cores/machine.ts';
+import { maySpread } from '../../node/cores/plan.ts';
 import { serverSettings } from '../../settings.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import type { CommandContext } from '../command.ts';
@@ -6,8 +8,7 @@ import { runUntilStopped } from './run-until-stopped.ts';
 
 export const spec: CommandSpec = {
   name: 'start',
-  summary:
-    'Run everything in one process: event log, actors, PostgreSQL, projections and the GraphQL gateway. Or a node of a cluster, with some roles.',
+  summary: 'Run everything: event log, actors, PostgreSQL, projections and the GraphQL gateway. Or a node of a cluster, with some roles.',
   options: { demo: { says: 'fill an empty system with a small lively population that posts and follows; one that has it goes on' } },
   settings: [
     'data',
@@ -30,6 +31,7 @@ export const spec: CommandSpec = {
     'label',
     'name',
     'operators',
+    'cores',
     'roles',
     'log',
     'replicas',
@@ -44,5 +46,7 @@ export const spec: CommandSpec = {
 };
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
-  return runUntilStopped(readConfig(given.flags), context, { demo: given.switches.has('demo') });
+  const config = readConfig(given.flags);
+  const cores = config.cores ?? (maySpread(config) ? coresOfMachine() : 1);
+  return runUntilStopped({ ...config, cores }, context, { demo: given.switches.has('demo') });
 }

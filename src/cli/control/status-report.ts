@@ -107,7 +107,7 @@ async function statusOf(node: Node, context: JobContext): Promise<StatusReport> 
       startedAt: new Date(node.startedAt).toISOString(),
       uptimeSeconds: (clock.now() - node.startedAt) / 1000,
     },
-    gateway: node.url === undefined ? null : { url: node.url, subscribers: await sum(metrics.subscribers) },
+    gateway: node.url === undefined ? null : { url: node.url, subscribers: await sum(await metrics.ofNode('starling_subscribers')) },
     transport: { name: node.transport.name, connected: node.transport.connected() },
     log,
     actors: { active: node.actors?.activeActors ?? 0, waiting: await sum(metrics.mailboxDepth), commandsPerSecond },

@@ -5,6 +5,7 @@ import type { Database, Session } from '../../projections/postgres/database.ts';
 import type { Attempt, AttemptLimits } from './attempt-limits.ts';
 import { networkOf } from './client-network.ts';
 import { isRegistrationOpen } from '../sessions/operator-locks.ts';
+import type { Siblings } from '../siblings.ts';
 import { createTurns } from './log-in-turns.ts';
 
 interface Counter {
@@ -21,7 +22,12 @@ interface Counter {
  *
  * `namespace`: of user ids. Hashes made with it cannot be looked up in those of another system.
  */
-export function createPostgresAttemptLimits(ports: { database: Database; clock: Clock; namespace: string }): AttemptLimits {
+export function createPostgresAttemptLimits(ports: {
+  database: Database;
+  clock: Clock;
+  namespace: string;
+  siblings?: Siblings | undefined;
+}): AttemptLimits {
   const { database, clock, namespace } = ports;
   const counter = (max: number, ...about: string[]): Counter => ({
     key: createHash('sha256')
@@ -59,7 +65,7 @@ export function createPostgresAttemptLimits(ports: { database: Database; clock: 
   }
 
   return {
-    inTurn: createTurns(),
+    inTurn: createTurns(ports.siblings),
 
     logIn: (handle, address) => count(countersOf(handle, address)),
 

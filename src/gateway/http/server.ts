@@ -7,6 +7,8 @@ import { Admission } from './admission.ts';
 import type { AskingRequest, TrustedProxies } from './asker.ts';
 import type { Asker, GatewayServices } from '../context.ts';
 import { badUserInput } from '../errors.ts';
+import { shareOf } from '../siblings.ts';
+import type { Siblings } from '../siblings.ts';
 import { addGraphqlRoute } from './graphql-route.ts';
 import { listenFailure } from './listening.ts';
 import { connectionsPossible } from './open-files.ts';
@@ -95,7 +97,7 @@ export async function createGateway(services: GatewayServices, options: GatewayO
   const asking = { trustedProxies: options.trustedProxies, publicUrl: services.publicUrl };
   await options.routes?.(app, { answerOperation, admit, ready, askerOf: (request) => new HttpAsker(request, asking) });
   await app.ready();
-  app.server.maxConnections = connectionsPossible();
+  limitConnections(app.server, services.siblings);
   const attached = options.attach?.(app.server);
 
   return {
@@ -120,6 +122,13 @@ export async function createGateway(services: GatewayServices, options: GatewayO
       await draining;
     },
   };
+}
+
+function limitConnections(server: Server, siblings: Siblings | undefined): void {
+  const max = Math.min(connectionsPossible(), shareOf(limits.connectionsMax, siblings));
+  if (siblings === undefined) server.maxConnections = max;
+  // With `maxConnections`, Node would pass a connection round among full gateways for ever.
+  else server.on('connection', (socket) => server.getConnections((_, open) => open > max && socket.destroy()));
 }
 
 /** A connection that was busy when the server closed would otherwise stay open for its keep-alive time. */

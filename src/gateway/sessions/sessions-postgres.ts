@@ -12,6 +12,8 @@ import type { FoundSession } from './session-table.ts';
 import { SessionWatches } from './session-watches.ts';
 import type { Sessions, SignedIn } from './sessions.ts';
 import { apiError } from '../errors.ts';
+import { alone } from '../siblings.ts';
+import type { Siblings } from '../siblings.ts';
 import type { UserId } from '../../events/ids.ts';
 
 /** How long good sessions are remembered after the last request that used any. */
@@ -33,8 +35,9 @@ export function createPostgresSessions(ports: {
   logger: Logger;
   /** SQL of a boolean over a row of `starling.sessions`: has the log ended it? */
   isEnded?: string | undefined;
+  siblings?: Siblings;
 }): Sessions & { close(): Promise<void> } {
-  const { clock, random } = ports;
+  const { clock, random, siblings = alone } = ports;
   const table = createSessionTable(ports.database, ports.isEnded);
   // While news are late, each request needs a look-up. That is when the process has too little CPU, so those that were read together share a statement.
   const lookUps = new DataLoader(table.find, { cache: false, batchScheduleFn: (send) => void setImmediate(send) });
@@ -60,6 +63,8 @@ export function createPostgresSessions(ports: {
     },
   });
   const cleanUp = startCleanUp(ports);
+  // Within one node a log-out holds at once, also on the client's other connections.
+  const tellEnded = siblings.inEach('sessions ended', (sessionIds: readonly string[]) => sessionIds.forEach(ended));
 
   function ended(sessionId: string): void {
     cache.forget(sessionId);
@@ -121,11 +126,11 @@ export function createPostgresSessions(ports: {
 
     async end(sessionId) {
       await table.end(sessionId);
-      ended(sessionId);
+      await tellEnded([sessionId]);
     },
 
     async endAll(userId, before, keptId) {
-      for (const sessionId of await table.endAll(userId, before, keptId)) ended(sessionId);
+      await tellEnded(await table.endAll(userId, before, keptId));
     },
 
     onEnd(session, callback) {

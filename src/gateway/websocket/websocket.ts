@@ -9,6 +9,7 @@ import { createRarely } from '../../rarely.ts';
 import type { Asker, GatewayServices } from '../context.ts';
 import { clientAddress, publicUrlOf } from '../http/asker.ts';
 import type { Origins, TrustedProxies } from '../http/asker.ts';
+import { shareOf } from '../siblings.ts';
 import { Client, createOutbox } from './client.ts';
 import { ignoreOffer, wantsWebSocket } from './offered-upgrades.ts';
 import { Operations } from './operations.ts';
@@ -62,7 +63,7 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
     };
     const answer = (begin: Begin | number) => {
       if (typeof begin === 'number') refuse(stream, begin);
-      else if (sockets.clients.size >= limits.socketsMax) refuse(stream, 503);
+      else if (sockets.clients.size >= shareOf(limits.socketsMax, services.siblings)) refuse(stream, 503);
       else sockets.handleUpgrade(request, stream, head, (socket) => open(socket, stream, asker, begin));
     };
     if (socketRoute?.path.test(pathOf(request))) return void socketRoute.accept(request).then(answer);

@@ -4,6 +4,8 @@ import type { Clock } from '../../clock.ts';
 import { WrongExpectedVersion } from '../../events/event-log.ts';
 import type { EventLog, ExpectedVersion } from '../../events/event-log.ts';
 import type { UserId } from '../../events/ids.ts';
+import { alone } from '../../gateway/siblings.ts';
+import type { Siblings } from '../../gateway/siblings.ts';
 import { siteStream } from './events.ts';
 import type { Description } from './events.ts';
 
@@ -26,7 +28,9 @@ const freshMs = 1_000;
 const patienceMs = 500;
 
 /** Asks the log only when it is asked itself, and needs no read model. */
-export function createAbout({ log, clock }: { readonly log: EventLog; readonly clock: Clock }): AboutSite {
+export function createAbout(ports: { readonly log: EventLog; readonly clock: Clock; readonly siblings?: Siblings }): AboutSite {
+  const { log, clock, siblings = alone } = ports;
+  const tellAll = siblings.inEach('site described', remember);
   let known = undescribed;
   let askedAt = -Infinity;
   let asking: Promise<unknown> | undefined;
@@ -66,7 +70,7 @@ export function createAbout({ log, clock }: { readonly log: EventLog; readonly c
         await learn(await log.head(siteStream));
         return false;
       }
-      remember({ ...description, version: seen + 1 });
+      await tellAll({ ...description, version: seen + 1 });
       return true;
     },
   };

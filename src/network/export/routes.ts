@@ -1,9 +1,9 @@
 import { finished } from 'node:stream';
 import type { FastifyPluginAsync } from 'fastify';
-import type { UserId } from '../../events/ids.ts';
 import { apiError, statusOf } from '../../gateway/errors.ts';
 import { publicUrlOf } from '../../gateway/http/asker.ts';
 import { findSession } from '../../gateway/sessions/sessions-postgres.ts';
+import { createSlots } from '../../gateway/siblings.ts';
 import { limits } from '../../limits.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { languageOfTag } from '../../texts/text.ts';
@@ -14,7 +14,7 @@ import { findOwner } from './owner.ts';
 /** `GET /export`, with a token: the viewer's data as a ZIP. `?language=de` says the language of its pages. */
 export function exportRoutes(services: NetworkServices): FastifyPluginAsync {
   const { sessions, database, logId, maskError } = services;
-  const running = new Set<UserId>();
+  const running = createSlots('exports', { all: limits.exportsAtOnceMax, each: 1 }, services.siblings);
   return async (app) => {
     app.get<{ Querystring: { language?: string | string[] } }>(
       '/export',
@@ -22,10 +22,9 @@ export function exportRoutes(services: NetworkServices): FastifyPluginAsync {
       async ({ raw, headers, query }, reply) => {
         const session = await findSession(sessions, headers.authorization);
         if (session === null) throw apiError('UNAUTHENTICATED');
-        if (running.has(session.userId) || running.size >= limits.exportsAtOnceMax)
+        if ((await running.take(session.userId)) !== 'taken')
           throw apiError('RATE_LIMITED', 'Another export is under way. Try again when it is done.');
-        running.add(session.userId);
-        finished(reply.raw, () => running.delete(session.userId));
+        finished(reply.raw, () => void running.free(session.userId));
 
         await waitForLogTail(services);
         const [user, about, { archiveOf }] = await Promise.all([

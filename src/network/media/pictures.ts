@@ -2,6 +2,8 @@ import { join } from 'node:path';
 import type { Clock } from '../../clock.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import type { UserId } from '../../events/ids.ts';
+import { createSlots } from '../../gateway/siblings.ts';
+import type { Siblings } from '../../gateway/siblings.ts';
 import { limits } from '../../limits.ts';
 import { Decoder } from '../../media/decoder.ts';
 import { createSignatures } from '../../media/links.ts';
@@ -22,6 +24,7 @@ interface PicturePorts {
   readonly clock: Clock;
   readonly random: Random;
   readonly metrics: Metrics;
+  readonly siblings?: Siblings;
 }
 
 interface PictureSettings {
@@ -40,13 +43,13 @@ export interface Sender {
 export type Pictures = Awaited<ReturnType<typeof startPictures>>;
 
 /** All that a gateway needs for pictures. Close it after the gateway. */
-export async function startPictures({ log, database, clock, random, metrics }: PicturePorts, { media, mediaUrl }: PictureSettings) {
+export async function startPictures(ports: PicturePorts, { media, mediaUrl }: PictureSettings) {
+  const { log, database, clock, random, metrics, siblings } = ports;
   const storage = media && (await openStorage(media, clock));
   const uploads = createUploads(database);
   const decoder = new Decoder(clock);
   const stopMeasuring = metrics.beforePage(async () => metrics.mediaWaiting.set(decoder.waiting));
-  /** The owner of each upload that is under way. */
-  const sending: UserId[] = [];
+  const sending = createSlots('uploads', { all: limits.uploadsAtOnceMax, each: limits.uploadsAtOncePerUserMax }, siblings);
 
   function requireStorage() {
     if (storage) return storage;
@@ -82,15 +85,15 @@ export async function startPictures({ log, database, clock, random, metrics }: P
 
     /** Resolves when its files are stored. @throws {MediaRefused} @throws {MediaStoreUnavailable} */
     async take(owner: UserId, sender: Sender): Promise<Picture> {
-      if (sending.length >= limits.uploadsAtOnceMax) throw new MediaRefused('media-unavailable');
-      if (sending.filter((other) => other === owner).length >= limits.uploadsAtOncePerUserMax)
+      const slot = await sending.take(owner);
+      if (slot === 'all in use') throw new MediaRefused('media-unavailable');
+      if (slot === 'own in use')
         throw new MediaRefused('media-too-many-uploads', `Send at most ${limits.uploadsAtOncePerUserMax} pictures at the same time.`);
-      sending.push(owner);
       try {
         if ((await uploads.countUnused(owner)) >= limits.uploadsUnusedMax) throw new MediaRefused('media-too-many-uploads');
         return await requireStorage().withFolder((folder) => takeIn(folder, owner, sender));
       } finally {
-        sending.splice(sending.indexOf(owner), 1);
+        await sending.free(owner);
       }
     },
 

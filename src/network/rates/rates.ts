@@ -3,6 +3,8 @@ import { userIdOf } from '../../events/ids.ts';
 import type { Handle, UserId } from '../../events/ids.ts';
 import type { CommandGate, CommandResult } from '../../gateway/context.ts';
 import { apiError, hasCode } from '../../gateway/errors.ts';
+import { alone } from '../../gateway/siblings.ts';
+import type { Siblings } from '../../gateway/siblings.ts';
 import { limits } from '../../limits.ts';
 import { defaultRates } from '../../rate-settings.ts';
 import type { RateName, RateSettings } from '../../rate-settings.ts';
@@ -29,6 +31,19 @@ interface Charge {
   readonly to?: UserId;
 }
 
+/** What may allow more than every account may do. */
+interface Standing {
+  readonly isNew: boolean;
+  /** For each charge: does its `to` follow the account? */
+  readonly followedBy: readonly boolean[];
+}
+
+interface Bill {
+  readonly user: UserId;
+  readonly charges: readonly Charge[];
+  readonly standing?: Standing;
+}
+
 const refusals: Record<RateName, (max: number) => string> = {
   posts: (max) => `Your account may post or repost ${max} times an hour.`,
   mentions: (max) => `Your account may mention or answer ${max} people an hour.`,
@@ -39,38 +54,50 @@ const refusals: Record<RateName, (max: number) => string> = {
 
 const thisMachine = /^(?:(?:::ffff:)?127\.|::1$)/;
 
-export function startRates(ports: ReportPorts, { rates, publicUrl }: Settings): { gate?: CommandGate; stop(): Promise<void> } {
+export function startRates(
+  ports: ReportPorts & { readonly siblings?: Siblings },
+  { rates, publicUrl }: Settings,
+): { gate?: CommandGate; stop(): Promise<void> } {
   if (rates === 'off') return { stop: async () => undefined };
   const { perHour, newDays } = rates ?? defaultRates;
   // Who tries Starling out, or measures it, is no spammer. With a public address a proxy on this machine may speak for everybody.
   const sparesThisMachine = rates === undefined && publicUrl === undefined;
   const tally = new Tally(ports.clock);
-  const reports = startReports(ports, tally);
+  const { siblings = alone } = ports;
+  // A node with several gateways is the only node.
+  const reports = siblings.count === 1 ? startReports(ports, tally) : undefined;
   const waitMs = ({ rate, key, amount }: Charge, isNew: boolean) => tally.waitMs(key, amount, perHour[rate][isNew ? 1 : 0]);
 
-  /** What may allow more than every account may do. */
-  async function standingOf(user: UserId, charges: readonly Charge[], { loaders }: Context) {
-    const isWelcome = async (to: UserId) => tally.has(pairOf(to, user)) || (await loaders.relations.load(to)).followedBy;
-    const [row, welcome] = await Promise.all([loaders.users.load(user), Promise.all(charges.map(async ({ to }) => to && isWelcome(to)))]);
-    const isNew = newDays > 0 && (row === null || ports.clock.now() - row.createdAt < newDays * 86_400_000);
-    return { isNew, binding: charges.filter((_, index) => !welcome[index]) };
+  // Counted before it is sent, and in one place, or a thousand at once would all fit. Without a standing, the account is taken to be new.
+  const countOrRefuse = siblings.inFirst('count rates', ({ user, charges, standing }: Bill) => {
+    const { isNew = true, followedBy } = standing ?? {};
+    const binding = charges.filter(({ to }, index) => !(to && followedBy && (followedBy[index] || tally.has(pairOf(to, user)))));
+    const longest = binding.toSorted((a, b) => waitMs(b, isNew) - waitMs(a, isNew))[0]!;
+    const retryAfterMs = waitMs(longest, isNew);
+    if (retryAfterMs > 0) return { retryAfterMs, may: refusals[longest.rate](perHour[longest.rate][isNew ? 1 : 0]) };
+    for (const { key, amount } of charges) tally.add(key, amount);
+    return undefined;
+  });
+  const takeBack = siblings.inFirst('take rates back', (charges: readonly Charge[]) => {
+    for (const { key, amount } of charges) tally.takeBack(key, amount);
+  });
+
+  async function standingOf(user: UserId, charges: readonly Charge[], { loaders }: Context): Promise<Standing> {
+    const follows = async ({ to }: Charge) => to !== undefined && (await loaders.relations.load(to)).followedBy;
+    const [row, followedBy] = await Promise.all([loaders.users.load(user), Promise.all(charges.map(follows))]);
+    return { isNew: newDays > 0 && (row === null || ports.clock.now() - row.createdAt < newDays * 86_400_000), followedBy };
   }
 
   async function sendRated(context: Context, user: UserId, command: Command, send: (command: Command) => Promise<CommandResult>) {
     const charges = chargesOf(command, user, context.services.namespace);
-    if (charges.some((charge) => waitMs(charge, true) > 0)) {
-      const { isNew, binding } = await standingOf(user, charges, context);
-      const longest = binding.toSorted((a, b) => waitMs(b, isNew) - waitMs(a, isNew))[0]!;
-      const retryAfterMs = waitMs(longest, isNew);
-      if (retryAfterMs > 0) {
-        const result = await send(Object.assign({ overRate: true }, command));
-        if (result.accepted || result.rejection !== 'too-fast') return result;
-        const may = refusals[longest.rate](perHour[longest.rate][isNew ? 1 : 0]);
-        throw apiError('RATE_LIMITED', `${may} Try again in ${Math.ceil(retryAfterMs / 60_000)} min.`, { retryAfterMs });
-      }
+    let refusal = await countOrRefuse({ user, charges });
+    refusal &&= await countOrRefuse({ user, charges, standing: await standingOf(user, charges, context) });
+    if (refusal) {
+      const result = await send(Object.assign({ overRate: true }, command));
+      if (result.accepted || result.rejection !== 'too-fast') return result;
+      const { may, retryAfterMs } = refusal;
+      throw apiError('RATE_LIMITED', `${may} Try again in ${Math.ceil(retryAfterMs / 60_000)} min.`, { retryAfterMs });
     }
-    // Counted before it is sent, or a thousand at once would all fit.
-    for (const { key, amount } of charges) tally.add(key, amount);
     let counts = false;
     try {
       const result = await send(command);
@@ -80,10 +107,8 @@ export function startRates(ports: ReportPorts, { rates, publicUrl }: Settings): 
       counts = hasCode(error, 'TIMEOUT');
       throw error;
     } finally {
-      for (const { key, amount } of charges) {
-        if (counts) reports.tell(key, amount);
-        else tally.takeBack(key, amount);
-      }
+      if (counts) for (const { key, amount } of charges) reports?.tell(key, amount);
+      else await takeBack(charges);
     }
   }
 
@@ -93,7 +118,7 @@ export function startRates(ports: ReportPorts, { rates, publicUrl }: Settings): 
       const isFree = viewerId === null || !ratedTypes.has(command.type) || (sparesThisMachine && thisMachine.test(asker.address));
       return isFree ? send(command) : sendRated(context as Context, viewerId, command, send);
     },
-    stop: () => reports.stop(),
+    stop: async () => reports?.stop(),
   };
 }
 

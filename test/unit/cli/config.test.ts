@@ -17,7 +17,6 @@ describe('readConfig', () => {
       host: '127.0.0.1',
       port: 8080,
       databaseUrl: undefined,
-      databaseConnections: 16,
       natsUrl: undefined,
       space: undefined,
       logLevel: 'info',

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { finished, PassThrough } from 'node:stream';
 import type { Routes } from '../../../gateway/http/server.ts';
+import { shareOf } from '../../../gateway/siblings.ts';
 import { limits } from '../../../limits.ts';
 import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
@@ -12,7 +13,8 @@ export function eventStreamRoutes(app: Parameters<Routes>[0]): Route[] {
   const open = new Set<AbortController>();
   app.addHook('preClose', async () => open.forEach((ending) => ending.abort()));
   const serve = (kind: string) => (call: Call) => {
-    if (open.size >= limits.socketsMax) throw new Refusal(503, 'Too many streams are open. Try again.');
+    if (open.size >= shareOf(limits.socketsMax, call.context.services.siblings))
+      throw new Refusal(503, 'Too many streams are open. Try again.');
     const ending = new AbortController();
     open.add(ending);
     finished(call.reply.raw, () => {

@@ -1,0 +1,7 @@
+// A worker process of `starling start` begins here. Node ends it when the main process is gone.
+
+// Terminals and supervisors signal all processes at once. The main process stops us in order.
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => undefined);
+
+const [{ runWorker }, { network }] = await Promise.all([import('../node/cores/worker.ts'), import('../node/network.ts')]);
+await runWorker(network, process.argv[2] === 'gateway' ? 'gateway' : 'projections');

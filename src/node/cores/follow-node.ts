@@ -1,0 +1,41 @@
+import { setMaxListeners } from 'node:events';
+import { parseHeartbeat } from '../../actors/cluster/heartbeat.ts';
+import type { MembersView } from '../../actors/cluster/members.ts';
+import { MemberTable } from '../../actors/cluster/membership.ts';
+import { clocksOf } from '../../actors/messages.ts';
+import type { Clock } from '../../clock.ts';
+import { membersSubject } from '../../transport/transport.ts';
+import type { Transport } from '../../transport/transport.ts';
+
+interface Ports {
+  readonly nodeId: string;
+  readonly transport: Transport;
+  readonly space: string;
+  readonly clock: Clock;
+}
+
+/** A worker is no member: it listens to the heartbeats of its node, which is the only one and outlives it. Resolves at the first. */
+export function followNode({ nodeId, transport, space, clock }: Ports): Promise<MembersView> {
+  const table = new MemberTable({ id: 'only listens', ahead: clocksOf(clock) });
+  const never = new AbortController().signal;
+  setMaxListeners(0, never);
+  const view: MembersView = {
+    members: () => table.others(clocksOf(clock)),
+    ownerOf: (shard) => table.ownerOf(shard),
+    understood: () => table.get(nodeId)!.understands,
+    isCutOff: () => false,
+    isAnswering: () => true,
+    lossesOf: () => 0,
+    onChange: () => () => undefined,
+    nextChange: () => never,
+  };
+  return new Promise((resolve, reject) => {
+    const hearing = transport.subscribe(membersSubject(space), (message) => {
+      const [heartbeat, now] = [parseHeartbeat(message)!, clock.monotonicMs()];
+      table.hear(heartbeat, { monotonicMs: heartbeat.clocks.monotonicMs - now, wallMs: heartbeat.clocks.wallMs - now }, now);
+      table.place(false);
+      resolve(view);
+    });
+    hearing.catch(reject);
+  });
+}

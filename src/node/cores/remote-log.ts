@@ -1,0 +1,98 @@
+import { decodeEnvelope, envelopeOf } from '../../events/codec.ts';
+import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
+import { LogUnavailable } from '../../events/event-log.ts';
+import type { EventTypes } from '../../events/event-types.ts';
+import type { StreamName } from '../../events/ids.ts';
+import type { Position } from '../../events/position.ts';
+import { createUnderWay } from '../../under-way.ts';
+import type { Channel } from './channel.ts';
+
+// The log of the main process, for a worker. A reader asks for each batch, so one that is slow costs no memory on either side.
+
+type Source = { readonly after: Position | 'start' } | { readonly stream: StreamName; readonly fromVersion: number | undefined };
+type Sent = readonly [commit: number, envelope: unknown];
+
+export function serveLog(channel: Channel, log: EventLog, eventTypes: EventTypes) {
+  const readers = new Map<number, { readonly batches: AsyncIterator<readonly RecordedCommit[]>; readonly ending: AbortController }>();
+  const encode = (commit: RecordedCommit): Sent => [commit.commit, envelopeOf(commit, eventTypes)];
+
+  async function end(id: number): Promise<void> {
+    const reader = readers.get(id);
+    readers.delete(id);
+    reader?.ending.abort();
+    await reader?.batches.return?.().catch(() => undefined);
+  }
+  channel.closed.addEventListener('abort', () => readers.forEach((_, id) => void end(id)));
+
+  return channel.serve('log', {
+    about: () => ({ id: log.id, namespace: log.namespace, dense: log.dense }),
+    append: (given: Parameters<EventLog['append']>) => log.append(...given),
+    head: (stream: StreamName) => log.head(stream),
+    tail: () => log.tail(),
+    commitAt: (position: Position) => log.commitAt(position).then((found) => found && encode(found)),
+    open([id, source]: readonly [number, Source]) {
+      const ending = new AbortController();
+      const batches = 'after' in source ? log.subscribe(source.after, ending.signal) : log.read(source.stream, source.fromVersion);
+      readers.set(id, { batches: batches[Symbol.asyncIterator](), ending });
+    },
+    async next(id: number) {
+      const next = await readers.get(id)?.batches.next();
+      return next === undefined || next.done ? undefined : next.value.map(encode);
+    },
+    end,
+  });
+}
+
+/** To close it leaves the log itself open. */
+export async function openRemoteLog(channel: Channel, eventTypes: EventTypes): Promise<EventLog> {
+  const remote = channel.remote<ReturnType<typeof serveLog>>('log');
+  const oneWay = channel.oneWay<ReturnType<typeof serveLog>>('log');
+  const decode = ([commit, envelope]: Sent) => decodeEnvelope(envelope, commit, eventTypes);
+  const appends = createUnderWay();
+  const readers = new Set<() => void>();
+  let [lastId, isClosed] = [0, false];
+
+  function log() {
+    if (isClosed) throw new LogUnavailable('the event log is closed');
+    return remote;
+  }
+
+  async function* batchesOf(source: Source, signal?: AbortSignal): AsyncGenerator<readonly RecordedCommit[]> {
+    if (signal?.aborted) return;
+    const id = ++lastId;
+    const end = () => void (readers.delete(end) && oneWay.end(id));
+    readers.add(end);
+    signal?.addEventListener('abort', end);
+    try {
+      await log().open([id, source]);
+      while (readers.has(end)) {
+        const batch = await remote.next(id);
+        if (batch === undefined || !readers.has(end)) break;
+        yield batch.map(decode);
+      }
+      // A stream that was cut short must not seem whole.
+      if ('stream' in source) log();
+    } finally {
+      signal?.removeEventListener('abort', end);
+      end();
+    }
+  }
+
+  return {
+    ...(await remote.about()),
+    append: async (...given) => appends.add(log().append(given)),
+    head: async (stream) => log().head(stream),
+    tail: async () => log().tail(),
+    async commitAt(position) {
+      const found = await log().commitAt(position);
+      return found && decode(found);
+    },
+    read: (stream, fromVersion) => batchesOf({ stream, fromVersion }),
+    subscribe: (after, signal) => batchesOf({ after }, signal),
+    async close() {
+      isClosed = true;
+      for (const end of readers) end();
+      await appends.ended();
+    },
+  };
+}

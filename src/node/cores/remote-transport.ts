@@ -1,0 +1,96 @@
+import { endsWithin } from '../../clock.ts';
+import type { Clock } from '../../clock.ts';
+import type { Logger } from '../../logger.ts';
+import { createPendingReplies } from '../../transport/local-transport.ts';
+import { assertPattern, assertSubject } from '../../transport/subject-pattern.ts';
+import { TransportClosed, transportDrainMs } from '../../transport/transport.ts';
+import type { Message, Stop, Transport } from '../../transport/transport.ts';
+import type { Channel } from './channel.ts';
+
+// The transport of the main process, for a worker. Each receiver of the worker has a stand-in there.
+
+type Delivery = readonly [receiver: number, message: Message, subject: string];
+type Receivers = { ask(delivery: Delivery): Promise<Message>; tell(delivery: Delivery): void };
+
+interface Receiver {
+  readonly id: number;
+  readonly subject: string;
+  readonly queue?: string | undefined;
+}
+
+export function serveTransport(channel: Channel, transport: Transport) {
+  const [{ ask }, { tell }] = [channel.remote<Receivers>('receivers'), channel.oneWay<Receivers>('receivers')];
+  const stops = new Map<number, Stop>();
+  channel.closed.addEventListener('abort', () => stops.forEach((stop) => void stop()));
+  return channel.serve('transport', {
+    request: (given: Parameters<Transport['request']>) => transport.request(...given),
+    publish: (given: Parameters<Transport['publish']>) => transport.publish(...given),
+    async respond({ id, subject, queue }: Receiver) {
+      stops.set(id, await transport.respond(subject, queue, (...received) => ask([id, ...received])));
+    },
+    async subscribe({ id, subject }: Receiver) {
+      stops.set(id, await transport.subscribe(subject, (...received) => tell([id, ...received])));
+    },
+    async stop(id: number) {
+      await stops.get(id)?.();
+      stops.delete(id);
+    },
+  });
+}
+
+export function openRemoteTransport(channel: Channel, { clock, logger }: { readonly clock: Clock; readonly logger: Logger }): Transport {
+  const remote = channel.remote<ReturnType<typeof serveTransport>>('transport');
+  const oneWay = channel.oneWay<ReturnType<typeof serveTransport>>('transport');
+  const handlers = new Map<number, (message: Message, subject: string) => unknown>();
+  // The time-out holds also while the main process stands still.
+  const pending = createPendingReplies(clock);
+  let lastId = 0;
+  let closing: Promise<void> | undefined;
+
+  channel.serve<Receivers>('receivers', {
+    ask: async ([id, ...received]) => (await handlers.get(id)!(...received)) as Message,
+    tell([id, message, subject]) {
+      try {
+        handlers.get(id)?.(message, subject);
+      } catch (cause) {
+        logger.error({ subject, err: cause }, 'a handler of the transport failed');
+      }
+    },
+  });
+
+  async function receive(how: 'respond' | 'subscribe', at: Omit<Receiver, 'id'>, handler: (message: Message, subject: string) => unknown) {
+    assertPattern(at.subject);
+    if (closing) throw new TransportClosed('the transport is closed');
+    const id = ++lastId;
+    handlers.set(id, handler);
+    await remote[how]({ id, ...at });
+    return () => stop(id);
+  }
+
+  async function stop(id: number): Promise<void> {
+    await remote.stop(id);
+    handlers.delete(id);
+  }
+
+  async function drain(): Promise<void> {
+    await endsWithin(transportDrainMs, Promise.all([...handlers.keys()].map(stop)), clock);
+    pending.failAll(new TransportClosed('the transport was closed before an answer came'));
+  }
+
+  return {
+    name: 'local',
+    request(subject, message, options) {
+      if (closing) return Promise.reject(new TransportClosed('the transport is closed'));
+      return pending.add(subject, options.timeoutMs, (...settle) => void remote.request([subject, message, options]).then(...settle));
+    },
+    publish(subject, message) {
+      assertSubject(subject);
+      if (!closing) oneWay.publish([subject, message]);
+    },
+    respond: (subject, queue, handler) => receive('respond', { subject, queue }, handler),
+    subscribe: (subject, handler) => receive('subscribe', { subject }, handler),
+    connected: () => closing === undefined,
+    losses: () => 0,
+    close: () => (closing ??= drain()),
+  };
+}

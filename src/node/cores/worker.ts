@@ -1,0 +1,130 @@
+import { createCommandClient } from '../../actors/command-client.ts';
+import { systemClock as clock } from '../../clock.ts';
+import type { Config } from '../../config.ts';
+import type { Readiness } from '../../gateway/http/server.ts';
+import { createLogger } from '../../logger.ts';
+import { startActivityReports } from '../../meters/activity-reports.ts';
+import { startMeters } from '../../meters/meter-reports.ts';
+import { watchPace } from '../../meters/watch-pace.ts';
+import { createMetrics } from '../../metrics.ts';
+import type { Metrics, MetricValues } from '../../metrics.ts';
+import type { DatabaseTarget } from '../../projections/postgres/address.ts';
+import type { ProjectionName } from '../../projections/projection.ts';
+import type { ProjectionStatus } from '../../projections/runner/statuses.ts';
+import { systemRandom as random } from '../../random.ts';
+import { measureTransport } from '../../transport/transport.ts';
+import type { Application } from '../application.ts';
+import { loadGateway } from '../load-gateway.ts';
+import { openReadSide } from '../read-side.ts';
+import type { ReadSide } from '../read-side.ts';
+import { createShutdownStack } from '../shutdown-stack.ts';
+import type { ShutdownStack } from '../shutdown-stack.ts';
+import { hearAwaited, tellAwaited } from './awaited.ts';
+import { Channel } from './channel.ts';
+import type { Frame } from './channel.ts';
+import { followNode } from './follow-node.ts';
+import { openRemoteLog } from './remote-log.ts';
+import { joinSiblings } from './remote-siblings.ts';
+import { openRemoteTransport } from './remote-transport.ts';
+
+export type WorkerRole = 'gateway' | 'projections';
+
+/** What the main process asks a worker. */
+export type WorkerService = {
+  /** A gateway answers with its address. */
+  start(assignment: Assignment): Promise<{ readonly url: string } | undefined>;
+  status(projection: ProjectionName): Promise<ProjectionStatus | undefined>;
+  metrics(): Promise<MetricValues>;
+  ping(): void;
+  stop(): Promise<void>;
+};
+
+/** What a gateway asks the main process. */
+export type NodeService = {
+  ready(): Promise<Readiness>;
+  metrics(): Promise<string>;
+  /** Sends a heartbeat now. */
+  announce(): void;
+};
+
+interface Assignment {
+  readonly config: Config;
+  readonly target: DatabaseTarget;
+  readonly connections: number;
+  readonly nodeId: string;
+  readonly space: string;
+  /** 0 for the read models; gateways count from 1. */
+  readonly number: number;
+  readonly gateways: number;
+}
+
+/** Makes this process a worker of the one that has forked it. */
+export async function runWorker(application: Application, role: WorkerRole): Promise<void> {
+  const startGateway = role === 'gateway' ? await loadGateway(application) : undefined;
+  const channel = new Channel((frames) => process.send!(frames, () => undefined));
+  process.on('message', (frames: Frame[]) => channel.receive(frames));
+  const node = channel.remote<NodeService>('node');
+  const metrics = { ...createMetrics({ process: true }), text: () => node.metrics() };
+  let stack: ShutdownStack | undefined;
+  let running: ReadSide['running'] = [];
+
+  channel.serve<WorkerService>('worker', {
+    async start(assignment) {
+      const { config, number, gateways } = assignment;
+      stack = createShutdownStack(createLogger(config.logLevel));
+      const siblings = joinSiblings(channel, { count: gateways, isFirst: number === 1 });
+      const ports = await openPorts(application, assignment, { role, channel, metrics }, stack);
+      running = ports.running;
+      if (startGateway === undefined) return void (await application.startWorkers?.(ports, config, stack));
+
+      const [membership] = await Promise.all([followNode(ports), node.announce()]);
+      const commands = createCommandClient({ ...ports, decider: application.decider, membership });
+      return startGateway({ ...ports, membership, commands, siblings, ready: () => node.ready() }, config, stack).finally(siblings.open);
+    },
+    status: async (projection) => running.find(({ name }) => name === projection)?.status(),
+    metrics: () => metrics.values(),
+    ping: () => undefined,
+    stop: async () => stack?.stop(),
+  });
+  channel.oneWay<{ loaded(): void }>('fork').loaded();
+}
+
+/** What both kinds of workers stand on. */
+async function openPorts(
+  { eventTypes, projections, keptTables = [] }: Application,
+  { config, target, connections, nodeId, space, number }: Assignment,
+  { role, channel, metrics }: { readonly role: WorkerRole; readonly channel: Channel; readonly metrics: Metrics },
+  stack: ShutdownStack,
+) {
+  const logger = createLogger(config.logLevel);
+  const log = await openRemoteLog(channel, eventTypes);
+  stack.push('event log', () => log.close());
+  const transport = measureTransport(openRemoteTransport(channel, { clock, logger }), clock, metrics);
+  stack.push('transport', () => transport.close());
+  const ports = { nodeId, space, log, transport, clock, random, logger, metrics };
+  const meters = startMeters(ports);
+  stack.push('meters', () => meters.stop());
+  // Reports hold sums, which are told apart by their sender.
+  const activity = startActivityReports({ ...ports, nodeId: `${nodeId}/${number}` });
+  stack.push('reports of activity', () => activity.stop());
+  const pace = await watchPace(ports);
+  stack.push('pace of cleaning up', () => pace.stop());
+  const readSide = await openReadSide(
+    target,
+    {
+      ...ports,
+      projections,
+      keptTables,
+      pace,
+      roles: [role],
+      databaseConnections: connections,
+      onApplied: (events) => meters.count('eventsProjected', events),
+      isAlone: true,
+      ...(role === 'projections' && { isAwaited: await hearAwaited(ports) }),
+      isCutOff: () => false,
+      isClusterUpToDate: () => true,
+    },
+    stack,
+  );
+  return { ...ports, ...readSide, meters, caughtUp: tellAwaited(readSide.caughtUp, ports) };
+}

@@ -1,0 +1,63 @@
+import { expect, test, vi } from 'vitest';
+import { systemClock } from '../../src/clock.ts';
+import { LogEndLost } from '../../src/events/event-log.ts';
+import type { EventLog } from '../../src/events/event-log.ts';
+import { createMemoryLog } from '../../src/events/memory-log.ts';
+import { silentLogger } from '../../src/logger.ts';
+import { eventTypes } from '../../src/network/events.ts';
+import { Channel } from '../../src/node/cores/channel.ts';
+import { openRemoteLog, serveLog } from '../../src/node/cores/remote-log.ts';
+import { openRemoteTransport, serveTransport } from '../../src/node/cores/remote-transport.ts';
+import { systemRandom } from '../../src/random.ts';
+import { createLocalTransport } from '../../src/transport/local-transport.ts';
+import { eventLogContract } from './event-log-contract.ts';
+import { transportContract } from './transport-contract.ts';
+
+/** As between processes, all goes through JSON. */
+function connect() {
+  const main: Channel = new Channel((frames) => worker.receive(JSON.parse(JSON.stringify(frames))));
+  const worker: Channel = new Channel((frames) => main.receive(JSON.parse(JSON.stringify(frames))));
+  return { main, worker };
+}
+
+function logOfWorker(changes: Partial<EventLog> = {}): Promise<EventLog> {
+  const { main, worker } = connect();
+  serveLog(main, { ...createMemoryLog({ eventTypes, random: systemRandom }), ...changes }, eventTypes);
+  return openRemoteLog(worker, eventTypes);
+}
+
+eventLogContract(
+  'The log of a worker',
+  async () => {
+    const log = await logOfWorker();
+    return { log, reopen: () => Promise.reject(new Error('it is gone')), remove: () => log.close() };
+  },
+  { raceAppends: 1_000, longStream: 3_000, manyStreams: 1_000, notPersistent: 'the main process keeps it' },
+);
+
+transportContract('The transport of a worker', async () => {
+  const ports = { clock: systemClock, logger: silentLogger };
+  const local = createLocalTransport(ports);
+  const ofWorker = () => {
+    const { main, worker } = connect();
+    serveTransport(main, local);
+    return openRemoteTransport(worker, ports);
+  };
+  return { transports: [ofWorker(), ofWorker()], close: () => local.close() };
+});
+
+test('nothing is read for a worker that does not ask, and its reader ends with it', async () => {
+  const reader = { next: vi.fn(async () => ({ value: [] })), return: vi.fn(async () => ({ value: [] })) };
+  const log = await logOfWorker({ subscribe: () => ({ [Symbol.asyncIterator]: () => reader }) });
+  const batches = log.subscribe('start', new AbortController().signal)[Symbol.asyncIterator]();
+  await batches.next();
+  await log.tail();
+  await batches.return?.();
+  await log.tail();
+  expect([reader.next.mock.calls.length, reader.return.mock.calls.length]).toEqual([1, 1]);
+});
+
+test('an error keeps its very class', async () => {
+  const log = await logOfWorker({ tail: () => Promise.reject(new LogEndLost(2, 1)) });
+  await expect(log.tail()).rejects.toBeInstanceOf(LogEndLost);
+});

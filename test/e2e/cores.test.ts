@@ -1,0 +1,126 @@
+import { once } from 'node:events';
+import { Agent, request } from 'node:http';
+import { join } from 'node:path';
+import { json } from 'node:stream/consumers';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { requestJob } from '../../src/cli/control/client.ts';
+import { controlSocketOf } from '../../src/disk/data-directory.ts';
+import { makeFreshData } from '../support/fresh-data.ts';
+import { gql, register } from '../support/graphql-client.ts';
+import type { gqlAnswer } from '../support/graphql-client.ts';
+import { subscribeLive } from '../support/live-entries.ts';
+import { isRunning, postgresPidOf } from '../support/postgres-of.ts';
+import { endOrphans, startStarling } from '../support/starling-process.ts';
+import type { StarlingProcess } from '../support/starling-process.ts';
+import { makeTempDir } from '../support/temp-dir.ts';
+import { eventually } from '../support/wait-for.ts';
+import { workersOf } from '../support/workers-of.ts';
+
+let dataDirectory: string;
+let node: StarlingProcess;
+let workers: number[];
+
+async function start(...args: string[]): Promise<void> {
+  node = await startStarling({ dataDirectory, args: ['--cores', '4', '--rates', 'posts=20/20', ...args] });
+  workers = await workersOf(node.pid);
+}
+
+/** Two connections that are opened one after the other reach both gateways. */
+const agents = [new Agent({ keepAlive: true }), new Agent({ keepAlive: true })] as const;
+
+async function ask(agent: Agent | false, query: string, token?: string) {
+  const headers = { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }) };
+  const [response] = await once(request(node.graphqlUrl, { agent, method: 'POST', headers }).end(JSON.stringify({ query })), 'response');
+  return json(response) as ReturnType<typeof gqlAnswer<Record<string, Record<string, unknown>>>>;
+}
+
+const post = 'mutation { createPost(input: { text: "Hello" }) { position } }';
+const job = async (name: 'status' | 'replay') =>
+  requestJob(await controlSocketOf(dataDirectory), { job: name, arguments: {} }, { signal: new AbortController().signal, report() {} });
+const areGone = async () => !(await Promise.all(workers.map(isRunning))).includes(true);
+
+beforeAll(async () => {
+  const folder = await makeTempDir('cores');
+  dataDirectory = await makeFreshData(join(folder.path, 'data'));
+  await start();
+  for (const agent of agents) await ask(agent, '{ __typename }');
+  return () => folder.remove();
+});
+afterAll(async () => {
+  for (const agent of agents) agent.destroy();
+  await node.stop();
+  await endOrphans(dataDirectory);
+});
+
+test('two gateways share the port: while one stands still, the other answers', async () => {
+  expect(workers).toHaveLength(3);
+  const answering = [];
+  for (const gateway of workers.slice(1)) {
+    process.kill(gateway, 'SIGSTOP');
+    const answers = agents.map((agent, index) => ask(agent, '{ __typename }').then(() => index));
+    answering.push(await Promise.race(answers).finally(() => process.kill(gateway, 'SIGCONT')));
+    await Promise.all(answers);
+  }
+  expect(new Set(answering).size).toBe(2);
+});
+
+test('they are one node: in rates, pushes, metrics, status and jobs', async () => {
+  const { token, position } = await register(node.url, 'ada');
+  const query = `subscription { publicTimeline(since: "${position}") { cursor } }`;
+  const subscribers = [1, 2].map(() => subscribeLive(node.webSocketUrl, 'publicTimeline', { query }));
+  const answers = await Promise.all(Array.from({ length: 50 }, () => ask(false, post, token)));
+  expect(answers.filter(({ errors }) => errors === undefined)).toHaveLength(20);
+  await eventually(() => subscribers.every(({ entries }) => entries.length === 20), 'both have all posts');
+
+  const metrics = await (await fetch(`${node.url}/metrics`)).text();
+  for (const line of [
+    'starling_commands_total{command="CreatePost",outcome="accepted"} 20',
+    'starling_graphql_errors_total{code="RATE_LIMITED"} 30',
+    'starling_subscribers{field="publicTimeline"} 2',
+    'starling_transport_request_seconds_count 51',
+    'starling_shards 256',
+    'starling_ready 1',
+  ])
+    expect(metrics).toContain(`\n${line}\n`);
+  for (const line of [/^starling_build_info\S+ 1$/m, /^starling_projected_events_total\S+ 2\d$/m]) expect(metrics).toMatch(line);
+  expect(Number(/^process_start_time_seconds (.*)/m.exec(metrics)![1])).toBeCloseTo(Date.now() / 1_000, -3);
+
+  const { nodes } = (await gql(node.url, '{ cluster { nodes { id } } }')).cluster;
+  expect(await job('status')).toMatchObject({ healthy: true, nodes, gateway: { url: node.url, subscribers: 2 } });
+  expect(nodes).toHaveLength(1);
+  await job('replay');
+  expect((await fetch(`${node.url}/readyz`)).status).toBe(200);
+});
+
+test('a log-out holds at once at the other gateway', async () => {
+  const { token } = await register(node.url, 'bob');
+  expect((await ask(agents[1], '{ __typename }', token)).errors).toBeUndefined();
+  await ask(agents[0], 'mutation { logout { __typename } }', token);
+  expect((await ask(agents[1], '{ __typename }', token)).errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
+});
+
+test('kill -9 leaves no worker, and loses nothing that was acknowledged', async () => {
+  const { createPost } = await gql(node.url, post, {}, (await register(node.url, 'cyd')).token);
+  await node.kill();
+  await eventually(areGone, 'the workers have ended');
+  await start();
+  const { publicTimeline } = await gql(node.url, `{ publicTimeline(first: 50, atLeast: "${createPost.position}") { edges { cursor } } }`);
+  expect(publicTimeline.edges).toHaveLength(21);
+});
+
+test('when a worker dies, the node stops in order and says why', async () => {
+  process.kill(workers[1]!, 'SIGKILL');
+  expect(await node.ended).toBe(1);
+  expect(node.output()).toContain('the process of a gateway ended with SIGKILL');
+  expect([await areGone(), await postgresPidOf(dataDirectory)]).toEqual([true, undefined]);
+});
+
+test('with few connections only the read models move out; Ctrl-C, which all processes get, stops them in order', async () => {
+  await start('--database-connections', '16');
+  expect(workers).toHaveLength(1);
+  process.kill(workers[0]!, 'SIGINT');
+  await register(node.url, 'dan');
+  expect(await node.stop('SIGINT')).toBe(0);
+  expect(await areGone()).toBe(true);
+  expect(node.output()).not.toMatch(/"level":50/);
+});

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { readConfig } from '../../src/config.ts';
+import { cpuQuota } from '../../src/node/cores/machine.ts';
+import { describePlan, planProcesses } from '../../src/node/cores/plan.ts';
+
+const configOf = (flags: Parameters<typeof readConfig>[0]) => readConfig(flags, {});
+const database = 'postgresql://starling@127.0.0.1/starling';
+
+test('two cores keep one process, and more get gateways', () => {
+  const gateways = [undefined, '1', '2', '3', '4', '8', '128'].map((cores) => planProcesses(configOf({ cores }))?.gateways);
+  expect(gateways).toEqual([undefined, undefined, undefined, 2, 2, 4, 8]);
+  expect(() => configOf({ cores: '0' })).toThrow('--cores: "0" is not a number of cores');
+  expect(() => planProcesses(configOf({ cores: '4', nats: 'nats://127.0.0.1:4222' }))).toThrow('start more nodes');
+});
+
+test('all processes together stay within the connections to PostgreSQL', () => {
+  const usedBy = (flags: Parameters<typeof readConfig>[0]) => {
+    const { gateways, connections } = planProcesses(configOf({ cores: '128', ...flags }))!;
+    return connections.main + connections.projections + gateways * connections.gateway;
+  };
+  for (let all = 16; all < 100; all++) expect(usedBy({ databaseConnections: String(all) })).toBeLessThanOrEqual(all);
+  expect([usedBy({}), usedBy({ database })]).toEqual([80, 16]);
+  expect(describePlan(configOf({ cores: '4', database }))).toContain('2 gateways need --database-connections 24');
+  expect(describePlan(configOf({ cores: '4', databaseConnections: '10' }))).toContain('one process');
+});
+
+test.each<[string, Record<string, string>, number]>([
+  ['', {}, Infinity],
+  ['0::/', { '/cpu.max': 'max 100000\n' }, Infinity],
+  ['0::/', { '/cpu.max': '150000 100000\n' }, 1.5],
+  ['0::/a/b', { '/a/cpu.max': '200000 100000\n', '/a/b/cpu.max': '800000 100000\n' }, 2],
+  ['3:cpu,cpuacct:/docker/1', { '/cpu/cpu.cfs_quota_us': '400000\n', '/cpu/cpu.cfs_period_us': '100000\n' }, 4],
+  ['3:cpu:/', { '/cpu/cpu.cfs_quota_us': '-1\n', '/cpu/cpu.cfs_period_us': '100000\n' }, Infinity],
+])('the cgroup "%s" with %o allows %d cores', (groups, files, cores) => {
+  expect(cpuQuota((path) => (path === '/proc/self/cgroup' ? groups : (files[path.replace('/sys/fs/cgroup', '')] ?? '')))).toBe(cores);
+});
