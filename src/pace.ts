@@ -19,7 +19,7 @@ const windowMs = 2_000;
 
 /** Rest for each millisecond of work: so much for each request in progress, up to a bound with which a job still ends on a busy system. */
 const restPerRequest = 0.25;
-const restMax = 2;
+const restMax = 3;
 
 /** A longer rest helps nobody who has waited for the step before it. */
 const restMaxMs = 250;

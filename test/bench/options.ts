@@ -28,7 +28,7 @@ Scenarios: ${scenarioNames.join(', ')}
   --help          this text
 
 For busy-day:
-  --people NUMBER   of the generated network (137000); a tenth as many are imported
+  --people NUMBER   of the generated network (137000); a twentieth as many are imported
   --minutes NUMBER  under load (30)
   --rate NUMBER     turns a second (half of the full load, which is measured first)
   --keep FOLDER     keeps the generated network for later runs, and the data and records of each

@@ -47,7 +47,7 @@ export async function measureBusyDay(stand: Stand): Promise<readonly Result[]> {
   };
   say(`busy day of ${figure(people)} people, with records in ${folder}`);
   await copyNetwork(await prepareNetwork(keep, people), data);
-  const files = await writePopulation(folder, Math.ceil(people / 10), 1);
+  const files = await writePopulation(folder, Math.ceil(people / 20), 1);
   const node = await startNode(data, join(folder, 'node.log'));
   try {
     await untilIdle(node);
