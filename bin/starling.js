@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // An old Node could not even read the program. This file has only what every Node with modules can run.
 const [major, minor] = process.versions.node.split('.').map(Number);
-if (major > 20 || (major === 20 && minor >= 19)) void import('../dist/bundle/main.js');
+if (major > 20 || (major === 20 && minor >= 19)) void import('./run-bundle.js');
 else {
   console.error(
     'starling: Node 20.19 or later is needed, and this is ' + process.versions.node + ': install a newer one (https://nodejs.org)',

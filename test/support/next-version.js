@@ -19,3 +19,5 @@ Object.assign(eventTypes.UserUnfollowed, {
 Object.assign(decider.formats, { UnfollowUser: newestFormat(decider.formats) + 1 });
 
 await import('../../dist/main.js');
+// The program ends the process.
+await new Promise(() => undefined);

@@ -1,0 +1,39 @@
+// Tells whether dist/ was built from the source as it is now.
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+const root = fileURLToPath(new URL('..', import.meta.url));
+const sources = ['src', 'web', 'scripts', 'package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];
+/** Each build begins with an empty folder, so it goes with what it tells about. */
+const builtFrom = join(root, 'dist', 'built-from');
+
+export const isBuilt = () => existsSync(builtFrom) && readFileSync(builtFrom, 'utf8') === hashOfSource();
+export const noteBuilt = (hash) => writeFileSync(builtFrom, hash);
+
+export function hashOfSource() {
+  const hash = createHash('sha256').update(commitOfSource());
+  const add = (path) => {
+    const file = join(root, path);
+    if (statSync(file).isDirectory()) for (const name of readdirSync(file).toSorted()) add(join(path, name));
+    else hash.update(`${path}\0`).update(readFileSync(file));
+  };
+  sources.forEach(add);
+  return hash.digest('hex');
+}
+
+/** Empty where the source is no checkout of git. */
+export function commitOfSource() {
+  if (process.env.COMMIT) return process.env.COMMIT;
+  try {
+    return execFileSync('git', ['rev-parse', '--short=7', 'HEAD'], {
+      cwd: root,
+      encoding: 'utf8',
+      stdio: ['ignore', 'pipe', 'ignore'],
+    }).trim();
+  } catch {
+    return '';
+  }
+}
