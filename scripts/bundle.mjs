@@ -41,9 +41,9 @@ export async function bundleScript(entryPoint, outdir) {
     format: 'cjs',
     // Code out of V8's cache cannot import. It requires packages, and is given a function for the files of users.
     supported: { 'dynamic-import': false },
-    banner: { js: "'use strict'; (function (require, bundleUrl, importFile) {" },
+    banner: { js: "'use strict'; (function (require, urlOfBundle, importBesideBundle) {" },
     footer: { js: '});' },
-    plugins: [ourModules(outdir, 'bundleUrl', (code) => code.replaceAll(/\bimport\((?!['"])/g, 'importFile('))],
+    plugins: [ourModules(outdir, 'urlOfBundle', (code) => code.replaceAll(/\bimport\((?!['"])/g, 'importBesideBundle('))],
   });
   mkdirSync(outdir, { recursive: true });
   const [{ text }] = outputFiles;
@@ -56,11 +56,11 @@ const hashOf = (text) => createHash('sha256').update(text).digest('hex').slice(0
 const asAscii = (code) => code.replaceAll(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 /** In a bundle, the address of our modules stays what it was: they read files beside them. */
-function ourModules(outdir, bundleUrl, alter = (code) => code) {
+function ourModules(outdir, urlOfBundle, alter = (code) => code) {
   const load = ({ path }) => {
     const module = relative(outdir, path);
     if (module.includes('node_modules')) return undefined;
-    const address = `new URL(${JSON.stringify(module.replaceAll('\\', '/'))}, ${bundleUrl}).href`;
+    const address = `new URL(${JSON.stringify(module.replaceAll('\\', '/'))}, ${urlOfBundle}).href`;
     return { contents: alter(readFileSync(path, 'utf8').replaceAll('import.meta.url', address)) };
   };
   return { name: 'our modules', setup: ({ onLoad }) => onLoad({ filter: /\.js$/ }, load) };
