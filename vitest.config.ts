@@ -7,18 +7,21 @@ const alias = [{ find: /^graphql$/, replacement: createRequire(import.meta.url).
 
 /** What needs several nodes, or a log on servers. */
 const ofClusters = 'test/**/*.cluster.test.ts';
+const lab = 'test/e2e/lab.cluster.test.ts';
 
 const globalSetup = 'test/support/postgres-template.ts';
 
 interface Rest {
   readonly exclude?: readonly string[];
   readonly globalSetup?: string;
+  readonly maxWorkers?: number;
+  readonly sequence?: { readonly groupOrder: number };
 }
 
-const project = (name: string, include: string, testTimeout: number, { exclude = [ofClusters], ...rest }: Rest = {}) => ({
+const project = (name: string, include: string | string[], testTimeout: number, { exclude = [ofClusters], ...rest }: Rest = {}) => ({
   test: {
     name,
-    include: [include],
+    include: [include].flat(),
     exclude: [...configDefaults.exclude, ...exclude],
     alias,
     execArgv: shortLived,
@@ -26,6 +29,8 @@ const project = (name: string, include: string, testTimeout: number, { exclude =
     hookTimeout: testTimeout,
     // Files leave nothing behind, and to load the same modules anew for each takes a fifth of the time of all the tests.
     isolate: false,
+    // Otherwise each project of each run would transform all of src/ anew.
+    experimental: { fsModuleCache: true },
     ...rest,
   },
 });
@@ -37,12 +42,12 @@ export default defineConfig({
     projects: [
       project('unit', 'test/unit/**/*.test.ts', 30_000),
       project('contracts', 'test/contracts/**/*.test.ts', 30_000),
-      project('simulation', 'test/simulation/**/*.test.ts', 120_000),
+      project('simulation', 'test/simulation/**/*.test.ts', 120_000, { exclude: [] }),
       project('integration', 'test/integration/**/*.test.ts', 60_000, { globalSetup }),
       project('e2e', 'test/e2e/**/*.test.ts', 120_000, { globalSetup }),
-      project('cluster', ofClusters, 120_000, { exclude: [], globalSetup }),
+      project('cluster', ofClusters, 120_000, { exclude: ['test/simulation/**', lab], globalSetup }),
       // Within which time somebody else takes over is what it looks at: no other servers may run beside it.
-      project('faults', 'test/faults/**/*.test.ts', 120_000, { exclude: [] }),
+      project('faults', ['test/faults/**/*.test.ts', lab], 120_000, { exclude: [], maxWorkers: 1, sequence: { groupOrder: 1 } }),
     ],
   },
 });

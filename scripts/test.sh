@@ -1,18 +1,30 @@
 #!/bin/sh
-# All that `npm test` runs, in an order that keeps two cores busy.
+# All that `npm test` runs, in an order that keeps two cores busy: tests of clusters wait much, and the others give way to them.
 
 gently() { nice -n 5 "$@"; }
 
-# The faults leave a core free, but look at times. So beside them runs only what starts no servers and can give way.
+# Waits for a job, and notes its name if it failed.
+failed=
+join() { wait "$1" || failed="$failed, $2"; }
+
+# It has no time limit, so it takes what the others leave.
+nice -n 19 oxlint --type-aware &
+lint=$!
+
+# The faults and the lab look closely at times. So beside them runs only what starts no servers.
 vitest run --project faults &
 faults=$!
-gently tsc --noEmit && gently tsc -p web && gently oxlint --type-aware &&
-  gently vitest run --maxWorkers 1 --project unit --project simulation &&
-  gently tsx scripts/released-versions.ts
-beside=$?
-wait $faults || exit
-[ $beside = 0 ] || { echo 'types, lint or tests failed while the faults ran: see above' >&2; exit $beside; }
+gently tsc --noEmit && gently tsc -p web && gently tsx scripts/released-versions.ts || failed=', types or released versions'
+gently vitest run --maxWorkers 1 --project unit --project simulation &
+unit=$!
+join $faults 'faults or lab'
 
-vitest run --project contracts --project e2e --project integration || exit
-# These look at times too.
-exec vitest run --maxWorkers 2 --project cluster
+if [ -z "$failed" ]; then
+  vitest run --maxWorkers 1 --project cluster &
+  cluster=$!
+  gently vitest run --project contracts --project e2e --project integration || failed=', contracts, e2e or integration'
+  join $cluster cluster
+fi
+join $unit 'unit or simulation'
+join $lint lint
+[ -z "$failed" ] || { echo "failed, see above: ${failed#, }" >&2; exit 1; }

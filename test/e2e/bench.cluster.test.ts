@@ -1,4 +1,7 @@
 import { test } from 'vitest';
 import { expectFigures } from '../support/bench-process.ts';
+import { soakMinutes } from '../support/soak.ts';
 
-test('the scenario of a cluster runs, small, and gives figures beside its targets', { timeout: 240_000 }, () => expectFigures('cluster'));
+test.runIf(soakMinutes > 0)('the scenario of a cluster runs, small, and gives figures beside its targets', { timeout: 240_000 }, () =>
+  expectFigures('cluster'),
+);

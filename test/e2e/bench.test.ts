@@ -1,11 +1,14 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 import { bench, expectFigures } from '../support/bench-process.ts';
+import { soakMinutes } from '../support/soak.ts';
 
 const peers = spawnSync('redis-server', ['--version']).status === 0 ? ['peers'] : [];
 if (peers.length === 0) console.warn('NO BENCH OF THE PEERS: it needs redis-server');
 
-test('every scenario of one machine runs, small, and gives a figure beside its target', { timeout: 240_000 }, () =>
+test('a scenario runs, small, and gives a figure beside its target', () => expectFigures('home'));
+
+test.runIf(soakMinutes > 0)('every scenario of one machine runs, small, and gives a figure beside its target', { timeout: 240_000 }, () =>
   expectFigures(
     'import',
     'replay',

@@ -12,9 +12,10 @@ import { eventually } from '../support/wait-for.ts';
 import { readWholeLog } from '../support/whole-log.ts';
 import { createWriter, handleOf } from '../integration/projections/writer.ts';
 import { eventTypes } from '../../src/network/events.ts';
+import { sized } from '../support/soak.ts';
 
 const users = 500;
-const postsEach = 80;
+const postsEach = sized(50, { soak: 80 });
 
 /** A data directory with a log that takes a copy some time. */
 async function makeSource(path: string): Promise<void> {

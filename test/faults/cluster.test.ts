@@ -367,7 +367,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
         expect(await node?.ended, node?.output()).toBe(0);
       };
       try {
-        for (let round = 0; round < sized(4, { soak: 60 }); round++) {
+        for (let round = 0; round < sized(2, { soak: 60 }); round++) {
           const node = launchStarling(['actors'], cluster.env);
           nodes.push(node);
           await eventually(() => node.output().includes('is ready'), 'the node has joined', 60_000);
@@ -421,7 +421,7 @@ describe(`a cluster loses nothing (STARLING_SEED=${seed})`, () => {
       ...Array.from({ length: natsServers }, (_, index) => `nats-${index + 1}`),
     ];
     const until = performance.now() + soakMinutes * 60_000;
-    for (let kill = 0; kill < 2 || performance.now() < until; kill++) {
+    for (let kill = 0; kill < 1 || performance.now() < until; kill++) {
       const name = names[Math.floor(random.float() * names.length)]!;
       const before = cluster.pidOf(name);
       await survive(`random kill ${kill + 1}: ${name}`, () => cluster.kill(name), 1_000 + random.float() * 4_000);

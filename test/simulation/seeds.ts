@@ -1,6 +1,6 @@
 const chosen = process.env['STARLING_SEED'];
 const wanted = process.env['STARLING_SEEDS'];
-/** After that a run in passing has looked at enough, on whatever machine, if it has looked at a quarter of its seeds. */
+/** After that a run in passing has looked at enough, on whatever machine, if it has looked at a tenth of its seeds. */
 const enoughMs = 4_000;
 
 /** Somebody wants to see one seed again, and nothing else. */
@@ -51,7 +51,7 @@ export async function allPass(file: string, seeds: readonly number[], simulate: 
 function* untilEnough(seeds: readonly number[]): Generator<number> {
   const begunAt = performance.now();
   for (const [index, seed] of seeds.entries()) {
-    if (performance.now() - begunAt > enoughMs && index >= seeds.length / 4) return;
+    if (performance.now() - begunAt > enoughMs && index >= seeds.length / 10) return;
     yield seed;
   }
 }

@@ -1,3 +1,7 @@
+import { request } from 'node:http';
+import type { IncomingMessage } from 'node:http';
+import { text as readText } from 'node:stream/consumers';
+
 export interface GraphqlError {
   readonly message: string;
   readonly path?: readonly (string | number)[];
@@ -22,20 +26,21 @@ export async function gqlAnswer<Data = AnyData>(
   token?: string,
   signal?: AbortSignal,
 ): Promise<GraphqlAnswer<Data>> {
-  const response = await fetch(url.endsWith('/graphql') ? url : new URL('/graphql', url), {
-    method: 'POST',
-    headers: { 'content-type': 'application/json', ...(token !== undefined && { authorization: `Bearer ${token}` }) },
-    body: JSON.stringify({ query, ...(variables !== undefined && { variables }) }),
-    ...(signal && { signal }),
+  const headers = { accept: '*/*', 'content-type': 'application/json', ...(token !== undefined && { authorization: `Bearer ${token}` }) };
+  // With `fetch`, to ask would take more computing than to answer.
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    request(url.endsWith('/graphql') ? url : new URL('/graphql', url), { method: 'POST', headers, signal }, resolve)
+      .on('error', reject)
+      .end(JSON.stringify({ query, variables }));
   });
-  const text = await response.text();
+  const [status, text] = [response.statusCode!, await readText(response)];
   let body: Partial<GraphqlAnswer<Data>>;
   try {
     body = JSON.parse(text) as Partial<GraphqlAnswer<Data>>;
   } catch (cause) {
-    throw new Error(`not a GraphQL answer (HTTP ${response.status}): ${text.slice(0, 500)}`, { cause });
+    throw new Error(`not a GraphQL answer (HTTP ${status}): ${text.slice(0, 500)}`, { cause });
   }
-  return { status: response.status, data: body.data ?? null, errors: body.errors ?? [], extensions: body.extensions ?? {} };
+  return { status, data: body.data ?? null, errors: body.errors ?? [], extensions: body.extensions ?? {} };
 }
 
 /** The data of an answer without errors. @throws with all errors of the answer otherwise. */

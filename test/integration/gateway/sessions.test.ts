@@ -28,12 +28,18 @@ const ports = { clock: systemClock, random: systemRandom, logger: silentLogger }
 let postgres: TestPostgres;
 let databases: Database[];
 let statements: string[];
-beforeAll(async () => (postgres = await startTestPostgres()));
-afterAll(() => postgres?.stop());
-beforeEach(async () => {
-  const { database, target } = await postgres.createDatabase({ poolSize: 4 });
+let template: string;
+beforeAll(async () => {
+  postgres = await startTestPostgres();
+  const { database, target } = await postgres.createDatabase();
   await migrate(database, keptTables);
   await ensureLive(database, networkProjection, logId);
+  await database.close();
+  template = target.database;
+});
+afterAll(() => postgres?.stop());
+beforeEach(async () => {
+  const { database, target } = await postgres.createDatabase({ poolSize: 4, template });
   databases = [database, await openDatabase(target, { logger: silentLogger, poolSize: 4 })];
   statements = [];
 });

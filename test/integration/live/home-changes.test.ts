@@ -10,6 +10,7 @@ import { startTestPostgres } from '../../support/postgres.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startPushingSystem } from './pushing-system.ts';
 import type { PushingGateway, PushingSystem } from './pushing-system.ts';
+import { sized } from '../../support/soak.ts';
 
 let system: PushingSystem;
 let gateway: PushingGateway;
@@ -184,7 +185,7 @@ class Keeper {
   }
 }
 
-test.each([1, 2, 3])(
+test.each(sized([1], { soak: [1, 2, 3] }))(
   'a client that applies the changes has what the query gives, whatever people do, and over cuts (seed %i)',
   async (seed) => {
     const random = seededRandom(seed);

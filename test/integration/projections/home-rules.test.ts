@@ -10,49 +10,53 @@ import { users, writeHistory } from './history.ts';
 import { bothProjections, usePostgres } from './setup.ts';
 import { postIdOf } from './writer.ts';
 import { compareWithModel } from '../../support/model/verify-with-model.ts';
+import { sized } from '../../support/soak.ts';
 
 const postgres = usePostgres();
 
-it.each([1, 2, 3])('queries, pushes and replays show the same entries, whatever people did (seed %i)', async (seed) => {
-  const { writer, posts, reposts, last } = await writeHistory(seed);
-  const { readModel, reach, database } = await postgres.project(writer.log);
-  await reach(last);
-  const ids = [...posts.keys()].map(postIdOf);
-  const rows = new Map((await readModel.postsById(ids.map((id) => ({ id, viewer: null })))).map((row) => [row!.id, row!]));
-  expect(rows.size).toBe(posts.size);
-  const entries: { post: Entry; owner: UserId; position: Position }[] = [
-    ...[...rows.values()].map((row) => ({ post: new Entry(row, null), owner: row.author.id, position: row.position })),
-    ...[...reposts.values()].map(({ post, by, at, position }) => {
-      const owner = writer.userId(by);
-      return { post: new Entry(rows.get(postIdOf(post))!, { by: owner, at }), owner, position };
-    }),
-  ];
-  entries.sort((a, b) => Number(placeOf(b.position) - placeOf(a.position)));
-  let shown = 0;
-  for (let user = 0; user < users; user += 1) {
-    const viewerId = writer.userId(user);
-    const { followees, blocked, blockedBy, muted } = await readModel.homeHandOver(viewerId, undefined, 1);
-    const sets = { blocked: new Set(blocked), blockedBy: new Set(blockedBy), muted: new Set(muted) };
-    const view = { viewerId, owners: new Set([viewerId, ...followees]), ...sets };
-    const pushed = entries.filter(({ post, owner }) => view.owners.has(owner) && showsInHome(post, view, writer.log.namespace));
-    const home = await readModel.homeTimeline(viewerId, { take: 'first', count: 1_000 });
-    expect(home.rows.map(({ position, entry }) => placeOf(entry?.position ?? position))).toEqual(
-      pushed.map(({ position }) => placeOf(position)),
-    );
-    shown += pushed.length;
+it.each(sized([1], { soak: [1, 2, 3] }))(
+  'queries, pushes and replays show the same entries, whatever people did (seed %i)',
+  async (seed) => {
+    const { writer, posts, reposts, last } = await writeHistory(seed);
+    const { readModel, reach, database } = await postgres.project(writer.log);
+    await reach(last);
+    const ids = [...posts.keys()].map(postIdOf);
+    const rows = new Map((await readModel.postsById(ids.map((id) => ({ id, viewer: null })))).map((row) => [row!.id, row!]));
+    expect(rows.size).toBe(posts.size);
+    const entries: { post: Entry; owner: UserId; position: Position }[] = [
+      ...[...rows.values()].map((row) => ({ post: new Entry(row, null), owner: row.author.id, position: row.position })),
+      ...[...reposts.values()].map(({ post, by, at, position }) => {
+        const owner = writer.userId(by);
+        return { post: new Entry(rows.get(postIdOf(post))!, { by: owner, at }), owner, position };
+      }),
+    ];
+    entries.sort((a, b) => Number(placeOf(b.position) - placeOf(a.position)));
+    let shown = 0;
+    for (let user = 0; user < users; user += 1) {
+      const viewerId = writer.userId(user);
+      const { followees, blocked, blockedBy, muted } = await readModel.homeHandOver(viewerId, undefined, 1);
+      const sets = { blocked: new Set(blocked), blockedBy: new Set(blockedBy), muted: new Set(muted) };
+      const view = { viewerId, owners: new Set([viewerId, ...followees]), ...sets };
+      const pushed = entries.filter(({ post, owner }) => view.owners.has(owner) && showsInHome(post, view, writer.log.namespace));
+      const home = await readModel.homeTimeline(viewerId, { take: 'first', count: 1_000 });
+      expect(home.rows.map(({ position, entry }) => placeOf(entry?.position ?? position))).toEqual(
+        pushed.map(({ position }) => placeOf(position)),
+      );
+      shown += pushed.length;
 
-    const everybody = entries.filter(({ post }) => post.repost === null && showsInPublic(post, null, view, writer.log.namespace));
-    const places = everybody.map(({ position }) => placeOf(position));
-    const listed = await readModel.publicTimeline(viewerId, { take: 'first', count: 1_000 });
-    expect(listed.rows.map(({ position }) => placeOf(position))).toEqual(places);
-    const resumed = await readModel.publicHandOver(viewerId, null, { ...last, commit: 0, index: 0 }, 1_000);
-    expect(resumed.entries.map(({ position }) => placeOf(position))).toEqual(places.toReversed());
-  }
-  expect(shown).toBeGreaterThan(100);
+      const everybody = entries.filter(({ post }) => post.repost === null && showsInPublic(post, null, view, writer.log.namespace));
+      const places = everybody.map(({ position }) => placeOf(position));
+      const listed = await readModel.publicTimeline(viewerId, { take: 'first', count: 1_000 });
+      expect(listed.rows.map(({ position }) => placeOf(position))).toEqual(places);
+      const resumed = await readModel.publicHandOver(viewerId, null, { ...last, commit: 0, index: 0 }, 1_000);
+      expect(resumed.entries.map(({ position }) => placeOf(position))).toEqual(places.toReversed());
+    }
+    expect(shown).toBeGreaterThan(100);
 
-  const rebuilt = await replay({ projections: bothProjections, log: writer.log, database, clock: systemClock, logger: silentLogger });
-  expect(rebuilt.projections.flatMap(({ tables }) => tables.filter(({ equal }) => !equal))).toEqual([]);
+    const rebuilt = await replay({ projections: bothProjections, log: writer.log, database, clock: systemClock, logger: silentLogger });
+    expect(rebuilt.projections.flatMap(({ tables }) => tables.filter(({ equal }) => !equal))).toEqual([]);
 
-  // A third account of the same rules, from the log alone.
-  expect(await compareWithModel(writer.log, database)).toEqual([]);
-});
+    // A third account of the same rules, from the log alone.
+    expect(await compareWithModel(writer.log, database)).toEqual([]);
+  },
+);

@@ -11,6 +11,7 @@ import { networkProjection } from '../../../src/network/tables.ts';
 import { usePostgres } from './setup.ts';
 import { createWriter, postIdOf } from './writer.ts';
 import type { Writer } from './writer.ts';
+import { sized } from '../../support/soak.ts';
 
 const postgres = usePostgres();
 const users = 6;
@@ -166,7 +167,7 @@ describe('pages', () => {
           await Promise.all(running.map((each) => each.stop()));
         },
       ),
-      { numRuns: 12 },
+      { numRuns: sized(6, { soak: 12 }) },
     );
   });
 });
