@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../support/soak.ts';
 import { systemClock } from '../../../src/clock.ts';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
@@ -126,7 +127,7 @@ function drawTimelines(
   ];
 }
 
-it.each([1, 2, 3])('memory and SQL give the same pages, whatever people did (seed %i)', async (seed) => {
+it.each(sized([1], { soak: [1, 2, 3] }))('memory and SQL give the same pages, whatever people did (seed %i)', async (seed) => {
   const writer = createWriter();
   const projected = await postgres.project(writer.log);
   const { readModel, reach, database } = projected;
