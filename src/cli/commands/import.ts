@@ -35,6 +35,10 @@ export const spec: CommandSpec = {
       placeholder: 'FILE',
       says: 'who likes and reposts which post: a table of "user", "post" and, for more than likes, "type"',
     },
+    messages: {
+      placeholder: 'FOLDER',
+      says: "an unpacked export of Starling, or a folder of them: each owner's own messages go to those who have the same handles here",
+    },
     password: {
       placeholder: 'TEXT',
       says: `one password for all of them (${limits.passwordLengthMin} characters or more); without it nobody can log in as them`,
@@ -56,8 +60,8 @@ export const spec: CommandSpec = {
 };
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
-  const { follows, posts, author, reactions, password } = given.text;
-  if (follows === undefined && posts === undefined)
+  const { follows, posts, author, reactions, messages, password } = given.text;
+  if (follows === undefined && posts === undefined && messages === undefined)
     throw new UsageError('--follows FILE is needed: it says who the users are; or --posts FILE with posts whose authors are known');
   const seed = wholeNumber(given, 'seed', 1, 0, 2 ** 32 - 1);
   const inFlight = wholeNumber(given, 'in-flight', limits.importInFlightDefault, 1, limits.importInFlightMax);
@@ -70,19 +74,24 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     throw new UsageError(`--posts-format: "${postsFormat}" is neither ${postsFormats.join(' nor ')}`);
   const config = readConfig(given.flags);
   const path = (file: string | undefined) => (file === undefined ? undefined : resolve(file));
-  const wish = { follows: path(follows), posts: path(posts), reactions: path(reactions), postsFormat, author, password, seed, inFlight };
+  const files = { follows: path(follows), posts: path(posts), reactions: path(reactions), messages: path(messages) };
+  const wish = { ...files, postsFormat, author, password, seed, inFlight };
   const summary = await context.doJob(importJob, wish, { config, roles: ['actors', 'projections'] });
   const { terminal } = context;
   const { users, knownUsers, absent, leftOut } = summary;
   const came = `${counted(users, 'user')}, ${counted(summary.follows, 'follow')} and ${counted(summary.posts, 'post')}`;
   terminal.print(`Imported ${came} in ${duration(summary.elapsedMs / 1000)}.`);
-  if (summary.locked) terminal.print(`Private from now on, because of posts for followers: ${counted(summary.locked, 'account')}.`);
+  if (summary.locked)
+    terminal.print(`Private from now on, as in the archive or because of posts for followers: ${counted(summary.locked, 'account')}.`);
   if (summary.pictures) terminal.print(`Stored ${counted(summary.pictures, 'picture')}.`);
   if (reactions !== undefined) terminal.print(`They like and repost ${counted(summary.reactions, 'time')}.`);
   if (absent.length > 0) terminal.print(`Left out, with all that concerns them: ${listed(absent)}.`);
   for (const { what, count } of leftOut) terminal.print(`Left out: ${what} (${count.toLocaleString('en-US')}).`);
   const before = knownUsers + summary.repeated;
   if (before > 0) terminal.print(`${before.toLocaleString('en-US')} of them had been there before and were left as they were.`);
+  const added = Object.entries(summary.added ?? {}).map(([kind, count]) => counted(count, kind));
+  if (added.length > 0) terminal.print(`Added ${added.join(', ')}.`);
+  if (messages !== undefined && !summary.added?.message) terminal.print('No message was added.');
   if (users > knownUsers && password === undefined)
     terminal.print('Nobody can log in as the new users yet: "starling user password HANDLE" gives one of them a password.');
   return 0;
@@ -97,26 +106,29 @@ const takes = {
   postsFormat: optional(oneOf(postsFormats)),
   author: optional(aHandle),
   reactions: optional(aPath),
+  messages: optional(aPath),
   password: optional(aText),
   seed: aNumber(1, 0, 2 ** 32 - 1),
   inFlight: aNumber(limits.importInFlightDefault, 1, limits.importInFlightMax),
 };
 
 export const importJob = job('import', takes, async (node, { password, ...wish }, context) => {
-  if (wish.follows === undefined && wish.posts === undefined) throw wrong('follows', 'is needed, or "posts"');
+  if ((wish.follows ?? wish.posts ?? wish.messages) === undefined) throw wrong('follows', 'is needed, or "posts"');
   if (importing.has(node)) throw new JobFailed('BUSY', 'another import is running: wait for its end');
   importing.add(node);
   let intake: Intake | undefined;
   async function open() {
-    intake = await openIntake(node);
+    intake ??= await openIntake(node);
     // The read model says which posts an earlier import has written.
     if (intake) await waitUntilReadable(node, context);
     return intake;
   }
+  const { readSide } = node;
+  const readModels = readSide && (() => waitUntilReadable(node, context).then(() => readSide.database));
   try {
     const summary = await importNetwork(
       { ...wish, passwordHash: password === undefined ? noPassword : await hashPassword(password) },
-      { commands: pacedCommands(node), namespace: node.log.namespace, clock: node.clock, openIntake: open, ...context },
+      { commands: pacedCommands(node), namespace: node.log.namespace, clock: node.clock, openIntake: open, readModels, ...context },
     );
     await waitUntilProjected(node, context);
     return summary;

@@ -1,8 +1,11 @@
+import { dirname } from 'node:path';
 import { isOpen } from '../../network/posts/events.ts';
 import { limits } from '../../limits.ts';
 import type { FollowsFile } from './follows-file.ts';
 import { openFollows } from './follows-format.ts';
 import { createOrderCheck } from './links.ts';
+import { type ArchivedMessage, readMessages } from './personal/messages-file.ts';
+import { countNotTaken } from './personal/not-taken.ts';
 import { type CheckContext, nobody, type Population, readPopulation } from './population.ts';
 import { hasAuthors, hasIds, type LeftOut, type PostsFile, readPosts } from './posts-file.ts';
 import { openPosts, type PostsFormat } from './posts-format.ts';
@@ -19,6 +22,8 @@ export interface ImportFiles {
   readonly author?: FileUser | undefined;
   /** Who likes and reposts what. */
   readonly reactions?: string | undefined;
+  /** An unpacked export, or a folder of them. */
+  readonly messages?: string | undefined;
 }
 
 /** All files, read to the end and found to be in order. */
@@ -33,7 +38,8 @@ export interface CheckedFiles {
   readonly reactionCount: number;
   /** Authors, and others, whom the follows file does not name. */
   readonly newcomers: readonly FileUser[];
-  /** Who has written for followers. */
+  readonly messages: readonly ArchivedMessage[];
+  /** Who has written for followers, or had a private account. */
   readonly closedAuthors: ReadonlySet<FileUser>;
   readonly leftOut: readonly LeftOut[];
 }
@@ -61,8 +67,14 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
         )
       : new ImportFileError(follows.path, undefined, 'has no users who could be authors of the posts');
   const { count: reactionCount, unknown } = reactions === undefined ? { count: 0, unknown: 0 } : await checkReactions(reactions, checking);
+  const account = posts?.format === 'archive' ? posts.account : undefined;
+  if (account && !population.has(account.owner)) checking.newcomers.add(account.owner);
+  if (account?.locked) checking.closedAuthors.add(account.owner);
+  const messages = files.messages === undefined ? undefined : await readMessages(files.messages, files, context);
   const leftOut = [
     ...(posts?.format === 'archive' ? posts.leftOut : []),
+    ...(account ? [...account.leftOut, ...(await countNotTaken(dirname(posts!.path), messages !== undefined))] : []),
+    ...(messages?.leftOut ?? []),
     ...(media.others > 0
       ? [{ what: 'films, web addresses and other media that cannot be taken from beside the file', count: media.others }]
       : []),
@@ -76,9 +88,10 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
     hasPictures: media.pictures > 0,
     reactions,
     reactionCount,
+    messages: messages?.sent ?? [],
     newcomers: [...checking.newcomers],
     closedAuthors: checking.closedAuthors,
-    leftOut,
+    leftOut: leftOut.filter(({ count }) => count > 0),
   };
 }
 

@@ -2,18 +2,20 @@ import type { Wanted } from '../../actors/command-client.ts';
 import type { Command } from '../../actors/decider.ts';
 import type { CommandId, UserId } from '../../events/ids.ts';
 import type { PostId } from '../../network/posts/events.ts';
-import type { Progress } from '../control/protocol.ts';
 import { type AbsentUser, createAbsent } from './sending/absent.ts';
 import { createCommandIds, withAuthors } from './authors.ts';
 import { checkFiles, type ImportFiles } from './check-files.ts';
+import type { ImportContext } from './context.ts';
 import { readFollows } from './follows-file.ts';
 import { type ImportedPosts, type LinkedPost, withLinks } from './linked-posts.ts';
+import { importAccount } from './personal/import-account.ts';
+import { importEdits } from './personal/import-edits.ts';
+import { importMessages } from './personal/import-messages.ts';
+import { Tally } from './personal/tally.ts';
 import { PictureImport } from './pictures/import-pictures.ts';
-import type { Intake } from './pictures/intake.ts';
 import { hasAuthors, hasIds, type LeftOut, type PostsFile, readPosts } from './posts-file.ts';
 import { type Reaction, readReactions } from './reactions-file.ts';
 import { type Phase, type PhaseResult, runPhase } from './sending/run-phase.ts';
-import type { Sender } from './sending/send-commands.ts';
 import { createUserIds, type FileUser, handleOf } from './users.ts';
 
 export interface ImportRequest extends ImportFiles {
@@ -29,8 +31,10 @@ export interface ImportSummary {
   readonly posts: number;
   /** That were stored this time; absent where the posts name none. */
   readonly pictures?: number;
-  /** Accounts that are private, since they have posts for followers. */
+  /** Accounts that are private, since they were so or have posts for followers. */
   readonly locked?: number;
+  /** Lists, messages and the like that are new this time. */
+  readonly added?: Tally['added'];
   /** Likes and reposts of a file of their own. */
   readonly reactions: number;
   /** Of all those commands, how many had been carried out before. */
@@ -41,13 +45,6 @@ export interface ImportSummary {
   /** What the files have besides, and was not imported. */
   readonly leftOut: readonly LeftOut[];
   readonly elapsedMs: number;
-}
-
-export interface ImportContext extends Sender {
-  readonly namespace: string;
-  /** Called once, if posts name pictures. */
-  readonly openIntake?: () => Promise<Intake | undefined>;
-  report(progress: Progress): void;
 }
 
 /**
@@ -153,17 +150,24 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
         return wanted(commandIdOf(kind, postId), { type, postId, authorId: idOf(author) });
       },
     });
+  const tally = new Tally(context);
+  if (posts?.format === 'archive' && posts.account && !absent.has(posts.account.owner)) {
+    await importEdits(posts, imported, tally, context);
+    await importAccount(posts.account, tally, context);
+  }
+  if (files.messages.length > 0) await importMessages(files.messages, tally, context);
   return {
     users: users.length - away,
     follows: followed.done,
     posts: posted.done,
     ...(pictures && { pictures: pictures.stored }),
     ...(closedAuthors.size > 0 && { locked: closedAuthors.size }),
+    ...(Object.keys(tally.added).length > 0 && { added: tally.added }),
     reactions: reacted.done,
     knownUsers: registered.known - away,
     repeated: followed.known + posted.known + reacted.known,
     absent: absent.list(),
-    leftOut: summed([...leftOut, ...(pictures?.leftOut ?? [])]),
+    leftOut: summed([...leftOut, ...(pictures?.leftOut ?? []), ...tally.leftOut]),
     elapsedMs: clock.monotonicMs() - begun,
   };
 }

@@ -1,4 +1,5 @@
 import { isStorable } from '../../actors/decider.ts';
+import type { Handle } from '../../events/ids.ts';
 import { rejectionOfPostText } from '../../network/posts/commands.ts';
 import type { PostDetails } from '../../network/posts/events.ts';
 import { limits } from '../../limits.ts';
@@ -20,6 +21,7 @@ export interface Post extends Links, PicturesOfPost {
   readonly key?: string;
   /** When it was written, in milliseconds since the epoch. */
   readonly time?: number;
+  readonly editedAt?: number;
   readonly details?: PostDetails;
   /** Of a row with pictures. */
   readonly line?: number;
@@ -60,7 +62,20 @@ export interface PostsArchive {
   readonly format: 'archive';
   /** The oldest first. */
   readonly posts: readonly Post[];
+  readonly account?: ArchivedAccount;
   /** What it has besides, and cannot be imported. */
+  readonly leftOut: readonly LeftOut[];
+}
+
+/** What the files beside an `outbox.json` say of its owner. */
+export interface ArchivedAccount {
+  readonly owner: FileUser;
+  /** The handle on the network that it comes from. */
+  readonly formerName: string;
+  readonly locked: boolean;
+  /** Members by the titles. */
+  readonly lists: ReadonlyMap<string, ReadonlySet<Handle>>;
+  readonly tags: readonly string[];
   readonly leftOut: readonly LeftOut[];
 }
 

@@ -1,4 +1,5 @@
 import { openArchive } from './archive/archive.ts';
+import { holdsMessages } from './personal/messages-file.ts';
 import { linkColumns, parseFileId } from './links.ts';
 import { findPictureColumns } from './pictures/columns.ts';
 import type { PostLines, PostsFile, PostsTable } from './posts-file.ts';
@@ -33,8 +34,11 @@ export interface KnownUsers {
 
 /** @throws {ImportFileError} when the file can be read in two ways and `format` does not say which one is meant */
 export async function openPosts(path: string, { format, writer }: PostsOptions, known: KnownUsers): Promise<PostsFile> {
+  const beginning = await readBeginning(path);
+  if (holdsMessages(beginning))
+    throw new ImportFileError(path, undefined, 'has private messages, which never become posts: name its folder with --messages');
   if (format === undefined) {
-    const archive = await openArchive(path, await readBeginning(path), writer);
+    const archive = await openArchive(path, beginning, writer);
     if (archive !== undefined) return archive;
   }
   const file = { ...(await openTexts(path, format, known)), writer };

@@ -1,6 +1,8 @@
 import { isAway } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';
 import type { Picture } from '../media/picture.ts';
+import { timeOfMessage } from '../messages/events.ts';
+import type { MessageId } from '../messages/events.ts';
 import { isReadable } from '../messages/rules.ts';
 import { html } from '../site/html.ts';
 import { linkedText } from '../site/linked-text.ts';
@@ -10,6 +12,7 @@ import type { ExportedFile, Source } from './part.ts';
 import { imageOf, imageTagOf } from './pictures.ts';
 
 interface Message {
+  readonly id: MessageId;
   readonly conversation: string;
   readonly at: number;
   readonly from: string;
@@ -19,7 +22,7 @@ interface Message {
 }
 
 const select = `
-  select got.place, got.conversation, sent_at::float8 as at, text, media::json,
+  select got.place, messages.id, got.conversation, sent_at::float8 as at, text, media::json,
     (select handle from ${live}.users where users.id = got.sender) as "from",
     array(select handle from ${live}.users
       where users.id = any(mine.people::uuid[]) and users.id <> got.sender and not ${isAway('users.id')} order by handle) as "to"
@@ -29,7 +32,9 @@ const select = `
 
 /** Sent and received, with one's own pictures. Not in the outbox, from which an import would publish them. */
 export async function* messages(source: Source): AsyncGenerator<ExportedFile> {
-  const all = () => batchesOf<Message>(source, select);
+  async function* all(): AsyncGenerator<Message[]> {
+    for await (const rows of batchesOf<Message>(source, select)) yield rows.map((row) => ({ ...row, at: timeOfMessage(row.id, row.at) }));
+  }
   if ((await all().next()).done) return;
   const times = new Intl.DateTimeFormat(source.language, { dateStyle: 'medium', timeStyle: 'long', timeZone: 'UTC' });
   const show = ({ from, to, at, text, media }: Message) =>

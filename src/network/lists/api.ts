@@ -6,8 +6,6 @@ import { Edge, connectionOf, pageRange, startOf } from '../../gateway/connection
 import type { PageArguments, Since } from '../../gateway/connections.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import { badUserInput } from '../../gateway/errors.ts';
-import { limits } from '../../limits.ts';
-import { isVisible } from '../../visible-text.ts';
 import { findOther, readHandle } from '../accounts/names.ts';
 import { asksForCounts, createPageLoader, waitForAtLeast, waitForLogTail } from '../context.ts';
 import type { AtLeast, Context } from '../context.ts';
@@ -15,7 +13,7 @@ import { withoutMutedWords } from '../filters/pages.ts';
 import { checkStorable, payloadOf, refused, userErrorMessages } from '../payloads.ts';
 import type { Payload } from '../payloads.ts';
 import { postEdge } from '../rows.ts';
-import { parseListId } from './events.ts';
+import { parseListId, parseListTitle } from './events.ts';
 import type { ListId } from './events.ts';
 import { findLists, readMembers } from './queries.ts';
 import type { ListRow } from './queries.ts';
@@ -124,8 +122,8 @@ async function isFollowed(other: UserId, { loaders, services }: Context): Promis
 function setTitle(type: 'CreateList' | 'RenameList', args: Input<'id' | 'title'>, context: Context) {
   viewerOf(context);
   checkStorable(args.input.title, 'title');
-  const title = args.input.title.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim();
-  if (title.length > limits.listTitleLengthMax || !isVisible(title)) return refused('title-invalid', 'input', 'title');
+  const title = parseListTitle(args.input.title);
+  if (title === undefined) return refused('title-invalid', 'input', 'title');
   return send((listId) => ({ type, listId, title }), args, 'title', context);
 }
 

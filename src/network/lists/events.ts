@@ -1,11 +1,18 @@
 import { defineEvent, eventAbout, isId, isText } from '../../events/event-types.ts';
 import { isTimedId } from '../../events/ids.ts';
 import type { Branded, UserId } from '../../events/ids.ts';
+import { limits } from '../../limits.ts';
+import { isVisible } from '../../visible-text.ts';
 
 export type ListId = Branded<string, 'ListId'>;
 
 export function parseListId(text: string): ListId | undefined {
   return isTimedId(text) ? (text as ListId) : undefined;
+}
+
+export function parseListTitle(text: string): string | undefined {
+  const title = text.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim();
+  return title.length <= limits.listTitleLengthMax && isVisible(title) ? title : undefined;
 }
 
 export type WithTitle<Type> = { readonly type: Type; readonly listId: ListId; readonly title: string };

@@ -4,6 +4,7 @@ import { isTimedId } from '../../events/ids.ts';
 import type { Branded, UserId } from '../../events/ids.ts';
 import { isPicture } from '../media/picture.ts';
 import type { Picture } from '../media/picture.ts';
+import { timeOfPost } from '../posts/events.ts';
 import type { PostId } from '../posts/events.ts';
 
 // Messages have events and tables of their own, so that no timeline, search or count can show one by mistake.
@@ -38,6 +39,9 @@ export type MessageId = Branded<string, 'MessageId'>;
 export function parseMessageId(text: string): MessageId | undefined {
   return isTimedId(text) ? (text as MessageId) : undefined;
 }
+
+/** One that was imported keeps its date, as a post does. */
+export const timeOfMessage = (id: MessageId, recorded: number): number => timeOfPost(id as string as PostId, recorded);
 
 /** Reports and decisions name a message in the field in which they name a post. */
 export const asReported = (id: MessageId) => id as string as PostId;

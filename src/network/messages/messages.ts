@@ -8,6 +8,7 @@ import { live } from '../live-schema.ts';
 import type { Picture } from '../media/picture.ts';
 import { userColumns, userRow } from '../rows.ts';
 import type { UserColumns, UserRow } from '../rows.ts';
+import { timeOfMessage } from './events.ts';
 import type { ConversationId, MessageId } from './events.ts';
 import { isReadable } from './rules.ts';
 
@@ -32,7 +33,12 @@ export const rows: Rows<Columns, MessageRow> = {
   columns: `got.place, ${userColumns}, json_build_object(
     'id', messages.id, 'conversationId', got.conversation, 'createdAt', sent_at, 'text', messages.text, 'media', messages.media::json) as message`,
   from: `got join ${live}.messages on messages.id = got.message_id join ${live}.users on users.id = got.sender`,
-  toRow: (logId, found) => ({ ...found.message, position: positionOf(logId, found.place), sender: userRow(found) }),
+  toRow: (logId, found) => ({
+    ...found.message,
+    createdAt: timeOfMessage(found.message.id, found.message.createdAt),
+    position: positionOf(logId, found.place),
+    sender: userRow(found),
+  }),
 };
 
 const list: List = {

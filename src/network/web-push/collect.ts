@@ -9,6 +9,8 @@ import type { Session } from '../../projections/postgres/database.ts';
 import { newlyMentioned } from '../edits/events.ts';
 import { concernedInApps } from '../mastodon/push/concerned.ts';
 import type { AppPushPorts } from '../mastodon/push/concerned.ts';
+import { timeOfMessage } from '../messages/events.ts';
+import { timeOfPost } from '../posts/events.ts';
 import { addresseesOf } from '../timelines/pushes/who-gets-a-push.ts';
 import { pushLifeSeconds } from './queue.ts';
 
@@ -28,7 +30,7 @@ export async function beginCollecting(database: Session, tail: Position | undefi
   });
 }
 
-/** Queues a push for each device that a new post or message may concern. Returns whether there are subscriptions at all. */
+/** Queues a push for each device that a new post, message or follow request may concern. Returns whether there are subscriptions at all. */
 export async function collect(ports: Ports, signal: AbortSignal): Promise<boolean> {
   const { log, database } = ports;
   const [found] = await database.query<{ place: string | null }>({
@@ -59,9 +61,9 @@ async function collectBetween(ports: Ports, checkpoint: Position, tail: Position
 async function advance(ports: Ports, from: Position, to: Position, commits: readonly RecordedCommit[]): Promise<boolean> {
   const { log, database, clock } = ports;
   const recent = commits.filter(({ time }) => time > clock.now() - pushLifeSeconds * 1_000);
-  const told = recent.flatMap(({ commit, events }) =>
+  const told = recent.flatMap(({ commit, time, events }) =>
     events.flatMap((event, index) =>
-      concernedBy(event, log.namespace).map((user) => ({ user, place: placeText({ logId: log.id, commit, index }) })),
+      concernedBy(event, time, log.namespace).map((user) => ({ user, place: placeText({ logId: log.id, commit, index }) })),
     ),
   );
   const inApps = await concernedInApps(ports, log.id, recent);
@@ -82,8 +84,11 @@ async function advance(ports: Ports, from: Position, to: Position, commits: read
   return moved.length > 0;
 }
 
-function concernedBy(event: DomainEvent, namespace: string): readonly UserId[] {
-  if (event.type === 'MessageSent') return event.to;
+/** What was written long before it was `recorded` comes from an import, and is no news. */
+function concernedBy(event: DomainEvent, recorded: number, namespace: string): readonly UserId[] {
+  if (event.type === 'MessageSent') return timeOfMessage(event.messageId, recorded) === recorded ? event.to : [];
+  // Only the read model knows whether it is a request.
+  if (event.type === 'UserFollowed') return [event.followeeId];
   if (event.type === 'PostEdited') return newlyMentioned(event, namespace);
-  return event.type === 'PostCreated' ? addresseesOf(event, namespace) : [];
+  return event.type === 'PostCreated' && timeOfPost(event.postId, recorded) === recorded ? addresseesOf(event, namespace) : [];
 }

@@ -29,7 +29,7 @@ const unreadMax = 100;
 /** JSON makes at most 6 bytes of each, and services take 4,096 in all. */
 const [titleCodePointsMax, bodyCodePointsMax] = [120, 300];
 
-/** Undefined unless the recipient's notifications show that post now, and the device wants its kind. */
+/** Undefined unless the recipient's notifications show that post or follow request now, and the device wants its kind. Requests go with mentions. */
 export async function messageAbout(
   { readModel, readMarks }: Reads,
   wanted: { readonly recipient: UserId; readonly position: Position },
@@ -38,6 +38,13 @@ export async function messageAbout(
 ): Promise<PushMessage | undefined> {
   const { recipient, position } = wanted;
   const [told] = (await readModel.notificationsAt([wanted])).notifications;
+  const countUnread = async () =>
+    readModel.countNotifications(recipient, positionOrNull(position.logId, await readMarks.find(recipient)), unreadMax);
+  if (told?.kind === 'FOLLOW_REQUEST' && mentions) {
+    const { actor } = told;
+    const title = t('{name} would like to follow you', { name: actor.name });
+    return { title, body: `@${actor.handle}`, path: 'notifications', tag: actor.id, unread: await countUnread() };
+  }
   if (!told?.postId || !(told.kind === 'MENTION' || told.kind === 'QUOTE' ? mentions : answers)) return undefined;
   const [post] = await readModel.postsById([{ id: told.postId, viewer: recipient }]);
   if (!post) return undefined;
@@ -48,7 +55,7 @@ export async function messageAbout(
     body: bodyOf(post, t),
     path: `@${handle}/${numberOf(post.position)}`,
     tag: thread,
-    unread: await readModel.countNotifications(recipient, positionOrNull(position.logId, await readMarks.find(recipient)), unreadMax),
+    unread: await countUnread(),
   };
 }
 

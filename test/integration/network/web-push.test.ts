@@ -68,6 +68,16 @@ describe.concurrent('Web Push', () => {
     expect(ofBob.got[0]).toMatchObject({ title: 'أشار إليك p_cy', dir: 'rtl', path: new URL(mention.url).pathname.slice(1) });
   });
 
+  test('a follow request comes, and a follow does not', async () => {
+    const [shy, early, late] = [await signUp('p_shy'), await signUp('p_before'), await signUp('p_asks')];
+    const device = await subscribe(shy);
+    await act(early, 'follow(input: { handle: "p_shy" })');
+    await act(shy, 'lockAccount');
+    await act(late, 'follow(input: { handle: "p_shy" })');
+    expect(await finallyAt(device)).toEqual(['@p_asks']);
+    expect(device.got[0]).toMatchObject({ title: 'p_asks would like to follow you', path: 'notifications' });
+  });
+
   test('only what the notifications show: no muted word or person, no stranger who is kept apart, nothing of oneself', async () => {
     const [dee, friend, bore, stranger] = [
       await signUp('p_dee'),

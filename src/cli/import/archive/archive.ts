@@ -1,5 +1,6 @@
 import { readdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import { readAccount } from '../personal/account-files.ts';
 import { type PostsArchive, whyNoPost } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
 import { readRecords } from '../text/records.ts';
@@ -17,7 +18,7 @@ export async function openArchive(path: string, beginning: string, writer: FileU
   const found: ArchivedPost[] = [];
   const leftOut = new Map<string, number>();
   let name: string | undefined;
-  const beside = await readdir(dirname(path)).catch(() => []);
+  const beside: readonly string[] = await readdir(dirname(path)).catch(() => []);
   for (const file of await partsOf(path)) {
     for await (const { records } of readRecords(file, kind.path)) {
       for (const record of records) {
@@ -31,7 +32,9 @@ export async function openArchive(path: string, beginning: string, writer: FileU
       }
     }
   }
-  if (found.length === 0 && leftOut.size === 0)
+  // Who only reads has lists all the same.
+  const mayBeEmpty = basename(path) === 'outbox.json' && beside.includes(outbox.about);
+  if (found.length === 0 && leftOut.size === 0 && !mayBeEmpty)
     throw new ImportFileError(
       path,
       undefined,
@@ -41,7 +44,8 @@ export async function openArchive(path: string, beginning: string, writer: FileU
   if (author === undefined)
     throw new ImportFileError(path, undefined, `does not say whose posts these are: leave ${kind.about} beside it, or say --author HANDLE`);
   const posts = found.toSorted(inOrder).map((post) => ({ ...post, author, key: post.id }));
-  return { path, format: 'archive', posts, leftOut: [...leftOut].map(([what, count]) => ({ what, count })) };
+  const account = kind === outbox && { account: await readAccount(dirname(path), author) };
+  return { path, format: 'archive', posts, ...account, leftOut: [...leftOut].map(([what, count]) => ({ what, count })) };
 }
 
 /** Those of a thread may have the same second. Later ids are greater, as numbers. */

@@ -32,10 +32,12 @@ export const outbox: ArchiveKind = {
     const quotes = stringOf(object['quote'] ?? object['quoteUrl'] ?? object['quoteUri']);
     const details = { ...detailsOf(object), ...(poll && { poll }) };
     if (details.contentWarning !== undefined && whyNoPost(details.contentWarning) !== undefined) return tooLong;
+    const editedAt = Date.parse(String(object['updated']));
     return {
       id,
       text,
       time,
+      ...(editedAt > time && { editedAt }),
       ...media,
       ...(quotes && { quotes }),
       ...(Object.keys(details).length > 0 && { details }),
@@ -44,7 +46,7 @@ export const outbox: ArchiveKind = {
   },
 };
 
-function mediaOf({ attachment }: JsonRecord, beside: readonly string[]) {
+export function mediaOf({ attachment }: JsonRecord, beside: readonly string[]) {
   // Some servers write their bucket or their own folders before the path that the file has in the archive.
   const prefix = beside.includes('media_attachments') ? /^.*\/(?=media_attachments\/)|^\// : /^\//;
   return picturesOf(

@@ -15,13 +15,15 @@ export interface Sender {
   readonly commands: CommandClient;
   readonly clock: Clock;
   readonly signal: AbortSignal;
+  /** Hears of each refusal. True: that command is left out, and the import goes on. */
+  readonly leavesOut?: (rejection: Rejection) => boolean;
 }
 
 /** What became of commands of one user. */
 export interface Sent {
   /** How many had been carried out before. */
   readonly known: number;
-  /** How many were refused, since the user is away. */
+  /** How many were refused, since the user is away or by `leavesOut`. */
   readonly refused: number;
   readonly absence: Absence | undefined;
 }
@@ -30,7 +32,8 @@ export interface Sent {
  * Sends commands of one user until each has its answer. A command that is sent twice does no harm: its id is the same.
  * @throws {JobFailed}
  */
-export async function sendCommands({ commands, clock, signal }: Sender, userId: UserId, all: NonEmpty<Wanted>): Promise<Sent> {
+export async function sendCommands(sender: Sender, userId: UserId, all: NonEmpty<Wanted>): Promise<Sent> {
+  const { commands, clock, signal, leavesOut } = sender;
   let left: readonly Wanted[] = all;
   let known = 0;
   let refused = 0;
@@ -52,7 +55,8 @@ export async function sendCommands({ commands, clock, signal }: Sender, userId: 
       if (whyAway !== undefined) {
         refused++;
         absence = whyAway;
-      } else if (wasKnown(wanted, answer)) known++;
+      } else if (answer.outcome === 'rejected' && leavesOut?.(answer.rejection)) refused++;
+      else if (wasKnown(wanted, answer)) known++;
       return false;
     });
   }

@@ -19,12 +19,17 @@ interface Facts {
   readonly posted_at: number | null;
 }
 
+/** The day of the last post is that of an open one. So many are looked at, since a private account may have none among thousands. */
+const lastPostsMax = 20;
+
 const readFacts = sharedStatement<Facts, 'ids'>(
   'account-facts',
   ['ids'],
   `select coalesce((select place from ${live}.users where id = wanted.id), 0) as place,
     exists (select from ${live}.locks where user_id = wanted.id and ended is null) as locked,
-    (select created_at::float8 from ${live}.posts where author_id = wanted.id order by place desc limit 1) as posted_at
+    (select created_at::float8 from (
+      select place, created_at, closed from ${live}.posts where author_id = wanted.id order by place desc limit ${lastPostsMax}) recent
+      where not closed order by place desc limit 1) as posted_at
   from unnest(asked.ids::uuid[]) with ordinality as wanted (id, number) order by number`,
 );
 

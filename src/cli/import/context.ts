@@ -1,0 +1,13 @@
+import type { Session } from '../../projections/postgres/database.ts';
+import type { Progress } from '../control/protocol.ts';
+import type { Intake } from './pictures/intake.ts';
+import type { Sender } from './sending/send-commands.ts';
+
+export interface ImportContext extends Sender {
+  readonly namespace: string;
+  /** Waits until they have all that was sent. Absent on a node without a database. */
+  readonly readModels?: (() => Promise<Session>) | undefined;
+  /** Called if posts or messages name pictures. */
+  readonly openIntake?: () => Promise<Intake | undefined>;
+  report(progress: Progress): void;
+}

@@ -1,0 +1,52 @@
+import type { UserId } from '../../../events/ids.ts';
+import { live } from '../../../network/live-schema.ts';
+import type { Picture } from '../../../network/media/picture.ts';
+import { entitiesOf } from '../../../words/entities.ts';
+import type { ImportContext } from '../context.ts';
+import type { ImportedPosts } from '../linked-posts.ts';
+import type { PostsArchive } from '../posts-file.ts';
+import type { Tally } from './tally.ts';
+
+interface PostHere {
+  readonly author: UserId;
+  readonly text: string;
+  readonly warning: string | null;
+  readonly sensitive: boolean;
+  readonly visibility: 'followers' | 'unlisted' | null;
+  readonly media: Picture[] | null;
+  readonly edits: number;
+  readonly changedAt: number;
+}
+
+const select = `select author_id as author, text, content_warning as warning, sensitive, media::json,
+    case when closed then 'followers' when unlisted then 'unlisted' end as visibility,
+    coalesce(edit_count, 0)::int as edits, coalesce(edited_at, created_at)::float8 as "changedAt"
+  from ${live}.posts where id = $1`;
+
+/** An archive has the last version of each post. If that is later than the one of an earlier import, it is an edit. Pictures and readers stay. */
+export async function importEdits({ posts }: PostsArchive, imported: ImportedPosts, tally: Tally, context: ImportContext): Promise<void> {
+  const edited = posts.filter(({ editedAt }) => editedAt !== undefined);
+  if (edited.length === 0) return;
+  tally.leaveOut('histories of edited posts, since the archive has only the last version', edited.length);
+  const database = await context.readModels?.();
+  if (database === undefined) return;
+  for (const { id, text, editedAt, details: { contentWarning, language, sensitive } = {} } of edited) {
+    const { postId } = imported.get(id!)!;
+    const [here] = await database.query<PostHere>({ text: select, values: [postId] });
+    if (here === undefined || (here.text === text && here.warning === (contentWarning ?? null))) continue;
+    if (editedAt! <= here.changedAt) {
+      tally.leaveOut('edits from before the post was imported or last edited here');
+      continue;
+    }
+    const details = {
+      ...(contentWarning && { contentWarning }),
+      ...((sensitive || here.sensitive) && { sensitive: true as const }),
+      ...(language && { language }),
+      ...(here.visibility && { visibility: here.visibility }),
+      ...(here.media && { media: here.media }),
+    };
+    const asked = String(editedAt);
+    const edit = { postId, number: here.edits + 1, text, details, formerHandles: entitiesOf(here.text).handles };
+    await tally.send('edit', here.author, `${postId}:${asked}`, { type: 'EditPost', ...edit, asked, changesNothing: false });
+  }
+}

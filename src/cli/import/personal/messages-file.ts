@@ -1,0 +1,118 @@
+import { existsSync } from 'node:fs';
+import { readdir } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import { isStorable } from '../../../actors/decider.ts';
+import { type Handle, parseHandle } from '../../../events/ids.ts';
+import { limits } from '../../../limits.ts';
+import type { MessageId } from '../../../network/messages/events.ts';
+import { mediaOf } from '../archive/outbox.ts';
+import { createFingerprints, importedPostId } from '../authors.ts';
+import type { NamedPicture } from '../pictures/files.ts';
+import type { CheckContext } from '../population.ts';
+import type { LeftOut } from '../posts-file.ts';
+import { ImportFileError } from '../text/import-file-error.ts';
+import { type JsonRecord, readRecords } from '../text/records.ts';
+import { type FileUser, handleOf } from '../users.ts';
+import { readObject } from './account-files.ts';
+
+// An export has both sides of a conversation, and its owner can change it. So each one speaks for its owner alone. A conversation stands in the order
+// of the log, so the exports of several people are merged by time.
+
+export interface ArchivedMessage {
+  readonly id: MessageId;
+  /** Of its file. */
+  readonly path: string;
+  readonly time: number;
+  readonly from: Handle;
+  readonly to: readonly Handle[];
+  readonly text: string;
+  readonly pictures: readonly NamedPicture[];
+}
+
+export interface ArchivedMessages {
+  /** The oldest first. */
+  readonly sent: readonly ArchivedMessage[];
+  readonly leftOut: readonly LeftOut[];
+}
+
+const fileName = 'messages.ndjson';
+
+/** By how a file begins. */
+export function holdsMessages(beginning: string): boolean {
+  return /^\s*[[{]/.test(beginning) && [/"conversation"\s*:/, /"from"\s*:/, /"to"\s*:\s*\[/].every((field) => field.test(beginning));
+}
+
+/** `named`: an unpacked export, or a folder of them. `author` is the handle here of the owner of a single one. @throws {ImportFileError} */
+export async function readMessages(
+  named: string,
+  { author: writer, posts }: { readonly author?: FileUser | undefined; readonly posts?: string | undefined },
+  context: CheckContext,
+): Promise<ArchivedMessages> {
+  const folder = basename(named) === fileName ? dirname(named) : named;
+  if (writer !== undefined && posts !== undefined && dirname(posts) !== folder)
+    throw new ImportFileError(
+      named,
+      undefined,
+      'is not the folder of the posts, whose --author may be another: import the messages by themselves',
+    );
+  const sent: ArchivedMessage[] = [];
+  const [own, received] = [new Set<string>(), new Set<string>()];
+  for (const { path, owner } of await findExports(folder, writer)) {
+    const from = writer === undefined ? owner : handleOf(writer);
+    const fingerprintOf = createFingerprints();
+    for await (const { records, lineOf } of readRecords(path, '$')) {
+      context.signal.throwIfAborted();
+      context.count(records.length);
+      for (const [at, record] of records.entries()) {
+        const message = parseMessage(record);
+        if (typeof message === 'string') throw new ImportFileError(path, lineOf(at), `${message}: mend or remove this line`);
+        // Without `to`, which loses those who leave from one export to the next.
+        const fingerprint = fingerprintOf(JSON.stringify([record['conversation'], message.from, message.time, message.text]));
+        const id = importedPostId(`message of ${from}`, fingerprint, message.time) as string as MessageId;
+        (message.from === owner ? own : received).add(fingerprint.toString('latin1'));
+        if (message.from === owner) sent.push({ ...message, id, path, from });
+      }
+    }
+  }
+  const missing = [...received].filter((fingerprint) => !own.has(fingerprint));
+  return {
+    // An export has the newest first.
+    sent: sent.toReversed().toSorted((one, other) => one.time - other.time),
+    leftOut: [{ what: 'messages that others wrote, which only their own exports can bring', count: missing.length }],
+  };
+}
+
+async function findExports(folder: string, writer: FileUser | undefined) {
+  const isExport = (each: string) => [fileName, 'actor.json'].some((name) => existsSync(join(each, name)));
+  const inside = (await readdir(folder).catch(() => [])).toSorted().map((name) => join(folder, name));
+  const folders = isExport(folder) ? [folder] : inside.filter(isExport);
+  const wrong = (path: string, what: string) => new ImportFileError(path, undefined, what);
+  if (folders.length === 0) throw wrong(folder, `is neither an unpacked export, with ${fileName} and actor.json, nor a folder of them`);
+  if (!isExport(folder) && writer !== undefined) throw wrong(folder, 'is a folder of exports, which name their owners: leave out --author');
+  const found: { path: string; owner: Handle }[] = [];
+  for (const each of folders.filter((one) => existsSync(join(one, fileName)))) {
+    const about = join(each, 'actor.json');
+    const owner = handleIn((await readObject(about))['preferredUsername']);
+    if (owner === undefined) throw wrong(about, 'has no handle as "preferredUsername": unpack the export again');
+    // The operator knows who handed it in. The file could claim to be anybody's.
+    if (each !== folder && basename(each).toLowerCase() !== owner)
+      throw wrong(each, `says that it is the export of ${owner}: if that is true, name the folder "${owner}"`);
+    found.push({ path: join(each, fileName), owner });
+  }
+  return found;
+}
+
+/** The message, or what is wrong with it. */
+function parseMessage({ at, text, pictures, from: sender, to: others }: JsonRecord): Omit<ArchivedMessage, 'id' | 'path'> | string {
+  const time = typeof at === 'string' && /^\d{4}-.+(?:Z|[+-]\d\d:\d\d)$/.test(at) ? Date.parse(at) : NaN;
+  if (!(time >= 0)) return '"at" is no time, such as "2026-01-31T12:00:00Z"';
+  const from = handleIn(sender);
+  if (from === undefined) return '"from" is no handle';
+  const to = Array.isArray(others) ? [...new Set(others.map(handleIn))] : [undefined];
+  if (!to.every((handle) => handle !== undefined) || to.length >= limits.conversationPeopleMax)
+    return `"to" is no list of at most ${limits.conversationPeopleMax - 1} handles`;
+  if (typeof text !== 'string' || !isStorable(text) || text.length > limits.postBytesMax) return '"text" is missing, damaged or too long';
+  return { time, from, to, text, pictures: mediaOf({ attachment: pictures }, []).pictures ?? [] };
+}
+
+const handleIn = (value: unknown): Handle | undefined => (typeof value === 'string' ? parseHandle(value) : undefined);
