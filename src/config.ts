@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import type { Handle } from './events/ids.ts';
 import { limits } from './limits.ts';
 import type { LogLevel } from './logger.ts';
+import { defaultTimelineMemoryMb } from './machine-memory.ts';
 import { completeDatabaseAddress } from './projections/postgres/address.ts';
 import { parseProviderAddress } from './outside/provider-address.ts';
 import type { ProviderAddress } from './outside/provider-address.ts';
@@ -190,7 +191,7 @@ export function readConfig(
     keepDays: read('keepDays', parseDays) ?? 30,
     rates: read('rates', parseRates),
     suggested: read('suggest', parseNamedHandles),
-    timelineMemoryMb: read('timelineMemory', parseMegabytes) ?? 256,
+    timelineMemoryMb: read('timelineMemory', parseMegabytes) ?? defaultTimelineMemoryMb(),
     media: read('media', parseStoreAddress),
     mediaUrl: read('mediaUrl', parsePublicUrl),
     sweepMax: read('sweepMax', parseCount),

@@ -3,7 +3,7 @@ import { visit, BREAK } from 'graphql';
 import type { GraphQLResolveInfo, OperationDefinitionNode } from 'graphql';
 import type { PostId } from './posts/events.ts';
 import type { Handle, UserId } from '../events/ids.ts';
-import type { PopularUsers } from './search/popular-users.ts';
+import type { Popular } from './search/popular.ts';
 import type { MutedWords } from './filters/muted-words.ts';
 import type { EventLog } from '../events/event-log.ts';
 import { comparePositions, placeOf, positionOf } from '../events/position.ts';
@@ -43,7 +43,7 @@ export interface NetworkServices extends GatewayServices {
   readonly readModel: ReadModel;
   readonly timelinePages: Pick<TimelinePages, 'home' | 'public' | 'profiles'>;
   readonly mutedWords: MutedWords;
-  readonly popularUsers: PopularUsers;
+  readonly popular: Popular;
   /** Whom the operators suggest to follow. */
   readonly suggested?: readonly Handle[] | undefined;
   readonly liveFeed: LiveFeed;

@@ -7,7 +7,8 @@ import { countNotifications, findNotifications, readNotifications } from './noti
 import { findMarks, findReposts } from './reactions/queries.ts';
 import { findMentions, findPostCounts, findPostIdAt, findPosts, findPostsOfAll, findPostsToPush } from './posts/queries.ts';
 import { findRelations, readUserLists } from './follows/queries.ts';
-import { searchHashtags, searchPosts } from './search/queries.ts';
+import { searchPosts } from './search/queries.ts';
+import { searchHashtags } from './search/search-hashtags.ts';
 import { searchUsers } from './search/search-users.ts';
 import { findFollowsBegun } from './locks/queries.ts';
 import { findClosedAnswers, findThreadIds, readAncestors, readThread } from './threads/queries.ts';

@@ -8,7 +8,7 @@ import { startEndingPolls } from '../network/polls/ends.ts';
 import { startEnds } from '../network/moderation/ends.ts';
 import { createReadMarks } from '../network/notifications/read-marks.ts';
 import { startEndingMutes } from '../network/filters/ends.ts';
-import { PopularUsers } from '../network/search/popular-users.ts';
+import { Popular } from '../network/search/popular.ts';
 import { MutedWords } from '../network/filters/muted-words.ts';
 import { startRates } from '../network/rates/rates.ts';
 import { Loaders, shareReads } from '../network/context.ts';
@@ -78,7 +78,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     mutedWords,
     gate: rates.gate,
     suggested: config.suggested,
-    popularUsers: new PopularUsers(database, ports.clock),
+    popular: new Popular(database, ports.clock),
     machineRoom,
     evidenceLog: ports.log,
     readMarks,
@@ -87,6 +87,8 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     provider: config.oidc && createProvider(config.oidc, config.origins, ports.logger),
     trackerSources: createSources(config.sources, ports),
   };
+  const readingAhead = services.popular.readAhead();
+  stack.push('popular users and hashtags', () => readingAhead);
   if (siblings.isFirst) {
     const sweeper = startSweeper({ ...ports, pictures }, config);
     stack.push('sweeper of pictures', () => sweeper.stop());

@@ -51,7 +51,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     namespace: log.namespace,
     logTail: async () => (await log.tail())?.position,
     maskError: (error) => ({ message: String(error) }),
-    popularUsers: {} as NetworkServices['popularUsers'],
+    popular: {} as NetworkServices['popular'],
     mutedWords: {} as NetworkServices['mutedWords'],
     timelinePages: {} as TimelinePages,
     // Nobody subscribes here.

@@ -8,6 +8,7 @@ import { measureHome } from './scenarios/home.ts';
 import { measureImport } from './scenarios/import.ts';
 import { measureLatency } from './scenarios/latency.ts';
 import { measureMemory } from './scenarios/memory.ts';
+import { measureMillion } from './scenarios/million.ts';
 import { measurePeers } from './scenarios/peers.ts';
 import { measurePictures } from './scenarios/pictures.ts';
 import { measurePosts } from './scenarios/posts.ts';
@@ -32,6 +33,7 @@ const scenarios = {
   social: measureSocial,
   memory: measureMemory,
   scaling: measureScaling,
+  million: measureMillion,
   cores: measureCores,
   cluster: measureCluster,
   'busy-day': measureBusyDay,

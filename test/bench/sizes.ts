@@ -1,5 +1,6 @@
 import type { FollowsSize } from './generated-follows.ts';
 import type { SocialSizes } from './social-load.ts';
+import type { WrittenSize } from './written-network.ts';
 
 export interface PeerSizes {
   /** How many others they follow whose pages are compared. */
@@ -39,6 +40,7 @@ export interface Sizes {
     readonly connections: number;
     readonly sessionsMax: number;
   };
+  readonly million: WrittenSize & { readonly pagesPerRound: number };
   readonly cluster: {
     readonly users: number;
     /** Of one round. */
@@ -68,6 +70,7 @@ export const fullSizes: Sizes = {
   memory: { posts: 10_000, passivated: 100_000 },
   fanOutPosts: 1,
   scaling: { users: [10, 1_000, 100_000], rounds: 5, roundMs: 1_000, connections: 8, sessionsMax: 10_000 },
+  million: { people: 1_000_000, posts: 1_000_000, readers: 1_000, followed: 500, pagesPerRound: 5_000 },
   cluster: { users: 2_000, commands: 20_000, inFlight: 256, roundTrips: 500, rounds: 3, steadyPerSecond: 500, steadyMs: 12_000 },
 };
 
@@ -88,5 +91,6 @@ export const quickSizes: Sizes = {
   memory: { posts: 1_000, passivated: 1_000 },
   fanOutPosts: 2,
   scaling: { users: [10, 100], rounds: 1, roundMs: 200, connections: 4, sessionsMax: 100 },
+  million: { people: 2_000, posts: 2_000, readers: 10, followed: 500, pagesPerRound: 300 },
   cluster: { users: 100, commands: 500, inFlight: 32, roundTrips: 20, rounds: 1, steadyPerSecond: 50, steadyMs: 6_000 },
 };

@@ -38,7 +38,7 @@ export async function runUntilStopped(
         ? await (await import('../demo/demo.ts')).startDemo(own.node, { signal: interrupts.signal, logger })
         : undefined;
     const more = [...(demo?.welcome ?? []), ...(await missingOperators(own.node, config))];
-    if (!interrupts.signal.aborted) welcome(terminal, own.node, (clock.monotonicMs() - begun) / 1000, more);
+    if (!interrupts.signal.aborted) welcome(terminal, own.node, config, (clock.monotonicMs() - begun) / 1000, more);
     await Promise.race([aborted(interrupts.signal), crash.happened]);
     terminal.say('Starling stops …');
     await demo?.stop();
@@ -61,7 +61,7 @@ function refuseIncompleteSettings({ roles, logEngine, natsUrl, databaseUrl }: Co
   if (roles.some((role) => role !== 'actors') && databaseUrl === undefined) refuse('needs DATABASE_URL, the PostgreSQL that all share');
 }
 
-function welcome(terminal: Terminal, { id, roles, url }: Node, seconds: number, more: readonly string[]): void {
+function welcome(terminal: Terminal, { id, roles, url }: Node, config: Config, seconds: number, more: readonly string[]): void {
   const role = roles.length === allRoles.length ? '' : `: node ${id}, ${roles.join(' + ')}`;
   const ready = `${terminal.bold('Starling is ready')} ${terminal.dim(`(${duration(seconds)})`)}${role}`;
   if (url === undefined) return terminal.print(ready);
@@ -74,6 +74,7 @@ function welcome(terminal: Terminal, { id, roles, url }: Node, seconds: number, 
     `  GraphQL    ${url}/graphql  (HTTP and WebSocket)`,
     `  Health     ${url}/healthz  and ${url}/readyz`,
     `  Metrics    ${url}/metrics`,
+    `  Memory     up to ${config.timelineMemoryMb} MB for timelines  (--timeline-memory)`,
     '',
     'A first query to try:',
     `  curl -s ${url}/graphql -H 'content-type: application/json' -d '{"query":"{ publicTimeline(first: 5) { edges { node { author { handle } text createdAt } } } }"}'`,

@@ -5,7 +5,7 @@ import type { PostId } from '../posts/events.ts';
 import type { ReadModel } from '../read-model.ts';
 import type { PostRow } from '../rows.ts';
 import type { Batch } from '../timelines/follower.ts';
-import { SetsByKey } from '../timelines/memory/timeline-index.ts';
+import { SetsByKey } from '../large-collections.ts';
 
 // A push names a post, which is read for each viewer when it is sent. So it is the newest text, and only for who may see that.
 

@@ -2,6 +2,7 @@ import type { DomainEvent } from '../../events/event-types.ts';
 import type { UserId } from '../../events/ids.ts';
 import { comparePositions } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
+import { LargeMap } from '../large-collections.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { PostRow } from '../rows.ts';
 import { changesMutedWords } from './events.ts';
@@ -23,7 +24,7 @@ const patternsMax = 5_000;
 export class MutedWords {
   readonly #database: Session;
   readonly #patterns = new Map<string, string>();
-  #byUser = new Map<UserId, readonly MutedWord[]>();
+  #byUser = new LargeMap<UserId, readonly MutedWord[]>();
   #position: Position | undefined;
   /** What the follower has brought so far; undefined once all is loaded. */
   #missed: Change[] | undefined = [];
@@ -64,7 +65,7 @@ export class MutedWords {
 
   /** `from`: where the follower began. The read model has reached it; events that it shows already change nothing when they come again. */
   async load(from: Position): Promise<void> {
-    const byUser = new Map<UserId, readonly MutedWord[]>();
+    const byUser = new LargeMap<UserId, readonly MutedWord[]>();
     let last: UserId | undefined;
     do {
       const found = await findMutedWordsAfter(this.#database, last);

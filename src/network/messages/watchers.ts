@@ -9,7 +9,7 @@ import type { Stop, Transport } from '../../transport/transport.ts';
 import { isBlocked } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';
 import type { FeedItem } from '../timelines/entry.ts';
-import { SetsByKey } from '../timelines/memory/timeline-index.ts';
+import { SetsByKey } from '../large-collections.ts';
 import { changesAccount, otherUserOf } from '../timelines/pushes/who-gets-a-push.ts';
 import type { FeedEvent } from '../timelines/pushes/who-gets-a-push.ts';
 import { parseConversationId } from './events.ts';

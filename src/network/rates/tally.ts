@@ -1,4 +1,5 @@
 import type { Clock } from '../../clock.ts';
+import { LargeMap } from '../large-collections.ts';
 
 const hourMs = 3_600_000;
 
@@ -6,9 +7,9 @@ const hourMs = 3_600_000;
 export class Tally {
   readonly #clock: Clock;
   /** The oldest first. */
-  #times = new Map<string, number[]>();
+  #times = new LargeMap<string, number[]>();
   /** Keys that were not touched since the last turn. They go with the next, all at once. */
-  #older = new Map<string, number[]>();
+  #older = new LargeMap<string, number[]>();
   #turnedAt: number;
 
   constructor(clock: Clock) {
@@ -18,7 +19,7 @@ export class Tally {
 
   add(key: string, amount: number): void {
     const now = this.#clock.monotonicMs();
-    if (now - this.#turnedAt >= hourMs) [this.#older, this.#times, this.#turnedAt] = [this.#times, new Map(), now];
+    if (now - this.#turnedAt >= hourMs) [this.#older, this.#times, this.#turnedAt] = [this.#times, new LargeMap(), now];
     const times = this.#recent(key);
     for (let added = 0; added < amount; added += 1) times.push(now);
     this.#times.set(key, times);

@@ -54,17 +54,17 @@ function authorOf(typed: string, context: Context): UserId | null {
 }
 
 async function findBest(type: 'USERS' | 'HASHTAGS', text: string, kind: CursorKind, range: PageRange, { services, viewerId }: Context) {
-  const { readModel, logId, popularUsers } = services;
+  const { readModel, logId, popular } = services;
   const best: Best<UserRow | HashtagRow> =
     type === 'USERS'
-      ? await readModel.searchUsers(viewerId, { words: searchWordsOf(text), handle: readHandle(text) ?? null }, popularUsers)
+      ? await readModel.searchUsers(viewerId, { words: searchWordsOf(text), handle: readHandle(text) ?? null }, popular)
       : await findHashtags(text, viewerId, services);
   // These have no place in the log: a cursor holds the rank.
   return connectionOf(pageOfBest(best, range), logId, ({ rank, row }) => new Edge(kind, { logId, commit: rank, index: 0 }, noId, row));
 }
 
-async function findHashtags(text: string, viewerId: UserId | null, { readModel, mutedWords }: Context['services']) {
-  const { rows, position } = await readModel.searchHashtags(parseHashtagPrefix(text.replaceAll(/\s/g, '')) ?? null);
+async function findHashtags(text: string, viewerId: UserId | null, { readModel, mutedWords, popular }: Context['services']) {
+  const { rows, position } = await readModel.searchHashtags(parseHashtagPrefix(text.replaceAll(/\s/g, '')) ?? null, popular);
   const words = await mutedWords.of(viewerId, position ?? undefined);
   const isMuted = (written: string) => words.some(({ pattern }) => written.includes(pattern));
   return { rows: rows.filter(({ tag }) => !isMuted(patternOf(`#${tag}`))), position };

@@ -1,12 +1,11 @@
 import type { LogId, UserId } from '../../events/ids.ts';
-import { entitiesOf } from '../../words/entities.ts';
 import { readPage } from '../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../projections/pages.ts';
 import { positionOrNull } from '../../events/position.ts';
 import { textArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { PostRow } from '../rows.ts';
-import { authorWord } from './tables.ts';
+import { authorWord, spanBits, spansOfPost } from './tables.ts';
 import { hiddenFrom, showsNobodyHidden } from '../blocks/hidden.ts';
 import { entryRows } from '../rows.ts';
 import { live } from '../live-schema.ts';
@@ -41,18 +40,43 @@ const byAuthorsWhoShow = `words[1] not in (
   select '@' || id from hidden union all select '@' || user_id from ${live}.absences where state <> 'gone'
   union all select '@' || user_id from ${live}.limitations where user_id is distinct from $3::uuid)`;
 
-/**
- * `$4`: the words. A word that most posts have is found among the newest posts, one after the other, and only a rare one by the index, which gives all
- * posts at once.
- */
+/** So many posts are sorted at once. Where a long span has more, its short ones are read. */
+const sortedMax = 1_000;
+
+/** Each costs a rare word a look into the index. What is older, by 33 million commits, is read at once. */
+const longSpansMax = 64;
+
+const shortPerLong = 2 ** (spanBits.long - spanBits.short);
+
+const matchesIf = (condition: string) => `
+  select place, post_id from ${live}.post_words where ${has} and ${condition} and place < $1 and place > $2 and ${byAuthorsWhoShow}`;
+
+/** The index gives all posts with a word at once, in no order. So it is asked span by span, the newest first, and no further than the page needs. */
+const matches = `
+  with spans as materialized (
+    select max(place) >> ${spanBits.long} as latest, min(place) >> ${spanBits.long} as earliest from ${live}.posts where place < $1 and place > $2)
+  select of_long.* from spans, generate_series(latest, greatest(earliest, latest - ${longSpansMax - 1}), -1) long, lateral (
+    with few as materialized (${matchesIf(`${spansOfPost} @> array[~long]`)} limit ${sortedMax})
+    (select * from few where (select count(*) from few) < ${sortedMax} order by place desc)
+    union all
+    select of_short.* from generate_series(least((long + 1) * ${shortPerLong} - 1, $1 >> ${spanBits.short}), long * ${shortPerLong}, -1) short,
+      lateral (${matchesIf(`${spansOfPost} @> array[short]`)} order by place desc) of_short
+    where (select count(*) from few) = ${sortedMax}
+  ) of_long
+  union all (
+    ${matchesIf(`(select earliest <= latest - ${longSpansMax} from spans) and place >> ${spanBits.long} <= (select latest - ${longSpansMax} from spans)`)}
+    order by place desc)`;
+
+/** `$4`: the words. A word that many posts have now is found among the newest, one after the other, and any other by the index. */
 const foundPosts: List = {
   name: 'found-posts',
   schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
+  // Asked whether any lie before a cursor. The post at the cursor answers that, so it comes first.
   entries: (condition) => `
-    select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-    where (select ${has} from ${live}.post_words where post_id = posts.id) and ${shows} and ${condition}`,
-  page: ({ condition, limit }) => `
+    select place, id as post_id, null::uuid as reposted_by from (select * from ${live}.posts where ${condition} order by place offset 0) posts
+    where (select ${has} and ${shows} from ${live}.post_words where post_id = posts.id)`,
+  page: ({ limit }) => `
     with newest as materialized (
       select place, id as post_id, null::uuid as reposted_by
       from (select * from ${live}.posts where place < $1 and place > $2 order by place desc limit ${limit * newestPerEntry}) posts
@@ -60,12 +84,8 @@ const foundPosts: List = {
       order by place desc limit ${limit})
     select * from newest where (select count(*) from newest) = ${limit}
     union all (
-      select * from (
-        select place, post_id, null::uuid as reposted_by from ${live}.post_words
-        where (select count(*) from newest) < ${limit} and ${has} and ${byAuthorsWhoShow} and place < $1 and place > $2
-        order by place desc offset 0
-      ) found
-      where exists (select from ${live}.posts where posts.id = found.post_id and ${shows}) and ${condition})`,
+      select place, post_id, null::uuid from (${matches} offset 0) found
+      where (select count(*) from newest) < ${limit} and (select ${shows} from ${live}.posts where posts.id = found.post_id) limit ${limit})`,
 };
 
 /** Public posts with all the words, by all the authors. */
@@ -79,38 +99,6 @@ export function searchPosts(
   const all = [...words, ...authors.map(authorWord)];
   // Every post has all of no words. No post has an empty one.
   return readPage(session, logId, foundPosts, entryRows, range, [viewer, textArray(all.length === 0 ? [''] : all)]);
-}
-
-const begins = 'tag >= $1 and tag < $2';
-
-/**
- * Those that begin with `prefix`, the most used first. All are counted in the index, and then those of people who are away or limited taken off. How a tag is written
- * says the newest post that has it.
- */
-export async function searchHashtags(session: Session, logId: LogId, prefix: string | null): Promise<Best<HashtagRow>> {
-  const found = await session.query<{ read_at: string | null; tag: string | null; post_count: string; newest: string | null }>({
-    name: 'found-hashtags',
-    text: `
-      with of_away as materialized (
-        select tag, count(*) as post_count from ${live}.hashtags where ${begins} and post_id in (
-          select id from ${live}.posts where author_id in (
-            select user_id from ${live}.absences where state <> 'gone' union all select user_id from ${live}.limitations))
-        group by tag)
-      ${readAt} left join (
-        select tag, all_posts.post_count - coalesce(of_away.post_count, 0) as post_count, (
-          select text from ${live}.posts where id = (
-            select post_id from ${live}.hashtags where hashtags.tag = all_posts.tag order by place desc limit 1)) as newest
-        from (select tag, count(*) as post_count from ${live}.hashtags where ${begins} group by tag) all_posts left join of_away using (tag)
-        where all_posts.post_count > coalesce(of_away.post_count, 0) order by post_count desc, tag limit ${bestMax}
-      ) rows on true order by post_count desc, tag`,
-    // Nothing that begins with the prefix comes after this.
-    values: [prefix, prefix && `${prefix}\u{10FFFF}`],
-  });
-  return bestOf(logId, found, ({ tag: key, post_count, newest }) => {
-    if (key === null) return [];
-    const written = entitiesOf(newest ?? '').hashtags.find((hashtag) => hashtag.key === key);
-    return [{ tag: written?.name ?? key, postCount: Number(post_count) }];
-  });
 }
 
 /** A row also where nothing is found. */

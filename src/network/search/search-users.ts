@@ -1,10 +1,10 @@
 import type { Handle, LogId, UserId } from '../../events/ids.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray, textArray } from '../../projections/postgres/array-literals.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { PopularUsers } from './popular-users.ts';
+import type { Popular } from './popular.ts';
 import type { Best } from './queries.ts';
 import type { UserColumns, UserRow } from '../rows.ts';
-import { wordsOfUser } from './tables.ts';
+import { initialsOfUser, wordsOfUser } from './tables.ts';
 import { isHidden } from '../blocks/hidden.ts';
 import { userColumns, userRow } from '../rows.ts';
 import { bestMax, bestOf, readAt } from './queries.ts';
@@ -50,34 +50,39 @@ export async function searchUsers(
   logId: LogId,
   viewer: UserId | null,
   { words, handle }: { readonly words: readonly string[]; readonly handle: Handle | null },
-  popularUsers: PopularUsers,
+  popular: Popular,
 ): Promise<Best<UserRow>> {
-  // Words have no character that would mean something here.
-  const wanted = words.map((word) => `'${word}':*`).join(' & ');
-  const some = await findSome(session, wanted, words);
+  const some = await findSome(session, words);
   const candidates =
     some.length > fewFitting
-      ? [some, await popularUsers.fitting(words)].map((ids) => plainArray(ids.slice(0, candidatesMax)))
+      ? [some, await popular.users(words)].map((ids) => plainArray(ids.slice(0, candidatesMax)))
       : [plainArray(some), null];
   const found = await session.query<{ read_at: string | null } & (UserColumns | { user_id: null })>({
     name: 'found-users',
     text: ranking,
-    values: [wanted, viewer, handle ?? '', ...candidates],
+    values: [beginningLike(words), viewer, handle ?? '', ...candidates],
   });
   return bestOf(logId, found, (columns) => (columns.user_id === null ? [] : [userRow(columns)]));
 }
 
+/** Words have no character that would mean something here. */
+const beginningLike = (words: readonly string[]) => words.map((word) => `'${word}':*`).join(' & ');
+
 /** All who fit, or just more than few. The index of words reads all that begin so before it gives one; that of handles can stop, so it is asked first. */
-async function findSome(session: Session, wanted: string, words: readonly string[]): Promise<UserId[]> {
+async function findSome(session: Session, words: readonly string[]): Promise<UserId[]> {
   if (words.length === 0) return [];
+  const initials = words.filter((word) => [...word].length <= 2);
+  const longer = words.filter((word) => !initials.includes(word));
+  const [hasLonger, hasInitials] = [longer.length > 0, initials.length > 0];
   const found = await session.query<{ id: UserId }>({
-    name: 'some-fitting-users',
+    name: `some-fitting-users ${hasLonger} ${hasInitials}`,
     text: `
       with by_handle as materialized (select id from ${live}.users where handle >= $2 and handle < $2 || '~' order by handle limit ${fewFitting + 1}),
-        by_word as materialized (select user_id from ${live}.user_words where ${fits})
+        by_word as materialized (select user_id from ${live}.user_words
+          where ${hasLonger ? fits : '$1::text is null'} and ${hasInitials ? `${initialsOfUser} @> $3::text[]` : '$3::text is null'})
       select id from by_handle where (select count(*) from by_handle) > ${fewFitting}
       union all select user_id from by_word limit ${fewFitting + 1}`,
-    values: [wanted, words.length === 1 ? words[0] : null],
+    values: [hasLonger ? beginningLike(longer) : null, words.length === 1 ? words[0] : null, hasInitials ? textArray(initials) : null],
   });
   return found.map(({ id }) => id);
 }

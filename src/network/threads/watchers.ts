@@ -4,7 +4,7 @@ import type { LiveStream } from '../../gateway/live/live-stream.ts';
 import type { PostId } from '../posts/events.ts';
 import type { ReadModel } from '../read-model.ts';
 import type { FeedItem } from '../timelines/entry.ts';
-import { SetsByKey } from '../timelines/memory/timeline-index.ts';
+import { SetsByKey } from '../large-collections.ts';
 import { changesAccount, otherUserOf } from '../timelines/pushes/who-gets-a-push.ts';
 import type { FeedEvent } from '../timelines/pushes/who-gets-a-push.ts';
 

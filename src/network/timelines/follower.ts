@@ -20,7 +20,7 @@ import type { Posted } from './entry.ts';
 import type { Facts } from './facts.ts';
 import { loadTimelineIndex } from './memory/load.ts';
 import type { TimelineIndex } from './memory/timeline-index.ts';
-import type { Database } from '../../projections/postgres/database.ts';
+import type { Database, Session } from '../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../projections/runner/caught-up.ts';
 import type { UserFollowed } from '../follows/events.ts';
 import { changesMembers } from '../lists/events.ts';
@@ -230,6 +230,11 @@ export class Follower {
     while (!this.isClosed && !(await this.#ports.caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs, true)));
   }
 
+  /** So that a stop does not wait for long work. */
+  whileOpen(session: Session): Session {
+    return { query: (statement) => (this.isClosed ? Promise.reject(new Error('the follower has closed')) : session.query(statement)) };
+  }
+
   /** Rows that no event gives. What is gone by now is left out. */
   async readRows(wanted: readonly Posted[], query: 'postsAsOf' | 'postsOfAllAsOf'): Promise<ReadonlyMap<Posted, PostRow>> {
     const { readModel } = this.#ports;
@@ -357,7 +362,7 @@ export class FollowedIndex {
     await follower.waitForReadModel(from);
     if (follower.isClosed) return;
     const snapshot = { isolation: 'repeatable read', readOnly: true, unlimited: true } as const;
-    const index = await database.transaction(snapshot, (session) => loadTimelineIndex(session, log, bytesMax));
+    const index = await database.transaction(snapshot, (session) => loadTimelineIndex(follower.whileOpen(session), log, bytesMax));
     if (from.commit > 0) checkNotBehind(index.position, [{ position: from }]);
     while (missed.length > 0 && !follower.isClosed) {
       await nextTurn();
@@ -400,10 +405,11 @@ export class FollowedIndex {
     index.position = end;
   }
 
-  #tell({ relations, entries }: TimelineIndex): void {
+  #tell({ relations, entries, bytes: used }: TimelineIndex): void {
     const { bytesMax, logger } = this.#ports;
-    const [neededMb, givenMb] = [relations.bytes, bytesMax].map((bytes) => Math.ceil(bytes / 1024 ** 2));
-    if (relations.bytes < bytesMax) logger.debug({ ...relations.size, entries: entries.count }, 'timelines are read from memory');
+    const [neededMb, usedMb, givenMb] = [relations.bytes, used, bytesMax].map((bytes) => Math.ceil(bytes / 1024 ** 2));
+    if (relations.bytes < bytesMax)
+      logger.info({ ...relations.size, entries: entries.count, usedMb, givenMb }, 'timelines are read from memory');
     else
       logger.warn(
         { ...relations.size, neededMb, givenMb },

@@ -15,6 +15,7 @@ import type { Entry, Viewpoint } from './entry.ts';
 import { Facts } from './facts.ts';
 import type { FollowedIndex, FollowerPorts } from './follower.ts';
 import { everybody, placeOf, placeOfEntry } from './memory/timeline-index.ts';
+import { newestOf } from './memory/entry-lists.ts';
 import type { EntryLists, TimelineIndex } from './memory/timeline-index.ts';
 import { findCheckpoint } from '../../projections/runner/checkpoints.ts';
 import type { Checkpoint } from '../../projections/runner/checkpoints.ts';
@@ -139,32 +140,6 @@ function mergePage(lists: EntryLists, owners: Int32Array, shows: Shows, { count,
   };
 }
 
-/** Those between two places. Whose newest entry is older than all that was found costs one comparison. */
-function newestOf(
-  lists: EntryLists,
-  owners: Int32Array,
-  shows: Shows,
-  range: { readonly below: number; readonly end: number; readonly count: number },
-): Entry[] {
-  const found: Entry[] = [];
-  let { end } = range;
-  const { newest } = lists;
-  for (const owner of owners) {
-    // An owner without entries may have none here.
-    if (!(newest[owner]! > end)) continue;
-    const owned = lists.of(owner);
-    for (let at = countBelow(owned, range.below) - 1; at >= 0; at -= 1) {
-      const entry = owned[at]!;
-      if (placeOfEntry(entry) <= end) break;
-      if (!shows(entry)) continue;
-      insert(found, entry);
-      if (found.length > range.count) found.pop();
-      if (found.length === range.count) end = placeOfEntry(found.at(-1)!);
-    }
-  }
-  return found;
-}
-
 function hasAnyFrom(place: number, lists: EntryLists, owners: Int32Array, shows: Shows): boolean {
   for (const owner of owners) {
     if (!(lists.newest[owner]! >= place)) continue;
@@ -172,26 +147,6 @@ function hasAnyFrom(place: number, lists: EntryLists, owners: Int32Array, shows:
     for (let at = owned.length - 1; at >= 0 && placeOfEntry(owned[at]!) >= place; at -= 1) if (shows(owned[at]!)) return true;
   }
   return false;
-}
-
-/** How many of the entries, which stand in the order of the log, are older than `place`. */
-function countBelow(entries: readonly Entry[], place: number): number {
-  if (place === Infinity) return entries.length;
-  let [low, high] = [0, entries.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (placeOfEntry(entries[middle]!) < place) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-/** `entries`: the newest first. */
-function insert(entries: Entry[], entry: Entry): void {
-  let at = entries.length;
-  const place = placeOfEntry(entry);
-  for (; at > 0 && placeOfEntry(entries[at - 1]!) < place; at -= 1) entries[at] = entries[at - 1]!;
-  entries[at] = entry;
 }
 
 /** The index is mostly a few milliseconds behind the read model. After that long the read model answers itself. */

@@ -15,7 +15,7 @@ import { createGateway } from '../../../src/gateway/http/server.ts';
 import { MachineRoom } from '../../../src/network/machine-room/machine-room.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
 import { createAbout } from '../../../src/network/about/about.ts';
-import { PopularUsers } from '../../../src/network/search/popular-users.ts';
+import { Popular } from '../../../src/network/search/popular.ts';
 import { MutedWords } from '../../../src/network/filters/muted-words.ts';
 import { createReadMarks } from '../../../src/network/notifications/read-marks.ts';
 import { Loaders, shareReads } from '../../../src/network/context.ts';
@@ -116,7 +116,7 @@ export async function startSystem(
     caughtUp: options.caughtUp?.(caughtUp) ?? caughtUp,
     maskError: createErrorMask(ports),
     mutedWords,
-    popularUsers: new PopularUsers(database, systemClock),
+    popular: new Popular(database, systemClock),
     timelinePages: timelines.timelinePages,
     // Nobody subscribes here.
     liveFeed: {} as LiveFeed,

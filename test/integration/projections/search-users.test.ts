@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
-import { PopularUsers } from '../../../src/network/search/popular-users.ts';
+import { Popular } from '../../../src/network/search/popular.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 import { usePostgres } from './setup.ts';
 import { handleOf, createWriter } from './writer.ts';
@@ -16,11 +16,11 @@ test('where very many fit, the best are found among the followed and the most fo
   const { database, readModel, reach } = await postgres.project(log);
 
   const clock = createManualClock();
-  const popularUsers = new PopularUsers(database, clock);
+  const popular = new Popular(database, clock);
   const firstFor = async (viewer: number | null) => {
     await reach((await log.tail())!.position);
     const search = { words: ['user'], handle: handleOf(777) };
-    const { rows } = await readModel.searchUsers(viewer === null ? null : writer.userId(viewer), search, popularUsers);
+    const { rows } = await readModel.searchUsers(viewer === null ? null : writer.userId(viewer), search, popular);
     expect(new Set(rows.map(({ id }) => id)).size).toBe(100);
     return rows.slice(0, 4).map(({ handle }) => handle);
   };

@@ -272,24 +272,26 @@ it('the first post of somebody who was suspended at that moment is there after t
   expect(await textsIn(await writer.append(user, [{ type: 'AccountRestored' }]))).toEqual(['the first', 'of somebody else']);
 });
 
-it('the older posts of those who write most make room, and PostgreSQL has them', async () => {
+it.each(['the log', 'the tables'])('of what comes from %s, the oldest posts of all make room, and PostgreSQL has them', async (source) => {
   const writer = createWriter();
   const projected = await postgres.project(writer.log);
   for (const user of [0, 1, 2]) await writer.register(user);
   await writer.follow(2, 1);
   await writer.post(1, 1_000, 'a rare word');
-  const pages = startPages(writer, projected, 60_000);
-  for (let post = 0; post < 150; post += 1) await writer.post(0, post);
+  const early = source === 'the log' ? startPages(writer, projected, 60_000) : undefined;
+  await early?.begun();
+  for (let post = 0; post < 300; post += 1) await writer.post(0, post);
   await projected.reach((await writer.log.tail())!.position);
+  const pages = early ?? startPages(writer, projected, 60_000);
   await pages.begun();
   const read = (user: number, count: number) => (from: TimelinePages) =>
     from.home(writer.userId(user), true, { take: 'first', count }, false);
   const first = await pages.fromMemory(read(0, 20));
-  expect(first?.edges.map(({ node }) => node.text)).toEqual(Array.from({ length: 20 }, (_, at) => `post ${149 - at}`));
+  expect(first?.edges.map(({ node }) => node.text)).toEqual(Array.from({ length: 20 }, (_, at) => `post ${299 - at}`));
   expect(await pages.fromMemory(read(0, 100))).toBeUndefined();
   expect((await read(0, 100)(pages.pages)).edges).toHaveLength(100);
-  const quiet = await pages.fromMemory(read(2, 100));
-  expect(quiet?.edges.map(({ node }) => node.text)).toEqual(['a rare word']);
+  expect(await pages.fromMemory(read(2, 100))).toBeUndefined();
+  expect((await read(2, 100)(pages.pages)).edges.map(({ node }) => node.text)).toEqual(['a rare word']);
 });
 
 it('PostgreSQL gives home timelines where who follows whom takes all memory, and the log says so', async () => {

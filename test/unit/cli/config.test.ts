@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { ConfigError, narrowEnvironment, readConfig, unknownVariables } from '../../../src/config.ts';
+import { defaultTimelineMemoryMb } from '../../../src/machine-memory.ts';
 
 describe('readConfig', () => {
   it('has a default for everything', () => {
@@ -31,7 +32,7 @@ describe('readConfig', () => {
       metricsPort: undefined,
       sources: [],
       keepDays: 30,
-      timelineMemoryMb: 256,
+      timelineMemoryMb: defaultTimelineMemoryMb(),
     });
   });
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
-import { UserNumbers } from '../../../src/network/timelines/memory/user-numbers.ts';
+import { UserNumbers } from '../../../src/network/timelines/memory/relations.ts';
 import { seededRandom } from '../../../src/random.ts';
 
 test('each user gets the next number, and keeps it', () => {

@@ -4,7 +4,8 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { entryRows } from '../../rows.ts';
 import type { EntryColumns } from '../../rows.ts';
 import { Entry } from '../entry.ts';
-import { TimelineIndex, entriesPerOwnerMax } from './timeline-index.ts';
+import { bytesPerEntry, entriesPerOwnerMax } from './entry-lists.ts';
+import { TimelineIndex } from './timeline-index.ts';
 import { findCheckpoint } from '../../../projections/runner/checkpoints.ts';
 import { live } from '../../live-schema.ts';
 
@@ -37,33 +38,35 @@ async function loadRelations(session: Session, { relations }: TimelineIndex): Pr
     for (const row of rows) relations.addFollowees(row.follower, row.followees);
 }
 
-/** The newest that there is room for. It reads one entry more of each user than it keeps. That shows who has older ones. */
+/** The newest that there is room for. One public post too many shows whether there are older ones. */
 async function loadEntries(session: Session, logId: LogId, index: TimelineIndex, bytesMax: number): Promise<void> {
   type Columns = EntryColumns & { readonly reacted_at: string | null };
   const entryOf = (found: Columns) => {
     const repost = found.reposted_by === null ? null : { by: found.reposted_by, at: Number(found.reacted_at) };
     return new Entry(index.withSharedAuthor(entryRows.toRow(logId, found)), repost);
   };
-  // Who follows whom may take all the room.
-  if (index.relations.bytes >= bytesMax) index.entries.lackAll();
-  else
-    for await (const rows of batches<Columns>(session, newestOfEach(entriesPerOwnerMax + 1))) {
-      for (const row of rows) index.add(entryOf(row));
-      index.shrinkTo(bytesMax);
-    }
   for await (const rows of batches<Columns>(session, newestPublic(entriesPerOwnerMax + 1)))
     for (const row of rows) index.addPublic(entryOf(row));
+  // Entries that are not kept fill no room, so a few who write very much could make it read all there is.
+  let rowsLeft = bytesMax / bytesPerEntry;
+  for await (const rows of batches<Columns>(session, newestOfAll)) {
+    if (index.bytes >= bytesMax || rowsLeft <= 0) {
+      index.entries.lackUpTo(Number(rows[0]!.place));
+      break;
+    }
+    for (const row of rows) index.add(entryOf(row), 'oldest');
+    rowsLeft -= rows.length;
+  }
+  index.shrinkTo(bytesMax);
 }
 
-const newestOfEach = (count: number) => `
-    select entry.reacted_at, ${entryRows.columns} from ${live}.users owner cross join lateral (
-      select * from (
-        (select place, id as post_id, null::uuid as reposted_by, null::bigint as reacted_at from ${live}.posts
-          where author_id = owner.id order by place desc limit ${count})
-        union all
-        (select place, post_id, user_id, reacted_at from ${live}.reposts where user_id = owner.id order by place desc limit ${count})
-      ) newest order by place desc limit ${count}
-    ) ${entryRows.from} order by owner.id, entry.place`;
+/** `offset 0` keeps the plan that gives its first rows at once. */
+const newestOfAll = `
+    select found.* from (
+      select place, id as post_id, null::uuid as reposted_by, null::bigint as reacted_at from ${live}.posts
+      union all select place, post_id, user_id, reacted_at from ${live}.reposts order by place desc
+    ) newest, lateral (select entry.reacted_at, ${entryRows.columns} from (select newest.*) ${entryRows.from} offset 0) found
+    order by newest.place desc`;
 
 const newestPublic = (count: number) => `
     select null::bigint as reacted_at, ${entryRows.columns} from (
@@ -84,7 +87,7 @@ async function* batches<Row extends object>(session: Session, query: string): As
       yield fetched.value;
     }
   } finally {
-    await next;
+    const [last] = await next;
+    if (last.status === 'fulfilled') await session.query({ text: 'close timeline_state' });
   }
-  await session.query({ text: 'close timeline_state' });
 }

@@ -13,7 +13,7 @@ import { changesTags, keyOfTag } from '../../followed-tags/events.ts';
 import { publicTagsOf } from '../../followed-tags/public-tags.ts';
 import type { ListId } from '../../lists/events.ts';
 import type { Happened } from '../follower.ts';
-import { SetsByKey } from '../memory/timeline-index.ts';
+import { SetsByKey } from '../../large-collections.ts';
 import { NotificationEntry, Removal, Reset } from './items.ts';
 import { entitiesOf } from '../../../words/entities.ts';
 

@@ -1,0 +1,97 @@
+// A `Map` or `Set` of V8 takes 2^24 keys at the most. These go on in another one, for what has a key for each person or post.
+
+/** Far below V8's end: deleted keys count for a while, and a table that grows is copied in one go. Tests lower it. */
+export const part = { keysMax: 2 ** 22 };
+
+export class LargeMap<Key, Value extends object> {
+  readonly #parts = [new Map<Key, Value>()];
+
+  get(key: Key): Value | undefined {
+    for (const each of this.#parts) {
+      const value = each.get(key);
+      if (value !== undefined) return value;
+    }
+    return undefined;
+  }
+
+  set(key: Key, value: Value): void {
+    partFor(key, this.#parts, Map<Key, Value>).set(key, value);
+  }
+
+  delete(key: Key): void {
+    for (const each of this.#parts) each.delete(key);
+  }
+}
+
+export class LargeSet<Key> implements ReadonlySet<Key> {
+  readonly #parts: Set<Key>[];
+
+  /** Takes `first` over. */
+  constructor(first = new Set<Key>()) {
+    this.#parts = [first];
+  }
+
+  get size(): number {
+    return this.#parts.reduce((sum, each) => sum + each.size, 0);
+  }
+
+  has(key: Key): boolean {
+    return this.#parts.some((each) => each.has(key));
+  }
+
+  add(key: Key): this {
+    partFor(key, this.#parts, Set<Key>).add(key);
+    return this;
+  }
+
+  delete(key: Key): void {
+    for (const each of this.#parts) each.delete(key);
+  }
+
+  *[Symbol.iterator](): SetIterator<Key> {
+    for (const each of this.#parts) yield* each;
+  }
+
+  keys = this[Symbol.iterator];
+  values = this[Symbol.iterator];
+
+  *entries(): SetIterator<[Key, Key]> {
+    for (const key of this) yield [key, key];
+  }
+
+  forEach(visit: (value: Key, key: Key, set: this) => void): void {
+    for (const key of this) visit(key, key, this);
+  }
+}
+
+const nothing: ReadonlySet<never> = new Set();
+
+/** Sets by key. An empty one leaves nothing behind. */
+export class SetsByKey<Key, Value> {
+  readonly #sets = new LargeMap<Key, Set<Value> | LargeSet<Value>>();
+
+  get(key: Key): ReadonlySet<Value> {
+    return this.#sets.get(key) ?? nothing;
+  }
+
+  add(key: Key, value: Value): void {
+    const set = this.#sets.get(key);
+    if (set === undefined) this.#sets.set(key, new Set([value]));
+    else if (set instanceof Set && set.size >= part.keysMax) this.#sets.set(key, new LargeSet(set).add(value));
+    else set.add(value);
+  }
+
+  remove(key: Key, value: Value): void {
+    const set = this.#sets.get(key);
+    set?.delete(value);
+    if (set?.size === 0) this.#sets.delete(key);
+  }
+}
+
+/** The one that has the key, or else one with room. */
+function partFor<Key, Part extends Pick<Set<Key>, 'has' | 'size'>>(key: Key, parts: Part[], Empty: new () => Part): Part {
+  if (parts.length === 1 && parts[0]!.size < part.keysMax) return parts[0]!;
+  const found = parts.find((each) => each.has(key)) ?? parts.find(({ size }) => size < part.keysMax);
+  if (found === undefined) parts.push(new Empty());
+  return found ?? parts.at(-1)!;
+}
