@@ -119,7 +119,7 @@ const handlers = {
     // Spread over all of them: those who came first are not like the others.
     const users = await node.readSide!.database.query<{ id: UserId; handle: string }>({
       text: `select id, handle from (select id, handle, row_number() over (order by place) as place, count(*) over () as users from network4.users
-               where $2::text[] is null or handle = any($2)) as ranked
+               where $2::text[] is null or handle in (select unnest($2))) as ranked
              where $1::int is null or place % greatest(1, users / $1::int) = 0 order by place limit $1::int`,
       values: [usersMax ?? null, handles ?? null],
     });
