@@ -1,6 +1,5 @@
 import type { DomainEvent } from '../../../events/event-types.ts';
 import type { Position } from '../../../events/position.ts';
-import type { PostId } from '../../posts/events.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { comparePositions } from '../../../events/position.ts';
 import type { PostRow, UserRow } from '../../rows.ts';
