@@ -6,7 +6,7 @@ import { soakMinutes } from '../support/soak.ts';
 const peers = spawnSync('redis-server', ['--version']).status === 0 ? ['peers'] : [];
 if (peers.length === 0) console.warn('NO BENCH OF THE PEERS: it needs redis-server');
 
-test('a scenario runs, small, and gives a figure beside its target', () => expectFigures('home'));
+test('a scenario runs, small, and gives a figure beside its target', () => expectFigures('import'));
 
 test.runIf(soakMinutes > 0)('every scenario of one machine runs, small, and gives a figure beside its target', { timeout: 240_000 }, () =>
   expectFigures(

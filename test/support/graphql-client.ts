@@ -26,7 +26,12 @@ export async function gqlAnswer<Data = AnyData>(
   token?: string,
   signal?: AbortSignal,
 ): Promise<GraphqlAnswer<Data>> {
-  const headers = { accept: '*/*', 'content-type': 'application/json', ...(token !== undefined && { authorization: `Bearer ${token}` }) };
+  const headers = {
+    accept: '*/*',
+    'user-agent': 'node',
+    'content-type': 'application/json',
+    ...(token !== undefined && { authorization: `Bearer ${token}` }),
+  };
   // With `fetch`, to ask would take more computing than to answer.
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
     request(url.endsWith('/graphql') ? url : new URL('/graphql', url), { method: 'POST', headers, signal }, resolve)
