@@ -1,4 +1,6 @@
+import { execFileSync } from 'node:child_process';
 import { readFile, readdir, writeFile } from 'node:fs/promises';
+import { getPriority } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { openDataDirectory } from '../../src/disk/data-directory.ts';
@@ -6,6 +8,7 @@ import { silentLogger } from '../../src/logger.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { writeClientRecords } from '../support/client-records.ts';
 import { makeFreshData } from '../support/fresh-data.ts';
+import { writeGrowingLog } from '../support/growing-log.ts';
 import { startLoad } from '../support/load.ts';
 import { startPostgresWithTls } from '../support/postgres-with-tls.ts';
 import { endOrphans, launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
@@ -109,4 +112,15 @@ test('verify takes a replica, and a role that may only read, and leaves nothing 
   child.kill('SIGKILL');
   await eventually(async () => (await scratches()).length === 0, 'its files are gone');
   await eventually(async () => (await readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '')) === '', 'its server has ended');
+});
+
+test('with a long log, verify lets others have the CPU first', async () => {
+  const folder = await tempDir('long');
+  const [data, answers] = [join(folder, 'data'), join(folder, 'answers')];
+  await writeGrowingLog(data, 1_000);
+  // Nobody writes into it, so verify stays.
+  execFileSync('mkfifo', [answers]);
+  const { child } = launchStarling(['verify', '--data', data, '--acknowledged', answers], {});
+  onTestFinished(() => void child.kill('SIGKILL'));
+  await expect.poll(() => getPriority(child.pid), { timeout: 30_000 }).toBeGreaterThanOrEqual(10);
 });

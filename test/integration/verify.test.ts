@@ -18,6 +18,7 @@ import { headAfter } from '../../src/events/event-log.ts';
 import { seededRandom } from '../../src/random.ts';
 import { forgeLog } from '../support/forged-log.ts';
 import { tempDir } from '../support/temp-dir.ts';
+import { eventually } from '../support/wait-for.ts';
 import { usePostgres } from './projections/setup.ts';
 import { createWriter, handleOf, postIdOf, runIdOf } from './projections/writer.ts';
 import type { Writer } from './projections/writer.ts';
@@ -37,6 +38,7 @@ import { compareWithModel } from '../support/model/verify-with-model.ts';
 const postgres = usePostgres();
 const quiet: JobContext = { signal: new AbortController().signal, report: () => undefined };
 const sample = { users: 100, seed: 1 };
+const nobody = { users: 0, seed: 1 };
 
 const verify = (log: EventLog, database?: Database, options: object = {}) => verifySystem({ log, database }, { sample, ...options }, quiet);
 
@@ -92,7 +94,8 @@ async function expectFound(
       await database.transaction({}, async (live) => {
         await live.query({ text: sql.replaceAll('$9', `'${handleOf(9)}'`).replaceAll('$8', `'${handleOf(8)}'`) });
         const findings = createFindings(5);
-        await compareProjection({ ...quiet, log, live, rebuilt, findings }, projection, sample);
+        const showsOnPages = sql === 'select' || /lists|entries|notifications/.test(Object.keys(expected).join());
+        await compareProjection({ ...quiet, log, live, rebuilt, findings }, projection, showsOnPages ? sample : nobody);
         expect.soft(faultsOf(findings.report()), sql).toEqual(expected);
         const damaged: Database = { ...database, transaction: (_, work) => work(live) };
         if (modelled.test(sql)) expect.soft((await compareWithModel(log, damaged)).length > 0, sql).toBe(sql !== 'select');
@@ -146,17 +149,20 @@ describe('a sound system', () => {
 
 test('the read models are compared when the rows of deleted accounts are gone, and not before', async () => {
   const { writer } = await smallNetwork();
-  for (let post = 100; post < 3_100; post += 1) await writer.post(0, post);
-  const { database, reach, running } = await postgres.project(writer.log);
+  // This one holds the lease, and leaves the rows to the test.
+  const { cleanUp, ...untidy } = networkProjection;
+  const { database, reach, running } = await postgres.project(writer.log, [untidy]);
   const leave = async (user: number) => reach(await writer.append(userStreamOf(writer.userId(user)), [{ type: 'AccountDeleted' }]));
   await leave(0);
-  expect(await hasLeftRows(database)).toBe(true);
-  const report = await verify(writer.log, database);
+  const phases = new Set<string>();
+  const verifying = verifySystem({ log: writer.log, database }, { sample }, { ...quiet, report: ({ phase }) => void phases.add(phase) });
+  await eventually(() => phases.has('waiting until the rows of deleted accounts are gone'), 'verify waits');
+  while (await hasLeftRows(database)) await database.transaction({}, (session) => cleanUp!.step(session, untidy.schema));
+  const report = await verifying;
   expect(faultsOf(report)).toEqual({});
   expect(report.looked['read models']).toMatchObject({ posts: 18 });
 
   // One that stops, or is killed, leaves the rest for later.
-  for (let post = 4_000; post < 7_000; post += 1) await writer.post(1, post);
   await leave(1);
   await Promise.all(running.map((projection) => projection.stop()));
   expect(await hasLeftRows(database)).toBe(true);
@@ -193,7 +199,7 @@ test('all tables of a read model are looked at as of one moment', async () => {
     return session.query(statement);
   });
   expect(faultsOf(await verify(log, meanwhile))).toEqual({});
-  expect(faultsOf(await verify(log, database))).toMatchObject({ posts: 20 });
+  expect(faultsOf(await verify(log, database, { sample: nobody }))).toMatchObject({ posts: 20 });
 });
 
 describe('read models', () => {
@@ -231,7 +237,7 @@ describe('read models', () => {
     [
       `alter table network4.posts drop constraint posts_pkey; drop index network4.posts_by_place;
        insert into network4.posts select * from network4.posts where author_id = (select id from network4.users where handle = $9)`,
-      { posts: 2, entriesDoubled: 2 * 4 - 2 },
+      { posts: 2, entriesDoubled: 2 * 4 - 2, entriesInMemory: 12 },
     ],
     [`update statistics.types set amount = amount + 1 where type = 'PostCreated'`, { statistics: 1 }],
     [`delete from statistics.types where type = 'PostCreated'`, { statistics: 1 }],
@@ -330,7 +336,7 @@ describe('read models', () => {
     const { log, database } = await projected();
     const post = postIdOf(50);
     await database.query({ text: `delete from network4.hashtags; update network4.entries set reposted = true where post_id = '${post}'` });
-    expect(examplesOf(await verify(log, database))).toEqual([
+    expect(examplesOf(await verify(log, database, { sample: nobody }))).toEqual([
       `network4.hashtags (post_id ${post}, tag …): missing`,
       `network4.entries (post_id ${post}, place ${64 * 1024}): the log has another reposted`,
     ]);
@@ -342,7 +348,7 @@ describe('read models', () => {
     const disturbed = intercepted(database, async (statement, session) => {
       if (other === undefined && statement.text.includes('lock table')) {
         await reach(await writer.post(2, 51));
-        other = await verify(log, database);
+        other = await verify(log, database, { sample: nobody });
         await replay({ projections: [networkProjection], log, database, clock: systemClock, logger: silentLogger });
       }
       return session.query(statement);
@@ -441,6 +447,26 @@ describe('the log', () => {
     await writer.unfollow(5, 0);
     await writer.follow(6, 6);
     expect(faultsOf(await verify(writer.log))).toEqual({ impossibleEvents: 3 });
+  });
+
+  test('what depends on the streams of others is judged as of its moment', async () => {
+    const { writer } = await smallNetwork();
+    const act = (user: number, event: UserEvent) => writer.append(userStreamOf(writer.userId(user)), [event]);
+    await writer.follow(1, 2);
+    await act(2, { type: 'AccountDeleted' });
+    await writer.follow(1, 2);
+    await writer.remove(2, 2);
+    await writer.remove(3, 4);
+    await writer.post(11, 60);
+    await writer.register(11);
+    await writer.remove(11, 60);
+    expect(examplesOf(await verify(writer.log)).map((example) => example.replace(/ \(.*\)/, ''))).toEqual([
+      'commit 64: UserFollowed follows whom the user follows already',
+      'commit 67: PostDeleted deletes what is no post of the user',
+      'commit 68: PostDeleted deletes what is no post of the user',
+      'commit 69: PostCreated comes before its user has registered',
+      'commit 71: PostDeleted deletes what is no post of the user',
+    ]);
   });
 
   test('an index by which a user has not done the last of it', async () => {

@@ -1,4 +1,8 @@
+import { getHeapStatistics } from 'node:v8';
+import { live as schema } from '../../network/live-schema.ts';
+import { entriesPerOwnerMax } from '../../network/timelines/memory/entry-lists.ts';
 import { loadTimelineIndex } from '../../network/timelines/memory/load.ts';
+import type { RowsOf } from '../../network/timelines/memory/load.ts';
 import type { IndexedPage } from '../../network/timelines/pages.ts';
 import { limits } from '../../limits.ts';
 import { readHomeTimeline } from '../../network/timelines/home.ts';
@@ -13,12 +17,13 @@ import { homeIn, profileIn, publicIn } from '../../network/timelines/pages.ts';
 const range = { take: 'first', count: limits.pageSizeMax } as const;
 const wholeProfile = { replies: true, reposts: true };
 
-/** Room for timelines in memory, as a gateway has it if nothing else is set. */
-const memoryBytesMax = 256 * 1024 ** 2;
+/** Room for timelines in memory. A page that needs older entries is not compared. */
+const memoryBytesMax = Math.min(256 * 1024 ** 2, getHeapStatistics().heap_size_limit / 8);
 
 /** Looks whether the memory of gateways gives the same first pages as their queries: each viewer's home, the profile of the next one, and the public timeline. */
 export async function compareMemory({ live, log, findings, report, signal }: Comparing, viewers: readonly Viewer[]): Promise<void> {
-  const memory = await loadTimelineIndex(live, log, memoryBytesMax);
+  if (viewers.length === 0) return;
+  const memory = await loadTimelineIndex(live, log, memoryBytesMax, rowsFor(viewers));
   let compared = 0;
   for (const [index, { id: viewer, handle }] of viewers.entries()) {
     signal.throwIfAborted();
@@ -35,6 +40,27 @@ export async function compareMemory({ live, log, findings, report, signal }: Com
     report({ phase: 'timelines in memory', done: index + 1, total: viewers.length, unit: 'users' });
   }
   findings.looked('home timelines', { 'pages from memory': compared });
+}
+
+/** What the pages of these viewers are made of. All rows would grow with the network. */
+function rowsFor(viewers: readonly Viewer[]): RowsOf {
+  const ids = `'{${viewers.map(({ id }) => id).join()}}'::uuid[]`;
+  const owners = `select unnest(${ids}) union select followee from ${schema}.follows where follower = any(${ids})`;
+  const shown = `${owners}
+    union select author_id from ${schema}.reposts join ${schema}.posts on posts.id = post_id where user_id in (${owners})
+    union (select author_id from ${schema}.posts where not unlisted order by place desc limit ${entriesPerOwnerMax + 1})`;
+  const conditions = {
+    absences: `user_id in (${shown})`,
+    limitations: `user_id in (${shown})`,
+    blocks: `blocker = any(${ids}) or blocked = any(${ids})`,
+    mutes: `muter = any(${ids})`,
+    followed_tags: `user_id = any(${ids})`,
+    follows: `follower = any(${ids})`,
+    posts: `author_id in (${owners})`,
+    reposts: `user_id in (${owners})`,
+  };
+  // Materialized, since a cursor's plan for the first rows alone might go through all owners for each post.
+  return (table) => `(with kept as materialized (select * from ${schema}.${table} where ${conditions[table]}) select * from kept) ${table}`;
 }
 
 function isSame({ entries, hasNextPage }: IndexedPage, { rows, ...read }: Page<PostRow>): boolean {

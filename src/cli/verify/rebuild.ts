@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import type { Database, Session } from '../../projections/postgres/database.ts';
+import type { Database, Session, Statement } from '../../projections/postgres/database.ts';
 import { inSchema } from '../../projections/tables/table-sql.ts';
 import { tableSql } from '../../projections/projection.ts';
 import type { Projection } from '../../projections/projection.ts';
@@ -39,10 +39,13 @@ export function withRebuilt(
 ): Promise<void> {
   const schema = projection.schema;
   return context.scratch.transaction({ unlimited: true, synchronousCommit: false }, async (session) => {
+    const temporary = (text: string) => text.replaceAll(`${schema}.`, 'pg_temp.').replace('create unlogged table', 'create table');
+    const prepared = new Map<string, Statement>();
     const query: Session['query'] = ({ name, text, values = [] }) => {
       context.signal.throwIfAborted();
-      const temporary = text.replaceAll(`${schema}.`, 'pg_temp.').replace('create unlogged table', 'create table');
-      return session.query({ text: temporary, values, ...(name !== undefined && { name: hash('sha1', temporary) }) });
+      if (name === undefined) return session.query({ text: temporary(text), values });
+      if (!prepared.has(text)) prepared.set(text, { name: hash('sha1', text), text: temporary(text) });
+      return session.query({ ...prepared.get(text)!, values });
     };
     // A rebuild that failed has left its tables on the connection.
     await session.query({ text: `discard temp; set temp_buffers = '128MB'; ${nextTransaction}` });

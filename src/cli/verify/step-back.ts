@@ -13,20 +13,24 @@ export async function stepBack(system: System, dataDirectory: string): Promise<S
   const { log, database } = system;
   if (((await log.tail())?.position.commit ?? 0) < commitsMin) return system;
   await lowerPriority(process.pid);
-  const cluster = await realpath(join(dataDirectory, postgresFolder, 'cluster')).catch(() => undefined);
-  if (database === undefined || cluster === undefined) return system;
+  return { ...system, database: database && withLowBackends(database, join(dataDirectory, postgresFolder, 'cluster')) };
+}
+
+/** `cluster`: the files of the one server whose processes may be touched. */
+export function withLowBackends(database: Database, cluster: string): Database {
   const transaction: Database['transaction'] = (settings, work) =>
     database.transaction(settings, async (session) => {
       await lowerBackend(session, cluster);
       return work(session);
     });
-  return { ...system, database: { ...database, transaction } };
+  return { ...database, transaction };
 }
 
 async function lowerBackend(session: Session, cluster: string): Promise<void> {
   const { pid } = (await session.query<{ pid: number }>({ text: 'select pg_backend_pid() as pid' }))[0]!;
   // The number means another process here, if the server is in another container or on another machine.
-  if ((await realpath(`/proc/${pid}/cwd`).catch(() => undefined)) !== cluster) return;
+  const [found, own] = await Promise.all([`/proc/${pid}/cwd`, cluster].map((path) => realpath(path).catch(() => undefined)));
+  if (own === undefined || found !== own) return;
   await lowerPriority(pid);
   // Linux may share the CPU among sessions first, and each backend leads one of its own.
   await writeFile(`/proc/${pid}/autogroup`, String(lowPriority)).catch(() => undefined);
