@@ -1,6 +1,6 @@
 import { apiUrl } from './address.ts';
 import { stored } from './storage.ts';
-import { t, translated } from './texts.ts';
+import { loadAllTexts, t, translated } from './texts.ts';
 
 /** The token of the session; null when signed out. */
 export const token = stored<string | null>('token', null);
@@ -44,6 +44,8 @@ export async function ask<T>(query: string, variables: object = {}, signal?: Abo
   const headers: Record<string, string> = { 'content-type': 'application/json', accept: 'application/graphql-response+json' };
   if (asking !== null) headers['authorization'] = `Bearer ${asking}`;
   const { data, errors } = await send<T>({ method: 'POST', headers, body: JSON.stringify({ query, variables }), signal: signal ?? null });
+  // The data of a mutation may hold a refusal too.
+  if (errors || query.startsWith('mutation')) await loadAllTexts();
   if (errors?.[0] || !data) {
     const error = apiErrorOf(errors?.[0]);
     if (error.code === 'UNAUTHENTICATED') sessionEnded(asking);

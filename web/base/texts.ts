@@ -12,7 +12,7 @@ export const chosenLanguage = stored('language', '');
 const page = document.documentElement;
 const wished = [chosenLanguage.peek(), ...navigator.languages, page.lang].map(languageOfTag).find(Boolean) ?? 'en';
 // Every module that imports this one waits for it, so `t` works in constants too. English is better than no page.
-const loaded = await loaders[wished]?.().catch(() => undefined);
+const loaded = await loaders[wished]?.first().catch(() => undefined);
 const translations = loaded?.translations ?? {};
 
 /** Of this page, as long as it lives. */
@@ -24,6 +24,14 @@ export const locale = navigator.languages.find((tag) => languageOfTag(tag) === l
 page.lang = language;
 page.dir = directionOf(language);
 
+if (page.dataset['texts'] === 'all') await loadAllTexts();
+
+/** The first load has only the texts of its own scripts. Later scripts, and sentences of the server, need the rest. */
+export async function loadAllTexts(): Promise<void> {
+  const rest = await loaders[language]?.rest().catch(() => undefined);
+  Object.assign(translations, rest?.translations);
+}
+
 /** A text in the language of the page. */
 export function t<Key extends Text>(text: Key, ...[values]: ValuesOf<Key>): string {
   return fill<string>(language, text, translations[text], values).join('');
@@ -34,5 +42,5 @@ export function rich<Key extends Text>(text: Key, ...[values]: ValuesOf<Key, Com
   return fill<ComponentChild>(language, text, translations[text], values);
 }
 
-/** A sentence of the server, which speaks English. */
+/** A sentence of the server, which speaks English. It needs `loadAllTexts`. */
 export const translated = (said: string): string => recognise(language, translations, said);

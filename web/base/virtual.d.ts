@@ -1,4 +1,5 @@
 /** Made by `texts-plugin.js`. */
 declare module 'virtual:texts' {
-  export const loaders: Readonly<Record<string, () => Promise<{ translations: Record<string, string | { other: string }> }>>>;
+  type Load = () => Promise<{ translations: Record<string, string | { other: string }> }>;
+  export const loaders: Readonly<Record<string, { readonly first: Load; readonly rest: Load }>>;
 }

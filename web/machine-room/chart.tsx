@@ -2,6 +2,7 @@ import { t } from '../base/texts.ts';
 import { samples, secondsShown } from './data.ts';
 import type { Rate, Sample } from './data.ts';
 import { figure } from './figures.ts';
+import { readable } from './subjects.ts';
 
 interface ChartProps {
   readonly title: string;
@@ -42,7 +43,7 @@ export function Chart({ title, says, read, types }: ChartProps) {
         )}
       </svg>
       <ul class="types">
-        {types.slice(0, 3).map(({ type, perSecond }) => (
+        {readable(types).slice(0, 3).map(({ type, perSecond }) => (
           <li key={type}>
             <span>{type}</span> <b>{figure(perSecond)}</b>
           </li>

@@ -12,6 +12,11 @@ export function milliseconds(ms: number): string {
   return ms < 1_000 ? t('{number} ms', { number: figure(ms) }) : t('{number} s', { number: small.format(ms / 1_000) });
 }
 
+export function size(bytes: number): string {
+  const [value, unit] = bytes < 1e9 ? [bytes / 1e6, 'megabyte'] : [bytes / 1e9, 'gigabyte'];
+  return value.toLocaleString(locale, { style: 'unit', unit, maximumFractionDigits: value < 10 ? 1 : 0 });
+}
+
 /** Hues that are told apart on a projector. A node that is started again has its name, and so its colour. */
 const hues = [195, 62, 305, 140, 25, 255, 100, 345];
 const known: string[] = [];

@@ -45,7 +45,7 @@ export function Runs({ runs }: { readonly runs: readonly Run[] }) {
             <span>
               {label} <bdi class="soft">{endedAt === null ? t('now') : day.format(new Date(startedAt))}</bdi>
             </span>
-            <b>{figure(speed)}/s</b>
+            <b>{t('{number}/s', { number: figure(speed) })}</b>
             <div class="bar">
               <i class="median" style={{ width: `${(speed / fastest) * 100}%` }} />
             </div>

@@ -1,4 +1,4 @@
-import { t } from '../base/texts.ts';
+import { t, translated } from '../base/texts.ts';
 import type { Node } from './data.ts';
 import { hueOf } from './figures.ts';
 
@@ -24,7 +24,7 @@ function doingOf({ isGone, name, roles, activeActors }: Node & { readonly isGone
   if (isGone) return t('gone');
   if (roles.includes('actors')) return t('{count} actor|{count} actors', { count: activeActors });
   // As `starling cluster` names them: `gateway-1`.
-  return roles.length === 1 && name.startsWith(roles[0]!) ? '' : roles.join(', ');
+  return roles.length === 1 && name.startsWith(roles[0]!) ? '' : roles.map(translated).join(', ');
 }
 
 /** Who serves whom: each square is a 256th of all users, in the colour of its node. */
@@ -37,10 +37,10 @@ export function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
       <ul class="list">
         {sorted.map((node) => (
           <li key={node.id} class={node.isGone ? 'gone' : node.shards.length > 0 ? 'owner' : ''} style={{ '--hue': hueOf(node.name) }}>
-            <b>{node.name}</b>
+            <b translate={false}>{node.name}</b>
             <span class="soft">
-              {node.pid !== null && `pid ${node.pid}`}
-              {node.phase !== 'serving' && ` · ${node.phase}`}
+              {node.pid !== null && t('pid {id}', { id: String(node.pid) })}
+              {node.phase !== 'serving' && ` · ${translated(node.phase)}`}
             </span>
             <span class="does">{doingOf(node)}</span>
           </li>

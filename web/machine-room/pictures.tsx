@@ -1,6 +1,6 @@
 import { rich, t } from '../base/texts.ts';
 import type { PictureStatus } from './data.ts';
-import { figure } from './figures.ts';
+import { figure, size } from './figures.ts';
 
 /** How many there are, and whether their store answers. */
 export function Pictures({ stored, store, away }: PictureStatus) {
@@ -11,11 +11,11 @@ export function Pictures({ stored, store, away }: PictureStatus) {
         <p>
           {rich('{number} stored, {size}', {
             number: figure(stored.count),
-            size: <bdi>{stored.bytes < 1e9 ? `${figure(stored.bytes / 1e6)} MB` : `${figure(stored.bytes / 1e9)} GB`}</bdi>,
+            size: <bdi>{size(stored.bytes)}</bdi>,
           })}
         </p>
       )}
-      <p class="soft">{store ?? t('This gateway refuses them: STARLING_MEDIA names no store.')}</p>
+      <p class="soft">{store ? <bdi translate={false}>{store}</bdi> : t('This gateway refuses them: STARLING_MEDIA names no store.')}</p>
       {away !== null && (
         <p class="away">
           <b>{t('The store is away.')}</b> {away}

@@ -1,4 +1,4 @@
-import { t } from '../base/texts.ts';
+import { t, translated } from '../base/texts.ts';
 import type { State } from './data.ts';
 import { figure } from './figures.ts';
 
@@ -11,7 +11,7 @@ export function ReadModels({ projections, replay }: Pick<State, 'projections' | 
         {projections === null && <li class="stopped">{t('The database does not answer.')}</li>}
         {projections?.map(({ name, lagEvents, rebuilding, stoppedBy }) => (
           <li key={name} class={stoppedBy === null ? '' : 'stopped'}>
-            <b>{name}</b>
+            <b>{translated(name)}</b>
             <span class="does">{lagEvents === 0 ? t('up to date') : t('{number} events behind', { number: figure(lagEvents) })}</span>
             {rebuilding && <span class="soft">{t('is built again')}</span>}
             {stoppedBy !== null && <span class="why">{t('stopped by {cause}', { cause: stoppedBy })}</span>}

@@ -1,4 +1,4 @@
-import { t } from '../base/texts.ts';
+import { t, translated } from '../base/texts.ts';
 import type { State } from './data.ts';
 import { milliseconds } from './figures.ts';
 
@@ -21,7 +21,7 @@ export function Stages({ stages }: Pick<State, 'stages'>) {
         {stages.map(({ stage, medianMs, slowMs }) => (
           <div key={stage}>
             <dt>
-              {stage} <span class="soft">{says[stage]}</span>
+              {translated(stage)} <span class="soft">{says[stage]}</span>
             </dt>
             <dd>{medianMs === null ? '–' : milliseconds(medianMs)}</dd>
             <dd class="bar">

@@ -13,7 +13,7 @@ addEventListener(
     if (isOver || !/\/assets\//.test(target.src ?? target.href)) return;
     isOver = true;
     const isFirst = Date.now() - Number(remembered()) > 60_000;
-    if (!isFirst) document.body.textContent = 'Starling is being upgraded. This page goes on in a moment.';
+    if (!isFirst) showNotice();
     setTimeout(() => location.reload(), isFirst ? 0 : 5_000);
   },
   true,
@@ -28,6 +28,23 @@ function remembered() {
     return before;
   } catch {
     return Date.now();
+  }
+}
+
+/** No catalogue can be loaded now, so the build has put it into the page in all languages. */
+function showNotice() {
+  const notices = JSON.parse(document.querySelector('meta[name=upgrading]').content);
+  const page = document.documentElement;
+  page.lang = [chosenLanguage(), ...navigator.languages, page.lang].map((tag) => tag?.split('-')[0]).find((name) => notices[name]);
+  document.body.dir = 'auto';
+  document.body.textContent = notices[page.lang];
+}
+
+function chosenLanguage() {
+  try {
+    return JSON.parse(localStorage.getItem(`starling:${new URL('.', document.baseURI).pathname}:language`));
+  } catch {
+    return null;
   }
 }
 

@@ -6,6 +6,7 @@ import { statusOf } from '../../gateway/errors.ts';
 import type { AnswerOperation } from '../../gateway/http/graphql-route.ts';
 import { publicUrlOf } from '../../gateway/http/asker.ts';
 import { translatorOf } from '../../texts/catalogue.ts';
+import { languageOfTag } from '../../texts/text.ts';
 import type { About, AboutSite } from '../about/about.ts';
 import { aboutPage, frontPage, privacyPage } from '../about/pages.ts';
 import { html } from './html.ts';
@@ -143,7 +144,7 @@ export async function addSiteRoutes(
     // The scripts try again, and say what is wrong.
     if (errors?.[0])
       return send(request, reply, statusOf(errors[0].extensions?.['code']), (site) => ({ ...nothing(site), title: site.name }));
-    const content = view.show(data as never, translatorOf((await about.read()).language));
+    const content = view.show(data as never, (await siteFor(request)).language);
     return send(request, reply, content === null ? 404 : 200, (site) => content ?? nothing(site));
   }
 
@@ -153,8 +154,16 @@ export async function addSiteRoutes(
     status: number,
     contentOf: (site: About) => PageContent,
   ): Promise<FastifyReply> {
-    const site = await about.read();
+    const site = await siteFor(request);
+    void reply.header('vary', 'Origin, Accept-Language');
     return sendPage(reply, status, makePage(pathOf(request), contentOf(site), publicUrlOf(request.raw, publicUrl), site), policy);
+  }
+
+  /** In the reader's language, else in its own. Browsers name the most wanted first. */
+  async function siteFor({ headers }: FastifyRequest): Promise<About> {
+    const site = await about.read();
+    const wished = (headers['accept-language'] ?? '').split(/[\s,;]+/).map(languageOfTag);
+    return { ...site, language: wished.find(Boolean) ?? site.language };
   }
 }
 

@@ -1,4 +1,5 @@
-import type { translatorOf } from '../../texts/catalogue.ts';
+import { translatorOf } from '../../texts/catalogue.ts';
+import type { Language } from '../../texts/text.ts';
 import { html } from './html.ts';
 import type { Html } from './html.ts';
 import type { PageContent, PreviewImage } from './site-page.ts';
@@ -8,10 +9,9 @@ import type { PageContent, PreviewImage } from './site-page.ts';
 /** A page of the site that says something of its own. Null: it shows nothing that there is. */
 export interface View {
   readonly query: string;
-  show(data: never, t: Translate): PageContent | null;
+  show(data: never, language: Language): PageContent | null;
 }
 
-type Translate = ReturnType<typeof translatorOf>;
 
 interface Picture {
   readonly url: string;
@@ -66,8 +66,9 @@ export const profileView: View = {
   query: `query ($handle: String!, $after: String) { user(handle: $handle) {
     name handle bio url avatar ${picture} header ${picture} postCount followerCount followingCount
     posts(first: 20, after: $after) { edges { node { ${postFields} } repostedBy { name handle } } pageInfo { hasNextPage endCursor } } } }`,
-  show({ user }: { readonly user: Profile | null }, t) {
+  show({ user }: { readonly user: Profile | null }, language) {
     if (user === null) return null;
+    const t = translatorOf(language);
     const { posts, bio, url, header } = user;
     const counts = t('{posts} posts · {followers} followers · {following} following', {
       posts: user.postCount,
@@ -82,10 +83,10 @@ export const profileView: View = {
       kind: 'profile',
       image: portraitOf(user),
       body: html`${header && image(header, header.url, '')}
-        <h1>${face(user)} ${nameOf(user)}</h1>
+        <h1>${face(user)} ${isolated(user)}</h1>
         ${bio && html`<p class="text" dir="auto">${bio}</p>`}
         <p>${counts}</p>
-        ${posts.edges.map(({ node, repostedBy }) => article(t, node, repostedBy))}
+        ${posts.edges.map(({ node, repostedBy }) => article(language, node, repostedBy))}
         ${hasNextPage && html`<p><a href="./@${user.handle}?after=${endCursor}">${t('Older posts')}</a></p>`}`,
     };
   },
@@ -100,9 +101,10 @@ export const postView: View = {
     }: {
       readonly postByUrl: (Post & { readonly ancestors: Post[]; readonly thread: (Post & { line: { hidden: boolean } })[] }) | null;
     },
-    t,
+    language,
   ) {
     if (post === null) return null;
+    const t = translatorOf(language);
     // A preview has no warning to put a picture behind.
     const shown = post.sensitive || post.contentWarning !== null ? undefined : post.media[0];
     return {
@@ -114,15 +116,16 @@ export const postView: View = {
       url: post.url,
       kind: 'article',
       unlisted: post.visibility === 'UNLISTED',
-      body: html`<h1>${nameOf(post.author)}</h1>
-        ${post.ancestors.map((each) => article(t, each))}
-        <div class="chosen">${article(t, post)}</div>
-        ${post.thread.filter(({ line }) => !line.hidden).map((each) => article(t, each))}`,
+      body: html`<h1>${isolated(post.author)}</h1>
+        ${post.ancestors.map((each) => article(language, each))}
+        <div class="chosen">${article(language, post)}</div>
+        ${post.thread.filter(({ line }) => !line.hidden).map((each) => article(language, each))}`,
     };
   },
 };
 
-function article(t: Translate, post: Post, repostedBy: Named | null = null): Html {
+function article(language: Language, post: Post, repostedBy: Named | null = null): Html {
+  const t = translatorOf(language);
   const { author, contentWarning, createdAt, media } = post;
   const words = [post.text, ...(post.poll?.options.map((option) => option.text) ?? [])].join('\n○ ');
   const quoted = post.quote?.post?.url;
@@ -134,11 +137,11 @@ function article(t: Translate, post: Post, repostedBy: Named | null = null): Htm
   // The last two parts: addresses in the page are relative.
   const path = post.url.split('/').slice(-2).join('/');
   return html`<article>
-    ${repostedBy && html`<p>${t('{names} reposted::{count}', { names: nameOf(repostedBy), count: 1 })}</p>`}
+    ${repostedBy && html`<p>${t('{names} reposted::{count}', { names: `\u2068${repostedBy.name}\u2069`, count: 1 })}</p>`}
     <p>
-      ${face(author)} <a href="./@${author.handle}">${nameOf(author)}</a> ·
-      <a href="./${path}"><time datetime="${createdAt}">${timeOf(createdAt)}</time></a>
-      ${post.editedAt && html`· ${t('Edited')} ${timeOf(post.editedAt)}`}
+      ${face(author)} <a href="./@${author.handle}">${isolated(author)}</a> ·
+      <a href="./${path}"><time datetime="${createdAt}">${timeOf(createdAt, language)}</time></a>
+      ${post.editedAt && html`· ${t('Edited')} ${timeOf(post.editedAt, language)}`}
     </p>
     ${contentWarning === null && text}
     ${
@@ -164,7 +167,17 @@ function portraitOf(author: Author): PreviewImage | undefined {
 }
 
 const nameOf = ({ name, handle }: Named): string => (name === handle ? `@${handle}` : `${name} (@${handle})`);
-const timeOf = (createdAt: string): string => `${createdAt.slice(0, 16).replace('T', ' ')} UTC`;
+
+/** A name may run the other way than the page and the handle. */
+const isolated = ({ name, handle }: Named): Html => (name === handle ? html`<bdi>@${handle}</bdi>` : html`<bdi>${name}</bdi> <bdi>(@${handle})</bdi>`);
+
+/** Kept, since they are slow to make. */
+const timeFormats: Partial<Record<Language, Intl.DateTimeFormat>> = {};
+
+function timeOf(at: string, language: Language): string {
+  const format = (timeFormats[language] ??= new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short', timeZone: 'UTC' }));
+  return `${format.format(new Date(at))} UTC`;
+}
 
 const previewMax = 200;
 

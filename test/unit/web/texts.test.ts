@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseAst } from 'vite';
 import { expect, test } from 'vitest';
+import { apiError } from '../../../src/gateway/errors.ts';
 import { userErrorMessages } from '../../../src/network/payloads.ts';
 import { catalogue, translationsOf, translatorOf } from '../../../src/texts/catalogue.ts';
 import { recognise } from '../../../src/texts/recognise.ts';
@@ -10,7 +11,7 @@ import type { Texts } from '../../../src/texts/text.ts';
 const root = join(import.meta.dirname, '../../..');
 const filesIn = (folder: string) =>
   readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).flatMap((file) =>
-    /\.tsx?$/.test(file) ? join(folder, file) : [],
+    /\.(tsx?|js)$/.test(file) ? join(folder, file) : [],
   );
 const read = (file: string) => readFileSync(join(root, file), 'utf8');
 const holesOf = (text: string): string[] => text.match(/\{\w+\}/g) ?? [];
@@ -78,6 +79,10 @@ test('each refusal that the site can meet is translated', () => {
   );
   expect(lacking).toEqual([]);
   expect(recognise('de', german, 'A password has at least 8 characters.')).toBe('Ein Passwort hat mindestens 8 Zeichen.');
+  const ofOverload = (['OVERLOADED', 'RATE_LIMITED', 'TIMEOUT', 'NOT_CAUGHT_UP'] as const).map((code) => apiError(code).message);
+  const sources = ['src/gateway', 'src/media', 'src/network'].flatMap(filesIn).filter((file) => !/mastodon|rest/.test(file));
+  const passing = sources.flatMap((file) => read(file).match(/(?<=')[A-Z][^'\n]+ Try again[^'\n]*(?=')/g) ?? []);
+  expect([...ofOverload, ...passing].filter((said) => recognise('de', german, said) === said)).toEqual([]);
   expect(recognise('de', german, 'constructor')).toBe('constructor');
 });
 
@@ -105,7 +110,7 @@ interface Syntax {
 }
 
 const spoken = /^(aria-label|alt|title|placeholder|label|text|hint|submit|says|empty)$/;
-const sameEverywhere = /^(Starling|API|pid|MB|GB)$/;
+const sameEverywhere = /^(Starling|API)$/;
 
 /** `isShown`: what this piece of syntax gives is read by people. */
 function bareIn(syntax: unknown, isShown = false): string[] {

@@ -1,10 +1,11 @@
-import { useEffect, useId, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { to } from '../../base/address.ts';
 import { ask, token } from '../../base/api.ts';
 import type { ApiError } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
 import { Flying } from '../../parts/flying.tsx';
 import { Form } from '../../parts/form.tsx';
+import { HandleField } from '../../parts/handle-field.tsx';
 import { say } from '../../parts/toast.tsx';
 import { Rules } from '../about/about.tsx';
 import { site } from '../about/site.ts';
@@ -75,7 +76,6 @@ function comeIn({ from }: Trip, session: { readonly token: string }): void {
 }
 
 function Join({ trip, newcomer, about }: Arrival) {
-  const id = useId();
   const [application, setApplication] = useState(newcomer.application);
   const way = newcomer.admitted || (trip.invitation && about.joining !== 'CLOSED') ? 'OPEN' : about.joining;
   const hindrance = hindranceOf(way, application);
@@ -93,20 +93,7 @@ function Join({ trip, newcomer, about }: Arrival) {
         <p role="alert">{hindrance}</p>
       ) : (
         <Form submit={way === 'APPROVAL' ? t('Ask to join') : t('Join')} onSubmit={join}>
-          <label class="field">
-            <span>{t('Handle')}</span>
-            <input
-              class="input"
-              name="handle"
-              dir="ltr"
-              defaultValue={newcomer.handle ?? ''}
-              autocapitalize="none"
-              spellcheck={false}
-              required
-              aria-describedby={id}
-            />
-            <small id={id}>{t('Letters, digits and _. It is yours for good, and chooses your bird.')}</small>
-          </label>
+          <HandleField defaultValue={newcomer.handle ?? ''} hint={t('Letters, digits and _. It is yours for good, and chooses your bird.')} />
           <label class="field">
             <span>{t('Name')}</span>
             <input class="input" name="name" dir="auto" defaultValue={newcomer.name ?? ''} />

@@ -1,6 +1,7 @@
 import { token } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
 import { Form } from '../../parts/form.tsx';
+import { HandleField } from '../../parts/handle-field.tsx';
 import { PasswordField } from '../../parts/password-field.tsx';
 import { say } from '../../parts/toast.tsx';
 import { enter } from '../router.ts';
@@ -12,19 +13,7 @@ export function Recover() {
   return (
     <Door title={t('Come back with your code')}>
       <Form submit={t('Log in')} onSubmit={recover}>
-        <label class="field">
-          <span>{t('Handle')}</span>
-          <input
-            class="input"
-            name="handle"
-            dir="ltr"
-            autofocus
-            autocomplete="username"
-            autocapitalize="none"
-            spellcheck={false}
-            required
-          />
-        </label>
+        <HandleField autofocus autocomplete="username" />
         <label class="field">
           <span>{t('Recovery code')}</span>
           <input class="input" name="code" dir="ltr" autocomplete="off" autocapitalize="characters" spellcheck={false} required />

@@ -7,6 +7,7 @@ import { say } from '../../parts/toast.tsx';
 import { mutations } from '../data/documents.ts';
 import { mutate } from '../data/mutate.ts';
 import { call, loadWays, provider, ways } from './data.ts';
+import { deviceName } from './device-name.ts';
 import type { Ways } from './data.ts';
 import { newCode } from './new-code.ts';
 import { Action, Secret, showDialog } from './parts.tsx';
@@ -82,7 +83,7 @@ function Passkeys({ passkeys }: Ways) {
           <li key={id}>
             <span id={`passkey-${id}`}>
               <b>
-                <bdi>{name}</bdi>
+                <bdi>{deviceName(name)}</bdi>
               </b>
               <small>{domain === location.hostname ? fullTime(createdAt) : t('Works at {domain} only.', { domain })}</small>
             </span>

@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import { to } from '../../base/address.ts';
 import { t } from '../../base/texts.ts';
 import { Form } from '../../parts/form.tsx';
+import { HandleField } from '../../parts/handle-field.tsx';
 import { isViewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
 import { go, place } from '../router.ts';
@@ -86,11 +87,7 @@ function People() {
       {({ moderation: { staff } }) => (
         <>
           <Form submit={t('Look up')} onSubmit={async ({ handle = '' }) => go(casePath(handle.trim()))}>
-            <label class="field">
-              <span>{t('Handle')}</span>
-              <input class="input" name="handle" dir="ltr" autocapitalize="none" autocomplete="off" spellcheck={false} required />
-              <small>{t('For their history, measures, or a link for a new password.')}</small>
-            </label>
+            <HandleField autocomplete="off" hint={t('For their history, measures, or a link for a new password.')} />
           </Form>
           <h2>{t('Who moderates')}</h2>
           {role.value === 'OPERATOR' && <p class="mod-meta">{t('To make somebody a moderator, look them up.')}</p>}

@@ -10,6 +10,7 @@ import { mutations, queries } from '../data/documents.ts';
 import { send } from '../data/mutate.ts';
 import { hasWritten, throwAllAway } from '../data/outbox.ts';
 import { logOut, logOutEverywhere, viewer } from '../data/viewer.ts';
+import { deviceName } from '../keys/device-name.ts';
 import { offerProviderLogout } from '../keys/provider.tsx';
 import { powersOf } from '../oauth/powers.ts';
 import type { App } from '../oauth/powers.ts';
@@ -47,7 +48,7 @@ export function Sessions() {
         {sessions.map((session) => (
           <li key={session.id}>
             <span>
-              <b>{session.app ? t('App: {name}', { name: session.app.name }) : (session.device ?? t('Unknown device'))}</b>
+              <b>{session.app ? t('App: {name}', { name: session.app.name }) : deviceName(session.device)}</b>
               {session.app && <small>{powersOf(session.app).join(' · ')}</small>}
               <small>{session.current ? t('This one') : rich('Last used: {time}', { time: <Time at={session.lastUsedAt} /> })}</small>
             </span>

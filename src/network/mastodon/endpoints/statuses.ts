@@ -1,5 +1,6 @@
 import { numberOf } from '../../../events/position.ts';
 import { limits } from '../../../limits.ts';
+import { translatorOf } from '../../../texts/catalogue.ts';
 import type { Context } from '../../context.ts';
 import { posts } from '../../posts/api.ts';
 import { reactions } from '../../reactions/api.ts';
@@ -58,9 +59,9 @@ async function thread(call: Call) {
 /** A warning is the one way to make every app fold a hidden answer. */
 async function lineOf(post: PostRow, context: Context) {
   const [status, { hidden }] = await Promise.all([originalOf(post, context), loadLine(post.id, context)]);
-  return hidden
-    ? { ...status, sensitive: true, spoiler_text: `Hidden answer${status.spoiler_text && `: ${status.spoiler_text}`}` }
-    : status;
+  if (!hidden) return status;
+  const t = translatorOf((await context.services.about.read()).language);
+  return { ...status, sensitive: true, spoiler_text: `${t('Hidden answer')}${status.spoiler_text && `: ${status.spoiler_text}`}` };
 }
 
 async function source(call: Call) {
