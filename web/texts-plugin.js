@@ -22,7 +22,11 @@ export const textsByLanguage = {
     if (id.includes('/src/texts/catalogue')) this.error('A page imports the catalogue in all languages. Use `t` of base/texts.ts.');
     if (!id.startsWith(`\0${prefix}`)) return undefined;
     const [, language, part] = id.split(/[/-]/);
-    if (!language) return `export const loaders = { ${languages.filter((each) => each !== 'en').map(loadersOf).join()} };`;
+    if (!language)
+      return `export const loaders = { ${languages
+        .filter((each) => each !== 'en')
+        .map(loadersOf)
+        .join()} };`;
     const texts = Object.entries(translationsOf(language)).filter(([text]) => isFirst(text) === (part === 'first'));
     return `export const translations = ${JSON.stringify(Object.fromEntries(texts))};`;
   },
@@ -49,6 +53,7 @@ function sourcesFrom(path, found = new Map()) {
   if (found.has(normalizePath(path))) return found;
   const source = readFileSync(path, 'utf8');
   found.set(normalizePath(path), source);
-  for (const [, imported] of source.matchAll(/^(?:import (?!type)|export \{)[^;']*'(\.[^']+\.tsx?)'/gm)) sourcesFrom(join(dirname(path), imported), found);
+  for (const [, imported] of source.matchAll(/^(?:import (?!type)|export \{)[^;']*'(\.[^']+\.tsx?)'/gm))
+    sourcesFrom(join(dirname(path), imported), found);
   return found;
 }

@@ -1,4 +1,6 @@
-import { defineConfig } from 'vite';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { defineConfig, minifySync } from 'vite';
 import { textsByLanguage } from './texts-plugin.js';
 
 const gateway = process.env.STARLING_GATEWAY ?? 'http://localhost:8080';
@@ -8,6 +10,15 @@ const baseOfDevelopment = {
   name: 'base of development',
   apply: 'serve',
   transformIndexHtml: () => [{ tag: 'base', attrs: { href: '/' }, injectTo: 'head-prepend' }],
+};
+
+/** Vite copies `public` as it is, but every page waits for this one. */
+const smallLoadAgain = {
+  name: 'small load-again.js',
+  writeBundle({ dir }) {
+    const path = join(dir, 'load-again.js');
+    writeFileSync(path, minifySync(path, readFileSync(path, 'utf8')).code);
+  },
 };
 
 export default defineConfig({
@@ -45,7 +56,7 @@ export default defineConfig({
       '/media': { target: gateway, changeOrigin: true, configure: asOwnOrigin },
     },
   },
-  plugins: [baseOfDevelopment, textsByLanguage],
+  plugins: [baseOfDevelopment, textsByLanguage, smallLoadAgain],
 });
 
 /** The gateway answers pages of its own origin alone. */

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
 import { createRestAPIClient, createStreamingAPIClient } from 'masto';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { startIdentityProvider } from '../support/identity-provider.ts';
@@ -22,7 +22,7 @@ import type { StarlingProcess } from '../support/starling-process.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import { openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser();
@@ -62,6 +62,7 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     await once(webApp.listen(0, '127.0.0.1'), 'listening');
     elsewhere = `http://127.0.0.1:${(webApp.address() as AddressInfo).port}`;
   });
+  afterEach(() => windows.vacate());
   afterAll(async () => {
     await windows?.close();
     await starling?.stop();
@@ -72,7 +73,6 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
 
   async function open(address: string): Promise<Window> {
     const window = await windows.open({ viewport: { width: 390, height: 844 } });
-    onTestFinished(() => window.context().close());
     await window.goto(address);
     return window;
   }
@@ -93,7 +93,6 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     const web = await open(`${elsewhere}/?server=${url}`);
     await submit(web, { Handle: 'ada', Password: password });
     await web.getByText('Post, change and delete in your name').waitFor();
-    expect(await objectionsOfAxe(web)).toEqual([]);
     await press(web, 'Allow');
 
     const login = toot('login', '--instance', new URL(url).host, '--disable-https');
@@ -121,7 +120,7 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     });
     expect(await web.evaluate('(async () => await masto.v1.mutes.list())()')).toMatchObject([{ acct: 'bore' }]);
 
-    await site.goto(`${url}/settings`);
+    await site.follow(`${url}/settings`);
     const session = site.getByRole('listitem').filter({ hasText: 'App: Perch' });
     await session.getByRole('button', { name: 'End' }).click();
     await session.waitFor({ state: 'detached' });

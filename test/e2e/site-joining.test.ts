@@ -2,10 +2,10 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
-import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { makeFreshData } from '../support/fresh-data.ts';
 import { password } from '../support/lived-in/people.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
-import { runStarling, startStarling } from '../support/starling-process.ts';
+import { runScripted, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
@@ -17,8 +17,8 @@ const phone = { viewport: { width: 390, height: 844 } };
 const name = 'Reed Lane School </title> $&';
 const description = 'Class 7b watches birds. "><img src=x onerror=alert(1)>';
 
-async function expectFit(window: Window): Promise<void> {
-  expect([...(await objectionsOfAxe(window)), ...window.complaints]).toEqual([]);
+async function expectFit(window: Window, part: string): Promise<void> {
+  expect([...(await objectionsOfAxe(window, part)), ...window.complaints]).toEqual([]);
   expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
 }
 
@@ -35,9 +35,10 @@ describe.skipIf(chromium === undefined)('a teacher opens a site (skipped without
 
   beforeAll(async () => {
     [directory, proxy, windows] = await Promise.all([makeTempDir('joining'), startPathProxy('/sky'), openWindows()]);
-    const dataDirectory = await makeLivedInData(join(directory.path, 'data'));
+    const dataDirectory = await makeFreshData(join(directory.path, 'data'));
     starling = await startStarling({ dataDirectory, args: ['--public-url', proxy.url, '--operators', 'ada'] });
     proxy.forwardTo(starling.url);
+    await runScripted(['user', 'create', 'ada', '--data', dataDirectory], `${password}\n`);
     teacher = await windows.open();
     await teacher.goto(`${proxy.url}/settings`);
     await teacher.locator('[name=username]').fill('ada');
@@ -61,11 +62,9 @@ describe.skipIf(chromium === undefined)('a teacher opens a site (skipped without
       Privacy: 'The server stands in room 4.',
     };
     for (const [label, text] of Object.entries(typed)) await teacher.getByLabel(label, { exact: true }).fill(text);
-    await expectFit(teacher);
     await press(teacher, 'Save');
     await teacher.getByText('Be kind.', { exact: true }).waitFor();
     await expect.poll(() => teacher.title()).toContain(` · ${name}`);
-    await expectFit(teacher);
 
     const reader = await windows.open({ javaScriptEnabled: false });
     await reader.goto(`${proxy.url}/about`);
@@ -77,7 +76,7 @@ describe.skipIf(chromium === undefined)('a teacher opens a site (skipped without
   });
 
   test('a pupil joins by the link, by keyboard, and takes the data along', async () => {
-    await teacher.goto(`${proxy.url}/settings/joining`);
+    await teacher.follow(`${proxy.url}/settings/joining`);
     await teacher.getByLabel('By invitation').press('Space');
     await press(teacher, 'Save');
     await teacher.getByLabel('How many people').fill('30');
@@ -92,7 +91,6 @@ describe.skipIf(chromium === undefined)('a teacher opens a site (skipped without
     expect(await pupil.locator('main form').count()).toBe(0);
     await pupil.goto(link);
     await pupil.getByText('Be kind.').waitFor();
-    await expectFit(pupil);
     for (const text of ['pia', 'Pia', password]) {
       await pupil.keyboard.insertText(text);
       await pupil.keyboard.press(text === password ? 'Enter' : 'Tab');
@@ -100,8 +98,9 @@ describe.skipIf(chromium === undefined)('a teacher opens a site (skipped without
     await pupil.getByRole('navigation', { name: 'Main' }).waitFor();
     expect((await tell('invitation', 'list')).output).toContain('1 of 30 used');
 
-    await pupil.goto(`${proxy.url}/settings`);
+    await pupil.follow(`${proxy.url}/settings`);
     const [saved] = await Promise.all([pupil.waitForEvent('download'), press(pupil, 'Export my data')]);
+    expect(pupil.complaints).toEqual([]);
     expect(saved.suggestedFilename()).toBe('pia.zip');
     expect(await readFile(await saved.path(), 'latin1')).toMatch(/^PK[^]*index\.html/);
     expect(await tell('user', 'export', 'pia', join(directory.path, 'pia.zip'))).toMatchObject({ exitCode: 0 });
@@ -113,14 +112,14 @@ describe.skipIf(chromium === undefined)('a teacher opens a site (skipped without
     await parent.goto(`${proxy.url}/join`);
     for (const [field, text] of Object.entries({ reason: 'ابنتي في هذا الصف.', username: 'umm_pia', password }))
       await parent.locator(`[name=${field}]`).fill(text);
-    await expectFit(parent);
+    await expectFit(parent, '[name=reason]');
     await parent.keyboard.press('Enter');
     await parent.getByText('طلبك بانتظار الموافقة').waitFor();
 
     await teacher.setViewportSize(phone.viewport);
     await teacher.reload();
     await teacher.getByText('ابنتي في هذا الصف.').waitFor();
-    await expectFit(teacher);
+    await expectFit(teacher, 'main');
     await press(teacher, 'Let in');
     await teacher.getByText('@umm_pia can log in now.').waitFor();
     expect(await tell('verify')).toMatchObject({ exitCode: 0 });

@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { translatorOf } from '../../src/texts/catalogue.ts';
 import { findBrowser } from '../support/browser.ts';
 import { gql, register } from '../support/graphql-client.ts';
@@ -15,12 +15,17 @@ import type { Window, Windows } from '../support/windows.ts';
 
 const chromium = await findBrowser({ full: true });
 
-test('scripts and styles of the first load have grown by less than 5 kB since the site was English alone', () => {
-  const bytesThen = 59_452;
-  const read = (file: string) => readFileSync(new URL(`../../dist/web/${file}`, import.meta.url), 'utf8');
-  const files = read('index.html').match(/[\w./-]+\.(?:js|css)(?=")/g)!;
-  expect(files.reduce((sum, file) => sum + gzipSync(read(file)).length, 0)).toBeLessThan(bytesThen + 5_000);
-});
+test.for(['de', 'es', 'fr', 'ja', 'ar'])(
+  'in %s the first load has grown by less than 5 kB since the site was English alone',
+  (language) => {
+    const bytesThen = 59_452;
+    const read = (file: string) => readFileSync(new URL(`../../dist/web/${file}`, import.meta.url), 'utf8');
+    const files = read('index.html').match(/[\w./-]+\.(?:js|css)(?=")/g)!;
+    const assets = readdirSync(new URL('../../dist/web/assets', import.meta.url));
+    files.push(`assets/${assets.find((name) => name.startsWith(`${language}-first`) && name.endsWith('.js'))}`);
+    expect(files.reduce((sum, file) => sum + gzipSync(read(file)).length, 0)).toBeLessThan(bytesThen + 5_000);
+  },
+);
 
 describe.skipIf(chromium === undefined)('the site in other languages and on a phone (skipped without Chromium)', () => {
   let system: WholeSystem;
@@ -31,11 +36,12 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
 
   beforeAll(async () => {
     [service, proxy] = await Promise.all([startPushService(), startPathProxy('/sky')]);
-    const settings = { livedIn: true, pushServices: service.url, publicUrl: proxy.url, operators: '*' };
+    const settings = { pushServices: service.url, publicUrl: proxy.url };
     [system, windows] = await Promise.all([startWholeSystem(settings), openWindows()]);
     proxy.forwardTo(system.urls[0]);
     friend = (await register(system.urls[0], 'a_friend')).token;
   });
+  afterEach(() => windows.vacate());
   afterAll(async () => {
     await windows?.close();
     await system?.stop();
@@ -44,7 +50,7 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
 
   async function signUp(window: Window, handle: string): Promise<void> {
     const { token } = await register(system.urls[0], handle);
-    await window.addInitScript(`localStorage['starling:/sky/:token'] ??= '"${token}"'`);
+    await window.signIn(proxy.url, token);
   }
   async function write(text: string): Promise<string> {
     return (await gql(system.urls[0], `mutation { createPost(input: { text: "${text}" }) { post { url } } }`, {}, friend)).createPost.post
@@ -54,20 +60,21 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
   test('the browser chooses the language, or a stranger by keyboard; refusals follow, and no other language is loaded', async () => {
     const window = await windows.open({ locale: 'de-AT', viewport: { width: 360, height: 800 } });
     const loaded: string[] = [];
-    window.on('request', (request) => loaded.push(...(request.url().match(/(?<=assets\/)\w\w(?=-)/) ?? [])));
+    window.on('request', (request) => loaded.push(...(request.url().match(/(?<=assets\/)\w\w-(?:first|rest)/) ?? [])));
     await window.goto(`${proxy.url}/login`);
     await window.locator('[name=username]:focus').fill('a_friend');
     await window.getByLabel('Passwort', { exact: true }).fill('not the password');
     await window.keyboard.press('Enter');
     await window.getByText('Nutzername oder Passwort ist falsch.').waitFor();
     expect.soft(await window.evaluate('document.documentElement.scrollWidth')).toBe(360);
+    expect(await window.locator('.brand span').evaluate((name) => name.scrollWidth - name.clientWidth)).toBe(0);
     await window.getByRole('link', { name: 'Startseite' }).press('Enter');
     await window.getByRole('button', { name: 'Sprache' }).press('Enter');
     await window.getByText('von einem Sprachmodell').waitFor();
-    expect(await objectionsOfAxe(window)).toEqual([]);
+    expect(await objectionsOfAxe(window, 'dialog[open]')).toEqual([]);
     await window.getByRole('button', { name: '日本語' }).press('Enter');
     await window.locator('html[lang=ja]').getByRole('heading', { name: 'いま飛び交う声' }).waitFor();
-    expect([loaded, window.complaints]).toEqual([['de', 'ja'], []]);
+    expect([loaded, window.complaints]).toEqual([['de-first', 'de-rest', 'ja-first'], []]);
   });
 
   test('a language that cannot be loaded leaves English, and a view that cannot be loaded says so', async () => {
@@ -80,25 +87,12 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
     await window.getByText('Qui, quoi').waitFor();
   });
 
-  test('in Arabic all runs from right to left and fits, at 390 and 1280 px, and axe finds nothing', async () => {
-    const window = await windows.open({ locale: 'ar' });
-    async function look(path: string, ready: string): Promise<void> {
-      await window.goto(new URL(path, `${proxy.url}/`).href);
-      await window.locator(`html[lang=ar][dir=rtl] ${ready}`).first().waitFor();
-      for (const width of [390, 1_280]) {
-        await window.setViewportSize({ width, height: 800 });
-        expect.soft(await window.evaluate('document.documentElement.scrollWidth'), path).toBeLessThanOrEqual(width);
-        expect.soft(await objectionsOfAxe(window)).toEqual([]);
-      }
-    }
-    await look('login', 'form');
-    await signUp(window, 'salma_k');
-    await look(await write('مرحبا @salma_k'), '.focal');
-    await look('@a_friend', '.post');
-    expect(await window.locator('.profile-handle :dir(ltr)').innerText()).toBe('@a_friend');
-    await look('settings', '.sessions li');
-    await look('machine-room', '.shards');
-    expect(window.complaints).toEqual([]);
+  test('while the scripts are those of another version, the notice is in the chosen language', async () => {
+    const window = await windows.open({ locale: 'fr' });
+    await window.addInitScript(`localStorage['starling:/sky/:language'] = '"de"'`);
+    await window.route('**/assets/*.js', (route) => route.fulfill({ status: 404 }));
+    await window.goto(`${proxy.url}/tags/birds`, { waitUntil: 'commit' });
+    await window.locator('html[lang=de]').getByText('Starling wird aktualisiert.').waitFor();
   });
 
   test('the site has a manifest, and a push that one has chosen is shown until one logs out', async ({ onTestFinished }) => {

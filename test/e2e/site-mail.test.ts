@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { findBrowser } from '../support/browser.ts';
 import { makeCertificates } from '../support/certificates.ts';
 import { gql, register } from '../support/graphql-client.ts';
-import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { makeFreshData } from '../support/fresh-data.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { startSmtpServer } from '../support/smtp-server.ts';
 import type { SmtpServer } from '../support/smtp-server.ts';
@@ -33,7 +33,7 @@ async function start(name: string): Promise<void> {
 // As a provider has it: STARTTLS, and a password.
 beforeAll(async () => {
   [directory, proxy] = await Promise.all([makeTempDir('site-mail'), startPathProxy('/sky')]);
-  const [{ ca, server }] = await Promise.all([makeCertificates(directory.path), makeLivedInData(inside('data'))]);
+  const [{ ca, server }] = await Promise.all([makeCertificates(directory.path), makeFreshData(inside('data'))]);
   smtp = await startSmtpServer({
     cert: await readFile(server.cert),
     key: await readFile(server.key),
@@ -70,11 +70,7 @@ describe.skipIf(chromium === undefined)('the way back, below a path of a proxy (
     await window.keyboard.press('Enter');
   }
 
-  async function sees(window: Window, text: string): Promise<void> {
-    await window.locator('main').getByText(text, { exact: true }).waitFor();
-    expect(await objectionsOfAxe(window)).toEqual([]);
-    expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
-  }
+  const sees = (window: Window, text: string) => window.locator('main').getByText(text, { exact: true }).waitFor();
 
   test('somebody new adds an address, forgets the password, comes back, and undoes a change', async () => {
     const address = 'wren@example.org';
@@ -98,6 +94,7 @@ describe.skipIf(chromium === undefined)('the way back, below a path of a proxy (
     await sees(desk, 'أرسل لي رابطًا');
     await type(desk, 'account', address);
     await sees(desk, 'تفقّد بريدك');
+    expect(await objectionsOfAxe(desk, 'main')).toEqual([]);
     const link = (await smtp.next(address)).links[0]!;
     // Opening it, as a scanner does, uses nothing up.
     await phone.goto(link);

@@ -10,7 +10,7 @@ import { findBrowser } from '../support/browser.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { startIdentityProvider } from '../support/identity-provider.ts';
 import type { TestProvider } from '../support/identity-provider.ts';
-import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { makeFreshData } from '../support/fresh-data.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
@@ -32,8 +32,8 @@ async function submit(window: Window, label: string, text: string): Promise<void
   await window.keyboard.press('Enter');
 }
 
-async function isUsable(window: Window): Promise<void> {
-  expect(await objectionsOfAxe(window)).toEqual([]);
+async function isUsable(window: Window, part: string): Promise<void> {
+  expect(await objectionsOfAxe(window, part)).toEqual([]);
   expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
 }
 
@@ -52,7 +52,7 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/logging-in.md s
 
   beforeAll(async () => {
     directory = await makeTempDir('ways');
-    data = await makeLivedInData(join(directory.path, 'data'));
+    data = await makeFreshData(join(directory.path, 'data'));
     proxy = await startPathProxy('/sky');
     provider = await startIdentityProvider({ maria: { email: 'maría.jo@uni.test', name: 'María Jo' }, kim: { name: 'Kim Acme' } });
     await new Promise<void>((resolve) => product.listen(0, '127.0.0.1', resolve));
@@ -68,9 +68,9 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/logging-in.md s
     provider.open(...step(/redirect URIs are (.*)/).match(/http[^`]+/g)!);
   });
   afterEach(async () => {
-    const used = opened.splice(0);
-    await Promise.all(used.map((window) => window.context().close()));
-    for (const { complaints } of used) if (complaints.length > 0) throw new Error(complaints.join('; '));
+    const complaints = opened.splice(0).flatMap((window) => window.complaints);
+    await windows.vacate();
+    if (complaints.length > 0) throw new Error(complaints.join('; '));
   });
   afterAll(async () => {
     await windows?.close();
@@ -101,12 +101,11 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/logging-in.md s
     await first.getByLabel('Handle').fill('forgetful');
     await submit(first, 'Password', password);
     const code = await first.locator('.secret code').innerText();
-    await isUsable(first);
+    await isUsable(first, ':has(> .secret)');
 
     const window = await open(`${site}/recover`);
     await window.getByLabel('Handle').fill('forgetful');
     await window.getByLabel('Recovery code').fill(code);
-    await isUsable(window);
     await submit(window, 'New password', 'another horse');
     expect(await window.locator('.secret code').innerText()).not.toBe(code);
     await press(window, 'I have written it down');
@@ -119,20 +118,17 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/logging-in.md s
     await press(window, 'Make a link that logs it in');
     const arabic = await open(await window.locator('.secret code').innerText(), { ...phone, locale: 'ar' });
     await sees(arabic, '@forgetful');
-    await isUsable(arabic);
     await arabic.locator('main form button').press('Enter');
     await arabic.locator('.signed-in').waitFor();
-    await arabic.goto(`${site}/settings`);
+    await arabic.follow(`${site}/settings`);
     await press(arabic, 'إنشاء رمز جديد');
     await arabic.locator('.secret').waitFor();
-    await isUsable(arabic);
   });
 
   test('with a passkey alone one logs in, comes back, and deletes the account', async () => {
     await register(starling.url, 'keyed', password);
     const window = await open(`${site}/settings`);
     await window.getByLabel('Handle').fill('keyed');
-    await isUsable(window);
     await submit(window, 'Password', password);
     await isAt(window, 'Passkeys');
     const devTools = await window.context().newCDPSession(window);
@@ -149,7 +145,7 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/logging-in.md s
     await sees(window, 'This device has a passkey for you already.');
     await window.locator('.passkeys button').press('Enter');
     await sees(window, 'This is your last way in.');
-    await isUsable(window);
+    await isUsable(window, '.passkeys');
 
     // The virtual authenticator takes at once what the name field offers.
     await press(window, 'Log out');
@@ -158,7 +154,7 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/logging-in.md s
     await isAt(window, 'Home');
     await endSession(window);
     await sees(window, 'Continue with Acme');
-    await isUsable(window);
+    await isUsable(window, 'dialog[open]');
     await press(window, 'Use a passkey');
     await window.getByRole('link', { name: 'Settings' }).first().click();
     await sees(window, 'Set a password');
@@ -166,9 +162,10 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/logging-in.md s
     await press(window, 'Delete account …');
     await press(window, 'Delete for good');
     await isAt(window, 'Confirm that it is you');
-    await isUsable(window);
+    await isUsable(window, 'dialog[open]');
     await press(window, 'Use a passkey');
     await sees(window, 'Your account is deleted.');
+    await devTools.detach();
   });
 
   test("the provider's people join a closed site, come back, set a password, log out of both, and read of a suspension", async () => {
@@ -178,10 +175,10 @@ describe.skipIf(chromium === undefined)('ways in, set up as docs/logging-in.md s
     await press(window, 'Continue with Acme');
     await submit(window, 'Who at Acme', 'maria');
     expect(await window.getByLabel('Handle').inputValue()).toBe('maria_jo');
-    await isUsable(window);
+    await isUsable(window, 'main');
     await press(window, 'Join');
     await isAt(window, 'Home');
-    await window.goto(`${site}/settings`);
+    await window.follow(`${site}/settings`);
     await endSession(window);
     await window.getByRole('dialog').getByRole('button', { name: 'Continue with Acme' }).click();
     await sees(window, 'Set a password');

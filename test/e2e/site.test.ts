@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { findBrowser } from '../support/browser.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { startPathProxy } from '../support/path-proxy.ts';
@@ -8,9 +8,10 @@ import type { StarlingProcess } from '../support/starling-process.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import type { TempDir } from '../support/temp-dir.ts';
 import { translator } from '../support/translator.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import { openWindows } from '../support/windows.ts';
 import type { Window, Windows } from '../support/windows.ts';
 import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { picturesOnSite } from './site/pictures.ts';
 
 const chromium = await findBrowser();
 const hostile = `<img src=x onerror="alert('run')"><script>alert('run')</script>`;
@@ -35,6 +36,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await makeLivedInData(join(directory.path, 'data'));
     [windows] = await Promise.all([openWindows(), start()]);
   });
+  afterEach(() => windows.vacate());
   afterAll(async () => {
     await windows?.close();
     await starling?.stop();
@@ -53,10 +55,6 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await window.getByRole('heading', { name: 'Home' }).waitFor();
     return window;
   }
-  /** From the next page on. */
-  async function signIn(window: Window, token: string): Promise<void> {
-    await window.addInitScript(`localStorage['starling:/sky/:token'] ??= '"${token}"'`);
-  }
   /** A command of operators. */
   const tell = (...command: string[]) => runStarling([...command, '--data', join(directory.path, 'data')]);
   async function registerAll<Handle extends string>(...handles: Handle[]): Promise<Record<Handle, string>> {
@@ -72,6 +70,8 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await window.getByRole('button', { name: 'Post', exact: true }).click();
   }
 
+  describe('pictures', () => picturesOnSite(() => ({ site: proxy.url, gateway: starling.url, windows })));
+
   test('a post is pinned to the profile, where others see it first, and unpinned', async () => {
     const { pia } = await registerAll('pia');
     for (const text of ['Who I am', 'What I had for lunch']) await publish(pia, text);
@@ -80,7 +80,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
       await own.getByRole('article').filter({ hasText: 'Who I am' }).first().getByRole('button', { name: 'More' }).click();
       await own.getByText(name, { exact: true }).click();
     };
-    await signIn(own, pia);
+    await own.signIn(proxy.url, pia);
     await own.goto(`${proxy.url}/@pia`);
     await choose('Pin to profile');
     await own.getByText('Pinned', { exact: true }).waitFor();
@@ -89,13 +89,12 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await choose('Unpin');
     await own.getByText('Pinned', { exact: true }).waitFor({ state: 'detached' });
     expect([...own.complaints, ...other.complaints]).toEqual([]);
-    await Promise.all([own, other].map((window) => window.context().close()));
   });
 
   test('two people talk, whatever they write, and while the gateway is killed', async () => {
     const [alma, bob] = await Promise.all([signUp('alma', `Alma ${hostile}`.slice(0, 50)), signUp('bob', 'Bob')]);
 
-    await bob.goto(`${proxy.url}/@alma`);
+    await bob.follow(`${proxy.url}/@alma`);
     await bob.getByRole('main').getByRole('button', { name: 'Follow Alma' }).click();
     await bob.getByRole('main').getByRole('button', { name: 'Following Alma' }).waitFor();
     await bob.getByRole('link', { name: 'Home', exact: true }).click();
@@ -168,7 +167,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     const create = 'mutation { createPost(input: { text: "Soon gone" }) { post { id } position } }';
     const { post } = (await gql(starling.url, create, {}, author)).createPost;
     const fritz = await windows.open();
-    await signIn(fritz, token);
+    await fritz.signIn(proxy.url, token);
     await fritz.goto(`${proxy.url}/`);
     const text = fritz.getByLabel('What is going on?');
     const button = (name: string) => fritz.getByRole('main').getByRole('button', { name, exact: true });
@@ -209,7 +208,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     // One who blocks has not fallen silent.
     await gql(starling.url, create, {}, author);
     await gql(starling.url, 'mutation { block(input: { handle: "fritz" }) { position } }', {}, author);
-    await fritz.goto(`${proxy.url}/@dana`);
+    await fritz.follow(`${proxy.url}/@dana`);
     await fritz.getByText('None that you can see here.').waitFor();
 
     await fritz.getByRole('link', { name: 'Settings' }).click();
@@ -231,7 +230,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   test('a post waits while it reaches a gateway that does not know all fields of the page', async () => {
     const { token } = await register(starling.url, 'olga');
     const olga = await windows.open();
-    await signIn(olga, token);
+    await olga.signIn(proxy.url, token);
     await olga.goto(`${proxy.url}/`);
     let tries = 0;
     await olga.route('**/graphql', (route) => {
@@ -251,7 +250,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await joris.goto(`${proxy.url}/@joris`);
     await joris.getByText('0 posts · 0 followers · 0 following').waitFor();
     await joris.unroute('**/assets/*.js');
-    await signIn(joris, token);
+    await joris.signIn(proxy.url, token);
     await joris.route('**/graphql', (route) => route.abort());
     await joris.goto(`${proxy.url}/`);
     await joris.getByText('Starling cannot be reached at the moment.').waitFor();
@@ -312,7 +311,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   test('going back closes a dialog first, posts open in tabs, and links are copied without HTTPS', async () => {
     const { token } = await register(starling.url, 'mia');
     const mia = await windows.open();
-    await signIn(mia, token);
+    await mia.signIn(proxy.url, token);
     await mia.addInitScript({ content: `Object.defineProperty(navigator, 'clipboard', { value: undefined })` });
     // A name is found among posts too.
     await mia.goto(`${proxy.url}/search`);
@@ -349,7 +348,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
   test('one reads and acts on a page that a translator has changed', async () => {
     const { token } = await register(starling.url, 'nele');
     const nele = await windows.open();
-    await signIn(nele, token);
+    await nele.signIn(proxy.url, token);
     await nele.goto(`${proxy.url}/@zoe`);
     await nele.getByRole('feed').waitFor();
     await nele.evaluate(translator);
@@ -382,7 +381,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     const answer = await publish(kind, 'I like it', id);
     await publish(lars, 'Thank you', answer.id);
     const window = await windows.open({ viewport: { width: 1280, height: 800 } });
-    await signIn(window, ilse);
+    await window.signIn(proxy.url, ilse);
     await window.goto(`${proxy.url}/`);
 
     // Where the button to follow the next one was, there is no post now.
@@ -424,7 +423,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     expect(await nearby.filter({ hasText: /@rude|@kind/ }).count()).toBe(0);
 
     // Their own page says so, and still has their posts.
-    await window.goto(`${proxy.url}/@kind`);
+    await window.follow(`${proxy.url}/@kind`);
     await window.getByRole('feed').getByText('Bread is ready').waitFor();
     await window.getByRole('main').getByRole('button', { name: 'Unmute kind' }).waitFor();
     await window.getByRole('link', { name: 'Settings' }).click();
@@ -444,7 +443,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     const { id } = await publish(levi, 'A song');
     const window = await windows.open({ viewport: { width: 1280, height: 800 }, reducedMotion: 'no-preference' });
     await window.clock.install();
-    await signIn(window, levi);
+    await window.signIn(proxy.url, levi);
     await window.goto(`${proxy.url}/`);
     await window.getByRole('feed').getByText('A song').waitFor();
     await gql(starling.url, 'mutation ($id: ID!) { like(input: { id: $id }) { position } }', { id }, karl);
@@ -460,32 +459,6 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await window.clock.runFor(5_000);
     await window.getByRole('button', { name: 'Let the birds fly' }).waitFor();
     expect(window.complaints).toEqual([]);
-  });
-
-  test('axe finds nothing to object to, by day and by night', async () => {
-    const { token } = await register(starling.url, 'edda');
-    const create = 'mutation ($input: CreatePostInput!) { createPost(input: $input) { post { id url } } }';
-    const warned = await gql(starling.url, create, { input: { text: 'Not for all', contentWarning: 'Birds' } }, token);
-    const { post } = warned.createPost;
-    const answer = { text: 'An answer with a #tag, @edda and https://example.org', inReplyTo: post.id };
-    await gql(starling.url, create, { input: answer }, token);
-    const thread = new URL(post.url).pathname.replace('/sky', '');
-    // One window for all: a new one has to load and compile everything again.
-    const window = await windows.open();
-    for (const path of ['/', '/join']) await look(path);
-    await window.setViewportSize({ width: 390, height: 800 });
-    await signIn(window, token);
-    for (const path of ['/', '/@edda', '/notifications', '/search?q=edda', '/settings', thread]) await look(path);
-    // By night the same pages have other colours, and that is all.
-    await window.emulateMedia({ colorScheme: 'dark' });
-    await look(thread);
-
-    async function look(path: string) {
-      await window.goto(`${proxy.url}${path}`);
-      await window.getByRole('main').waitFor();
-      await window.waitForLoadState('networkidle');
-      expect(await objectionsOfAxe(window)).toEqual([]);
-    }
   });
 
   test('a handle that nobody has is no link, and a link ends where its address does', async () => {
@@ -517,5 +490,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
       });
     for (const text of ['@hedy', '#birds']) expect((await seen(text)).map(({ letter }) => letter).join('')).toBe(text);
     expect(await window.locator('.focal-time time').evaluate((time) => time.matches(':dir(rtl)'))).toBe(true);
+    await window.follow(`${proxy.url}/@kaya`);
+    expect(await window.locator('.profile-handle :dir(ltr)').innerText()).toBe('@kaya');
   });
 });

@@ -1,11 +1,22 @@
-import { readFile } from 'node:fs/promises';
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import type { AxeResults } from 'axe-core';
 import { chromium } from 'playwright-core';
-import type { Browser, BrowserContext, Page } from 'playwright-core';
+import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { findBrowser } from './browser.ts';
 
 const timeoutMs = 40_000;
+const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+
+/** Fewer processes and threads, and no optimising of code that lives for seconds. */
+const thrifty = [
+  '--disable-gpu',
+  '--disable-software-rasterizer',
+  '--in-process-gpu',
+  '--disable-site-isolation-trials',
+  '--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface',
+  '--disable-features=RenderDocument,SpareRendererForSitePerProcess,PartitionAllocBackupRefPtr,PaintHolding,HttpsUpgrades,NetworkTimeServiceQuerying',
+  '--js-flags=--single-threaded-gc --min-semi-space-size=16 --no-turbofan',
+];
 
 /** A person at a browser of their own. */
 export interface Window extends Page {
@@ -13,46 +24,114 @@ export interface Window extends Page {
   readonly complaints: readonly string[];
   /** Origins that it asked for something. */
   readonly origins: ReadonlySet<string>;
+  /** From the next page on. `site`: the address of its root. */
+  signIn(site: string, token: string | undefined): Promise<void>;
+  /** As by a link: within the site, no page is loaded. */
+  follow(url: string): Promise<void>;
 }
 
 export interface Windows {
-  open(options?: Parameters<Browser['newContext']>[0]): Promise<Window>;
+  open(options?: BrowserContextOptions): Promise<Window>;
+  /** Empties all windows, and keeps them for the next people: a new one has to load and compile everything again. */
+  vacate(): Promise<void>;
   close(): Promise<void>;
 }
 
 /** A headless browser whose windows share nothing: no session, no storage. `full`: see `findBrowser`. */
 export async function openWindows({ full = false } = {}): Promise<Windows> {
-  const path = await findBrowser({ full });
-  const browser = await chromium.launch({ executablePath: path!, args: ['--no-sandbox', '--disable-dev-shm-usage'] });
+  const browser = await chromium.launch({ executablePath: (await findBrowser({ full }))!, args: full ? ['--disable-gpu'] : thrifty });
+  type Seat = Awaited<ReturnType<typeof newWindow>> & { readonly kind: string };
+  const [taken, free]: [Seat[], Seat[]] = [[], []];
   return {
-    async open(options) {
-      const context: BrowserContext = await browser.newContext({ reducedMotion: 'reduce', ...options });
-      context.setDefaultTimeout(timeoutMs);
-      const page = await context.newPage();
-      const complaints: string[] = [];
-      const origins = new Set<string>();
-      page.on('pageerror', (error) => complaints.push(String(error)));
-      page.on('dialog', (dialog) => {
-        complaints.push(`it opened a dialog: ${dialog.message()}`);
-        void dialog.dismiss();
-      });
-      page.on('console', (message) => {
-        // A gateway that is away is no fault of the page.
-        const isFault = message.type() === 'error' && !/Failed to load resource|WebSocket connection/.test(message.text());
-        if (isFault) complaints.push(message.text());
-      });
-      page.on('request', (request) => origins.add(new URL(request.url()).origin));
-      return Object.assign(page, { complaints, origins });
+    async open({ viewport, ...options } = {}) {
+      const kind = JSON.stringify(options);
+      const size = viewport ?? { width: 1280, height: 720 };
+      const at = free.findIndex((each) => each.kind === kind);
+      const seat = at < 0 ? { kind, ...(await newWindow(browser, { ...options, viewport: size })) } : free.splice(at, 1)[0]!;
+      taken.push(seat);
+      await seat.window.setViewportSize(size);
+      return seat.window;
+    },
+    async vacate() {
+      const left = taken.splice(0).filter(({ window }) => !window.isClosed());
+      await Promise.all(left.map(({ empty }) => empty()));
+      free.unshift(...left);
     },
     close: () => browser.close(),
   };
 }
 
-/** What makes the page, as it stands, hard to use for people with disabilities. */
-export async function objectionsOfAxe(window: Window): Promise<string[]> {
-  await window.evaluate(await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8'));
-  const { violations } = await window.evaluate<AxeResults>(
-    `axe.run({ resultTypes: ['violations'], rules: { 'target-size': { enabled: true } } })`,
-  );
-  return violations.map(({ id, nodes }) => `${window.url()} ${id}: ${nodes.map(({ html }) => html).join(' ')}`);
+async function newWindow(browser: Browser, options: BrowserContextOptions) {
+  const context = await browser.newContext({ reducedMotion: 'reduce', ...options });
+  context.setDefaultTimeout(timeoutMs);
+  const page = await context.newPage();
+  const complaints = complaintsOf(page);
+  const origins = new Set<string>();
+  page.on('request', (request) => origins.add(new URL(request.url()).origin));
+  const scripts: Awaited<ReturnType<Page['addInitScript']>>[] = [];
+  const addScript = page.addInitScript.bind(page);
+  const window: Window = Object.assign(page, {
+    complaints,
+    origins,
+    async addInitScript(script: string) {
+      scripts.push(await addScript(script));
+      return scripts.at(-1)!;
+    },
+    async signIn(site: string, token: string | undefined) {
+      await window.addInitScript(`localStorage['starling:${new URL(`${site}/`).pathname}:token'] ??= '"${token}"'`);
+    },
+    async follow(url: string) {
+      if (page.url() === 'about:blank') return void (await page.goto(url));
+      await page.evaluate(`{
+        const link = Object.assign(document.createElement('a'), { href: ${JSON.stringify(url)} });
+        document.body.appendChild(link).click();
+        link.remove();
+      }`);
+    },
+  });
+
+  async function empty(): Promise<void> {
+    await Promise.all([page.unrouteAll({ behavior: 'ignoreErrors' }), ...scripts.splice(0).map((script) => script.dispose())]);
+    await page.evaluate(`addEventListener('pagehide', () => origin !== 'null' && sessionStorage.clear())`);
+    await page.goto('about:blank');
+    const devTools = await context.newCDPSession(page);
+    for (const origin of origins)
+      await devTools.send('Storage.clearDataForOrigin', { origin, storageTypes: 'cookies,local_storage,indexeddb' });
+    await devTools.detach();
+    origins.clear();
+    complaints.length = 0;
+  }
+  return { window, empty };
+}
+
+function complaintsOf(page: Page): string[] {
+  const complaints: string[] = [];
+  page.on('pageerror', (error) => complaints.push(String(error)));
+  page.on('dialog', (dialog) => {
+    complaints.push(`it opened a dialog: ${dialog.message()}`);
+    void dialog.dismiss();
+  });
+  page.on('console', (message) => {
+    // A gateway that is away is no fault of the page.
+    const isFault = message.type() === 'error' && !/Failed to load resource|WebSocket connection/.test(message.text());
+    if (isFault) complaints.push(message.text());
+  });
+  return complaints;
+}
+
+/**
+ * What makes a part of the page, as it stands, hard to use for people with disabilities.
+ * `e2e/site-pages` looks at each page as it opens, so other tests need it only for what a press brings up.
+ */
+export async function objectionsOfAxe(window: Window, part: string | { exclude: string }, rules?: readonly string[]): Promise<string[]> {
+  if (!(await window.evaluate(`'axe' in window`))) await window.evaluate(`${axe};0`);
+  const options = {
+    resultTypes: ['violations'],
+    selectors: false,
+    preload: false,
+    runOnly: rules,
+    rules: { 'target-size': { enabled: true } },
+  };
+  return window.evaluate(`axe.run(${JSON.stringify(part)}, ${JSON.stringify(options)}).then(({ violations }) =>
+    violations.map(({ id, nodes }) => id + ': ' + nodes.map(({ html }) => html).join(' ')))`);
 }

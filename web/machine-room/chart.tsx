@@ -43,11 +43,13 @@ export function Chart({ title, says, read, types }: ChartProps) {
         )}
       </svg>
       <ul class="types">
-        {readable(types).slice(0, 3).map(({ type, perSecond }) => (
-          <li key={type}>
-            <span>{type}</span> <b>{figure(perSecond)}</b>
-          </li>
-        ))}
+        {readable(types)
+          .slice(0, 3)
+          .map(({ type, perSecond }) => (
+            <li key={type}>
+              <span>{type}</span> <b>{figure(perSecond)}</b>
+            </li>
+          ))}
       </ul>
     </section>
   );

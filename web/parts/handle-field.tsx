@@ -13,7 +13,16 @@ export function HandleField({ hint, ...input }: HandleFieldProps) {
   return (
     <label class="field">
       <span>{t('Handle')}</span>
-      <input class="input" name="handle" dir="ltr" autocapitalize="none" spellcheck={false} required aria-describedby={hint && id} {...input} />
+      <input
+        class="input"
+        name="handle"
+        dir="ltr"
+        autocapitalize="none"
+        spellcheck={false}
+        required
+        aria-describedby={hint && id}
+        {...input}
+      />
       {hint && <small id={id}>{hint}</small>}
     </label>
   );

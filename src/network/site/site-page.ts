@@ -37,7 +37,10 @@ export function createSitePage(index: string): (path: string, content: PageConte
     // Without a base, those in the page as it stands, such as the icon, would move with each place that the scripts go to.
     const base = html`<base href="${'../'.repeat(depth) || './'}" />`.markup;
     const unscripted = html`<noscript><main class="plain">${content.body}${footerOf(site)}</main></noscript>`.markup;
-    const image = content.image ?? { url: `${publicUrl}/preview.png`, description: translatorOf(site.language)('A flock of starlings at dusk') };
+    const image = content.image ?? {
+      url: `${publicUrl}/preview.png`,
+      description: translatorOf(site.language)('A flock of starlings at dusk'),
+    };
     return index
       .replace('<html lang="en"', `<html lang="${site.language}" dir="${directionOf(site.language)}"`)
       .replace(title, () => headOf(content, image, site).markup)

@@ -12,7 +12,6 @@ export interface View {
   show(data: never, language: Language): PageContent | null;
 }
 
-
 interface Picture {
   readonly url: string;
   readonly previewUrl: string;
@@ -169,13 +168,18 @@ function portraitOf(author: Author): PreviewImage | undefined {
 const nameOf = ({ name, handle }: Named): string => (name === handle ? `@${handle}` : `${name} (@${handle})`);
 
 /** A name may run the other way than the page and the handle. */
-const isolated = ({ name, handle }: Named): Html => (name === handle ? html`<bdi>@${handle}</bdi>` : html`<bdi>${name}</bdi> <bdi>(@${handle})</bdi>`);
+const isolated = ({ name, handle }: Named): Html =>
+  name === handle ? html`<bdi>@${handle}</bdi>` : html`<bdi>${name}</bdi> <bdi>(@${handle})</bdi>`;
 
 /** Kept, since they are slow to make. */
 const timeFormats: Partial<Record<Language, Intl.DateTimeFormat>> = {};
 
 function timeOf(at: string, language: Language): string {
-  const format = (timeFormats[language] ??= new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short', timeZone: 'UTC' }));
+  const format = (timeFormats[language] ??= new Intl.DateTimeFormat(language, {
+    dateStyle: 'medium',
+    timeStyle: 'short',
+    timeZone: 'UTC',
+  }));
   return `${format.format(new Date(at))} UTC`;
 }
 

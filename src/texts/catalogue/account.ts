@@ -234,6 +234,12 @@ export const accountTexts = {
     ja: '入力中以外はショートカットを使う',
     ar: 'تعمل الاختصارات حين لا تكتب',
   },
-  "{program} on {system}": { de: "{program} auf {system}", es: "{program} en {system}", fr: "{program} sur {system}", ja: "{system}の{program}", ar: "{program} على {system}" },
-  "Browser": { de: "Browser", es: "Navegador", fr: "Navigateur", ja: "ブラウザー", ar: "متصفح" },
+  '{program} on {system}': {
+    de: '{program} auf {system}',
+    es: '{program} en {system}',
+    fr: '{program} sur {system}',
+    ja: '{system}の{program}',
+    ar: '{program} على {system}',
+  },
+  Browser: { de: 'Browser', es: 'Navegador', fr: 'Navigateur', ja: 'ブラウザー', ar: 'متصفح' },
 } satisfies Texts;

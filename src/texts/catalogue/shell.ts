@@ -202,6 +202,18 @@ export const shellTexts = {
     ja: '最初の投稿をどうぞ。',
     ar: 'كن أول من يكتب.',
   },
-  "Starling is being upgraded. This page goes on in a moment.": { de: "Starling wird aktualisiert. Gleich geht es weiter.", es: "Starling se está actualizando. La página seguirá enseguida.", fr: "Starling est en cours de mise à jour. La page reprend dans un instant.", ja: "Starlingを更新中です。まもなく再開します。", ar: "يجري تحديث Starling. ستعود الصفحة بعد لحظات." },
-  "A flock of starlings at dusk": { de: "Ein Schwarm Stare in der Dämmerung", es: "Una bandada de estorninos al anochecer", fr: "Une nuée d’étourneaux au crépuscule", ja: "夕暮れのムクドリの群れ", ar: "سرب من الزرازير عند الغسق" },
+  'Starling is being upgraded. This page goes on in a moment.': {
+    de: 'Starling wird aktualisiert. Gleich geht es weiter.',
+    es: 'Starling se está actualizando. La página seguirá enseguida.',
+    fr: 'Starling est en cours de mise à jour. La page reprend dans un instant.',
+    ja: 'Starlingを更新中です。まもなく再開します。',
+    ar: 'يجري تحديث Starling. ستعود الصفحة بعد لحظات.',
+  },
+  'A flock of starlings at dusk': {
+    de: 'Ein Schwarm Stare in der Dämmerung',
+    es: 'Una bandada de estorninos al anochecer',
+    fr: 'Une nuée d’étourneaux au crépuscule',
+    ja: '夕暮れのムクドリの群れ',
+    ar: 'سرب من الزرازير عند الغسق',
+  },
 } satisfies Texts;

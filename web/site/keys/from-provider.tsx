@@ -93,7 +93,10 @@ function Join({ trip, newcomer, about }: Arrival) {
         <p role="alert">{hindrance}</p>
       ) : (
         <Form submit={way === 'APPROVAL' ? t('Ask to join') : t('Join')} onSubmit={join}>
-          <HandleField defaultValue={newcomer.handle ?? ''} hint={t('Letters, digits and _. It is yours for good, and chooses your bird.')} />
+          <HandleField
+            defaultValue={newcomer.handle ?? ''}
+            hint={t('Letters, digits and _. It is yours for good, and chooses your bird.')}
+          />
           <label class="field">
             <span>{t('Name')}</span>
             <input class="input" name="name" dir="auto" defaultValue={newcomer.name ?? ''} />

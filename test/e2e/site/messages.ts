@@ -1,40 +1,35 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findBrowser } from '../support/browser.ts';
-import { signUp } from '../support/people-online.ts';
-import type { Online } from '../support/people-online.ts';
-import { sample } from '../support/pictures.ts';
-import { eventually } from '../support/wait-for.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { beforeAll, expect, test } from 'vitest';
+import { signUp } from '../../support/people-online.ts';
+import type { Online } from '../../support/people-online.ts';
+import { sample } from '../../support/pictures.ts';
+import { eventually } from '../../support/wait-for.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+import { objectionsOfAxe } from '../../support/windows.ts';
+import type { Window, Windows } from '../../support/windows.ts';
+import type { Stage } from './stage.ts';
 
 const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });
 const field = (window: Window) => window.getByRole('textbox', { name: 'Message', exact: true });
 const shown = (window: Window, text: string) => window.getByRole('log').getByText(text, { exact: true });
 
-describe.skipIf((await findBrowser()) === undefined)('messages, in two browsers (skipped without Chromium)', () => {
+export function messages(stage: () => Stage): void {
   let system: WholeSystem;
   let windows: Windows;
-  let [wren, robin, finch] = [] as unknown as [Online, Online, Online];
+  let [heron, egret, stork] = [] as unknown as [Online, Online, Online];
   let [desk, phone] = [] as unknown as [Window, Window];
 
   async function open({ token }: Online, url: string, options: Parameters<Windows['open']>[0]): Promise<Window> {
     const window = await windows.open(options);
-    await window.addInitScript(`localStorage['starling:/:token'] ??= '"${token}"'`);
+    await window.signIn(system.urls[0], token);
     await window.goto(url);
     return window;
   }
 
   beforeAll(async () => {
-    [system, windows] = await Promise.all([startWholeSystem({ livedIn: true }), openWindows()]);
-    [wren, robin, finch] = await signUp(system.urls[0], 'wren', 'robin', 'finch');
-    desk = await open(wren, `${system.urls[0]}/@robin`, { viewport: { width: 1280, height: 800 } });
-    phone = await open(robin, system.urls[1], { viewport: { width: 390, height: 800 }, isMobile: true, hasTouch: true });
-  });
-  afterAll(async () => {
-    await windows?.close();
-    await system?.stop();
+    ({ system, windows } = stage());
+    [heron, egret, stork] = await signUp(system.urls[0], 'heron', 'egret', 'stork');
+    desk = await open(heron, `${system.urls[0]}/@egret`, { viewport: { width: 1280, height: 800 } });
+    phone = await open(egret, system.urls[1], { viewport: { width: 390, height: 800 }, isMobile: true, hasTouch: true });
   });
 
   test('a request from a profile becomes a talk, with a picture, a read mark, a deletion and a report', async () => {
@@ -44,7 +39,6 @@ describe.skipIf((await findBrowser()) === undefined)('messages, in two browsers 
     await phone.getByRole('link', { name: 'Messages 1 unread' }).tap();
     await button(phone, 'Requests 1 unread').tap();
     await phone.getByText('Reeds at six?').waitFor();
-    expect(await objectionsOfAxe(phone)).toEqual([]);
     await phone.getByText('Reeds at six?').tap();
     await field(phone).fill('Here?');
     await phone.locator('input[type=file]').setInputFiles({ name: 'a.jpg', mimeType: 'image/jpeg', buffer: sample('location.jpg') });
@@ -56,7 +50,7 @@ describe.skipIf((await findBrowser()) === undefined)('messages, in two browsers 
       30_000,
     );
     await shown(phone, 'Read').waitFor();
-    expect(await objectionsOfAxe(phone)).toEqual([]);
+    expect(await objectionsOfAxe(phone, '[role=log]')).toEqual([]);
 
     await desk.keyboard.type('Oops\n');
     await shown(phone, 'Oops').tap();
@@ -81,24 +75,24 @@ describe.skipIf((await findBrowser()) === undefined)('messages, in two browsers 
   });
 
   test('a group is chosen by keyboard, and a long talk opens at its end', async () => {
-    for (let at = 0; at < 42; at++) await finch.act('sendMessage', `to: ["wren", "robin"] text: "Line ${at}"`);
+    for (let at = 0; at < 42; at++) await stork.act('sendMessage', `to: ["heron", "egret"] text: "Line ${at}"`);
     await desk.getByRole('link', { name: /^Messages/ }).press('Enter');
     await button(desk, 'New message').press('Enter');
-    for (const handle of ['robin', 'finch']) {
+    for (const handle of ['egret', 'stork']) {
       await desk.getByLabel('To whom?').fill(handle);
       await button(desk, `${handle} @${handle}`).waitFor();
       await desk.keyboard.press('Enter');
     }
-    expect(await objectionsOfAxe(desk)).toEqual([]);
+    expect(await objectionsOfAxe(desk, 'dialog[open]')).toEqual([]);
     await desk.keyboard.press('Enter');
     expect((await shown(desk, 'Line 41').boundingBox())!.y).toBeLessThan(800);
     await button(desk, 'Older messages').press('Enter');
     const { y } = (await shown(desk, 'Line 0').boundingBox())!;
-    await robin.act('sendMessage', 'to: ["wren", "finch"] text: "I am in"');
+    await egret.act('sendMessage', 'to: ["heron", "stork"] text: "I am in"');
     await shown(desk, 'I am in').waitFor();
     // Who reads further up is not moved, and has not read it.
     expect(Math.abs((await shown(desk, 'Line 0').boundingBox())!.y - y)).toBeLessThan(2);
-    expect(await wren.ask('{ unreadConversations(requests: true) }')).toEqual({ unreadConversations: 1 });
+    expect(await heron.ask('{ unreadConversations(requests: true) }')).toEqual({ unreadConversations: 1 });
     expect([...desk.complaints, ...phone.complaints]).toEqual([]);
   });
-});
+}

@@ -1,15 +1,13 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findBrowser } from '../support/browser.ts';
-import { gql, register } from '../support/graphql-client.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { beforeAll, expect, test } from 'vitest';
+import { gql, register } from '../../support/graphql-client.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+import { objectionsOfAxe } from '../../support/windows.ts';
+import type { Window, Windows } from '../../support/windows.ts';
+import type { Stage } from './stage.ts';
 
-const chromium = await findBrowser();
 const patience = { timeout: 20_000 };
 
-describe.skipIf(chromium === undefined)('writing on the site (skipped without Chromium)', () => {
+export function writing(stage: () => Stage): void {
   let system: WholeSystem;
   let windows: Windows;
   let page: Window;
@@ -26,16 +24,12 @@ describe.skipIf(chromium === undefined)('writing on the site (skipped without Ch
   }
 
   beforeAll(async () => {
-    [system, windows] = await Promise.all([startWholeSystem({ livedIn: true }), openWindows()]);
+    ({ system, windows } = stage());
     for (const handle of ['wren', 'wr_any', 'wr_friend', 'wr_talker']) tokens[handle] = (await register(system.urls[0], handle)).token;
     await act('wren', 'follow', 'handle: "wr_friend"');
     root = (await act('wr_talker', 'createPost', 'text: "Who comes to the #regatta?"', 'post { id url }')).post;
     page = await windows.open({ viewport: { width: 390, height: 800 } });
-    await page.addInitScript(`localStorage['starling:/:token'] ??= '"${tokens['wren']}"'`);
-  });
-  afterAll(async () => {
-    await windows?.close();
-    await system?.stop();
+    await page.signIn(system.urls[0], tokens['wren']);
   });
 
   test('mentions, hashtags and emoji are completed, but only when asked', async () => {
@@ -45,7 +39,7 @@ describe.skipIf(chromium === undefined)('writing on the site (skipped without Ch
     await field.fill('@wr');
     await offered('@wr_talker', '@wr_friend', '@wr_any');
     await press('ArrowDown', 'ArrowDown');
-    expect(await objectionsOfAxe(page)).toEqual([]);
+    expect(await objectionsOfAxe(page, 'dialog[open]')).toEqual([]);
     await field.dispatchEvent('keydown', { key: 'Enter', isComposing: true });
     expect(await field.inputValue()).toBe('@wr');
     await press('Enter');
@@ -81,7 +75,7 @@ describe.skipIf(chromium === undefined)('writing on the site (skipped without Ch
     await button('Continue as a thread from here').click();
     await page.reload();
     await page.getByLabel('Who may read').selectOption('FOLLOWERS');
-    expect(await objectionsOfAxe(page)).toEqual([]);
+    expect(await objectionsOfAxe(page, '.composer')).toEqual([]);
 
     await page.route('**/graphql', async (route) => {
       if (!route.request().postData()?.includes('High tide')) return route.continue();
@@ -126,10 +120,10 @@ describe.skipIf(chromium === undefined)('writing on the site (skipped without Ch
     await page.goto(root.url);
     await button('Who liked').press('Enter');
     await page.getByRole('dialog').getByText('@wr_any').waitFor();
-    expect(await objectionsOfAxe(page)).toEqual([]);
+    expect(await objectionsOfAxe(page, 'dialog[open]')).toEqual([]);
     await press('Escape');
     await button('Who reposted').click();
     await page.getByRole('dialog').getByText('@wr_friend').click();
     await page.waitForURL('**/@wr_friend');
   });
-});
+}

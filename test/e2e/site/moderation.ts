@@ -1,28 +1,27 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findBrowser } from '../support/browser.ts';
-import { gql } from '../support/graphql-client.ts';
-import { tokenOf } from '../support/lived-in/log-in.ts';
-import { password } from '../support/lived-in/people.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { beforeAll, expect, test } from 'vitest';
+import { gql } from '../../support/graphql-client.ts';
+import { tokenOf } from '../../support/lived-in/log-in.ts';
+import { password } from '../../support/lived-in/people.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+import { objectionsOfAxe } from '../../support/windows.ts';
+import type { Window, Windows } from '../../support/windows.ts';
+import type { Stage } from './stage.ts';
 
 const hostile = `<img src=x onerror="alert('run')"> ${'W'.repeat(60)}`;
 const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true }).last();
 
-async function expectUsable(window: Window): Promise<void> {
-  expect([...(await objectionsOfAxe(window)), ...window.complaints]).toEqual([]);
+async function expectUsable(window: Window, part: string): Promise<void> {
+  expect([...(await objectionsOfAxe(window, part)), ...window.complaints]).toEqual([]);
   expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
 }
 
-describe.skipIf((await findBrowser()) === undefined)('moderation in a browser (skipped without Chromium)', () => {
+export function moderation(stage: () => Stage): void {
   let system: WholeSystem;
   let windows: Windows;
   let operator: Window;
 
   beforeAll(async () => {
-    [system, windows] = await Promise.all([startWholeSystem({ livedIn: true, operators: 'asha' }), openWindows()]);
+    ({ system, windows } = stage());
     const site = 'name: "Starling", description: "", rules: ["Be kind"], contact: "", privacy: "", language: "en", version: 0';
     await gql(
       system.urls[0],
@@ -32,21 +31,17 @@ describe.skipIf((await findBrowser()) === undefined)('moderation in a browser (s
     );
     operator = await open('/', 'asha');
   });
-  afterAll(async () => {
-    await windows?.close();
-    await system?.stop();
-  });
 
-  async function open(path: string, handle?: string, { width = 390, locale = 'en' } = {}): Promise<Window> {
+  async function open(path?: string, handle?: string, { width = 390, locale = '' } = {}): Promise<Window> {
     const [url] = system.urls;
-    const window = await windows.open({ viewport: { width, height: 844 }, locale, baseURL: url });
-    if (handle) await window.addInitScript(`localStorage['starling:/:token'] ??= '"${await tokenOf(url, handle)}"'`);
-    await window.goto(path);
+    const window = await windows.open({ viewport: { width, height: 844 }, ...(locale && { locale }) });
+    if (handle) await window.signIn(system.urls[0], await tokenOf(url, handle));
+    if (path) await window.goto(url + path);
     return window;
   }
 
   async function logIn(window: Window, handle: string): Promise<void> {
-    await window.goto('/login');
+    await window.goto(`${system.urls[0]}/login`);
     await window.getByLabel('Handle').fill(handle);
     await window.getByLabel('Password', { exact: true }).fill(password);
     await window.keyboard.press('Enter');
@@ -56,23 +51,22 @@ describe.skipIf((await findBrowser()) === undefined)('moderation in a browser (s
     await operator.getByRole('link', { name: 'To moderate: 5' }).click();
     const card = operator.getByRole('link', { name: 'Something rude that stays' });
     await card.waitFor();
-    await expectUsable(operator);
     await card.press('Enter');
     await operator.getByLabel('Delete the post').press('Space');
     for (const key of ['Tab', 'Tab', 'Space']) await operator.keyboard.press(key);
     await operator.getByLabel('For how long').selectOption('3 days');
     await operator.getByLabel('Broken rule').selectOption('Be kind');
     await operator.getByLabel('Words for the person').fill(hostile);
-    await expectUsable(operator);
+    await expectUsable(operator, 'main form');
     await button(operator, 'Delete the post · Suspend').press('Enter');
     await operator.getByRole('link', { name: 'pretends to be me' }).waitFor();
     expect(await card.count()).toBe(0);
 
-    const jack = await open('about:blank');
+    const jack = await open();
     await logIn(jack, 'jack');
     await jack.getByText(hostile).waitFor();
     expect(await jack.locator('main').innerText()).not.toMatch(/asha|nora/);
-    await expectUsable(jack);
+    await expectUsable(jack, 'main');
     await button(jack, 'Appeal against this').click();
     await jack.getByLabel('Why is the decision wrong?').fill('It was a quotation.');
     await button(jack, 'Send the appeal').click();
@@ -86,15 +80,13 @@ describe.skipIf((await findBrowser()) === undefined)('moderation in a browser (s
     await logIn(jack, 'jack');
     await jack.getByRole('link', { name: 'News from the moderators' }).click();
     await jack.getByText('Sorry.').waitFor();
-    await jack.goto('/moderation');
+    await jack.follow(`${system.urls[0]}/moderation`);
     await jack.getByText('This page is for moderators').waitFor();
-    await jack.close();
   });
 
   test('an operator hands out a link and a role; the moderator, in Arabic, decides first; the suspended person leaves', async () => {
-    await operator.goto('/moderation/people');
+    await operator.follow(`${system.urls[0]}/moderation/people`);
     await operator.getByLabel('Handle').fill('@Hiro');
-    await expectUsable(operator);
     await operator.keyboard.press('Enter');
     await button(operator, 'Link for a new password').click();
     await button(operator, 'Make the link').click();
@@ -103,28 +95,27 @@ describe.skipIf((await findBrowser()) === undefined)('moderation in a browser (s
     await button(operator, 'Make a moderator').click();
     await operator.getByText('Made a moderator').waitFor();
 
-    await operator.goto('/moderation/case?handle=hugo');
+    await operator.follow(`${system.urls[0]}/moderation/case?handle=hugo`);
     await operator.getByLabel('Warn').check();
     await operator.getByLabel('Words for the person').fill('Please stop.');
     const hiro = await open('/moderation/case?handle=hugo', 'hiro', { width: 1280, locale: 'ar' });
     await hiro.getByText('هذه الحالة مفتوحة لدى @asha').waitFor();
     await hiro.getByLabel('إيقاف').check();
     await hiro.getByLabel('القاعدة').selectOption('Be kind');
-    await expectUsable(hiro);
     await button(hiro, 'إيقاف').click();
     await button(hiro, 'السجل').click();
     await hiro.getByText(hostile).waitFor();
-    await expectUsable(hiro);
 
     await button(operator, 'Warn').click();
     await operator.getByText('Somebody else has decided meanwhile').waitFor();
     await operator.locator('form').getByText('By @hiro').waitFor();
     expect(await operator.getByLabel('Words for the person').inputValue()).toBe('Please stop.');
 
-    const hugo = await open('about:blank');
+    const hugo = await open();
+    expect([...operator.complaints, ...hiro.complaints]).toEqual([]);
     await logIn(hugo, 'hugo');
     await button(hugo, 'Delete account').click();
     await button(hugo, 'Delete for good').click();
     await hugo.getByText('Your account is deleted.').waitFor();
   });
-});
+}

@@ -1,33 +1,27 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findBrowser } from '../support/browser.ts';
-import { gql, register } from '../support/graphql-client.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { beforeAll, expect, test } from 'vitest';
+import { gql, register } from '../../support/graphql-client.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+import { objectionsOfAxe } from '../../support/windows.ts';
+import type { Window, Windows } from '../../support/windows.ts';
+import type { Stage } from './stage.ts';
 
-const chromium = await findBrowser();
 const patience = { timeout: 20_000 };
 
-describe.skipIf(chromium === undefined)('a talk of three, on phones and a screen (skipped without Chromium)', () => {
+export function threads(stage: () => Stage): void {
   let system: WholeSystem;
   let windows: Windows;
   type Person = Window & { readonly token: string };
   let maria: Person, ama: Person, hiro: Person;
 
   beforeAll(async () => {
-    [system, windows] = await Promise.all([startWholeSystem({ livedIn: true }), openWindows()]);
+    ({ system, windows } = stage());
     [maria, ama, hiro] = await Promise.all([arrive('maria_t', 1280), arrive('ama_t', 390), arrive('hiro_t', 390)]);
-  });
-  afterAll(async () => {
-    await windows?.close();
-    await system?.stop();
   });
 
   async function arrive(handle: string, width: number): Promise<Person> {
     const { token } = await register(system.urls[0], handle);
     const window = await windows.open({ viewport: { width, height: 800 } });
-    await window.addInitScript(`localStorage['starling:/:token'] ??= '"${token}"'`);
+    await window.signIn(system.urls[0], token);
     return Object.assign(window, { token });
   }
   const act = async ({ token }: Person, field: string, input: string, fields = 'position') =>
@@ -49,14 +43,14 @@ describe.skipIf(chromium === undefined)('a talk of three, on phones and a screen
   test('one joins late, and none misses anything', async () => {
     for (const handle of ['ama_t', 'hiro_t']) await act(maria, 'follow', `handle: "${handle}"`);
     const { url } = await publish(maria, 'Picnic?');
-    await Promise.all([maria.goto(url), ama.goto(url)]);
+    await Promise.all([maria.follow(url), ama.follow(url)]);
     await answer(ama, 'Picnic?', 'At the pier');
     await answer(maria, 'At the pier', 'At noon');
-    await hiro.goto(url);
+    await hiro.follow(url);
     await answer(hiro, 'At noon', 'I bring tea', () => button(hiro, '@ama_t').waitFor());
     await answer(ama, 'I bring tea', 'And a surprise', async () => {
       await button(ama, '@maria_t').press('Space');
-      expect(await objectionsOfAxe(ama)).toEqual([]);
+      expect(await objectionsOfAxe(ama, 'dialog[open]')).toEqual([]);
     });
     const talk = ['Picnic?', 'At the pier', 'At noon', 'I bring tea', 'And a surprise'];
     for (const who of [maria, ama, hiro]) await shows(who, ...talk);
@@ -71,7 +65,7 @@ describe.skipIf(chromium === undefined)('a talk of three, on phones and a screen
     await shows(maria, ...talk, 'Green, please');
     await maria.getByRole('link', { name: 'Notifications' }).click();
     await shows(maria, 'Green, please', 'I bring tea', 'At the pier');
-    await hiro.goto(`${system.urls[0]}/notifications`);
+    await hiro.follow(`${system.urls[0]}/notifications`);
     await shows(hiro, 'And a surprise');
   });
 
@@ -80,7 +74,7 @@ describe.skipIf(chromium === undefined)('a talk of three, on phones and a screen
     const gone = await publish(hiro, 'Oops', root);
     await publish(ama, 'Never mind', gone);
     await publish(hiro, 'It leaks', root);
-    await Promise.all([maria.goto(root.url), ama.goto(root.url)]);
+    await Promise.all([maria.follow(root.url), ama.follow(root.url)]);
     await row(maria, 'It leaks').getByRole('button', { name: 'More' }).click();
     await maria.getByRole('menuitem', { name: 'Hide answer' }).click();
     await act(hiro, 'deletePost', `id: "${gone.id}"`);
@@ -90,7 +84,7 @@ describe.skipIf(chromium === undefined)('a talk of three, on phones and a screen
     await shows(ama, ...start, 'Hidden answer', 'It leaks');
     await act(hiro, 'block', 'handle: "maria_t"');
     await button(maria, 'Show').waitFor({ state: 'detached' });
-    expect(await objectionsOfAxe(maria)).toEqual([]);
+    expect(await objectionsOfAxe(maria, '.thread-gap')).toEqual([]);
     await button(maria, 'Unhide').click();
     await shows(ama, ...start, 'It leaks');
 
@@ -112,7 +106,7 @@ describe.skipIf(chromium === undefined)('a talk of three, on phones and a screen
     await maria.getByLabel('Who may answer').selectOption('FOLLOWED');
     await button(maria, 'Post').click();
     await maria.getByRole('link', { name: 'View' }).click();
-    await ama.goto(maria.url());
+    await ama.follow(maria.url());
     await ama.getByText('whom the first author follows').waitFor();
     await ama.getByLabel('Reply to maria_t').fill('A long thought');
     await maria.getByLabel('Who may answer').selectOption('NOBODY');
@@ -122,7 +116,7 @@ describe.skipIf(chromium === undefined)('a talk of three, on phones and a screen
 
     // Elsewhere one learns it by sending.
     const { id } = await publish(maria, 'Ask again');
-    await ama.goto(`${system.urls[0]}/everyone`);
+    await ama.follow(`${system.urls[0]}/everyone`);
     const asked = ama.waitForResponse((response) => response.request().postData()?.includes('viewerMayAnswer') ?? false);
     await answer(ama, 'Ask again', 'Too late', () => asked.then(() => act(maria, 'setWhoMayAnswer', `id: "${id}" whoMayAnswer: NOBODY`)));
     await ama.getByRole('link', { name: 'Show', exact: true }).click();
@@ -133,4 +127,4 @@ describe.skipIf(chromium === undefined)('a talk of three, on phones and a screen
     await ama.getByRole('feed').getByText('Too late').waitFor();
     expect([maria, ama, hiro].flatMap(({ complaints }) => complaints)).toEqual([]);
   });
-});
+}

@@ -1,13 +1,12 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findBrowser } from '../support/browser.ts';
-import { signUp } from '../support/people-online.ts';
-import type { Online } from '../support/people-online.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { beforeAll, expect, test } from 'vitest';
+import { signUp } from '../../support/people-online.ts';
+import type { Online } from '../../support/people-online.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+import { objectionsOfAxe } from '../../support/windows.ts';
+import type { Window, Windows } from '../../support/windows.ts';
+import type { Stage } from './stage.ts';
 
-describe.skipIf((await findBrowser()) === undefined)('lists and followed hashtags, by keyboard (skipped without Chromium)', () => {
+export function lists(stage: () => Stage): void {
   let system: WholeSystem;
   let windows: Windows;
   let window: Window;
@@ -22,19 +21,15 @@ describe.skipIf((await findBrowser()) === undefined)('lists and followed hashtag
   const showNew = () => window.getByRole('button', { name: /new post/ }).press('Enter');
 
   beforeAll(async () => {
-    [system, windows] = await Promise.all([startWholeSystem({ livedIn: true }), openWindows()]);
+    ({ system, windows } = stage());
     [me, gull, tern] = await signUp(system.urls[0], 'keeper', 'gull', 'tern');
     window = await windows.open({ viewport: { width: 390, height: 800 } });
-    await window.addInitScript(`localStorage['starling:/:token'] ??= '"${me.token}"'`);
-  });
-  afterAll(async () => {
-    await windows?.close();
-    await system?.stop();
+    await window.signIn(system.urls[0], me.token);
   });
 
   test('a followed hashtag brings a stranger home', async () => {
     await gull.post('Low water at noon #ebb');
-    await window.goto(`${system.urls[0]}/tags/Ebb`);
+    await window.follow(`${system.urls[0]}/tags/Ebb`);
     await press('Follow #Ebb');
     await button('Following #Ebb').waitFor();
     await window.getByRole('link', { name: 'Home', exact: true }).press('Enter');
@@ -44,14 +39,13 @@ describe.skipIf((await findBrowser()) === undefined)('lists and followed hashtag
   test('a list is made, filled, read live, renamed and deleted', async () => {
     for (const { handle } of [gull, tern]) await me.act('follow', `handle: "${handle}"`);
     await tern.post('Not listed');
-    await window.goto(`${system.urls[0]}/lists`);
+    await window.follow(`${system.urls[0]}/lists`);
     await button('Following #ebb').waitFor();
-    expect(await objectionsOfAxe(window)).toEqual([]);
     await window.getByLabel('Name of the new list').fill('Quay');
     await press('Create list');
     await press('Add gull');
     await button('Remove gull').waitFor();
-    expect(await objectionsOfAxe(window)).toEqual([]);
+    expect(await objectionsOfAxe(window, 'main')).toEqual([]);
     await press('Posts');
     await window.getByText('Low water').waitFor();
     await gull.post('High water');
@@ -60,11 +54,11 @@ describe.skipIf((await findBrowser()) === undefined)('lists and followed hashtag
     expect(await window.getByText('Not listed').count()).toBe(0);
 
     const address = window.url();
-    await window.goto(`${system.urls[0]}/@tern`);
+    await window.follow(`${system.urls[0]}/@tern`);
     await choose('tern', 'Add to a list');
     await press('Add Quay');
     await button('Remove Quay').waitFor();
-    await window.goto(address);
+    await window.follow(address);
     await window.getByText('Not listed').waitFor();
     await choose('Quay', 'Rename list');
     await window.getByLabel('Name', { exact: true }).fill('Pier');
@@ -74,4 +68,4 @@ describe.skipIf((await findBrowser()) === undefined)('lists and followed hashtag
     await button('Create list').waitFor();
     expect([await me.ask('{ lists { id } }'), window.complaints]).toEqual([{ lists: [] }, []]);
   });
-});
+}

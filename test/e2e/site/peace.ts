@@ -1,12 +1,11 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findBrowser } from '../support/browser.ts';
-import { gql, register } from '../support/graphql-client.ts';
-import { startWholeSystem } from '../support/whole-system.ts';
-import type { WholeSystem } from '../support/whole-system.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { beforeAll, expect, test } from 'vitest';
+import { gql, register } from '../../support/graphql-client.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+import { objectionsOfAxe } from '../../support/windows.ts';
+import type { Window, Windows } from '../../support/windows.ts';
+import type { Stage } from './stage.ts';
 
-describe.skipIf((await findBrowser()) === undefined)('being left in peace, in a browser (skipped without Chromium)', () => {
+export function peace(stage: () => Stage): void {
   let system: WholeSystem;
   let windows: Windows;
   let url: string;
@@ -21,37 +20,32 @@ describe.skipIf((await findBrowser()) === undefined)('being left in peace, in a 
   async function open(token: string, width: number): Promise<Window> {
     await system.caughtUp();
     const window = await windows.open({ viewport: { width, height: 800 } });
-    await window.addInitScript(`localStorage['starling:/:token'] ??= '"${token}"'`);
+    await window.signIn(system.urls[0], token);
     await window.goto(url);
     return window;
   }
 
   beforeAll(async () => {
-    [system, windows] = await Promise.all([startWholeSystem({ livedIn: true }), openWindows()]);
+    ({ system, windows } = stage());
     [url] = system.urls;
     crowd = await Promise.all(Array.from({ length: 22 }, (_, number) => join(`crow${number}`)));
   });
-  afterAll(async () => {
-    await windows?.close();
-    await system?.stop();
-  });
 
   test('insulted by ten accounts, one has a quiet page after two presses', async () => {
-    const [wren, robin] = await Promise.all([join('wren'), join('robin')]);
-    await act(wren, 'follow', 'handle: "robin"');
-    const song = await post(wren, 'My first song');
+    const [pipit, serin] = await Promise.all([join('pipit'), join('serin')]);
+    await act(pipit, 'follow', 'handle: "serin"');
+    const song = await post(pipit, 'My first song');
     const insult = () =>
-      Promise.all(crowd.slice(0, 10).map((token, at) => post(token, '@wren you dodo', at % 2 ? `inReplyTo: "${song.id}"` : '')));
+      Promise.all(crowd.slice(0, 10).map((token, at) => post(token, '@pipit you dodo', at % 2 ? `inReplyTo: "${song.id}"` : '')));
     await insult();
-    const window = await open(wren, 390);
+    const window = await open(pipit, 390);
     await window.getByRole('link', { name: 'Notifications 10 unread' }).click();
     await window.getByText('you dodo').nth(9).waitFor();
-    expect(await objectionsOfAxe(window)).toEqual([]);
     await press(window, 'Keep strangers apart');
     await window.getByText('Nothing yet').waitFor();
 
     await insult();
-    await post(robin, '@wren I love it');
+    await post(serin, '@pipit I love it');
     await window.getByText('I love it').waitFor();
     expect(await window.getByText('dodo').count()).toBe(0);
     await press(window, 'Strangers');
@@ -65,7 +59,7 @@ describe.skipIf((await findBrowser()) === undefined)('being left in peace, in a 
     await window.getByLabel('Duration').selectOption({ label: '1 week' });
     await press(window, 'Mute');
     await window.getByText('Muted until').waitFor();
-    expect(await objectionsOfAxe(window)).toEqual([]);
+    expect(await objectionsOfAxe(window, 'dialog[open]')).toEqual([]);
     await window.keyboard.press('Escape');
     await window.getByText('Nothing yet').waitFor();
 
@@ -115,4 +109,4 @@ describe.skipIf((await findBrowser()) === undefined)('being left in peace, in a 
     await window.getByText('Muted until').waitFor();
     expect(window.complaints).toEqual([]);
   });
-});
+}

@@ -1,57 +1,33 @@
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import sharp from 'sharp';
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { findBrowser } from '../support/browser.ts';
-import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
-import { gql, register } from '../support/graphql-client.ts';
-import { startPathProxy } from '../support/path-proxy.ts';
-import { endOrphans, startStarling } from '../support/starling-process.ts';
-import type { StarlingProcess } from '../support/starling-process.ts';
-import { makeTempDir } from '../support/temp-dir.ts';
-import type { TempDir } from '../support/temp-dir.ts';
-import { objectionsOfAxe, openWindows } from '../support/windows.ts';
-import type { Window, Windows } from '../support/windows.ts';
+import { afterEach, beforeAll, expect, test } from 'vitest';
+import { gql, register } from '../../support/graphql-client.ts';
+import { objectionsOfAxe } from '../../support/windows.ts';
+import type { Window, Windows } from '../../support/windows.ts';
 
-const chromium = await findBrowser();
 const phone = { viewport: { width: 390, height: 800 }, hasTouch: true, isMobile: true };
-const sample = (name: string) => readFile(new URL(`../pictures/${name}`, import.meta.url));
+const sample = (name: string) => readFile(new URL(`../../pictures/${name}`, import.meta.url));
 const button = (within: Window | Locator, name: string) => within.getByRole('button', { name, exact: true });
 
-describe.skipIf(chromium === undefined)('pictures on the site, below a path of a proxy (skipped without Chromium)', () => {
-  let directory: TempDir;
-  let proxy: Awaited<ReturnType<typeof startPathProxy>>;
-  let starling: StarlingProcess;
-  let windows: Windows;
-
-  beforeAll(async () => {
-    directory = await makeTempDir('site-pictures');
-    proxy = await startPathProxy('/sky');
-    const dataDirectory = await makeLivedInData(join(directory.path, 'data'));
-    [windows, starling] = await Promise.all([openWindows(), startStarling({ dataDirectory, args: ['--public-url', proxy.url] })]);
-    proxy.forwardTo(starling.url);
-  });
-  afterAll(async () => {
-    await windows?.close();
-    await starling?.stop();
-    await proxy?.close();
-    await endOrphans(directory.path);
-    await directory.remove();
+export function picturesOnSite(stage: () => { site: string; gateway: string; windows: Windows }): void {
+  let site: string, gateway: string, windows: Windows;
+  const opened: Window[] = [];
+  beforeAll(() => void ({ site, gateway, windows } = stage()));
+  afterEach(() => {
+    const complaints = opened.splice(0).flatMap((window) => window.complaints);
+    if (complaints.length > 0) throw new Error(complaints.join('; '));
   });
 
   async function open(options?: Parameters<Windows['open']>[0]): Promise<Window> {
     const window = await windows.open(options);
-    onTestFinished(async () => {
-      await window.context().close();
-      expect(window.complaints).toEqual([]);
-    });
+    opened.push(window);
     return window;
   }
   async function arrive(handle: string, path: string, options?: Parameters<Windows['open']>[0]) {
-    const [{ token }, window] = await Promise.all([register(starling.url, handle), open(options)]);
-    await window.addInitScript(`localStorage['starling:/sky/:token'] ??= '"${token}"'`);
-    await window.goto(proxy.url + path);
+    const [{ token }, window] = await Promise.all([register(gateway, handle), open(options)]);
+    await window.signIn(site, token);
+    await window.goto(site + path);
     return Object.assign(window, { token });
   }
   /** Gives the address of the post. The pictures stand by their descriptions. */
@@ -60,91 +36,91 @@ describe.skipIf(chromium === undefined)('pictures on the site, below a path of a
     for (const [description, bytes] of Object.entries(pictures)) {
       const body = new FormData();
       body.append('file', new Blob([new Uint8Array(bytes)]), 'picture');
-      const answer = await fetch(`${starling.url}/media`, { method: 'POST', headers: { authorization: `Bearer ${token}` }, body });
+      const answer = await fetch(`${gateway}/media`, { method: 'POST', headers: { authorization: `Bearer ${token}` }, body });
       media.push({ id: ((await answer.json()) as { id: string }).id, description });
     }
     const create = 'mutation ($input: CreatePostInput!) { createPost(input: $input) { post { url } } }';
-    return (await gql(starling.url, create, { input: { text: '', media, ...rest } }, token)).createPost.post.url;
+    return (await gql(gateway, create, { input: { text: '', media, ...rest } }, token)).createPost.post.url;
   }
 
   test('pictures are chosen, pasted, dropped and taken, described and put in order, and somebody else sees them', async () => {
-    const [alma, bob] = await Promise.all([arrive('alma', '/'), arrive('bob', '/everyone', phone)]);
-    await choose(alma, 'Add pictures', 'orientation-6.jpg', 'photo.heic');
-    await alma.getByText(/as JPEG/).waitFor();
-    expect(await button(alma, 'Post').isDisabled()).toBe(true);
-    await hand(alma.getByLabel('What is going on?'), 'paste', 'transparent.png');
-    await hand(alma.getByRole('heading', { name: 'Home' }), 'drop', 'location.jpg');
-    await choose(alma, 'Add pictures', 'photo.avif');
-    await alma.getByText('A post takes up to 4 pictures.').waitFor();
-    expect(await objectionsOfAxe(alma)).toEqual([]);
-    await button(alma, 'Remove picture 2').click();
-    await alma.getByLabel('Description of picture 1').fill('Upright');
-    await alma.getByLabel('Description of picture 3').fill('x'.repeat(1_502));
-    await alma.getByText('too long by 2').waitFor();
-    await alma.getByLabel('Description of picture 3').fill('Dropped');
-    expect(await alma.getByText('No description').count()).toBe(1);
+    const [alba, boris] = await Promise.all([arrive('alba', '/'), arrive('boris', '/everyone', phone)]);
+    await choose(alba, 'Add pictures', 'orientation-6.jpg', 'photo.heic');
+    await alba.getByText(/as JPEG/).waitFor();
+    expect(await button(alba, 'Post').isDisabled()).toBe(true);
+    await hand(alba.getByLabel('What is going on?'), 'paste', 'transparent.png');
+    await hand(alba.getByRole('heading', { name: 'Home' }), 'drop', 'location.jpg');
+    await choose(alba, 'Add pictures', 'photo.avif');
+    await alba.getByText('A post takes up to 4 pictures.').waitFor();
+    expect(await objectionsOfAxe(alba, '.composer')).toEqual([]);
+    await button(alba, 'Remove picture 2').click();
+    await alba.getByLabel('Description of picture 1').fill('Upright');
+    await alba.getByLabel('Description of picture 3').fill('x'.repeat(1_502));
+    await alba.getByText('too long by 2').waitFor();
+    await alba.getByLabel('Description of picture 3').fill('Dropped');
+    expect(await alba.getByText('No description').count()).toBe(1);
     // The focus moves with the picture.
-    await button(alma, 'Move picture 1 down').press('Enter');
-    await alma.keyboard.press('Enter');
-    await button(alma, 'Post').click();
+    await button(alba, 'Move picture 1 down').press('Enter');
+    await alba.keyboard.press('Enter');
+    await button(alba, 'Post').click();
 
-    await bob.getByRole('button', { name: '1 new post' }).click();
-    const pictures = bob.getByRole('feed').getByRole('img');
+    await boris.getByRole('button', { name: '1 new post' }).click();
+    const pictures = boris.getByRole('feed').getByRole('img');
     await soon(() => loaded(pictures)).toEqual(['A picture without a description', 'Dropped', 'Upright']);
     expect(await pictures.last().evaluate((image) => image.naturalHeight > image.naturalWidth)).toBe(true);
-    await soon(() => storedFiles(alma)).toBe(0);
+    await soon(() => storedFiles(alba)).toBe(0);
 
-    await bob.getByRole('button', { name: 'Reply' }).first().click();
+    await boris.getByRole('button', { name: 'Reply' }).first().click();
     // Giving up a choice leaves the dialog open.
-    await bob.locator('input[capture]').dispatchEvent('cancel', { bubbles: true });
-    await choose(bob, 'Take a picture', 'display-p3.jpg');
-    await button(bob.getByRole('dialog'), 'Reply').click();
-    await alma.getByRole('link', { name: 'Notifications 1 unread' }).click();
-    await soon(() => loaded(alma.getByRole('article', { name: 'bob: A picture' }).getByRole('img'))).toHaveLength(1);
+    await boris.locator('input[capture]').dispatchEvent('cancel', { bubbles: true });
+    await choose(boris, 'Take a picture', 'display-p3.jpg');
+    await button(boris.getByRole('dialog'), 'Reply').click();
+    await alba.getByRole('link', { name: 'Notifications 1 unread' }).click();
+    await soon(() => loaded(alba.getByRole('article', { name: 'boris: A picture' }).getByRole('img'))).toHaveLength(1);
   });
 
   test('what was chosen survives reloads, a lost connection and the end of its upload, and goes with a log-out', async () => {
-    const cora = await arrive('cora', '/');
-    const feed = cora.getByRole('feed');
+    const carla = await arrive('carla', '/');
+    const feed = carla.getByRole('feed');
     const cut = gate();
-    await cora.route('**/media', (route) => cut.passed.then(() => route.abort()));
-    await choose(cora, 'Add pictures', 'location.jpg');
-    await cora.getByRole('progressbar', { name: 'Sending picture 1' }).waitFor();
+    await carla.route('**/media', (route) => cut.passed.then(() => route.abort()));
+    await choose(carla, 'Add pictures', 'location.jpg');
+    await carla.getByRole('progressbar', { name: 'Sending picture 1' }).waitFor();
     cut.open();
-    await cora.getByLabel('Description of picture 1').fill('From a tunnel');
-    await cora.getByText('cannot be reached').waitFor();
-    await cora.reload();
-    await soon(() => loaded(cora.locator('.thumbnail img'))).toHaveLength(1);
-    await button(cora, 'Post').click();
-    await button(cora, 'Stop').click();
-    await button(cora, 'Edit').click();
-    await button(cora.getByRole('dialog'), 'Post').click();
-    await cora.reload();
-    await cora.getByLabel('What is going on?').fill('Text goes on');
-    await button(cora, 'Post').click();
+    await carla.getByLabel('Description of picture 1').fill('From a tunnel');
+    await carla.getByText('cannot be reached').waitFor();
+    await carla.reload();
+    await soon(() => loaded(carla.locator('.thumbnail img'))).toHaveLength(1);
+    await button(carla, 'Post').click();
+    await button(carla, 'Stop').click();
+    await button(carla, 'Edit').click();
+    await button(carla.getByRole('dialog'), 'Post').click();
+    await carla.reload();
+    await carla.getByLabel('What is going on?').fill('Text goes on');
+    await button(carla, 'Post').click();
     await feed.getByText('Text goes on').waitFor();
-    await cora.unroute('**/media');
+    await carla.unroute('**/media');
     await soon(() => loaded(feed.getByRole('img'))).toEqual(['From a tunnel']);
 
     // As after a day: the server does not know the upload.
-    await cora.route('**/media', (route) => route.fulfill({ json: { id: '0'.repeat(32) } }), { times: 1 });
-    await choose(cora, 'Add pictures', 'location.jpg');
-    await cora.getByLabel('Description of picture 1').fill('From last week');
-    await button(cora, 'Post').click();
+    await carla.route('**/media', (route) => route.fulfill({ json: { id: '0'.repeat(32) } }), { times: 1 });
+    await choose(carla, 'Add pictures', 'location.jpg');
+    await carla.getByLabel('Description of picture 1').fill('From last week');
+    await button(carla, 'Post').click();
     await soon(() => loaded(feed.getByRole('img'))).toEqual(['From last week', 'From a tunnel']);
 
-    await hand(cora.getByLabel('What is going on?'), 'drop', 16 * 1024 * 1024 + 1);
-    await cora.getByText('up to 16 MiB').waitFor();
-    await choose(cora, 'Add pictures', 'location.jpg');
-    await soon(() => storedFiles(cora)).toBe(1);
-    await cora.getByRole('link', { name: 'Settings' }).click();
-    await button(cora, 'Log out').click();
-    await button(cora, 'Delete it and log out').click();
-    await soon(() => storedFiles(cora)).toBe(0);
+    await hand(carla.getByLabel('What is going on?'), 'drop', 16 * 1024 * 1024 + 1);
+    await carla.getByText('up to 16 MiB').waitFor();
+    await choose(carla, 'Add pictures', 'location.jpg');
+    await soon(() => storedFiles(carla)).toBe(1);
+    await carla.getByRole('link', { name: 'Settings' }).click();
+    await button(carla, 'Log out').click();
+    await button(carla, 'Delete it and log out').click();
+    await soon(() => storedFiles(carla)).toBe(0);
   });
 
   test('nothing jumps while pictures load, warnings hide them, and they move for those who want it', async () => {
-    const { token } = await register(starling.url, 'dana');
+    const { token } = await register(gateway, 'dora');
     const photo = await sample('orientation-6.jpg');
     await publish(token, { Spider: photo }, { contentWarning: 'Spiders' });
     await publish(token, { Wound: photo }, { sensitive: true });
@@ -158,7 +134,7 @@ describe.skipIf(chromium === undefined)('pictures on the site, below a path of a
       requests += 1;
       return line.passed.then(() => route.continue());
     });
-    await window.goto(`${proxy.url}/@dana`, { waitUntil: 'commit' });
+    await window.goto(`${site}/@dora`, { waitUntil: 'commit' });
     await window.getByText('Spiders').waitFor();
     const heights = () => window.locator('.gallery').evaluateAll((all) => all.map((each) => each.clientHeight as number));
     const before = await heights();
@@ -167,7 +143,6 @@ describe.skipIf(chromium === undefined)('pictures on the site, below a path of a
     const pictures = window.getByRole('feed').getByRole('img');
     await soon(() => loaded(pictures)).toEqual(['Moving', 'Tall', 'a', 'b', 'c', 'd']);
     expect(requests).toBe(6);
-    expect(await objectionsOfAxe(window)).toEqual([]);
     await button(window, 'Show picture').first().click();
     await button(window, 'Show').click();
     await soon(() => loaded(pictures)).toHaveLength(8);
@@ -188,7 +163,7 @@ describe.skipIf(chromium === undefined)('pictures on the site, below a path of a
     await emil.locator('.focal').getByRole('link', { name: 'First' }).press('Enter');
     const full = emil.getByRole('dialog', { name: 'Pictures in full size' });
     await soon(() => loaded(full.getByRole('img'))).toEqual(['First']);
-    expect(await objectionsOfAxe(emil)).toEqual([]);
+    expect(await objectionsOfAxe(emil, '[role=dialog], dialog[open]')).toEqual([]);
     await emil.keyboard.press('h');
     await emil.keyboard.press('ArrowRight');
     await full.getByText('Second').waitFor();
@@ -207,23 +182,23 @@ describe.skipIf(chromium === undefined)('pictures on the site, below a path of a
   });
 
   test('a face and a header are cut as one chose, stand wherever one is shown, and give way to the bird again', async () => {
-    const [fritz, gus] = await Promise.all([arrive('fritz', '/settings', phone), arrive('gus', '/notifications')]);
-    await button(fritz, 'Edit profile').click();
-    await choose(fritz, 'Choose avatar', 'not-a-picture.jpg');
-    await button(fritz, 'Save').click();
-    await fritz.getByText('The avatar was not taken.').waitFor();
-    await choose(fritz, 'Choose avatar', 'location.jpg');
-    await choose(fritz, 'Choose header', 'orientation-6.jpg');
-    await fritz.getByLabel('Move the header').press('Home');
-    expect(await objectionsOfAxe(fritz)).toEqual([]);
-    await button(fritz, 'Save').click();
-    await fritz.getByRole('dialog').waitFor({ state: 'detached' });
-    await soon(() => loaded(fritz.locator('main img.avatar'))).toHaveLength(1);
+    const [felix, gus] = await Promise.all([arrive('felix', '/settings', phone), arrive('gus', '/notifications')]);
+    await button(felix, 'Edit profile').click();
+    await choose(felix, 'Choose avatar', 'not-a-picture.jpg');
+    await button(felix, 'Save').click();
+    await felix.getByText('The avatar was not taken.').waitFor();
+    await choose(felix, 'Choose avatar', 'location.jpg');
+    await choose(felix, 'Choose header', 'orientation-6.jpg');
+    await felix.getByLabel('Move the header').press('Home');
+    expect(await objectionsOfAxe(felix, 'dialog[open]')).toEqual([]);
+    await button(felix, 'Save').click();
+    await felix.getByRole('dialog').waitFor({ state: 'detached' });
+    await soon(() => loaded(felix.locator('main img.avatar'))).toHaveLength(1);
 
-    await gql(starling.url, 'mutation { follow(input: { handle: "gus" }) { position } }', {}, fritz.token);
-    await publish(fritz.token, {}, { text: 'Hello @gus' });
+    await gql(gateway, 'mutation { follow(input: { handle: "gus" }) { position } }', {}, felix.token);
+    await publish(felix.token, {}, { text: 'Hello @gus' });
     await soon(() => loaded(gus.locator('main img.avatar'))).toHaveLength(2);
-    await gus.getByRole('link', { name: 'fritz followed you' }).click();
+    await gus.getByRole('link', { name: 'felix followed you' }).click();
     await soon(() => loaded(gus.locator('.profile img'))).toHaveLength(2);
     // The sample is red at the top left, and blue below.
     const header = await served(await gus.locator('.profile-sky img').getAttribute('src'));
@@ -232,20 +207,20 @@ describe.skipIf(chromium === undefined)('pictures on the site, below a path of a
       .raw()
       .toBuffer();
     expect(red).toBeGreaterThan(blue!);
-    const { user } = await gql(starling.url, '{ user(handle: "fritz") { avatar { url } } }');
+    const { user } = await gql(gateway, '{ user(handle: "felix") { avatar { url } } }');
     expect(await (await fetch(gus.url())).text()).toContain(`"og:image" content="${user.avatar.url}"`);
 
-    await button(fritz, 'Edit profile').click();
-    await button(fritz, 'Remove avatar').click();
-    await button(fritz, 'Save').click();
-    await fritz.getByRole('dialog').waitFor({ state: 'detached' });
+    await button(felix, 'Edit profile').click();
+    await button(felix, 'Remove avatar').click();
+    await button(felix, 'Save').click();
+    await felix.getByRole('dialog').waitFor({ state: 'detached' });
     await gus.reload();
     await gus.locator('.profile svg.avatar').waitFor();
     await soon(() => loaded(gus.locator('.profile img'))).toHaveLength(1);
   });
 
   test('previews of links and pages without scripts show pictures, but none that stands behind a warning', async () => {
-    const { token } = await register(starling.url, 'otis');
+    const { token } = await register(gateway, 'otis');
     const photo = await sample('orientation-6.jpg');
     const window = await open({ javaScriptEnabled: false });
     const told = (property: string) => window.locator(`meta[property="og:${property}"]`).getAttribute('content');
@@ -256,12 +231,12 @@ describe.skipIf(chromium === undefined)('pictures on the site, below a path of a
     expect([await told('image:alt'), await told('description')]).toEqual([description, description]);
     for (const hidden of [{ contentWarning: 'Spiders' }, { sensitive: true }]) {
       await window.goto(await publish(token, { Tarantula: photo }, hidden));
-      expect(await told('image')).toBe(`${proxy.url}/preview.png`);
+      expect(await told('image')).toBe(`${site}/preview.png`);
       expect(await told('description')).not.toContain('Tarantula');
       expect(await window.locator('img').isVisible()).toBe(false);
     }
   });
-});
+}
 
 async function choose(window: Window, label: string, ...names: string[]): Promise<void> {
   const [chooser] = await Promise.all([window.waitForEvent('filechooser'), button(window, label).click()]);

@@ -1,0 +1,199 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { findBrowser } from '../support/browser.ts';
+import { tokenOf } from '../support/lived-in/log-in.ts';
+import { neighbourhoods, password } from '../support/lived-in/people.ts';
+import { newApp } from '../support/oauth-app.ts';
+import { startPathProxy } from '../support/path-proxy.ts';
+import { online } from '../support/people-online.ts';
+import { upload } from '../support/pictures.ts';
+import { startSmtpServer } from '../support/smtp-server.ts';
+import type { SmtpServer } from '../support/smtp-server.ts';
+import { startWholeSystem } from '../support/whole-system.ts';
+import type { WholeSystem } from '../support/whole-system.ts';
+import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import type { Window, Windows } from '../support/windows.ts';
+
+// Every page in Arabic, at 390 and 1280 px, by keyboard and by axe. STARLING_SCREENSHOTS names a folder for pictures of them.
+
+const web = join(import.meta.dirname, '../../web');
+const routes = readFileSync(join(web, 'site/views/routes.tsx'), 'utf8');
+const [open, own] = routes.split('const own').map((table) => [...table.match(/(?<=^ +')\/[^']*(?=':)/gm)!]) as [string[], string[]];
+const apart = readdirSync(web).flatMap((file) => file.match(/^(?!index).*(?=\.html$)/) ?? []);
+
+/** Routes with a name or an id in them. */
+const named = ['/@sami', '/@layla/followers', '/@layla/following', '/@layla/POST', '/tags/قوارب', '/lists/ID', '/messages/with'];
+const writtenByServer = ['/', '/about', '/privacy', '/@sami', '/@layla/POST', '/nowhere'];
+
+/** All else that axe looks for is the same at each width. */
+const rulesOfLayout = ['target-size', 'scrollable-region-focusable', 'button-name', 'link-name'];
+
+/** Latin letters that belong on an Arabic page: what people wrote, and names. */
+const notOurs = [
+  ...neighbourhoods.flatMap(({ people, texts, tags }) => [
+    ...Object.values(people),
+    ...texts.flatMap((text) => text.split('\n\n')),
+    ...tags,
+  ]),
+  ...['that stays', 'that its author deletes', 'by somebody who leaves'].map((end) => `Something rude ${end}`),
+  ...['pretends to be me', 'rude', 'spam', 'Perch', 'icecubesapp', 'node'],
+  ...['Starling', 'JavaScript', 'API', 'UTC', 'HTTPS', 'localhost', 'ZIP', 'Firefox', 'Linux'],
+  ...['English', 'Deutsch', 'Español', 'Français'],
+].toSorted((a, b) => b.length - a.length);
+const isEnglish = (text: string) =>
+  /[a-z]{2}/i.test(notOurs.reduce((rest, known) => rest.replaceAll(known, ''), text).replaceAll(/\w*@[\w.]*/g, ''));
+
+test('each route with a name or an id in it has an example', () => {
+  const parts = named.flatMap((path) => path.split('/'));
+  expect(routes.match(/(?<=(?:first|second) === ')\w+/g)!.filter((part) => !parts.includes(part))).toEqual([]);
+});
+
+describe.skipIf((await findBrowser()) === undefined)('all pages (skipped without Chromium)', () => {
+  let system: WholeSystem;
+  let smtp: SmtpServer;
+  let proxy: Awaited<ReturnType<typeof startPathProxy>>;
+  let windows: Windows;
+  let window: Window;
+  let scene: Awaited<ReturnType<typeof furnish>>;
+
+  beforeAll(async () => {
+    [smtp, proxy, windows] = await Promise.all([startSmtpServer(), startPathProxy('/sky'), openWindows()]);
+    system = await startWholeSystem({ livedIn: true, ...smtp.settings, publicUrl: proxy.url, operators: 'layla', rates: 'off' });
+    proxy.forwardTo(system.urls[0]);
+    scene = await furnish(system.urls[0], smtp);
+    await system.caughtUp();
+    window = await windows.open({ locale: 'ar' });
+    await window.addInitScript(readFileSync(join(import.meta.dirname, 'site/inspector.js'), 'utf8'));
+  });
+  afterAll(async () => {
+    await windows?.close();
+    await system?.stop();
+    await Promise.all([proxy?.close(), smtp?.stop()]);
+  });
+
+  const urlOf = (path: string) => proxy.url + (scene.addresses[path] ?? path);
+
+  /** The first page is loaded. Further ones have the same frame around them, which axe then leaves out. */
+  async function walk(who: string, path: string): Promise<void> {
+    // The server has to know each route too.
+    expect((await fetch(urlOf(path), { method: 'HEAD' })).status).toBe(path === '/nowhere' ? 404 : 200);
+    if (path === '/') await window.goto(urlOf(path));
+    else await window.evaluate(`history.pushState(null, '', ${JSON.stringify(urlOf(path))}); dispatchEvent(new Event('popstate'))`);
+    expect(await faultsOf(window, who + path, path === '/')).toEqual([]);
+  }
+
+  test.for(writtenByServer)('without scripts: %s', async (path) => {
+    // Axe is a script itself, so only those of the site fail.
+    await window.route('**/assets/*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
+    await window.goto(urlOf(path));
+    await window.evaluate(`dispatchEvent(new Event('error'))`);
+    await window.unrouteAll();
+    expect(await faultsOf(window, `plain${path}`)).toEqual([]);
+  });
+
+  const withSession = ['/oauth/authorize', '/standing', '/search'];
+  test.for([...open.filter((path) => !withSession.includes(path)), '/nowhere'])('a stranger: %s', (path) => walk('stranger', path));
+
+  describe('an operator', () => {
+    beforeAll(() => window.signIn(proxy.url, scene.token));
+    test.for(['/', ...withSession, ...own, ...named])('%s', (path) => walk('operator', path));
+
+    test('by night only the colours are others', async () => {
+      await window.emulateMedia({ colorScheme: 'dark' });
+      await window.follow(urlOf('/@layla/POST'));
+      await window.evaluate('inspector.settle()');
+      expect(await objectionsOfAxe(window, 'body', ['color-contrast', 'link-in-text-block'])).toEqual([]);
+      await window.emulateMedia({ colorScheme: 'light' });
+    });
+
+    test.for(apart)('/%s', async (name) => {
+      await window.goto(urlOf(`/${name}`));
+      const isAtWork = () => scene.write().then(() => window.locator('.room:has(.types li):has(.way)').isVisible());
+      if (name === 'machine-room') await expect.poll(isAtWork, { interval: 500, timeout: 30_000 }).toBe(true);
+      expect(await faultsOf(window, `operator/${name}`)).toEqual([]);
+    });
+  });
+});
+
+async function faultsOf(window: Window, name: string, withFrame = false): Promise<string[]> {
+  await window.evaluate('inspector.settle()');
+  const page = await window.evaluate<{ language: string; texts: string[]; forMouse: string[] }>(
+    `({ language: document.documentElement.lang + ' ' + document.dir, texts: inspector.texts(), forMouse: inspector.forMouseAlone() })`,
+  );
+  expect(page.language).toBe('ar rtl');
+  const faults = [
+    ...page.texts.filter(isEnglish).map((text) => `English: ${text}`),
+    ...page.forMouse.map((kind) => `no key reaches ${kind}`),
+  ];
+  // The first rows of a list stand for the others.
+  const exclude = `main article:nth-of-type(n + 4), [role=feed] > :nth-child(n + 4)${withFrame ? '' : ', .rail, .top-bar, .shell > aside'}`;
+  // Beginning with the width that the window has saves a layout.
+  for (const width of window.viewportSize()!.width === 390 ? [390, 1280] : [1280, 390]) {
+    await window.setViewportSize({ width, height: 720 });
+    const overflow = await window.evaluate<number>('scrollTo(0, 0), inspector.overflow()');
+    const found = await objectionsOfAxe(window, { exclude }, width === 390 || withFrame ? undefined : rulesOfLayout);
+    if (overflow > 0) found.push(`${overflow} px too wide`);
+    const folder = process.env['STARLING_SCREENSHOTS'];
+    if (folder) await window.screenshot({ path: join(folder, `${width}-${name.replaceAll('/', '-')}.png`) });
+    while (await window.evaluate('inspector.standBeforeNext()')) {
+      await window.keyboard.press('Tab');
+      found.push(...(await window.evaluate<string[]>('inspector.faultsOfFocus()')));
+    }
+    faults.push(...found.map((fault) => `at ${width} px: ${fault}`));
+  }
+  return [...faults, ...window.complaints];
+}
+
+/** Gives each page something to show. `addresses`: of the routes that need more than their path. */
+async function furnish(url: string, smtp: SmtpServer) {
+  const logIn = async (handle: string) => online(url, handle, await tokenOf(url, handle));
+  const [layla, sami, huda] = await Promise.all([logIn('layla'), logIn('sami'), logIn('huda')]);
+  const act = async (who: typeof layla, mutation: string, input: string) => expect(await who.act(mutation, input)).toBeUndefined();
+  const site =
+    'name: "جيران الميناء" description: "أخبار الحي" rules: ["كن لطيفًا"] contact: "layla@example.org" privacy: "الخادم في المكتبة"';
+  await act(layla, 'describeSite', `${site} language: "en" version: 0`);
+  await fetch(`${url}/graphql`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', 'user-agent': 'Mozilla/5.0 (X11; Linux) Firefox/140' },
+    body: JSON.stringify({ query: `mutation { login(input: { handle: "layla" password: "${password}" }) { token } }` }),
+  });
+
+  const post = await layla.post('متى نبحر يا @sami؟ #قوارب https://example.org/tides?day=2#noon', {
+    poll: { options: ['فجرًا', 'مساءً'], seconds: 86_400 },
+  });
+  await huda.post('و'.repeat(90), { inReplyTo: post.id, contentWarning: 'عاصفة' });
+  await sami.post('فجرًا', { inReplyTo: post.id });
+  const picture = async () => [{ id: (await upload(url, sami.token!)).id, description: 'قارب' }];
+  await sami.post('بعد العاصفة', { media: await picture(), sensitive: true });
+  const quote = await sami.post(`${'و'.repeat(90)} #قوارب`, { quote: post.id, media: await picture() });
+  await act(layla, 'bookmark', `id: "${quote.id}"`);
+  await act(layla, 'follow', 'handle: "sami"');
+  const { list } = (await layla.ask('mutation { createList(input: { title: "البحّارة" }) { list { id } } }')).createList;
+  await act(layla, 'addToList', `id: "${list.id}" handle: "sami"`);
+  await act(layla, 'followTag', 'tag: "قوارب"');
+  await act(layla, 'sendMessage', 'to: ["sami"] text: "هل القارب جاهز؟"');
+  await act(sami, 'sendMessage', 'to: ["layla"] text: "نعم"');
+  await act(layla, 'report', 'handle: "huda" reason: "إزعاج"');
+  await act(huda, 'unfollow', 'handle: "layla"');
+  await act(layla, 'lockAccount', '');
+  await act(huda, 'follow', 'handle: "layla"');
+
+  for (const address of ['old@example.org', 'sami@example.org']) await smtp.giveAddress(url, sami.token!, address);
+  await act(sami, 'requestPasswordReset', 'account: "sami"');
+  await act(layla, 'changeEmail', 'address: "layla@example.org" language: "ar"');
+  const secretFor = async (name: string) => (await smtp.next(`${name}@example.org`)).token;
+  const addresses: Record<string, string> = {
+    '/undo': `/undo#${await secretFor('old')}`,
+    '/reset': `/reset#${await secretFor('sami')}`,
+    '/confirm': `/confirm#${await secretFor('layla')}`,
+    '/link': '/link#sami.secret',
+    '/oauth/authorize': `/oauth/authorize?${(await newApp(url)).query()}`,
+    '/search': '/search?q=قوارب',
+    '/moderation/case': '/moderation/case?handle=hugo',
+    '/messages/with': '/messages/with?people=sami',
+    '/lists/ID': `/lists/${list.id}`,
+    '/@layla/POST': post.url.slice(post.url.indexOf('/@')),
+  };
+  return { token: layla.token, addresses, write: () => sami.post('صباح الخير') };
+}

@@ -1,0 +1,42 @@
+import { afterAll, beforeAll, describe } from 'vitest';
+import { findBrowser } from '../support/browser.ts';
+import { startWholeSystem } from '../support/whole-system.ts';
+import { openWindows } from '../support/windows.ts';
+import { edits } from './site/edits.ts';
+import { lists } from './site/lists.ts';
+import { messages } from './site/messages.ts';
+import { moderation } from './site/moderation.ts';
+import { peace } from './site/peace.ts';
+import { privateAccounts } from './site/private.ts';
+import { threads } from './site/threads.ts';
+import { writing } from './site/writing.ts';
+import type { Stage } from './site/stage.ts';
+
+const subjects = {
+  // First, since it counts the reports.
+  'moderation in a browser': moderation,
+  'writing on the site': writing,
+  'edits, quotes and polls, in two browsers': edits,
+  'lists and followed hashtags, by keyboard': lists,
+  'messages, in two browsers': messages,
+  'being left in peace, in a browser': peace,
+  'private accounts': privateAccounts,
+  'a talk of three, on phones and a screen': threads,
+};
+
+describe.skipIf((await findBrowser()) === undefined)('the site by subject, on one system (skipped without Chromium)', () => {
+  let stage: Stage;
+  beforeAll(async () => {
+    const [system, windows] = await Promise.all([startWholeSystem({ livedIn: true, operators: 'asha' }), openWindows()]);
+    stage = { system, windows };
+  });
+  afterAll(async () => {
+    await stage?.windows.close();
+    await stage?.system.stop();
+  });
+
+  describe.each(Object.entries(subjects))('%s', (_, subject) => {
+    afterAll(() => stage.windows.vacate());
+    subject(() => stage);
+  });
+});

@@ -1,0 +1,83 @@
+import { beforeAll, expect, test } from 'vitest';
+import { signUp } from '../../support/people-online.ts';
+import type { Online } from '../../support/people-online.ts';
+import { sample, upload } from '../../support/pictures.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+import { objectionsOfAxe } from '../../support/windows.ts';
+import type { Window, Windows } from '../../support/windows.ts';
+import type { Stage } from './stage.ts';
+
+export function edits(stage: () => Stage): void {
+  let system: WholeSystem;
+  let windows: Windows;
+  let linnet: Window, siskin: Window;
+
+  const press = (window: Window, name: string | RegExp) => window.getByRole('button', { name, exact: true }).last().press('Enter');
+  async function choose(window: Window, post: RegExp, item: string): Promise<void> {
+    await window.getByRole('article', { name: post }).last().getByRole('button', { name: 'More' }).press('Enter');
+    await window.getByRole('menuitem', { name: item, exact: true }).press('Enter');
+  }
+
+  async function open({ token }: Online, width: number): Promise<Window> {
+    const window = await windows.open({ viewport: { width, height: 800 } });
+    await window.signIn(system.urls[0], token);
+    await window.goto(system.urls[0]);
+    return window;
+  }
+
+  beforeAll(async () => {
+    ({ system, windows } = stage());
+    const [author, reader] = await signUp(system.urls[0], 'linnet', 'siskin');
+    await reader.act('follow', 'handle: "linnet"');
+    await author.post('My frist song', { media: [{ id: (await upload(system.urls[0], author.token!)).id }] });
+    [linnet, siskin] = await Promise.all([open(author, 390), open(reader, 1280)]);
+  });
+
+  test('a correction appears by itself in the post and in its quote, which can be revoked', async () => {
+    await choose(siskin, /frist/, 'Quote');
+    await siskin.getByRole('dialog').getByLabel('What is going on?').fill('Hear this');
+    await siskin.keyboard.press('Control+Enter');
+    await siskin.getByRole('link', { name: /My frist song/ }).waitFor();
+
+    await choose(linnet, /frist/, 'Edit');
+    await linnet.getByLabel('Text', { exact: true }).fill('My first song');
+    await linnet.getByLabel('Description of picture 1').fill('The stage');
+    await linnet
+      .locator('dialog input[type=file]')
+      .setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer: sample('transparent.png') });
+    expect(await objectionsOfAxe(linnet, 'dialog[open]')).toEqual([]);
+    await press(linnet, 'Save');
+    await siskin.getByRole('link', { name: /My first song Edited.*The stage/ }).waitFor();
+    await press(siskin, /^Edited/);
+    await siskin.getByRole('dialog').getByText('My frist song').waitFor();
+    expect(await siskin.getByRole('dialog').getByRole('link').count()).toBe(3);
+    expect(await objectionsOfAxe(siskin, 'dialog[open]')).toEqual([]);
+    await siskin.keyboard.press('Escape');
+
+    await choose(linnet, /first/, 'Who quoted');
+    await linnet.evaluate('window.confirm = () => true');
+    await choose(linnet, /Hear this/, 'Take my post out');
+    await siskin.getByText('The quoted post was taken out by its author.').waitFor();
+    await linnet.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  });
+
+  test('a poll is asked, and answered by keyboard', async () => {
+    await siskin.getByLabel('What is going on?').fill('@linnet When do we sing?');
+    await press(siskin, 'Poll');
+    for (const [at, text] of ['At dawn', 'At dusk', 'At dusk'].entries()) await siskin.getByLabel(`Option ${at + 1}`).fill(text);
+    await siskin.getByText('2 to 4 different options').waitFor();
+    await siskin.getByLabel('Option 3').fill('Never');
+    await siskin.keyboard.press('Control+Enter');
+    await siskin.getByRole('radio', { name: 'Never' }).waitFor();
+
+    await linnet.getByRole('link', { name: /^Notifications/ }).click();
+    await linnet.getByRole('radio', { name: 'At dawn' }).press('ArrowDown');
+    await press(linnet, 'Vote');
+    await linnet.getByRole('img', { name: 'Your vote' }).waitFor();
+    await linnet.getByText('When do we sing?').click();
+    await linnet
+      .getByRole('article', { name: /^Post by/ })
+      .getByText('At dusk100%')
+      .waitFor();
+  });
+}

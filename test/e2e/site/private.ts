@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { signUp } from '../../support/people-online.ts';
+import type { Online } from '../../support/people-online.ts';
+import { objectionsOfAxe } from '../../support/windows.ts';
+import type { Window } from '../../support/windows.ts';
+import type { Stage } from './stage.ts';
+
+const press = (window: Window, name: string) => window.getByRole('button', { name, exact: true }).last().press('Enter');
+async function expectUsable(window: Window, part: string): Promise<void> {
+  expect([...(await objectionsOfAxe(window, part)), ...window.complaints]).toEqual([]);
+}
+
+export function privateAccounts(stage: () => Stage): void {
+  test('two friends talk in private, and part', async () => {
+    const { system, windows } = stage();
+    const [url] = system.urls;
+    async function open({ token }: Online, width: number, path: string): Promise<Window> {
+      const window = await windows.open({ viewport: { width, height: 800 } });
+      await window.signIn(system.urls[0], token);
+      await window.goto(`${url}${path}`);
+      return window;
+    }
+    const people = await signUp(url, 'dunnock', 'thrush');
+    const dunnock = await open(people[0], 1280, '/settings');
+    await press(dunnock, 'Make account private');
+    await dunnock.getByText('Your followers stay.').waitFor();
+    await expectUsable(dunnock, 'dialog[open]');
+    await press(dunnock, 'Make account private');
+    await dunnock.getByText('You decide who follows you.').waitFor();
+    await dunnock.follow(url);
+    await dunnock.getByPlaceholder('What is going on?').fill('The nest is in the hedge');
+    expect(await dunnock.getByLabel('Who may read').inputValue()).toBe('FOLLOWERS');
+    await expectUsable(dunnock, '.composer');
+    await dunnock.keyboard.press('Control+Enter');
+    await dunnock.getByRole('article').getByText('Followers only').waitFor();
+
+    const thrush = await open(people[1], 390, '/@dunnock');
+    await thrush.getByText('None that you can see here.').waitFor();
+    await press(thrush, 'Ask to follow dunnock');
+    await thrush.getByText('Requested').waitFor();
+    await expectUsable(thrush, '.profile');
+    await dunnock.getByRole('link', { name: 'Notifications 1 unread' }).click();
+    await thrush.goto(url);
+    await dunnock.getByRole('link', { name: 'thrush asked to follow you' }).click();
+    await press(dunnock, 'Accept thrush');
+    await dunnock.getByText('Follows you').waitFor();
+
+    const post = thrush.getByRole('article', { name: 'The nest is in the hedge' });
+    expect(await post.getByRole('button', { name: 'Repost' }).isDisabled()).toBe(true);
+    await post.getByRole('button', { name: 'Reply' }).click();
+    await thrush.getByPlaceholder('Reply to dunnock').fill('I will not tell');
+    await expectUsable(thrush, 'dialog[open]');
+    await dunnock.follow(`${url}/@dunnock`);
+    // The server renders its page for nobody, and finds nothing.
+    await dunnock.goto(new URL((await dunnock.locator('.post-time').getAttribute('href'))!, url).href);
+    await dunnock.getByRole('article', { name: 'Post by dunnock' }).waitFor();
+    await thrush.keyboard.press('Control+Enter');
+    await dunnock.getByRole('article', { name: 'I will not tell' }).getByText('Followers only').waitFor();
+
+    await dunnock.follow(`${url}/@dunnock/followers`);
+    await press(dunnock, 'More about thrush');
+    await dunnock.getByText('Remove follower').click();
+    await dunnock.getByText('Does not follow you').waitFor();
+    await post.waitFor({ state: 'detached' });
+    expect([...dunnock.complaints, ...thrush.complaints]).toEqual([]);
+  });
+}
