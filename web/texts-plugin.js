@@ -32,7 +32,7 @@ export const textsByLanguage = {
   },
   /** Scripts that come later may use `t` in constants, so their texts come before them. */
   transform(source, id) {
-    if (!firstModules.has(id)) return undefined;
+    if (!firstModules.has(id) || id.endsWith('/base/texts.ts')) return undefined;
     const waiting = source.replaceAll(/\bimport\('\.[^']+'\)/g, 'textsBeforeImport().then(() => $&)');
     return waiting === source ? undefined : `${waiting}\nimport { loadAllTexts as textsBeforeImport } from '/base/texts.ts';`;
   },

@@ -42,7 +42,9 @@ const notOurs = [
   ...['English', 'Deutsch', 'Español', 'Français'],
 ].toSorted((a, b) => b.length - a.length);
 const isEnglish = (text: string) =>
-  /[a-z]{2}/i.test(notOurs.reduce((rest, known) => rest.replaceAll(known, ''), text).replaceAll(/\w*@[\w.]*/g, ''));
+  /[a-z]{2}/i.test(
+    notOurs.reduce((rest, known) => rest.replaceAll(known, ''), text).replaceAll(/\w*@[\w.]*|https?:\S+|\b(layla|sami)\b/g, ''),
+  );
 
 test('each route with a name or an id in it has an example', () => {
   const parts = named.flatMap((path) => path.split('/'));

@@ -1,7 +1,6 @@
 import type { ComponentChild } from 'preact';
 import { loaders } from 'virtual:texts';
 import type { Text } from '../../src/texts/catalogue.ts';
-import { recognise } from '../../src/texts/recognise.ts';
 import { directionOf, fill, languageOfTag } from '../../src/texts/text.ts';
 import type { Language, ValuesOf } from '../../src/texts/text.ts';
 import { stored } from './storage.ts';
@@ -24,12 +23,19 @@ export const locale = navigator.languages.find((tag) => languageOfTag(tag) === l
 page.lang = language;
 page.dir = directionOf(language);
 
-if (page.dataset['texts'] === 'all') await loadAllTexts();
+/** A sentence of the server, which speaks English. It needs `loadAllTexts`. */
+export let translated = (said: string): string => said;
 
 /** The first load has only the texts of its own scripts. Later scripts, and sentences of the server, need the rest. */
 export async function loadAllTexts(): Promise<void> {
-  const rest = await loaders[language]?.rest().catch(() => undefined);
-  Object.assign(translations, rest?.translations);
+  if (!loaded) return;
+  try {
+    const [rest, { recognise }] = await Promise.all([loaders[language]!.rest(), import('../../src/texts/recognise.ts')]);
+    Object.assign(translations, rest.translations);
+    translated = (said) => recognise(language, translations, said);
+  } catch {
+    // They stay English.
+  }
 }
 
 /** A text in the language of the page. */
@@ -41,6 +47,3 @@ export function t<Key extends Text>(text: Key, ...[values]: ValuesOf<Key>): stri
 export function rich<Key extends Text>(text: Key, ...[values]: ValuesOf<Key, ComponentChild>): ComponentChild[] {
   return fill<ComponentChild>(language, text, translations[text], values);
 }
-
-/** A sentence of the server, which speaks English. It needs `loadAllTexts`. */
-export const translated = (said: string): string => recognise(language, translations, said);

@@ -43,7 +43,7 @@ export function Runs({ runs }: { readonly runs: readonly Run[] }) {
         {runs.map(({ id, label, startedAt, endedAt, amount, speed }) => (
           <li key={id}>
             <span>
-              {label} <bdi class="soft">{endedAt === null ? t('now') : day.format(new Date(startedAt))}</bdi>
+              {label === 'run' ? t('run') : label} <bdi class="soft">{endedAt === null ? t('now') : day.format(new Date(startedAt))}</bdi>
             </span>
             <b>{t('{number}/s', { number: figure(speed) })}</b>
             <div class="bar">

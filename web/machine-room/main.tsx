@@ -1,10 +1,13 @@
 import { render } from 'preact';
 import '../base/base.css';
 import { allowTranslators } from '../base/translators.ts';
-import { t } from '../base/texts.ts';
+import { loadAllTexts, t } from '../base/texts.ts';
 import '../parts/controls.css';
 import './room.css';
-import { Room } from './room.tsx';
+
+// The room has texts in constants, so they come first.
+await loadAllTexts();
+const { Room } = await import('./room.tsx');
 
 document.title = `${t('Machine room')} · Starling`;
 const root = document.getElementById('app')!;

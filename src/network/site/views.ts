@@ -1,5 +1,6 @@
 import { translatorOf } from '../../texts/catalogue.ts';
 import type { Language } from '../../texts/text.ts';
+import { textParts } from '../../words/text-parts.ts';
 import { html } from './html.ts';
 import type { Html } from './html.ts';
 import type { PageContent, PreviewImage } from './site-page.ts';
@@ -83,7 +84,7 @@ export const profileView: View = {
       image: portraitOf(user),
       body: html`${header && image(header, header.url, '')}
         <h1>${face(user)} ${isolated(user)}</h1>
-        ${bio && html`<p class="text" dir="auto">${bio}</p>`}
+        ${bio && html`<p class="text" dir="auto">${withHandlesWhole(bio)}</p>`}
         <p>${counts}</p>
         ${posts.edges.map(({ node, repostedBy }) => article(language, node, repostedBy))}
         ${hasNextPage && html`<p><a href="./@${user.handle}?after=${endCursor}">${t('Older posts')}</a></p>`}`,
@@ -128,7 +129,10 @@ function article(language: Language, post: Post, repostedBy: Named | null = null
   const { author, contentWarning, createdAt, media } = post;
   const words = [post.text, ...(post.poll?.options.map((option) => option.text) ?? [])].join('\n○ ');
   const quoted = post.quote?.post?.url;
-  const text = [words && html`<p class="text" dir="auto">${words}</p>`, quoted && html`<p>❝ <a href="${quoted}">${quoted}</a></p>`];
+  const text = [
+    words && html`<p class="text" dir="auto">${withHandlesWhole(words)}</p>`,
+    quoted && html`<p>❝ <a href="${quoted}" dir="ltr">${quoted}</a></p>`,
+  ];
   const pictures = media.map(
     (each) => html`<a href="${each.url}">${image(each, each.previewUrl, t('A picture without a description'))}</a>`,
   );
@@ -170,6 +174,9 @@ const nameOf = ({ name, handle }: Named): string => (name === handle ? `@${handl
 /** A name may run the other way than the page and the handle. */
 const isolated = ({ name, handle }: Named): Html =>
   name === handle ? html`<bdi>@${handle}</bdi>` : html`<bdi>${name}</bdi> <bdi>(@${handle})</bdi>`;
+
+const withHandlesWhole = (text: string) =>
+  textParts(text).map((part) => (part.type === 'mention' ? html`<bdi>${part.text}</bdi>` : part.text));
 
 /** Kept, since they are slow to make. */
 const timeFormats: Partial<Record<Language, Intl.DateTimeFormat>> = {};

@@ -24,7 +24,7 @@ export const aboutTexts = {
     es: 'Esta página necesita JavaScript. Lo que escribe la gente se puede leer sin él, en /@nombre.',
     fr: 'Cette page a besoin de JavaScript. Ce que les gens écrivent se lit aussi sans, à l’adresse /@nom.',
     ja: 'このページにはJavaScriptが必要です。各ユーザーの投稿は、JavaScriptなしでも /@name で読めます。',
-    ar: 'تحتاج هذه الصفحة إلى JavaScript. يمكن قراءة ما يكتبه الناس من دونه في صفحاتهم على /@name.',
+    ar: 'تحتاج هذه الصفحة إلى JavaScript. يمكن قراءة ما يكتبه الناس من دونه في صفحاتهم على \u2066/@name\u2069.',
   },
   '{posts} posts · {followers} followers · {following} following': {
     de: 'Beiträge: {posts} · Follower: {followers} · Folgt: {following}',

@@ -304,4 +304,5 @@ export const roomTexts = {
   },
   Accounts: { de: 'Konten', es: 'Cuentas', fr: 'Comptes', ja: 'アカウント', ar: 'الحسابات' },
   Other: { de: 'Anderes', es: 'Otros', fr: 'Autres', ja: 'その他', ar: 'أخرى' },
+  run: { de: 'Lauf', es: 'ejecución', fr: 'exécution', ja: '実行', ar: 'تشغيل' },
 } satisfies Texts;

@@ -19,9 +19,15 @@
   const controls = 'a[href], button, input, select, textarea, summary, [tabindex="0"]';
   const isBusy = () =>
     asking > 0 || !document.querySelector('main') || all('.flying').some((birds) => birds.getBoundingClientRect().top < innerHeight);
-  const isOtherChoice = (control) =>
-    control.type === 'radio' && control !== (control.form ?? document).querySelector(`[name="${control.name}"]:checked`);
+  /** A group of choices is one stop. */
+  function isOtherChoice(control) {
+    if (control.type !== 'radio') return false;
+    const group = [...(control.form ?? document).querySelectorAll(`[name="${control.name}"]`)];
+    return control !== (group.find(({ checked }) => checked) ?? group[0]);
+  }
   const stops = () => all(controls).filter((each) => each.tabIndex >= 0 && !each.disabled && !isOtherChoice(each));
+
+  const isRing = ({ outlineStyle, boxShadow }) => outlineStyle !== 'none' || boxShadow.includes('inset');
 
   const tried = new Set();
   let wanted;
@@ -36,11 +42,11 @@
 
     overflow: () => document.documentElement.scrollWidth - innerWidth,
 
-    /** What is read or heard, but for posts, addresses and names of machines. */
+    /** What is read or heard, but for posts, keys, addresses and names of machines. */
     texts() {
       const spoken = ['aria-label', 'alt', 'title', 'placeholder'];
       const elements = [...document.body.querySelectorAll('*')].filter(
-        (each) => !each.closest('noscript, code, [translate=no], .post-text, .plain article .text'),
+        (each) => !each.closest('noscript, code, kbd, [translate=no], .post-text, .plain article .text'),
       );
       const texts = elements.flatMap((each) => [
         ...spoken.map((name) => each.getAttribute(name)),
@@ -73,7 +79,7 @@
     faultsOfFocus() {
       if (document.activeElement !== wanted) return [`Tab leads to ${kindOf(document.activeElement)}, not to ${kindOf(wanted)}`];
       const hasRing = [wanted, wanted.parentElement, wanted.nextElementSibling].some(
-        (each) => each && getComputedStyle(each).outlineStyle !== 'none',
+        (each) => each && [null, '::after'].some((part) => isRing(getComputedStyle(each, part))),
       );
       return hasRing || wanted.matches(':read-write') ? [] : [`${kindOf(wanted)} does not show the focus`];
     },

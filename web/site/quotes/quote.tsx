@@ -1,3 +1,4 @@
+import { textParts } from '../../../src/words/text-parts.ts';
 import { to } from '../../base/address.ts';
 import type { ApiError } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
@@ -38,7 +39,7 @@ export function Quoted({ post }: { readonly post: QuotedPost }) {
           <bdi translate={false}>@{author.handle}</bdi> <Time at={createdAt} />
         </p>
         <p class="quote-text" dir="auto">
-          {gistOf(post)}
+          {textParts(gistOf(post)).map(({ type, text }) => (type === 'mention' ? <bdi>{text}</bdi> : text))}
         </p>
         {editedAt && (
           <small>

@@ -3,6 +3,7 @@ import { handleMeantBy } from '../../../src/words/handles.ts';
 import { t } from '../../base/texts.ts';
 import { lazy } from '../../parts/lazy.tsx';
 import { viewer } from '../data/viewer.ts';
+import { Head } from '../head.tsx';
 import { pass } from '../moderation/news.tsx';
 import { claim } from '../router.ts';
 import { Empty } from './empty.tsx';
@@ -66,7 +67,13 @@ export function viewOf(path: string): ComponentChildren {
   if (first === 'lists' && second) return viewer.value ? <ListPage key={second} id={second} /> : viewOf('/login');
   if (first === 'tags' && second) return <Hashtag key={second} tag={second} />;
   if (first === 'messages') return viewOf('/messages');
-  if (!first.startsWith('@')) return <Empty title={t('There is nothing here')} text={t('The address may be mistyped.')} />;
+  if (!first.startsWith('@'))
+    return (
+      <>
+        <Head title={t('Nothing here')} hasBack />
+        <Empty title={t('There is nothing here')} text={t('The address may be mistyped.')} />
+      </>
+    );
   const handle = handleMeantBy(first) ?? first.slice(1);
   if (second === undefined) return <Profile key={handle} handle={handle} />;
   if (second === 'followers' || second === 'following') return <PeopleOf key={path} handle={handle} list={second} />;
