@@ -70,7 +70,9 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     await window.getByRole('button', { name: 'Post', exact: true }).click();
   }
 
-  describe('pictures', () => picturesOnSite(() => ({ site: proxy.url, gateway: starling.url, windows })));
+  describe('pictures', () => {
+    picturesOnSite(() => ({ site: proxy.url, gateway: starling.url, windows }));
+  });
 
   test('a post is pinned to the profile, where others see it first, and unpinned', async () => {
     const { pia } = await registerAll('pia');

@@ -261,14 +261,14 @@ export const refusalsTexts = {
     ja: 'サーバー側で問題が発生しました。',
     ar: 'حدث خطأ من جهتنا.',
   },
-  'The read models cannot be reached at the moment. Try again.': {
+  'The read models cannot be reached at the moment. Try again.::said': {
     de: 'Die Datenbank ist gerade nicht erreichbar. Versuch es erneut.',
     es: 'La base de datos no responde. Reinténtalo.',
     fr: 'La base de données est injoignable. Réessaie.',
     ja: 'データベースに接続できません。再度お試しください。',
     ar: 'يتعذّر الوصول إلى قاعدة البيانات. حاول مجددًا.',
   },
-  'The event log cannot be reached at the moment. Try again.': {
+  'The event log cannot be reached at the moment. Try again.::said': {
     de: 'Das Ereignisprotokoll ist gerade nicht erreichbar. Versuch es erneut.',
     es: 'El registro de eventos no responde. Reinténtalo.',
     fr: 'Le journal des événements est injoignable. Réessaie.',

@@ -83,6 +83,7 @@ test('each refusal that the site can meet is translated', () => {
   const sources = ['src/gateway', 'src/media', 'src/network'].flatMap(filesIn).filter((file) => !/mastodon|rest/.test(file));
   const passing = sources.flatMap((file) => read(file).match(/(?<=')[A-Z][^'\n]+ Try again[^'\n]*(?=')/g) ?? []);
   expect([...ofOverload, ...passing].filter((said) => recognise('de', german, said) === said)).toEqual([]);
+  expect(recognise('de', german, 'The read models cannot be reached at the moment. Try again.')).toContain('Datenbank');
   expect(recognise('de', german, 'constructor')).toBe('constructor');
 });
 
