@@ -1,6 +1,7 @@
 import { readConfig } from '../../config.ts';
+import { defaultTimelineMemoryMb } from '../../machine-memory.ts';
 import { coresOfMachine } from '../../node/cores/machine.ts';
-import { maySpread } from '../../node/cores/plan.ts';
+import { maySpread, planProcesses } from '../../node/cores/plan.ts';
 import { serverSettings } from '../../settings.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import type { CommandContext } from '../command.ts';
@@ -48,5 +49,8 @@ export const spec: CommandSpec = {
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
   const config = readConfig(given.flags);
   const cores = config.cores ?? (maySpread(config) ? coresOfMachine() : 1);
-  return runUntilStopped({ ...config, cores }, context, { demo: given.switches.has('demo') });
+  // Each gateway brings a heap of its own, so several may take more together.
+  const timelineMemory = String(defaultTimelineMemoryMb(planProcesses({ ...config, cores })?.gateways || 1));
+  const { timelineMemoryMb } = readConfig(given.flags, undefined, undefined, { timelineMemory });
+  return runUntilStopped({ ...config, cores, timelineMemoryMb }, context, { demo: given.switches.has('demo') });
 }
