@@ -47,7 +47,8 @@ transportContract('The transport of a worker', async () => {
 });
 
 test('nothing is read for a worker that does not ask, and its reader ends with it', async () => {
-  const reader = { next: vi.fn(async () => ({ value: [] })), return: vi.fn(async () => ({ value: [] })) };
+  const step = () => vi.fn<() => Promise<{ value: [] }>>(async () => ({ value: [] }));
+  const reader = { next: step(), return: step() };
   const log = await logOfWorker({ subscribe: () => ({ [Symbol.asyncIterator]: () => reader }) });
   const batches = log.subscribe('start', new AbortController().signal)[Symbol.asyncIterator]();
   await batches.next();
