@@ -254,7 +254,8 @@ export class Remembered<Id extends string, Fact extends object> {
   }
 
   forgetAll(): void {
-    this.#known.clear();
+    // It takes its time also where it is empty, and deletions come in thousands.
+    if (this.#known.size > 0) this.#known.clear();
     this.#reading.clear();
   }
 

@@ -185,6 +185,15 @@ test(`and after changes in any order, while others read (STARLING_SEED=${seed})`
   }
 });
 
+test('and with pictures, polls and muted words', async () => {
+  const picture = { id: 'a'.repeat(32), width: 4, height: 3, animated: false, blurhash: '000000', description: 'Möwe' };
+  await post(cleo, { details: { quote: await post(cleo, { text: 'a gull', details: { media: [picture] } }) } });
+  const { postId } = await post(cleo, { details: { poll: { options: ['yes', 'no'], endsAt: Date.UTC(2100, 0), seconds: 3_600 } } });
+  await compare('a picture and a poll');
+  await append(ada, { type: 'PollVoted', postId, choices: [1] }, { type: 'WordMuted', word: 'gull' });
+  await compare('a vote and a muted word', [ada, ben]);
+});
+
 test('a like shows also behind more likes than are kept', async () => {
   const liked = await post(cleo);
   const others = await system.node.readSide!.database.query<typeof liked>({
