@@ -9,7 +9,7 @@ import { badUserInput } from '../../gateway/errors.ts';
 import { findOther, readHandle } from '../accounts/names.ts';
 import { asksForCounts, createPageLoader, waitForAtLeast, waitForLogTail } from '../context.ts';
 import type { AtLeast, Context } from '../context.ts';
-import { withoutMutedWords } from '../filters/pages.ts';
+import { withoutMutedWords } from '../filters/muted-words.ts';
 import { checkStorable, payloadOf, refused, userErrorMessages } from '../payloads.ts';
 import type { Payload } from '../payloads.ts';
 import { postEdge } from '../rows.ts';

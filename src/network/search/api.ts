@@ -15,7 +15,7 @@ import { readHandle } from '../accounts/names.ts';
 import { typeOfNode } from '../node-api.ts';
 import { waitForAtLeast } from '../context.ts';
 import { viewerOf } from '../../gateway/context.ts';
-import { withoutMutedWords } from '../filters/pages.ts';
+import { withoutMutedWords } from '../filters/muted-words.ts';
 import { patternOf } from '../filters/patterns.ts';
 
 interface SearchArguments extends PageArguments, AtLeast {

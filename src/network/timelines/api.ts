@@ -8,7 +8,7 @@ import type { CursorKind, PageArguments, Since } from '../../gateway/connections
 import type { AtLeast, Context, NetworkServices } from '../context.ts';
 import { apiError, badUserInput } from '../../gateway/errors.ts';
 import { asksForCounts, isViewerGone, loadViewer, waitForAtLeast, waitForLogTail } from '../context.ts';
-import { withoutMutedWords } from '../filters/pages.ts';
+import { withoutMutedWords } from '../filters/muted-words.ts';
 import { readHandle } from '../accounts/names.ts';
 import { viewerOf } from '../../gateway/context.ts';
 import { parseHashtag } from '../../words/entities.ts';

@@ -1,7 +1,7 @@
 import { viewerOf } from '../../../gateway/context.ts';
 import { entitiesOf, parseHashtag } from '../../../words/entities.ts';
 import type { Hashtag } from '../../../words/entities.ts';
-import { withoutMutedWords } from '../../filters/pages.ts';
+import { withoutMutedWords } from '../../filters/muted-words.ts';
 import { pins } from '../../pins/api.ts';
 import type { PostRow } from '../../rows.ts';
 import { timelines } from '../../timelines/api.ts';
