@@ -87,7 +87,7 @@ class Execution {
   async run(): Promise<Executed> {
     const { operation, root } = this.#plan;
     try {
-      if (operation.operation === 'query') return { json: await this.#object(root, rootValue, undefined), errors: this.#errors };
+      if (operation.operation === 'query') return { json: await this.#object('', root, rootValue, undefined), errors: this.#errors };
       let json = '';
       for (const field of root.fields) json += await this.#field(field, rootValue, undefined, undefined);
       return { json: `${json}}`, errors: this.#errors };
@@ -96,10 +96,12 @@ class Execution {
     }
   }
 
-  #object(selection: Selection, row: Row, path: Path): Later<Json> {
-    if (selection.fields.length === 0) return '{}';
+  // Each of these gives `start`, followed by its own JSON.
+
+  #object(start: Json, selection: Selection, row: Row, path: Path): Later<Json> {
+    if (selection.fields.length === 0) return `${start}{}`;
     const kept = selection.pieces > 0 ? this.#pieces.of(selection, row['id']) : undefined;
-    let json = '';
+    let json = start;
     let before: Later<Json>[] | undefined;
     for (const field of selection.fields) {
       const part = this.#field(field, row, path, kept);
@@ -112,13 +114,12 @@ class Execution {
     return before ? joinLater(before, `${json}}`) : `${json}}`;
   }
 
-  #list(field: Field, shape: Shape, values: Iterable<unknown>, path: Path): Later<Json> {
-    let json = '[';
+  #list(start: Json, field: Field, shape: Shape, values: Iterable<unknown>, path: Path): Later<Json> {
+    let json = `${start}[`;
     let before: Later<Json>[] | undefined;
     let at = 0;
     for (const value of values) {
-      if (at > 0) json += ',';
-      const part = this.#value(field, shape, value, path, at++);
+      const part = this.#value(at > 0 ? ',' : '', field, shape, value, path, at++);
       if (typeof part === 'string') json += part;
       else {
         (before ??= []).push(json, part);
@@ -128,16 +129,17 @@ class Execution {
     return before ? joinLater(before, `${json}]`) : `${json}]`;
   }
 
-  /** With its key. A piece serves only for the very value that it was written from: so it is never old, and never another viewer's. */
+  /** A piece serves only for the very value that it was written from: so it is never old, and never another viewer's. */
   #field(field: Field, row: Row, path: Path, kept: Kept | undefined): Later<Json> {
     const { piece, start } = field;
     const value = this.#resolve(field, row, path);
+    // Most holes are one of these.
+    const usual = value === false ? field.ifFalse : value === null || value === undefined ? field.ifNull : undefined;
+    if (usual !== undefined) return usual;
     const isPiece = kept !== undefined && piece >= 0 && (typeof value === 'string' || typeof value === 'number');
     if (isPiece && kept[2 * piece] === value) return kept[2 * piece + 1] as Json;
-    const json = this.#value(field, field.shape, value, path, field.key);
-    if (typeof json !== 'string') return json.then((late) => start + late);
-    // Null stands for an error here, and the next request has to hear of it too.
-    return isPiece && json !== 'null' ? this.#pieces.keep(kept, field, value, json) : start + json;
+    const json = this.#value(start, field, field.shape, value, path, field.key);
+    return isPiece && typeof json === 'string' ? this.#pieces.keep(kept, piece, value, json) : json;
   }
 
   #resolve(field: Field, row: Row, path: Path): unknown {
@@ -152,51 +154,49 @@ class Execution {
     }
   }
 
-  /** What stands under `key` of `prev`. It rejects and never throws, so that all which was begun beside it is waited for. */
-  #value(field: Field, shape: Shape, value: unknown, prev: Path, key: string | number): Later<Json> {
+  /** What stands under `key` of `prev`. After an error it gives a promise: so that is never kept, and all that was begun beside it is waited for. */
+  #value(start: Json, field: Field, shape: Shape, value: unknown, prev: Path, key: string | number): Later<Json> {
+    if (value instanceof Promise) return this.#later(start, field, shape, value, prev, key);
     try {
-      const json = this.#complete(field, shape, value, prev, key);
-      return typeof json === 'string' ? json : this.#orNull(json, field, shape, pathOf(prev, key));
+      const json = this.#complete(start, field, shape, value, prev, key);
+      return typeof json === 'string' || !shape.isNullable ? json : json.catch(this.#onError(start, field, shape, prev, key));
     } catch (error) {
-      return this.#orNull(Promise.reject(error), field, shape, pathOf(prev, key));
+      return this.#later(start, field, shape, Promise.reject(error), prev, key);
     }
+  }
+
+  #later(start: Json, field: Field, shape: Shape, value: Promise<unknown>, prev: Path, key: string | number): Promise<Json> {
+    return value.then((late) => this.#value(start, field, shape, late, prev, key), this.#onError(start, field, shape, prev, key));
   }
 
   /** An error rises to the nearest place that may be null. */
-  #orNull(json: Promise<Json>, { nodes }: Field, { isNullable }: Shape, path: Path): Promise<Json> {
-    return json.catch((cause: unknown) => {
-      const error = locatedError(cause, nodes, responsePathAsArray(path));
+  #onError(start: Json, { nodes }: Field, { isNullable }: Shape, prev: Path, key: string | number) {
+    return (cause: unknown): Json => {
+      const error = locatedError(cause, nodes, responsePathAsArray(pathOf(prev, key)));
       if (!isNullable) throw error;
       (this.#errors ??= []).push(error);
-      return 'null';
-    });
+      return `${start}null`;
+    };
   }
 
-  #complete(field: Field, shape: Shape, value: unknown, prev: Path, key: string | number): Later<Json> {
+  #complete(start: Json, field: Field, shape: Shape, value: unknown, prev: Path, key: string | number): Later<Json> {
     if (value === null || value === undefined) {
-      if (shape.isNullable) return 'null';
+      if (shape.isNullable) return `${start}null`;
       throw new Error(`Cannot return null for non-nullable field ${field.parentType.name}.${field.definition.name}.`);
     }
-    if (typeof value === 'object') {
-      if (value instanceof Promise) return this.#completeLater(field, shape, value, prev, key);
-      if (value instanceof Error) throw value;
-    }
+    if (value instanceof Error) throw value;
     switch (shape.kind) {
       case 'leaf':
-        return toJson(shape.of.serialize(value));
+        return start + toJson(shape.of.serialize(value));
       case 'list':
-        return this.#list(field, shape.of, value as Iterable<unknown>, pathOf(prev, key));
+        return this.#list(start, field, shape.of, value as Iterable<unknown>, pathOf(prev, key));
       case 'object':
-        return this.#object(shape.of, value as Row, pathOf(prev, key));
+        return this.#object(start, shape.of, value as Row, pathOf(prev, key));
       case 'abstract': {
         const typeName = (shape.of.resolveType ?? defaultTypeResolver)(value, this.#context, this.#info(field, prev), shape.of);
-        return this.#object(shape.selectionOf(typeName), value as Row, pathOf(prev, key));
+        return this.#object(start, shape.selectionOf(typeName), value as Row, pathOf(prev, key));
       }
     }
-  }
-
-  #completeLater(field: Field, shape: Shape, value: Promise<unknown>, prev: Path, key: string | number): Promise<Json> {
-    return value.then((late) => this.#complete(field, shape, late, prev, key));
   }
 
   #info({ definition, nodes: fieldNodes, parentType, key }: Field, prev: Path): GraphQLResolveInfo {
@@ -211,8 +211,19 @@ function pathOf(prev: Path, key: string | number): ResponsePath {
   return { prev, key, typename: undefined };
 }
 
-function joinLater(parts: readonly Later<Json>[], end: Json): Promise<Json> {
-  return Promise.all(parts as readonly Promise<Json>[]).then((all) => all.reduce((json, part) => json + part) + end);
+/** `Promise.all` would make a promise of each text too. */
+function joinLater(parts: Later<Json>[], end: Json): Promise<Json> {
+  return new Promise((resolve, reject) => {
+    let missing = 0;
+    parts.forEach((part, at) => {
+      if (typeof part === 'string') return;
+      missing += 1;
+      part.then((json) => {
+        parts[at] = json;
+        if (--missing === 0) resolve((parts as Json[]).reduce((all, each) => all + each) + end);
+      }, reject);
+    });
+  });
 }
 
 /** The pieces of one row, in pairs: a value, and its JSON with the key. */
@@ -244,11 +255,11 @@ class Pieces {
     return kept;
   }
 
-  keep(kept: Kept, { piece, start }: Field, value: string | number, json: Json): Json {
-    this.#bytes += start.length + json.length + (typeof value === 'string' ? 2 * value.length : 0);
+  keep(kept: Kept, piece: number, value: string | number, json: Json): Json {
+    this.#bytes += json.length + (typeof value === 'string' ? 2 * value.length : 0);
     kept[2 * piece] = value;
-    // `join` makes one text, where `+` would keep its parts.
-    return (kept[2 * piece + 1] = [start, json].join(''));
+    // So it is one text, and no longer the parts that it was joined from.
+    return (kept[2 * piece + 1] = [json[0], json.slice(1)].join(''));
   }
 }
 

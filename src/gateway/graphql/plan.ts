@@ -1,4 +1,4 @@
-import { Kind, SchemaMetaFieldDef, TypeMetaFieldDef, TypeNameMetaFieldDef } from 'graphql';
+import { GraphQLBoolean, Kind, SchemaMetaFieldDef, TypeMetaFieldDef, TypeNameMetaFieldDef } from 'graphql';
 import { getNullableType, isAbstractType, isLeafType, isListType, isNonNullType } from 'graphql';
 import type {
   DocumentNode,
@@ -41,6 +41,9 @@ export interface Field {
   readonly key: string;
   /** The JSON before its value. */
   readonly start: string;
+  /** The same with the value, where the field may have it. */
+  readonly ifNull: string | undefined;
+  readonly ifFalse: string | undefined;
   /** Its number among the pieces of its selection; -1 for a hole. */
   readonly piece: number;
   readonly shape: Shape;
@@ -77,9 +80,12 @@ function planSelection(source: Source, parentType: GraphQLObjectType, sets: read
     const definition = parentType.getFields()[name] ?? metaFields.find((field) => field.name === name)!;
     const resolve = ownResolverOf(definition);
     const below = nodes.flatMap(({ selectionSet }) => selectionSet ?? []);
+    const written = (value: string) => [at === 0 ? '{"' : ',"', key, '":', value].join('');
     return {
       key,
-      start: [at === 0 ? '{"' : ',"', key, '":'].join(''),
+      start: written(''),
+      ifNull: isNonNullType(definition.type) ? undefined : written('null'),
+      ifFalse: getNullableType(definition.type) === GraphQLBoolean ? written('false') : undefined,
       piece: isPiece(parentType, definition) ? pieces++ : -1,
       shape: planShape(source, definition.type, below),
       resolve,

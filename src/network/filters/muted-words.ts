@@ -6,7 +6,6 @@ import { LargeMap } from '../large-collections.ts';
 import type { Connection } from '../../gateway/connections.ts';
 import { limits } from '../../limits.ts';
 import type { PageRange } from '../../projections/pages.ts';
-import type { Context } from '../context.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { PostRow } from '../rows.ts';
 import { changesMutedWords } from './events.ts';
@@ -101,13 +100,18 @@ function wordsAfter(event: DomainEvent, before: readonly MutedWord[]): readonly 
   return event.type === 'WordMuted' ? [{ word: event.word, pattern }, ...others] : others;
 }
 
+interface Reader {
+  readonly viewerId: UserId | null;
+  readonly services: { readonly mutedWords: MutedWords };
+}
+
 type Posts = Connection<PostRow>;
 
 /** Further reads to fill one page. Then it stays short, and its cursor stands behind all that was looked at. */
 const refillsMax = 10;
 
 /** A page without the posts that have a muted word of the viewer. Those behind it move up. */
-export async function withoutMutedWords(context: Context, range: PageRange, read: (range: PageRange) => Promise<Posts>): Promise<Posts> {
+export async function withoutMutedWords(context: Reader, range: PageRange, read: (range: PageRange) => Promise<Posts>): Promise<Posts> {
   const { viewerId, services } = context;
   const first = await read(range);
   const words = await services.mutedWords.of(viewerId, first.pageInfo.position);

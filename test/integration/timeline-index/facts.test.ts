@@ -190,7 +190,7 @@ test('and with pictures, polls and muted words', async () => {
   await post(cleo, { details: { quote: await post(cleo, { text: 'a gull', details: { media: [picture] } }) } });
   const { postId } = await post(cleo, { details: { poll: { options: ['yes', 'no'], endsAt: Date.UTC(2100, 0), seconds: 3_600 } } });
   await compare('a picture and a poll');
-  await append(ada, { type: 'PollVoted', postId, choices: [1] }, { type: 'WordMuted', word: 'gull' });
+  await append(ada, { type: 'PollVoted', postId, choices: [1] }, { type: 'WordMuted', word: 'gull', until: null });
   await compare('a vote and a muted word', [ada, ben]);
 });
 
