@@ -7,6 +7,7 @@ import type { Node } from '../../node/node.ts';
 import { replay, rollback } from '../../projections/replay/replay.ts';
 import type { ProjectionReplay } from '../../projections/replay/replay.ts';
 import { existingSystem, systemSettings } from '../command.ts';
+import { openBackground } from '../control/background-database.ts';
 import { aSwitch, job, oneOf, optional, readSideOf } from '../control/job.ts';
 import type { JobContext } from '../control/server.ts';
 
@@ -51,18 +52,23 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
 
 const aProjection = optional(oneOf(projectionNames));
 
-export const replayJob = job('replay', { projection: aProjection, force: aSwitch }, (node, { projection, force }, context) => {
+export const replayJob = job('replay', { projection: aProjection, force: aSwitch }, async (node, { projection, force }, context) => {
   const { replayEvents } = node.metrics;
+  const background = await openBackground(node);
   return replay({
     ...optionsOf(node, projection, context),
     force,
+    background,
     onProgress: ({ phase, eventsDone, eventsTotal }) => {
       replayEvents.set({ are: 'done' }, eventsDone);
       replayEvents.set({ are: 'total' }, eventsTotal);
       if (phase === 'loading') context.report({ phase: 'rebuilding', done: eventsDone, total: eventsTotal, unit: 'events' });
       else if (phase !== 'done') context.report({ phase, done: 0, total: 0, unit: 'events' });
     },
-  }).finally(() => replayEvents.reset());
+  }).finally(() => {
+    replayEvents.reset();
+    return background?.close();
+  });
 });
 
 export const rollbackJob = job('rollback', { projection: aProjection }, (node, { projection }, context) =>

@@ -32,6 +32,8 @@ export interface ReplayOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly pace?: Pace;
+  /** Connections to the same database, for the long work that nobody waits for. */
+  readonly background?: Database | undefined;
   /** Swap although rows differ. */
   readonly force?: boolean;
   readonly onProgress?: (progress: ReplayProgress) => void;
@@ -78,25 +80,26 @@ export function replay(options: ReplayOptions): Promise<ReplayReport> {
 async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>): Promise<ReplayReport> {
   const { projections, log, database, clock, logger, pace = fullSpeed } = options;
   const signal = options.signal ?? new AbortController().signal;
-  const shadows = await Promise.all(projections.map((projection) => beginShadow(database, projection, log)));
+  const background = options.background ? withoutTimeLimits(options.background) : database;
+  const shadows = await Promise.all(projections.map((projection) => beginShadow(background, projection, log)));
   const furthest = Math.max(0, ...shadows.map(({ targetCommit }) => targetCommit));
   const progress = createProgress(clock, furthest, options.onProgress);
   try {
     progress.enter('loading');
-    await load(shadows, furthest, { ...options, pace, signal, count: progress.count });
+    await load(shadows, furthest, { ...options, database: background, pace, signal, count: progress.count });
     progress.enter('comparing');
     const compared = await Promise.all(
       shadows.map(async (shadow): Promise<Omit<ProjectionReplay, 'swapped'>> => {
-        await finishShadow(database, shadow, pace);
+        await finishShadow(background, shadow, pace);
         const giveWay = createGiveWay(pace, clock);
-        while (await cleanUpStep(database, shadow.projection, shadow.held)) {
+        while (await cleanUpStep(background, shadow.projection, shadow.held)) {
           signal.throwIfAborted();
           await giveWay();
         }
         const projection = shadow.projection.name;
         if (shadow.notComparable !== undefined) return { projection, outcome: 'not-comparable', detail: shadow.notComparable, tables: [] };
         if (shadow.live === undefined) return { projection, outcome: 'built', tables: [] };
-        const rebuilt = await fewAtOnce(shadow.projection.tables, pace, ({ name }) => digestTable(database, shadow.held.schema, name));
+        const rebuilt = await fewAtOnce(shadow.projection.tables, pace, ({ name }) => digestTable(background, shadow.held.schema, name));
         const tables = compareDigests(await shadow.live, rebuilt);
         return { projection, outcome: tables.every(({ equal }) => equal) ? 'equal' : 'different', tables };
       }),

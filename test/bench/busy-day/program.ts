@@ -17,8 +17,8 @@ export function startProgram(args: readonly string[], file: string, env: Readonl
   const child = spawn(process.execPath, [...nodeOptions, starling, ...args], {
     env: { ...neutralEnvironment(), ...env },
     stdio: ['ignore', out, out],
-    // As from a terminal of its own: Linux shares the cores among sessions first, and each process of PostgreSQL is one.
-    detached: true,
+    // Linux shares the cores among sessions first. The load stands for other machines, and must not take of the node's share.
+    detached: args[0] === 'load',
   });
   closeSync(out);
   const interrupt = () => void child.kill('SIGINT');
