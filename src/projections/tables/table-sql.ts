@@ -94,8 +94,9 @@ function changeSql(table: Table, columns: readonly string[], rows = unnestSql(ta
     .filter((column) => column !== 'place' && !key.includes(column))
     .map((column) => `${column} = ${valueSql(table, column)}`);
   const same = key.map((column) => `${name}.${column} = new.${column}`);
+  // The sum keeps the planner from an index by place, in which it would pass all rows of somebody famous to find one.
   return `update schema.${name} set ${set.join(', ')} from ${rows} as new (${columns.join(', ')})
-    where ${same.join(' and ')} and ${name}.place < new.place`;
+    where ${same.join(' and ')} and ${name}.place + 0 < new.place`;
 }
 
 export function unnestSql(table: Table, columns: readonly string[]): string {
