@@ -1,12 +1,14 @@
-import { realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import { postgresFolder } from '../../disk/data-directory.ts';
 import type { Node } from '../../node/node.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { findEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
-import { commitsMin, localBackend, withLowPriority } from '../verify/step-back.ts';
+import { withLowBackends } from '../verify/step-back.ts';
 import { readSideOf } from './job.ts';
+
+/** The indexes of a shorter log are built in moments. */
+const commitsMin = 10_000;
 
 /**
  * Connections to the embedded PostgreSQL whose processes get the CPU after all others, for statements that cannot be cut into steps. They are
@@ -17,7 +19,8 @@ export async function openBackground(node: Node): Promise<Database | undefined> 
   const folder = node.directory.inside(postgresFolder);
   const target = await findEmbeddedPostgres(folder);
   if (target === undefined) return undefined;
-  const cluster = await realpath(join(folder, 'cluster'));
-  if ((await localBackend(readSideOf(node).database, cluster)) === undefined) return undefined;
-  return withLowPriority(await openDatabase(target, { logger: node.logger, applicationName: 'starling background' }), cluster);
+  const text = `select from pg_settings where name = 'unix_socket_directories' and setting = $1 and current_database() = $2`;
+  if ((await readSideOf(node).database.query({ text, values: [target.host, target.database] })).length === 0) return undefined;
+  const own = await openDatabase(target, { logger: node.logger, applicationName: 'starling background' });
+  return withLowBackends(own, join(folder, 'cluster'));
 }

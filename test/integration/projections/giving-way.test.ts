@@ -26,7 +26,7 @@ async function startWithPosts(count: number) {
   return { writer, log: writer.log, ...projected };
 }
 
-test('a replay beside people rests, builds one index at a time on one core, and holds no snapshot for its lock', async () => {
+test('a replay beside people rests, builds one index at a time in the background, and holds no snapshot for its lock', async () => {
   const { log, database } = await startWithPosts(1_500);
   let [rests, building] = [0, 0];
   const seen = new Set<string>();
@@ -43,7 +43,7 @@ test('a replay beside people rests, builds one index at a time on one core, and 
       }),
     );
   const pace = { isGentle: () => true, restMsAfter: () => (rests++, 0) };
-  const { projections } = await replay({ ...ports, log, database: { ...database, transaction }, pace });
+  const { projections } = await replay({ ...ports, log, database, background: { ...database, transaction }, pace });
   expect(projections).toMatchObject([{ outcome: 'equal', swapped: true }]);
   expect(rests).toBeGreaterThan(0);
   expect([...seen]).toEqual(['[1,{"workers":"0","snapshot":null}]']);
@@ -100,4 +100,21 @@ test('events of others are applied while the removal of a deleted account rests'
   skippedMs = 60_000;
   await writer.post(2, 3);
   await eventually(async () => !(await projection.cleanUp!.isNeeded(database, 'network4')), 'the rows are gone');
+});
+
+test('a follow of somebody famous does not read her notifications, whatever the planner has guessed', async () => {
+  const { writer, log, database, running } = await startWithPosts(1);
+  await running[0]!.stop();
+  const follow = (await log.commitAt(await writer.follow(2, 1)))!;
+  const fill = (recipient: string, count: number) => `insert into network4.notifications
+    select ${recipient}, 'FOLLOW', id, id, -n, 0, false from generate_series(1, ${count}) n, lateral (select md5((n % 1000)::text)::uuid as id) actor`;
+  await database.transaction({}, async (session) => {
+    await session.query({
+      text: `${fill('gen_random_uuid()', 10_000)}; analyze network4.notifications; ${fill(`'${writer.userId(1)}'`, 1_000)}`,
+    });
+    await session.query({ text: 'set local plan_cache_mode = force_generic_plan' });
+    await networkProjection.write(session, 'network4', [follow]);
+    const text = `select idx_tup_fetch::int as rows from pg_stat_xact_user_tables where relid = 'network4.notifications'::regclass`;
+    expect((await session.query<{ rows: number }>({ text }))[0]!.rows).toBeLessThan(100);
+  });
 });
