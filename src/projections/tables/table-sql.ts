@@ -88,15 +88,20 @@ export function removeSql({ name, key, keepsRemovedIn: ended }: Table, columns: 
   return `delete from schema.${name} using ${gone} where ${same.join(' and ')}`;
 }
 
-function changeSql(table: Table, columns: readonly string[], rows = unnestSql(table, columns)): string {
+/** `noted`: SQL of all changes of a replay, for a table that has no index yet. */
+function changeSql(table: Table, columns: readonly string[], noted?: string): string {
   const { name, key } = table;
   const set = columns
     .filter((column) => column !== 'place' && !key.includes(column))
     .map((column) => `${column} = ${valueSql(table, column)}`);
-  const same = key.map((column) => `${name}.${column} = new.${column}`);
-  // The sum keeps the planner from an index by place, in which it would pass all rows of somebody famous to find one.
-  return `update schema.${name} set ${set.join(', ')} from ${rows} as new (${columns.join(', ')})
-    where ${same.join(' and ')} and ${name}.place + 0 < new.place`;
+  const keyOf = (row: string) => key.map((column) => `${row}.${column}`).join(', ');
+  const isMeant = (row: string) => `(${keyOf(row)}) = (${keyOf('new')}) and ${row}.place < new.place`;
+  const update = `update schema.${name} set ${set.join(', ')} from ${noted ?? unnestSql(table, columns)} as new (${columns.join(', ')})`;
+  if (noted !== undefined || key.length === 1) return `${update} where ${isMeant(name)}`;
+  // Only the index of the whole key has this order. Given equations, the planner may take that of a part, and pass all rows of somebody famous.
+  return `${update}, lateral (select ctid as address, * from schema.${name} near
+      where (${keyOf('near')}) >= (${keyOf('new')}) order by ${keyOf('near')} limit 1) found
+    where ${name}.ctid = found.address and ${isMeant('found')}`;
 }
 
 export function unnestSql(table: Table, columns: readonly string[]): string {
