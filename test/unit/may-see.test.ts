@@ -12,6 +12,7 @@ const withoutRule = {
   'search/queries.ts': 'only public posts have words',
   'search/search-hashtags.ts': 'only public posts have hashtags',
   'suggestions/queries.ts': 'public posts, and those that mention the viewer',
+  'timelines/facts-queries.ts': 'facts.ts has the rule itself',
   'timelines/home.ts': 'the viewer follows every owner',
   'timelines/memory/load.ts': 'memory has the rule itself',
 };

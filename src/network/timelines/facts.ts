@@ -1,5 +1,6 @@
 import DataLoader from 'dataloader';
 import { LRUCache } from 'lru-cache';
+import type { Clock } from '../../clock.ts';
 import type { DomainEvent, EventType } from '../../events/event-types.ts';
 import type { LogId, UserId } from '../../events/ids.ts';
 import type { Session } from '../../projections/postgres/database.ts';
@@ -25,19 +26,15 @@ const kindBytesMax = 12 * 1024 ** 2;
 export type Soon<Value> = Value | Promise<Value>;
 
 export class Facts {
-  /** False: rows are changing without events, and these facts must not be used. */
-  readonly areReliable: Promise<boolean>;
+  readonly verdict: () => Promise<Verdict>;
   readonly #index: TimelineIndex;
   readonly #counts: Remembered<PostId, PostCounts>;
   readonly #posts: Remembered<PostId, KnownPost>;
   readonly #people: Remembered<UserId, KnownPerson>;
   readonly #marks: Remembered<UserId, NewestMarks>;
 
-  constructor(database: Session, logId: LogId, index: TimelineIndex) {
-    this.areReliable = isAnybodyLeaving(database).then(
-      (is) => !is,
-      () => false,
-    );
+  constructor(database: Session, logId: LogId, index: TimelineIndex, clock: Clock) {
+    this.verdict = heedDepartures(() => isAnybodyLeaving(database), clock);
     this.#index = index;
     this.#counts = new Remembered((ids) => readCounts(database, ids));
     this.#posts = new Remembered((ids) => readPosts(database, logId, ids));
@@ -203,6 +200,28 @@ export class Facts {
     const { blocked, blockedBy } = this.#index.relations;
     return blocked.get(one).has(other) || blockedBy.get(one).has(other);
   }
+}
+
+type Verdict = 'use' | 'wait' | 'drop';
+
+const departure = { lookEveryMs: 200, shortMs: 1_000, renewAfterMs: 30_000 };
+
+/**
+ * The rows of a deleted account go without events. Pages do without facts for the moment that this mostly takes. For somebody famous it takes minutes,
+ * which would overload the gateway: then counts fall in larger steps, as facts are dropped now and then, and at the end.
+ */
+export function heedDepartures(isLeaving: () => Promise<boolean>, clock: Pick<Clock, 'monotonicMs'>): () => Promise<Verdict> {
+  const madeAt = clock.monotonicMs();
+  const look = () => isLeaving().catch(() => undefined);
+  const atFirst = look();
+  let last = { at: madeAt, goesOn: atFirst };
+  return async () => {
+    if ((await atFirst) === false) return 'use';
+    const now = clock.monotonicMs();
+    if (now - last.at > departure.lookEveryMs) last = { at: now, goesOn: look() };
+    if (!(await last.goesOn) || now - madeAt > departure.renewAfterMs) return 'drop';
+    return now - madeAt > departure.shortMs ? 'use' : 'wait';
+  };
 }
 
 /** Only frequent ones need to stand here. Who blocks and mutes whom is no fact: the index knows it. */

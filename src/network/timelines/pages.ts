@@ -155,9 +155,6 @@ const indexBehindMs = 50;
 /** While the projection is at work its news may be on their way. So often PostgreSQL is asked all the same. */
 const askAgainMs = 20;
 
-/** How long pages do without facts that were not reliable. */
-const factsAgainMs = 200;
-
 /** Whether counts of posts and their authors are looked at; otherwise they may be old. An operation that gives its loaders gets them, and the facts. */
 export type Counts = boolean | { knowFacts(facts: Facts, position: Position): void };
 
@@ -180,7 +177,6 @@ export class TimelinePages {
   #isBehind = false;
   /** PostgreSQL had all rows of this index then. That holds as long as `told` stays the same map. */
   #checked: { readonly index: TimelineIndex; readonly told: unknown; readonly position: Position; readonly at: number } | undefined;
-  #factsMadeAt = 0;
 
   constructor(ports: FollowerPorts, memory: FollowedIndex) {
     this.#ports = ports;
@@ -295,11 +291,10 @@ export class TimelinePages {
     const { database, log, clock } = this.#ports;
     const memory = this.#memory;
     if (this.#checked?.told === undefined || memory.index !== index) return undefined;
-    if (memory.facts === undefined) [memory.facts, this.#factsMadeAt] = [new Facts(database, log.id, index), clock.monotonicMs()];
-    const { facts } = memory;
-    if (await facts.areReliable) return facts;
-    if (clock.monotonicMs() - this.#factsMadeAt > factsAgainMs) memory.facts = undefined;
-    return undefined;
+    const facts = (memory.facts ??= new Facts(database, log.id, index, clock));
+    const verdict = await facts.verdict();
+    if (verdict === 'drop' && memory.facts === facts) memory.facts = undefined;
+    return verdict === 'use' ? facts : undefined;
   }
 
   /** Edges with the counts of now. Undefined if one of the posts is gone by now. */

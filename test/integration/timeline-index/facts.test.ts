@@ -213,6 +213,7 @@ test('the likes of a deleted account go, though no event tells of them', async (
     async () => (await read(fast, ada, 6)) && !(await isAnybodyLeaving(system.node.readSide!.database)),
     'the rows are gone',
   );
+  await eventually(async () => (await read(fast, ada, 6)) === (await read(plain, ada, 6)), 'the gateway has noticed', 5_000);
   await compare('the deletion', [ada, ben]);
 });
 

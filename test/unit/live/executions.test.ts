@@ -22,7 +22,7 @@ function entry(): PushedPost {
 function counting() {
   const made = { shared: 0, own: 0 };
   const contextOf = (viewerId: string | null) =>
-    ({ viewerId, loaders: { relations: { flag: async (_: string, name: string) => name === 'follows' } } }) as unknown as Context;
+    ({ viewerId, loaders: { shownRelation: async (_: string, name: string) => name === 'follows' } }) as unknown as Context;
   const executions = new Executions({
     maskError: (error) => ({ message: (error as Error).message }),
     createAnonymousContext: () => {
