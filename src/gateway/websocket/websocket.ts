@@ -11,7 +11,7 @@ import { clientAddress, publicUrlOf } from '../http/asker.ts';
 import type { Origins, TrustedProxies } from '../http/asker.ts';
 import { shareOf } from '../siblings.ts';
 import { Client, createOutbox } from './client.ts';
-import { ignoreOffer, wantsWebSocket } from './offered-upgrades.ts';
+import { ignoreOffer, takeOnlyWebSockets, wantsWebSocket } from './offered-upgrades.ts';
 import { Operations } from './operations.ts';
 import { startPings } from './pings.ts';
 import { chooseProtocol, createProtocol } from './protocol.ts';
@@ -98,6 +98,7 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
     });
   }
 
+  takeOnlyWebSockets(server);
   server.on('upgrade', upgrade);
   return {
     // `upgrade` stays: the server still listens, and `sockets` answers new WebSockets with 503. Without it they would get the 405 of a GET.
