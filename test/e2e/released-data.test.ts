@@ -31,6 +31,7 @@ async function start(dataDirectory: string) {
     await node.stop();
     await endOrphans(dataDirectory);
   });
+  await eventually(async () => (await fetch(`${node.url}/readyz`)).ok, 'the read models are built', 30_000, 50);
   return node;
 }
 

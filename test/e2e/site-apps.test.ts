@@ -194,6 +194,7 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
     const events = await fetch(`${url}/api/v1/streaming/user?access_token=${accessToken}`);
     await Promise.all([events.text(), starling.stop(), runStarling(['restore', backup, '--data', restored])]);
     starling = await startStarling({ dataDirectory: restored });
+    await eventually(async () => (await fetch(`${starling.url}/readyz`)).ok, 'the read models are built', 30_000, 50);
     expect((await askAsApp(starling.url, 'GET /api/v1/apps/verify_credentials', accessToken)).body.name).toBe('Perch');
     expect((await askAsApp(starling.url, 'GET /api/v1/push/subscription', accessToken)).body.endpoint).toBe(endpoint);
     await expect(gql(starling.url, '{ viewer { id } }', {}, accessToken)).rejects.toThrow('token of an app');

@@ -143,6 +143,7 @@ test('a backup brings addresses back, but no link and no waiting mail; log lines
   expect(starling.output()).not.toMatch(new RegExp(`@example|hush|${secret}`));
 
   await start('restored');
+  await eventually(async () => (await fetch(`${starling.url}/readyz`)).ok, 'the read models are built', 30_000, 50);
   expect(await reset()).toBe('link-invalid');
   expect(await gql(starling.url, '{ email { address } }', {}, token)).toEqual({ email: { address } });
   expect(await (await fetch(`${starling.url}/metrics`)).text()).toContain('starling_mails_waiting 0');

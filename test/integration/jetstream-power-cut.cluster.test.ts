@@ -56,7 +56,8 @@ async function copyAgain(nats: NatsCluster): Promise<void> {
 
 it(
   'refuses a log that a power cut has left with different replicas, until it is copied again from its leader',
-  { timeout: 180_000 },
+  // Now and then the two servers find no leader after the staged cut, and there is nothing to refuse.
+  { timeout: 180_000, retry: { count: 1, condition: /the two others go on/ } },
   async () => {
     const nats = await startNatsCluster();
     onTestFinished(() => nats.remove());

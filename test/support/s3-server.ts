@@ -53,7 +53,12 @@ export async function startS3Server() {
     /** Its address, as `STARLING_MEDIA` takes it. */
     async createBucket(): Promise<string> {
       const bucket = `${host}/pictures-${++buckets}`;
-      await eventually(async () => (await client.fetch(`http://${bucket}`, { method: 'PUT' })).ok, 'S3 makes a bucket', 60_000, 100);
+      const make = async () => {
+        // Its start can fail, as when another test has one of its ports for a moment.
+        if (running.child.exitCode !== null) running = launch();
+        return (await client.fetch(`http://${bucket}`, { method: 'PUT' })).ok;
+      };
+      await eventually(make, 'S3 makes a bucket', 60_000, 100);
       return `http://${accessKey}:${encodeURIComponent(secretKey)}@${bucket}`;
     },
     signal: (signal: 'SIGSTOP' | 'SIGCONT') => running.child.kill(signal),

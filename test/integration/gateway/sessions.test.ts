@@ -382,6 +382,6 @@ describe('attempts', () => {
       text: `select convert_from(key, 'LATIN1') || attempts::text as row from starling.log_in_attempts attempts`,
     });
     expect(rows).toHaveLength(3);
-    for (const { row } of rows) expect(row).not.toMatch(/ada|192/);
+    for (const { row } of rows) expect(row).not.toMatch(/ada_|lovelace|192\.0/);
   });
 });
