@@ -24,17 +24,36 @@ const restMax = 3;
 /** A longer rest helps nobody who has waited for the step before it. */
 const restMaxMs = 250;
 
-/** `served`: tells that requests were answered, which took so long together. */
-export function createPace(clock: Clock): Pace & { served(ms: number): void } {
+/**
+ * Reports of requests come a second late, and by then a full event loop has made a long queue, as when a large heap is collected. So rests also grow
+ * while this thread is busy for more than `busyMax` of its time, and shrink slowly while it is not.
+ */
+const own = { busyMax: 0.8, lookEveryMs: 100, grow: 1.5, shrink: 0.85, restMin: 0.1, restMax: 15 };
+
+function followOwnLoad(clock: Clock, busyMs: () => number): () => number {
+  let [at, before, rest] = [clock.monotonicMs(), busyMs(), 0];
+  return () => {
+    const now = clock.monotonicMs();
+    if (now - at < own.lookEveryMs) return rest;
+    const isFull = busyMs() - before > own.busyMax * (now - at);
+    [at, before] = [now, busyMs()];
+    return (rest = isFull ? Math.min(own.restMax, rest * own.grow + own.restMin) : rest * own.shrink);
+  };
+}
+
+/** `busyMs`: how long this thread has worked so far. `served`: tells that requests were answered, which took so long together. */
+export function createPace(clock: Clock, busyMs = () => 0): Pace & { served(ms: number): void } {
   let told: { readonly at: number; readonly ms: number }[] = [];
   const lately = () => told.filter(({ at }) => clock.monotonicMs() - at < windowMs);
+  const ownRest = followOwnLoad(clock, busyMs);
   return {
     served: (ms) => void (told = [...lately(), { at: clock.monotonicMs(), ms }]),
     isGentle: () => told.length > 0 && clock.monotonicMs() - told.at(-1)!.at < presentMs,
     restMsAfter(workedMs) {
       // Little's law.
       const inProgress = lately().reduce((sum, { ms }) => sum + ms, 0) / windowMs;
-      return Math.min(restMaxMs, workedMs * Math.min(restMax, inProgress * restPerRequest));
+      if (inProgress === 0) return 0;
+      return Math.min(restMaxMs, workedMs * Math.max(ownRest(), Math.min(restMax, inProgress * restPerRequest)));
     },
   };
 }

@@ -10,7 +10,7 @@ export async function watchPace(ports: {
   readonly space: string;
   readonly clock: Clock;
 }): Promise<Pace & { readonly stop: Stop }> {
-  const pace = createPace(ports.clock);
+  const pace = createPace(ports.clock, () => performance.eventLoopUtilization().active);
   const secondsOfNodes = new Map<string, number>();
   const stop = await subscribeActivity(ports, ({ nodeId, times, servedSeconds = times.gateway.seconds }) => {
     const before = secondsOfNodes.get(nodeId) ?? servedSeconds;

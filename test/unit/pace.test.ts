@@ -49,6 +49,25 @@ it('lets a job rest the longer the more people wait, but never for good, and not
   expect(await rests()).toBe(true);
 });
 
+it('lets a job rest at once when its own thread is full, before requests are late', async () => {
+  const clock = createManualClock();
+  let busyMs = 0;
+  const pace = createPace(clock, () => busyMs);
+  const restAfter = async (tenths: number, share: number) => {
+    for (let tenth = 0; tenth < tenths; tenth++) {
+      await clock.advance(100);
+      busyMs += 100 * share;
+      pace.served(1);
+      pace.restMsAfter(1);
+    }
+    return pace.restMsAfter(1);
+  };
+  expect(await restAfter(10, 0.7)).toBeLessThan(0.1);
+  expect(await restAfter(8, 1)).toBeGreaterThan(3);
+  expect(await restAfter(50, 1)).toBe(15);
+  expect(await restAfter(50, 0.5)).toBeLessThan(0.1);
+});
+
 it('keeps an import in step with the read model while people are served, and only then', async () => {
   const clock = createManualClock();
   const pace = createPace(clock);

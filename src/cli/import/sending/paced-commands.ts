@@ -6,7 +6,7 @@ import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
 import { Semaphore } from '../../../semaphore.ts';
 
 /** Users whose commands are on their way at once: their actors decide in one turn of the event loop. */
-export const gentleUsersMax = 12;
+export const gentleUsersMax = 8;
 
 /** Commits that the read model may lack: whoever wants to read what she has just written waits for them. */
 export const gentleAheadMax = 48;
