@@ -6,6 +6,9 @@ import { isRecord } from '../../json.ts';
 /** How many connections a browser opens to one server. */
 const connectionsMax = 6;
 
+/** Without one, Node ignores when the server says it will close a connection, and now and then asks in that very moment. */
+const idleMs = 60_000;
+
 export interface GraphqlAnswer {
   readonly data?: Record<string, unknown> | null;
   readonly errors?: readonly { readonly message: string; readonly extensions?: { readonly code?: string } }[];
@@ -31,7 +34,7 @@ export class ConnectionFailed extends Error {
 
 export function createHttpClient(url: string): HttpClient {
   const isSecure = url.startsWith('https:');
-  const agent = new (isSecure ? HttpsAgent : HttpAgent)({ keepAlive: true, maxSockets: connectionsMax });
+  const agent = new (isSecure ? HttpsAgent : HttpAgent)({ keepAlive: true, maxSockets: connectionsMax, timeout: idleMs });
   const send = isSecure ? httpsRequest : httpRequest;
   return {
     ask: (query, variables, token, timeoutMs) =>
