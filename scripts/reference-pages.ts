@@ -70,8 +70,8 @@ function settingsPage(): string {
         ['`NO_COLOR`, `TERM=dumb`', 'no colours'],
         ['`CI`, `TERM=dumb`', 'progress comes as plain lines'],
         [
-          '`NODE_OPTIONS=--max-semi-space-size=64`',
-          'a larger young generation, which `npm start` and `starling cluster` have already: a replay from JetStream takes a fifth less time, and under load a process up to 150 MB more',
+          '`NODE_OPTIONS=--max-semi-space-size=64 --v8-pool-size=0`',
+          'as `npm start` has it: quicker replays and shorter pauses, for up to 150 MB more',
         ],
       ],
     ),

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import type { Handle } from './events/ids.ts';
 import { limits } from './limits.ts';
 import type { LogLevel } from './logger.ts';
-import { defaultTimelineMemoryMb } from './machine-memory.ts';
+import { defaultPostsMemoryMb, defaultTimelineMemoryMb } from './machine-memory.ts';
 import { completeDatabaseAddress } from './projections/postgres/address.ts';
 import { parseProviderAddress } from './outside/provider-address.ts';
 import type { ProviderAddress } from './outside/provider-address.ts';
@@ -101,6 +101,8 @@ export interface Config {
   readonly suggested: readonly Handle[] | undefined;
   /** Room for the home timelines that a gateway keeps in memory, in megabytes; 0: none. */
   readonly timelineMemoryMb: number;
+  /** The most of it that posts take. */
+  readonly postsMemoryMb: number;
   /** Where pictures are kept; undefined: nowhere. May have a password, so it is never shown. */
   readonly media: StoreAddress | undefined;
   /** Stands in links to pictures instead of `publicUrl`. */
@@ -192,6 +194,7 @@ export function readConfig(
     rates: read('rates', parseRates),
     suggested: read('suggest', parseNamedHandles),
     timelineMemoryMb: read('timelineMemory', parseMegabytes) ?? defaultTimelineMemoryMb(),
+    postsMemoryMb: read('timelineMemory', parseMegabytes) ?? defaultPostsMemoryMb(),
     media: read('media', parseStoreAddress),
     mediaUrl: read('mediaUrl', parsePublicUrl),
     sweepMax: read('sweepMax', parseCount),

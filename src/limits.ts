@@ -99,7 +99,7 @@ export const limits = {
   mediaFreeBytesMin: 256 * 1024 * 1024,
   /** How long a slow phone may take to send a picture. */
   uploadTimeoutMs: 10 * 60_000,
-  /** Uploads under way at one gateway, and those of one user. */
+  /** Uploads under way at one node, and those of one user. */
   uploadsAtOnceMax: 256,
   uploadsAtOncePerUserMax: 8,
   /** Unused uploads of one user, and how long each is kept. */
@@ -179,7 +179,7 @@ export const limits = {
   drainMs: 10_000,
   /** How long a request may wait for an overloaded gateway to begin with it. Many clients have given up by then, and the others learn when to come back. */
   requestWaitMs: 1_000,
-  /** Connections of one gateway, WebSockets among them: beyond it new ones are closed at once, before they cost more memory. */
+  /** Connections of one node, WebSockets among them: beyond it new ones are closed at once, before they cost more memory. */
   connectionsMax: 30_000,
   /** How long an HTTP client may take to send the headers of a request, and all of it, and how long a keep-alive connection may rest. */
   headersTimeoutMs: 10_000,
@@ -229,7 +229,7 @@ export const limits = {
   siteTextLengthMax: 500,
   sitePrivacyLengthMax: 20_000,
   siteRulesMax: 30,
-  /** Exports that one gateway sends at the same time, each to another user. */
+  /** Exports that one node sends at the same time, each to another user. */
   exportsAtOnceMax: 32,
   /** Entries that a resuming subscription may have missed: beyond it, CURSOR_TOO_OLD. */
   resumeEntriesMax: 1_000,
@@ -241,7 +241,7 @@ export const limits = {
   /** Window of the live throughput. */
   throughputEveryMsMin: 100,
   throughputEveryMsMax: 60_000,
-  /** Subscriptions of one WebSocket, and connections of one gateway. */
+  /** Subscriptions of one WebSocket, and connections of one node. */
   subscriptionsPerSocketMax: 50,
   socketsMax: 20_000,
   /** Fragments of one message of a WebSocket, and pieces in which one of them comes: each takes some 250 bytes until the message is whole, however short it is. */

@@ -1,7 +1,8 @@
-import { totalmem } from 'node:os';
-import { getHeapStatistics } from 'node:v8';
+import { availableParallelism, totalmem } from 'node:os';
+import { getHeapStatistics, setFlagsFromString } from 'node:v8';
+import { PerformanceObserver } from 'node:perf_hooks';
 
-/** In bytes. */
+/** Sizes in bytes. */
 export interface MachineMemory {
   readonly total: number;
   /** The limit of the container. Without one, Node gives undefined, 0 or a huge number, by its version. */
@@ -17,6 +18,29 @@ export function defaultTimelineMemoryMb(gateways = 1, { total, constrained, heap
   return Math.floor(Math.min(Math.min(total, constrained || total) / 8, (gateways * heap) / 3) / 1024 ** 2);
 }
 
+/**
+ * The part of that default which posts may take. Unlike follows they are objects, and what the other cores cannot mark of those in half a second holds
+ * up requests: on two cores for a second with 430 MB, and for 0.3 s with 64.
+ */
+export function defaultPostsMemoryMb(cores = availableParallelism()): number {
+  return 32 * Math.max(2, cores);
+}
+
 function ofThisMachine(): MachineMemory {
   return { total: totalmem(), constrained: process.constrainedMemory(), heap: getHeapStatistics().heap_size_limit };
+}
+
+/**
+ * Under load Node 26 collects a large heap every few seconds, however much memory is free. Where there is room, this lets it grow fourfold first.
+ * Only once the heap is large, since other flags make the kept compiled code useless. `NODE_OPTIONS` cannot carry them.
+ */
+export function collectLargeHeapRarely(): void {
+  if (!process.versions.node.startsWith('26.') || ofThisMachine().heap < 2 * 1024 ** 3) return;
+  const observer = new PerformanceObserver(() => {
+    if (getHeapStatistics().used_heap_size < 150 * 1024 ** 2) return;
+    observer.disconnect();
+    setFlagsFromString('--heap-growing-percent=300');
+    setFlagsFromString('--external-memory-accounted-in-global-limit');
+  });
+  observer.observe({ type: 'gc' });
 }

@@ -46,11 +46,12 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   stack.push('rates', () => rates.stop());
   const messageWatchers = new MessageWatchers(ports);
   stack.push('watchers of messages', () => messageWatchers.close());
-  const bytesMax = Math.floor((config.timelineMemoryMb * 1024 ** 2) / siblings.count);
+  const shareOf = (megabytes: number) => Math.floor((megabytes * 1024 ** 2) / siblings.count);
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
     readModel,
-    bytesMax,
+    bytesMax: shareOf(config.timelineMemoryMb),
+    postsBytesMax: shareOf(config.postsMemoryMb),
     messageWatchers,
     mutedWords,
     throughput,

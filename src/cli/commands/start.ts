@@ -1,5 +1,5 @@
 import { readConfig } from '../../config.ts';
-import { defaultTimelineMemoryMb } from '../../machine-memory.ts';
+import { collectLargeHeapRarely, defaultTimelineMemoryMb } from '../../machine-memory.ts';
 import { coresOfMachine } from '../../node/cores/machine.ts';
 import { maySpread, planProcesses } from '../../node/cores/plan.ts';
 import { serverSettings } from '../../settings.ts';
@@ -52,5 +52,6 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   // Each gateway brings a heap of its own, so several may take more together.
   const timelineMemory = String(defaultTimelineMemoryMb(planProcesses({ ...config, cores })?.gateways || 1));
   const { timelineMemoryMb } = readConfig(given.flags, undefined, undefined, { timelineMemory });
+  collectLargeHeapRarely();
   return runUntilStopped({ ...config, cores, timelineMemoryMb }, context, { demo: given.switches.has('demo') });
 }

@@ -23,7 +23,7 @@ const memoryBytesMax = Math.min(256 * 1024 ** 2, getHeapStatistics().heap_size_l
 /** Looks whether the memory of gateways gives the same first pages as their queries: each viewer's home, the profile of the next one, and the public timeline. */
 export async function compareMemory({ live, log, findings, report, signal }: Comparing, viewers: readonly Viewer[]): Promise<void> {
   if (viewers.length === 0) return;
-  const memory = await loadTimelineIndex(live, log, memoryBytesMax, rowsFor(viewers));
+  const memory = await loadTimelineIndex(live, log, memoryBytesMax, { rowsOf: rowsFor(viewers) });
   let compared = 0;
   for (const [index, { id: viewer, handle }] of viewers.entries()) {
     signal.throwIfAborted();

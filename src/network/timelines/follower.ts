@@ -47,6 +47,8 @@ export interface FollowerPorts {
   readonly mutedWords?: MutedWords;
   /** Room for the index. With 0 there is none. */
   readonly bytesMax: number;
+  /** The most of it that entries take. */
+  readonly postsBytesMax?: number;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -355,14 +357,16 @@ export class FollowedIndex {
   }
 
   async #load(): Promise<void> {
-    const { log, database, bytesMax } = this.#ports;
+    const { log, database, bytesMax, postsBytesMax } = this.#ports;
     const follower = this.#follower;
     const from = follower.position;
     const missed: Happened[] = (this.#missed = []);
     await follower.waitForReadModel(from);
     if (follower.isClosed) return;
     const snapshot = { isolation: 'repeatable read', readOnly: true, unlimited: true } as const;
-    const index = await database.transaction(snapshot, (session) => loadTimelineIndex(follower.whileOpen(session), log, bytesMax));
+    const index = await database.transaction(snapshot, (session) =>
+      loadTimelineIndex(follower.whileOpen(session), log, bytesMax, { postsBytesMax }),
+    );
     if (from.commit > 0) checkNotBehind(index.position, [{ position: from }]);
     while (missed.length > 0 && !follower.isClosed) {
       await nextTurn();
@@ -401,7 +405,7 @@ export class FollowedIndex {
       index.addPublic(entry);
       if (!index.relations.isAway(row.author.id) && !index.relations.limited.has(row.author.id)) happened.entry = entry;
     }
-    index.shrinkTo(this.#ports.bytesMax);
+    index.shrinkTo(index.roomWithin(this.#ports.bytesMax, this.#ports.postsBytesMax));
     index.position = end;
   }
 

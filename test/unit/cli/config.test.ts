@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { ConfigError, narrowEnvironment, readConfig, unknownVariables } from '../../../src/config.ts';
-import { defaultTimelineMemoryMb } from '../../../src/machine-memory.ts';
+import { defaultPostsMemoryMb, defaultTimelineMemoryMb } from '../../../src/machine-memory.ts';
 
 describe('readConfig', () => {
   it('has a default for everything', () => {
@@ -33,6 +33,7 @@ describe('readConfig', () => {
       sources: [],
       keepDays: 30,
       timelineMemoryMb: defaultTimelineMemoryMb(),
+      postsMemoryMb: defaultPostsMemoryMb(),
     });
   });
 

@@ -69,6 +69,17 @@ test('the oldest of all go first, and the last one takes its author along', () =
   expect([index.author(idOf(1)), index.bytes]).toEqual([undefined, index.relations.bytes]);
 });
 
+test('posts keep their own bound, however much follows take', () => {
+  const kept = [0, 20_000].map((follows) => {
+    const { index, does, post } = createIndex();
+    for (let user = 1; user <= follows; user += 1) does(user, { type: 'UserFollowed', followeeId: idOf(0) });
+    for (let commit = 1; commit <= 900; commit += 1) post(0, commit);
+    index.shrinkTo(index.roomWithin(2 ** 30, 400_000));
+    return index.entries.count;
+  });
+  for (const count of kept) expect(count > 100 && count < 500, `${count} posts`).toBe(true);
+});
+
 test('sets that share buffers hold what plain ones do', () => {
   const { float } = seededRandom(1);
   const sets = new NumberSets();

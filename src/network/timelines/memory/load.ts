@@ -21,12 +21,12 @@ export async function loadTimelineIndex(
   session: Session,
   log: { id: LogId; namespace: string },
   bytesMax: number,
-  rowsOf = allRows,
+  { rowsOf = allRows, postsBytesMax }: { rowsOf?: RowsOf; postsBytesMax?: number | undefined } = {},
 ): Promise<TimelineIndex> {
   const checkpoint = await findCheckpoint(session, live);
   const index = new TimelineIndex(log.namespace, positionOrNull(log.id, checkpoint?.place ?? null), checkpoint?.generation);
   await loadRelations(session, index, rowsOf);
-  await loadEntries(session, log.id, index, bytesMax, rowsOf);
+  await loadEntries(session, log.id, index, index.roomWithin(bytesMax, postsBytesMax), rowsOf);
   return index;
 }
 

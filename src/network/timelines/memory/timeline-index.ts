@@ -94,6 +94,11 @@ export class TimelineIndex {
     return known === undefined || known === row.author ? row : { ...row, author: known };
   }
 
+  /** The bytes that it may take, where entries have a bound of their own. */
+  roomWithin(bytesMax: number, postsBytesMax = Infinity): number {
+    return Math.min(bytesMax, this.relations.bytes + postsBytesMax);
+  }
+
   /** Drops the oldest entries. Relations have to stay. */
   shrinkTo(bytesMax: number): void {
     while (this.entries.count > 0 && this.bytes > bytesMax) this.entries.dropOldest();
