@@ -39,7 +39,7 @@ export interface CheckedFiles {
   /** Authors, and others, whom the follows file does not name. */
   readonly newcomers: readonly FileUser[];
   readonly messages: readonly ArchivedMessage[];
-  /** Who has written for followers, or had a private account. */
+  /** Authors of posts for followers, and owners of private accounts. */
   readonly closedAuthors: ReadonlySet<FileUser>;
   readonly leftOut: readonly LeftOut[];
 }
