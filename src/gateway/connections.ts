@@ -42,18 +42,30 @@ export function connectionOf<Row, Node>(
   edgeOf: (row: Row) => Connection<Node>['edges'][number],
 ): Connection<Node> {
   const edges = page.rows.map((row) => edgeOf(row));
-  const pageInfo = {
-    hasNextPage: page.hasNextPage,
-    hasPreviousPage: page.hasPreviousPage,
-    get startCursor() {
-      return edges[0]?.cursor ?? null;
-    },
-    get endCursor() {
-      return edges.at(-1)?.cursor ?? null;
-    },
-    position: page.position ?? startOfLog(logId),
-  };
-  return { edges, pageInfo };
+  return { edges, pageInfo: new PageInfo(page, logId, edges) };
+}
+
+/** A class, since V8 keeps the getters of an object literal in its old generation, and with them the whole page. */
+class PageInfo {
+  readonly hasNextPage: boolean;
+  readonly hasPreviousPage: boolean;
+  readonly position: Position;
+  readonly #edges: Connection<unknown>['edges'];
+
+  constructor(page: Page<unknown>, logId: LogId, edges: Connection<unknown>['edges']) {
+    this.hasNextPage = page.hasNextPage;
+    this.hasPreviousPage = page.hasPreviousPage;
+    this.position = page.position ?? startOfLog(logId);
+    this.#edges = edges;
+  }
+
+  get startCursor(): string | null {
+    return this.#edges[0]?.cursor ?? null;
+  }
+
+  get endCursor(): string | null {
+    return this.#edges.at(-1)?.cursor ?? null;
+  }
 }
 
 /** The position before the first event. */

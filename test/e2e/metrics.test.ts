@@ -37,3 +37,25 @@ test('metrics have a port of their own, all series from the start, and the time 
     await eventually(isMeasured, `${stage} is measured`);
   }
 });
+
+test('a page leaves next to nothing for the old generation, whose collection holds up everybody', async ({ onTestFinished }) => {
+  const node = await startStarling({ dataDirectory: await livedInData('garbage') });
+  onTestFinished(async () => void (await node.stop()));
+  const token = await tokenOf(node.url, 'ada');
+  const home = '{ homeTimeline { edges { node { text likeCount author { name } } } pageInfo { endCursor } } }';
+  const [clients, turns] = [4, 150];
+  const oldBytesAfterPages = async () => {
+    await Promise.all(
+      Array.from({ length: clients }, async () => {
+        for (let turn = 0; turn < turns; turn++) await gql(node.url, home, {}, token);
+      }),
+    );
+    const metrics = await (await fetch(`${node.url}/metrics`)).text();
+    return Number(/^nodejs_heap_space_size_used_bytes\{space="old"\} (\d+)/m.exec(metrics)![1]);
+  };
+  const sizes: number[] = [];
+  for (let round = 0; round < 8; round++) sizes.push(await oldBytesAfterPages());
+  // The first rounds fill caches, and the median leaves out a collection.
+  const growths = sizes.slice(3).map((bytes, at) => (bytes - sizes[at + 2]!) / (clients * turns));
+  expect(growths.toSorted((a, b) => a - b)[2]).toBeLessThan(2_500);
+});

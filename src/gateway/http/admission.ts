@@ -34,7 +34,8 @@ export class Admission {
   readonly #isDatabaseBusy: () => boolean;
   /** The oldest first. */
   readonly #waiting: Waiting[] = [];
-  readonly #running = new Set<ServerResponse>();
+  /** No set: the tables that V8 drops as a set changes would keep ended requests alive until the next full collection. */
+  #running = 0;
   #begunInTurn = 0;
   #isBehind = false;
   #hasNextTurn = false;
@@ -68,8 +69,8 @@ export class Admission {
   }
 
   #hasRoom(): boolean {
-    if (this.#running.size < runningMaxOfDatabase) return true;
-    return !(this.#isBehind && this.#running.size >= runningMaxOfGateway) && !this.#isDatabaseBusy();
+    if (this.#running < runningMaxOfDatabase) return true;
+    return !(this.#isBehind && this.#running >= runningMaxOfGateway) && !this.#isDatabaseBusy();
   }
 
   #refuseLate(): void {
@@ -84,11 +85,13 @@ export class Admission {
     const { response, begin } = this.#waiting.shift()!;
     if (isGone(response)) return;
     this.#begunInTurn += 1;
-    this.#running.add(response);
+    this.#running += 1;
     const { socket } = response.req;
+    let isRunning = true;
     const end = () => {
       socket.off('close', end);
-      this.#running.delete(response);
+      if (isRunning) this.#running -= 1;
+      isRunning = false;
     };
     response.once('close', end);
     // Where a client sends many requests without waiting, only the first response hears that the connection broke.

@@ -143,13 +143,12 @@ async function drain(server: Server, clock: Clock, drained: AbortSignal): Promis
 
 /** Node has one time-out for all requests, which is that of uploads. This keeps the shorter one for others, and for uploads that were refused. */
 function limitSlowBodies(app: FastifyInstance, clock: Clock): void {
-  const newest = new Map<Socket, { readonly reply: FastifyReply; readonly since: number }>();
+  const newest = new Map<Socket, { readonly reply: FastifyReply; readonly since: number } | undefined>();
   let cancel: (() => void) | undefined;
   function check(): void {
-    for (const [socket, { reply, since }] of newest) {
-      const { request } = reply;
-      if (request.raw.complete || socket.destroyed) newest.delete(socket);
-      else if (clock.monotonicMs() - since >= limits.requestTimeoutMs && (reply.sent || !('slowBody' in request.routeOptions.config)))
+    for (const [socket, open] of newest) {
+      if (open === undefined || open.reply.request.raw.complete || socket.destroyed) newest.delete(socket);
+      else if (clock.monotonicMs() - open.since >= limits.requestTimeoutMs && !mayBeSlow(open.reply))
         app.server.emit('clientError', Object.assign(new Error('Request timeout'), { code: 'ERR_HTTP_REQUEST_TIMEOUT' }), socket);
     }
     cancel = newest.size > 0 ? clock.after(timeoutsCheckMs, check) : undefined;
@@ -159,8 +158,15 @@ function limitSlowBodies(app: FastifyInstance, clock: Clock): void {
     cancel ??= clock.after(timeoutsCheckMs, check);
     done();
   });
+  // Kept until the next check, all that a request has made would reach the old generation, whose collection holds up others.
+  app.addHook('onResponse', ({ raw }, reply, done) => {
+    if (raw.complete && newest.get(raw.socket)?.reply === reply) newest.set(raw.socket, undefined);
+    done();
+  });
   app.addHook('onClose', async () => cancel?.());
 }
+
+const mayBeSlow = ({ sent, request }: FastifyReply) => !sent && 'slowBody' in request.routeOptions.config;
 
 const guards = {
   'x-content-type-options': 'nosniff',

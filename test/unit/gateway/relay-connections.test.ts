@@ -46,8 +46,7 @@ describe('the arguments of a connection', () => {
 
 test('a page of a log without events stands at its start', () => {
   const empty = { rows: [], hasNextPage: false, hasPreviousPage: false, position: null };
-  expect(connectionOf(empty, logId, () => new Edge('home', { logId, commit: 1, index: 0 }, id, null))).toEqual({
-    edges: [],
-    pageInfo: { hasNextPage: false, hasPreviousPage: false, startCursor: null, endCursor: null, position: { logId, commit: 0, index: 0 } },
-  });
+  const { edges, pageInfo } = connectionOf(empty, logId, () => new Edge('home', { logId, commit: 1, index: 0 }, id, null));
+  expect([edges, pageInfo.startCursor, pageInfo.endCursor]).toEqual([[], null, null]);
+  expect([pageInfo.hasNextPage, pageInfo.hasPreviousPage, pageInfo.position]).toEqual([false, false, { logId, commit: 0, index: 0 }]);
 });
