@@ -207,7 +207,8 @@ export class Follower {
 
     this.#unpushed.push({ commits, events, end, committedAt, projectedAt });
     if (this.#unpushed.length === 1) this.#pushing = this.#pushing.then(() => this.#push(feed));
-    if (this.#unpushed.reduce((sum, batch) => sum + batch.commits.length, 0) >= unpushedCommitsMax) await this.#pushing;
+    if (this.#unpushed.reduce((sum, batch) => sum + batch.commits.length, 0) >= unpushedCommitsMax)
+      await this.memory.standStill(this.#pushing);
   }
 
   async #heedLocks(logged: readonly Happened[]): Promise<Happened[]> {
@@ -299,6 +300,7 @@ export class FollowedIndex {
   /** Undefined unless it is being loaded. */
   #missed: Happened[] | undefined;
   #onDropped: (() => void) | undefined;
+  #standsStill = false;
 
   constructor(ports: FollowerPorts, follower: Follower) {
     this.#ports = ports;
@@ -318,11 +320,25 @@ export class FollowedIndex {
     if (this.index !== outdated) return;
     this.index = undefined;
     this.facts = undefined;
+    this.#giveUpWaiters();
     this.#onDropped?.();
   }
 
-  /** False after `timeoutMs`. */
+  /** No batch comes before `work` has ended. Nobody waits for one meanwhile. */
+  async standStill(work: Promise<void>): Promise<void> {
+    this.#standsStill = true;
+    this.#giveUpWaiters();
+    await work;
+    this.#standsStill = false;
+  }
+
+  #giveUpWaiters(): void {
+    for (const waiter of this.#waiters) waiter.answer(false);
+  }
+
+  /** False after `timeoutMs`, or as soon as waiting is of no use. */
   waitFor(position: Position, timeoutMs: number): Promise<boolean> {
+    if (this.#standsStill) return Promise.resolve(false);
     return new Promise((resolve) => {
       const waiter = { position, answer: (reached: boolean) => (this.#waiters.delete(waiter), cancel(), resolve(reached)) };
       const cancel = this.#ports.clock.after(timeoutMs, () => waiter.answer(false));

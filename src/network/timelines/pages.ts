@@ -149,10 +149,13 @@ function hasAnyFrom(place: number, lists: EntryLists, owners: Int32Array, shows:
   return false;
 }
 
-/** The index is mostly a few milliseconds behind the read model. After that long the read model answers itself. */
-const indexBehindMs = 50;
+/**
+ * The index is mostly a few milliseconds behind the read model, and more on a busy gateway. Pages wait long for it: those from PostgreSQL cost several
+ * times as much, which would keep the gateway busy and the index behind.
+ */
+export const indexBehindMs = 1_000;
 
-/** While the projection is at work its news may be on their way. So often PostgreSQL is asked all the same. */
+/** While a projection is at work elsewhere its news may be on their way. So often PostgreSQL is asked all the same. */
 const askAgainMs = 20;
 
 /** Whether counts of posts and their authors are looked at; otherwise they may be old. An operation that gives its loaders gets them, and the facts. */
@@ -173,8 +176,8 @@ export class TimelinePages {
   readonly #memory: FollowedIndex;
   readonly #counts: FreshCounts;
   readonly #checkpoint: SharedRead<Checkpoint | undefined>;
-  /** The index was too far behind when it was last asked. */
-  #isBehind = false;
+  /** The index did not get there in time. Until it does, no page waits for it. */
+  #overdue: Position | undefined;
   /** PostgreSQL had all rows of this index then. That holds as long as `told` stays the same map. */
   #checked: { readonly index: TimelineIndex; readonly told: unknown; readonly position: Position; readonly at: number } | undefined;
 
@@ -253,19 +256,22 @@ export class TimelinePages {
     if (!index?.position) return undefined;
     const position = this.#toldPosition(index) ?? (await this.#askPosition(index));
     if (position === undefined) return undefined;
-    if (index.hasReached(position)) this.#isBehind = false;
-    else if (!this.#isBehind) this.#isBehind = !(await memory.waitFor(position, indexBehindMs));
-    return this.#isBehind || memory.index !== index ? undefined : index;
+    if (!index.hasReached(position)) {
+      if (this.#overdue !== undefined && !index.hasReached(this.#overdue)) return undefined;
+      if (!(await memory.waitFor(position, indexBehindMs))) {
+        this.#overdue = position;
+        return undefined;
+      }
+    }
+    return memory.index === index ? index : undefined;
   }
 
   #toldPosition(index: TimelineIndex): Position | undefined {
-    const {
-      caughtUp: { told },
-      clock,
-    } = this.#ports;
+    const { caughtUp, clock } = this.#ports;
+    const { told } = caughtUp;
     const checked = this.#checked;
     if (told === undefined || checked?.told !== told || checked.index !== index) return undefined;
-    if (this.#memory.isWaiting && clock.monotonicMs() - checked.at > askAgainMs) return undefined;
+    if (this.#memory.isWaiting && !caughtUp.runsHere('network') && clock.monotonicMs() - checked.at > askAgainMs) return undefined;
     const position = told.get('network');
     return position && comparePositions(position, checked.position) > 0 ? position : checked.position;
   }

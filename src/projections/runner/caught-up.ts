@@ -20,6 +20,8 @@ export interface CaughtUp {
   isAwaited(projection: ProjectionName): boolean;
   /** A projection in this process tells where it stands. */
   advanced(projection: ProjectionName, position: Position): void;
+  /** Does it run in this process? Then no query could know sooner where it stands. */
+  runsHere(projection: ProjectionName): boolean;
   /** Somebody listens to `newsChannel` from now on, and says when the database is lost. Returns what takes the news. */
   listen(): (news: string) => void;
   /** Where projections stand, wherever they run. Undefined while nobody listens. It is another map once rows may have been swapped or lost. */
@@ -49,6 +51,7 @@ export function createCaughtUp(options: { readModel: Positions; clock: Clock }):
   let isListening = false;
   // Those that tell by themselves. They are asked too, in case they fall silent.
   const hinted = new Set<ProjectionName>();
+  const here = new Set<ProjectionName>();
   const waiters = new Set<Waiter>();
   const closing = new AbortController();
   let polling = false;
@@ -112,11 +115,17 @@ export function createCaughtUp(options: { readModel: Positions; clock: Clock }):
     caughtUp.told = isListening ? known : undefined;
   };
 
+  const learn = (projection: ProjectionName, position: Position) => {
+    hinted.add(projection);
+    known?.set(projection, position);
+    answerReached();
+  };
+
   const hear = (news: string) => {
     if (news === swapped) return beginWith(known && new Map());
     const told = readModel.parseNews?.(news);
     // A projection in this process, or a poll, may have been faster.
-    if (told && !reached([told.projection], told.position)) caughtUp.advanced(told.projection, told.position);
+    if (told && !reached([told.projection], told.position)) learn(told.projection, told.position);
   };
 
   const caughtUp: CaughtUp & { told: CaughtUp['told'] } = {
@@ -136,11 +145,14 @@ export function createCaughtUp(options: { readModel: Positions; clock: Clock }):
     },
     isAwaited: (projection) => [...waiters].some(({ isPatient, projections }) => !isPatient && projections.includes(projection)),
     advanced: (projection, position) => {
-      hinted.add(projection);
-      known?.set(projection, position);
-      answerReached();
+      here.add(projection);
+      learn(projection, position);
     },
-    moved: (projection) => void hinted.delete(projection),
+    runsHere: (projection) => here.has(projection),
+    moved: (projection) => {
+      here.delete(projection);
+      hinted.delete(projection);
+    },
     databaseLost: () => beginWith(undefined),
     databaseBack: () => beginWith(new Map()),
     close: () => closing.abort(),

@@ -13,7 +13,7 @@ const postgres = usePostgres();
 
 test('a node elsewhere is told where a projection stands, and of a replay, without asking', async () => {
   const writer = createWriter();
-  const { database, readModel } = await postgres.project(writer.log, [networkProjection]);
+  const { database, readModel, caughtUp: beside } = await postgres.project(writer.log, [networkProjection]);
   const ports = { database, clock: systemClock, logger: silentLogger };
   const caughtUp = createCaughtUp({ ...ports, readModel: { ...readModel, position: async () => null } });
   const watch = await watchDatabase({ ...ports, caughtUp, projections: [], restore: async () => false });
@@ -23,6 +23,8 @@ test('a node elsewhere is told where a projection stands, and of a replay, witho
   expect(await caughtUp.waitFor(['network'], position, 10_000)).toBe(true);
   const { told } = caughtUp;
   expect(told?.get('network')).toEqual(position);
+  await eventually(() => beside.runsHere('network'), 'its own process knows that it runs there');
+  expect(caughtUp.runsHere('network')).toBe(false);
 
   await replay({ ...ports, log: writer.log, projections: [networkProjection] });
   await eventually(() => caughtUp.told !== told, 'what was told before counts no more');

@@ -6,6 +6,7 @@ import { silentLogger } from '../../../src/logger.ts';
 import { createMetrics } from '../../../src/metrics.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import type { PostRow } from '../../../src/network/rows.ts';
+import { indexBehindMs } from '../../../src/network/timelines/pages.ts';
 import { lateMs } from '../../../src/network/timelines/pushes/live-feed.ts';
 import { startTimelines } from '../../../src/network/timelines/start.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -30,8 +31,8 @@ function createGate() {
   return gate;
 }
 
-/** User 0 follows user 1, and has been pushed that one's first post. */
-async function start({ bytesMax = 2 ** 26, counts = false, isLoading = false } = {}) {
+/** User 0 follows user 1, and has been pushed that one's first post. `isPatient`: pages wait for the index until the test calls their `timeOuts`. */
+async function start({ bytesMax = 2 ** 26, counts = false, isLoading = false, isPatient = false } = {}) {
   const writer = createWriter();
   const { database, readModel, caughtUp, reach } = await postgres.project(writer.log);
   for (const user of [0, 1, 2]) await writer.register(user);
@@ -44,6 +45,12 @@ async function start({ bytesMax = 2 ** 26, counts = false, isLoading = false } =
     postsOfAllAsOf: vi.fn<typeof readModel.postsAsOf>(readModel.postsOfAllAsOf),
   };
   const seen = { subscriptions: 0, sqlPages: 0, now: startTime };
+  const timeOuts: (() => void)[] = [];
+  const after: typeof systemClock.after = (ms, work) => {
+    if (!isPatient || ms !== indexBehindMs) return systemClock.after(ms, work);
+    timeOuts.push(work);
+    return () => void timeOuts.splice(timeOuts.indexOf(work), 1);
+  };
   const { liveFeed, timelinePages, close } = startTimelines({
     log: {
       ...writer.log,
@@ -64,7 +71,7 @@ async function start({ bytesMax = 2 ** 26, counts = false, isLoading = false } =
     },
     caughtUp,
     bytesMax,
-    clock: { ...systemClock, now: () => seen.now },
+    clock: { ...systemClock, after, now: () => seen.now },
     logger: silentLogger,
     metrics: createMetrics(),
   });
@@ -91,6 +98,7 @@ async function start({ bytesMax = 2 ** 26, counts = false, isLoading = false } =
     readModel,
     gates,
     seen,
+    timeOuts,
     pushed,
     page,
     pageFromMemory,
@@ -167,6 +175,41 @@ test('pages do not wait for pushes', async () => {
   gates.counts.open();
   await settled();
   expect(textsOf(pushed)).toEqual(['post 2', 'post 3', 'post 4']);
+});
+
+test('pages wait for an index that is late, ask PostgreSQL while it is overdue, and wait again once it has moved', async () => {
+  const { writer, settled, page, gates, seen, timeOuts } = await start({ isPatient: true });
+  const before = seen.sqlPages;
+  async function waitingPageAfter(post: number) {
+    gates.log.shut();
+    await writer.post(1, post);
+    const rows = page();
+    await eventually(() => timeOuts.length > 0, 'the page waits');
+    return { rows };
+  }
+  const overdue = await waitingPageAfter(2);
+  timeOuts[0]!();
+  expect([(await overdue.rows).length, (await page()).length, seen.sqlPages - before]).toEqual([2, 2, 2]);
+  gates.log.open();
+  await settled();
+  // On a busy gateway the index is always a little behind.
+  const late = await waitingPageAfter(3);
+  gates.log.open();
+  expect([(await late.rows).length, seen.sqlPages - before]).toEqual([3, 2]);
+});
+
+test('pages do not wait for an index that pushes hold up', async () => {
+  const { writer, settled, page, gates } = await start({ counts: true, isPatient: true });
+  await writer.post(2, 2);
+  gates.counts.shut();
+  await writer.post(1, 3);
+  await eventually(() => gates.counts.waiting > 0, 'a push is stuck');
+  for (let post = 4; post < 1_100; post++) await writer.post(2, post);
+  await page();
+  await writer.post(1, 1_100);
+  expect(textsOf(await page())[0]).toBe('post 1100');
+  gates.counts.open();
+  await settled();
 });
 
 const hiding: DomainEvent[] = [{ type: 'PostDeleted', postId: postIdOf(2) }, { type: 'AccountSuspended' }];

@@ -213,6 +213,7 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
       }),
     isAwaited: () => false,
     advanced: () => undefined,
+    runsHere: () => false,
     moved: () => undefined,
     listen: () => () => undefined,
     told: undefined,
