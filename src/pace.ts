@@ -24,28 +24,39 @@ const restMax = 3;
 /** A longer rest helps nobody who has waited for the step before it. */
 const restMaxMs = 250;
 
-/**
- * Reports of requests come a second late, and by then a full event loop has made a long queue, as when a large heap is collected. So rests also grow
- * while this thread is busy for more than `busyMax` of its time, and shrink slowly while it is not.
- */
-const own = { busyMax: 0.8, lookEveryMs: 100, grow: 1.5, shrink: 0.85, restMin: 0.1, restMax: 15 };
+/** Rests that grow while something is full, and shrink slowly while it is not. */
+const following = { lookEveryMs: 100, grow: 1.5, shrink: 0.85, restMin: 0.1 };
 
-function followOwnLoad(clock: Clock, busyMs: () => number): () => number {
-  let [at, before, rest] = [clock.monotonicMs(), busyMs(), 0];
+/** Returns the rest for each millisecond of work. `wasFull`: asked of the time since it was last asked. */
+function followLoad(clock: Clock, most: number, wasFull: (ms: number) => boolean): () => number {
+  let [at, rest] = [clock.monotonicMs(), 0];
   return () => {
-    const now = clock.monotonicMs();
-    if (now - at < own.lookEveryMs) return rest;
-    const isFull = busyMs() - before > own.busyMax * (now - at);
-    [at, before] = [now, busyMs()];
-    return (rest = isFull ? Math.min(own.restMax, rest * own.grow + own.restMin) : rest * own.shrink);
+    const ms = clock.monotonicMs() - at;
+    if (ms < following.lookEveryMs) return rest;
+    at += ms;
+    return (rest = wasFull(ms) ? Math.min(most, rest * following.grow + following.restMin) : rest * following.shrink);
   };
 }
+
+/** Returns by how much a sum has grown since it was last asked. */
+function growthOf(sum: () => number): () => number {
+  let before = sum();
+  return () => {
+    const grown = sum() - before;
+    before += grown;
+    return grown;
+  };
+}
+
+/** Reports of requests come a second late, and by then a full event loop has made a long queue. So a job looks at its own thread too. */
+const thread = { busyMax: 0.8, restMax: 15 };
 
 /** `busyMs`: how long this thread has worked so far. `served`: tells that requests were answered, which took so long together. */
 export function createPace(clock: Clock, busyMs = () => 0): Pace & { served(ms: number): void } {
   let told: { readonly at: number; readonly ms: number }[] = [];
   const lately = () => told.filter(({ at }) => clock.monotonicMs() - at < windowMs);
-  const ownRest = followOwnLoad(clock, busyMs);
+  const busySince = growthOf(busyMs);
+  const ownRest = followLoad(clock, thread.restMax, (ms) => busySince() > thread.busyMax * ms);
   return {
     served: (ms) => void (told = [...lately(), { at: clock.monotonicMs(), ms }]),
     isGentle: () => told.length > 0 && clock.monotonicMs() - told.at(-1)!.at < presentMs,
@@ -55,6 +66,25 @@ export function createPace(clock: Clock, busyMs = () => 0): Pace & { served(ms: 
       if (inProgress === 0) return 0;
       return Math.min(restMaxMs, workedMs * Math.max(ownRest(), Math.min(restMax, inProgress * restPerRequest)));
     },
+  };
+}
+
+/** In cores: a machine is full when so little is idle, and programs of usual priority take so much. */
+const machine = { idleMin: 0.6, usualMin: 0.25, restMax: 5 };
+
+/**
+ * For a job of low priority in a process of its own, which hears no reports. Priority alone does not protect requests: it counts only within one
+ * session or container. `idleMs`, `usualMs`: sums over all cores so far.
+ */
+export function createMachinePace(clock: Clock, times: { idleMs(): number; usualMs(): number }): Pace {
+  const [idleSince, usualSince] = [growthOf(times.idleMs), growthOf(times.usualMs)];
+  const rest = followLoad(clock, machine.restMax, (ms) => {
+    const [idle, usual] = [idleSince() / ms, usualSince() / ms];
+    return idle < machine.idleMin && usual > machine.usualMin;
+  });
+  return {
+    isGentle: () => rest() >= following.restMin,
+    restMsAfter: (workedMs) => Math.min(restMaxMs, workedMs * rest()),
   };
 }
 

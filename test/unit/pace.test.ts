@@ -8,7 +8,7 @@ import { silentLogger } from '../../src/logger.ts';
 import { startActivityReports } from '../../src/meters/activity-reports.ts';
 import { watchPace } from '../../src/meters/watch-pace.ts';
 import { createMetrics } from '../../src/metrics.ts';
-import { createGiveWay, createPace } from '../../src/pace.ts';
+import { createGiveWay, createMachinePace, createPace } from '../../src/pace.ts';
 import { createCaughtUp } from '../../src/projections/runner/caught-up.ts';
 import { seededRandom } from '../../src/random.ts';
 import { createLocalTransport } from '../../src/transport/local-transport.ts';
@@ -66,6 +66,24 @@ it('lets a job rest at once when its own thread is full, before requests are lat
   expect(await restAfter(8, 1)).toBeGreaterThan(3);
   expect(await restAfter(50, 1)).toBe(15);
   expect(await restAfter(50, 0.5)).toBeLessThan(0.1);
+});
+
+it('lets a job in a process of its own rest while others fill the machine, and not while it fills the machine itself', async () => {
+  const clock = createManualClock();
+  const times = { idle: 0, usual: 0 };
+  const pace = createMachinePace(clock, { idleMs: () => times.idle, usualMs: () => times.usual });
+  const restWith = async (cores: typeof times) => {
+    for (let tenth = 0; tenth < 50; tenth++) {
+      await clock.advance(100);
+      times.idle += 100 * cores.idle;
+      times.usual += 100 * cores.usual;
+      pace.isGentle();
+    }
+    return pace.isGentle() ? pace.restMsAfter(1) : 0;
+  };
+  expect(await restWith({ idle: 0, usual: 0.1 })).toBe(0);
+  expect(await restWith({ idle: 0.2, usual: 1.2 })).toBe(5);
+  expect(await restWith({ idle: 4, usual: 3 })).toBe(0);
 });
 
 it('keeps an import in step with the read model while people are served, and only then', async () => {

@@ -61,7 +61,7 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const display = createProgressDisplay(terminal, clock);
   const stack = createShutdownStack(logger);
   try {
-    const system = await stepBack(await openSystem(config, { clock, random: systemRandom, logger }, stack), config.dataDirectory);
+    const system = await stepBack(await openSystem(config, { clock, random: systemRandom, logger }, stack), config.dataDirectory, clock);
     const sort = {
       // TMPDIR is often in memory.
       folders: [config.dataDirectory, tmpdir()],

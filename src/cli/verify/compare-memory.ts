@@ -21,12 +21,16 @@ const wholeProfile = { replies: true, reposts: true };
 const memoryBytesMax = Math.min(256 * 1024 ** 2, getHeapStatistics().heap_size_limit / 8);
 
 /** Looks whether the memory of gateways gives the same first pages as their queries: each viewer's home, the profile of the next one, and the public timeline. */
-export async function compareMemory({ live, log, findings, report, signal }: Comparing, viewers: readonly Viewer[]): Promise<void> {
+export async function compareMemory(
+  { live, log, findings, report, signal, giveWay }: Comparing,
+  viewers: readonly Viewer[],
+): Promise<void> {
   if (viewers.length === 0) return;
   const memory = await loadTimelineIndex(live, log, memoryBytesMax, { rowsOf: rowsFor(viewers) });
   let compared = 0;
   for (const [index, { id: viewer, handle }] of viewers.entries()) {
     signal.throwIfAborted();
+    await giveWay?.();
     const owner = viewers[(index + 1) % viewers.length]!.id;
     const [profile] = await readUserTimelines(live, log.id, viewer, [owner], wholeProfile, range);
     const pages = [

@@ -3,11 +3,11 @@ import type { EventLog } from '../../events/event-log.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { digestTable } from '../../projections/replay/digest.ts';
-import type { JobContext } from '../control/server.ts';
 import type { FaultKind, Findings } from './findings.ts';
+import type { PacedJob } from './log-walk.ts';
 
 /** `live` and `rebuilt` take the same SQL, and stand at the same commit. */
-export interface Comparing extends JobContext {
+export interface Comparing extends PacedJob {
   readonly log: EventLog;
   readonly live: Session;
   readonly rebuilt: Session;

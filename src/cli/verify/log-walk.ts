@@ -3,8 +3,13 @@ import { LogCorrupt } from '../../events/event-log.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { lastPositionOf } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
+import type { GiveWay } from '../../pace.ts';
 import { readCommits } from '../copy/read-commits.ts';
 import type { JobContext } from '../control/server.ts';
+
+export interface PacedJob extends JobContext {
+  readonly giveWay?: GiveWay | undefined;
+}
 
 /** Reads a log from its start, in several steps. It skips commits that it cannot decode: other readers stop there, and verify counts them. */
 export interface LogWalk {
@@ -28,7 +33,7 @@ export interface Check {
   finish(): void | Promise<void>;
 }
 
-export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report }: JobContext, phase = 'log'): LogWalk {
+export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report, giveWay }: PacedJob, phase = 'log'): LogWalk {
   let after: Position | 'start' = 'start';
   let stopped = false;
 
@@ -62,7 +67,11 @@ export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report 
       while (!stopped && reached() < last) {
         try {
           for await (const batch of readCommits(log, after, last, signal)) {
-            for (const commit of batch) visit(commit);
+            for (const commit of batch) {
+              visit(commit);
+              const resting = giveWay?.();
+              if (resting) await resting;
+            }
             await visitor.afterBatch?.();
             report({ phase, done: reached(), total: last, unit: 'commits' });
           }

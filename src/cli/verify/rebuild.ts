@@ -6,8 +6,8 @@ import { tableSql } from '../../projections/projection.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { eventsPerReplayBatchMax } from '../../projections/replay/catch-up.ts';
 import { startLoad } from '../../projections/replay/shadow.ts';
-import type { JobContext } from '../control/server.ts';
 import { createLogWalk } from './log-walk.ts';
+import type { PacedJob } from './log-walk.ts';
 
 // Rows are rebuilt as a replay does it, but in temporary tables. No other connection sees those, their rows reach no replica,
 // and PostgreSQL drops them when the connection ends.
@@ -34,14 +34,15 @@ const nextTransaction = `commit and chain; set local plan_cache_mode = auto; set
 /** Gives `work` the empty tables of a projection. */
 export function withRebuilt(
   projection: Projection,
-  context: JobContext & { readonly log: EventLog; readonly scratch: Database },
+  context: PacedJob & { readonly log: EventLog; readonly scratch: Database },
   work: (rebuilt: Rebuilt) => Promise<void>,
 ): Promise<void> {
   const schema = projection.schema;
   return context.scratch.transaction({ unlimited: true, synchronousCommit: false }, async (session) => {
     const temporary = (text: string) => text.replaceAll(`${schema}.`, 'pg_temp.').replace('create unlogged table', 'create table');
     const prepared = new Map<string, Statement>();
-    const query: Session['query'] = ({ name, text, values = [] }) => {
+    const query: Session['query'] = async ({ name, text, values = [] }) => {
+      await context.giveWay?.();
       context.signal.throwIfAborted();
       if (name === undefined) return session.query({ text: temporary(text), values });
       if (!prepared.has(text)) prepared.set(text, { name: hash('sha1', text), text: temporary(text) });
@@ -56,7 +57,7 @@ export function withRebuilt(
 }
 
 /** The first call loads in bulk and makes the indexes. Later ones write as the live projection does. */
-function createAdvance(session: Session, projection: Projection, context: JobContext & { readonly log: EventLog }): Rebuilt['advanceTo'] {
+function createAdvance(session: Session, projection: Projection, context: PacedJob & { readonly log: EventLog }): Rebuilt['advanceTo'] {
   const { name, schema, tables, cleanUp } = projection;
   const loader = startLoad(projection, schema);
   const waiting: RecordedCommit[] = [];

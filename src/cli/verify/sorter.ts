@@ -1,11 +1,11 @@
 import { setImmediate } from 'node:timers/promises';
-import type { JobContext } from '../control/server.ts';
+import type { PacedJob } from './log-walk.ts';
 import type { Spill } from './spill.ts';
 
 // An external merge sort. A check does not remember each user and post while it reads the log: it writes notes about them, and afterwards gets
 // those of one subject after the other. It does without PostgreSQL, since a log can be verified alone.
 
-export interface Sorting extends JobContext {
+export interface Sorting extends PacedJob {
   readonly spill: Spill;
   readonly sizes?: SortSizes | undefined;
 }
@@ -36,14 +36,14 @@ export interface Sorter<Note> {
 
 type Run = IterableIterator<string, undefined>;
 
-export function createSorter<Note>({ spill, signal, report, sizes = usualSizes }: Sorting): Sorter<Note> {
+export function createSorter<Note>({ spill, signal, report, giveWay, sizes = usualSizes }: Sorting): Sorter<Note> {
   const runs: Run[] = [];
   const lines: string[] = [];
   let total = 0;
 
   /** Lets Ctrl-C be heard. */
   async function pause(): Promise<void> {
-    await setImmediate();
+    await (giveWay?.() ?? setImmediate());
     signal.throwIfAborted();
   }
 

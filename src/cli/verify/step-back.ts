@@ -1,19 +1,32 @@
 import { realpath, writeFile } from 'node:fs/promises';
+import { cpus } from 'node:os';
 import { join } from 'node:path';
+import type { Clock } from '../../clock.ts';
 import { postgresFolder } from '../../disk/data-directory.ts';
 import { lowerPriority, lowPriority } from '../../disk/process-priority.ts';
+import { createGiveWay, createMachinePace } from '../../pace.ts';
 import type { Database, Session } from '../../projections/postgres/database.ts';
 import type { System } from './verify-system.ts';
 
 /** A shorter log is done in seconds, and would take ten times as long on a busy machine. */
 const commitsMin = 10_000;
 
-/** Lets a node on this machine have the CPU first: before this process, and before those that work for it in the PostgreSQL of the data directory. */
-export async function stepBack(system: System, dataDirectory: string): Promise<System> {
+/**
+ * Lets a node on this machine have the CPU first: before this process, and before those that work for it in the PostgreSQL of the data directory.
+ * While the machine is full, verify also rests.
+ */
+export async function stepBack(system: System, dataDirectory: string, clock: Clock): Promise<System> {
   const { log, database } = system;
   if (((await log.tail())?.position.commit ?? 0) < commitsMin) return system;
   await lowerPriority(process.pid);
-  return { ...system, database: database && withLowBackends(database, join(dataDirectory, postgresFolder, 'cluster')) };
+  const cluster = join(dataDirectory, postgresFolder, 'cluster');
+  const pace = createMachinePace(clock, { idleMs: () => timeOfCores('idle'), usualMs: () => timeOfCores('user') });
+  return { ...system, database: database && withLowBackends(database, cluster), giveWay: createGiveWay(pace, clock) };
+}
+
+/** `user` leaves out what runs at low priority. */
+function timeOfCores(kind: 'idle' | 'user'): number {
+  return cpus().reduce((sum, { times }) => sum + times[kind], 0);
 }
 
 /** `cluster`: the files of the one server whose processes may be touched. */
