@@ -131,6 +131,7 @@ async function startProjections(
     poolSize,
     idleInTransactionMs: leaseIdleInTransactionMs,
     answerMs: batchAnswerMs,
+    pipeline: true,
   });
   stack.push('database of the projections', () => own.close());
   return Promise.all(

@@ -13,8 +13,8 @@ export interface Projection {
   readonly schema: SchemaName;
   /** Those of earlier versions. They go once every node of the cluster has this one. */
   readonly formerSchemas?: readonly SchemaName[];
-  /** How long it rests after a batch. By default so shortly that people notice no delay. */
-  readonly restMs?: { readonly min: number; readonly max: number };
+  /** How long it rests after a batch. By default so shortly that people notice no delay. `unawaited`: while no request waits for it. */
+  readonly restMs?: { readonly min: number; readonly max: number; readonly unawaited?: number };
   /** Rises with every change of tables or of their meaning: rows of another version are not compared, and not written to. */
   readonly version: number;
   readonly tables: readonly TableSql[];

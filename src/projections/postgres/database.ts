@@ -10,6 +10,14 @@ export interface Statement {
 /** One connection inside a transaction. */
 export interface Session {
   query<Row extends object>(statement: Statement): Promise<Row[]>;
+  /** Where a connection can: sends all without waiting for answers in between. */
+  readonly pipeline?: ((statements: readonly Statement[]) => Promise<unknown>) | undefined;
+}
+
+/** In their order, until one fails. On a busy node each wait for an answer takes a turn of the event loop, so it saves those where it can. */
+export async function runAll(session: Session, statements: readonly Statement[]): Promise<void> {
+  if (session.pipeline) await session.pipeline(statements);
+  else for (const statement of statements) await session.query(statement);
 }
 
 export interface TransactionOptions {

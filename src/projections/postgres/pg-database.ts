@@ -39,6 +39,8 @@ export interface DatabaseOptions {
   readonly answerMs?: number;
   /** A server that takes no writes will do. */
   readonly readOnly?: boolean;
+  /** Transactions have `Session.pipeline`. */
+  readonly pipeline?: boolean;
 }
 
 /**
@@ -47,14 +49,15 @@ export interface DatabaseOptions {
  * @throws {Error} when it cannot be used. Both name the cure.
  */
 export async function openDatabase(target: DatabaseTarget, options: DatabaseOptions): Promise<Database> {
-  const { logger, clock = systemClock, answerMs = databaseAnswerMs, readOnly = false } = options;
+  const { logger, clock = systemClock, answerMs = databaseAnswerMs, readOnly = false, pipeline = false } = options;
   const explained = (cause: unknown): never => {
     throw 'url' in target ? explainAddress(cause) : cause;
   };
   const found = await readTarget(target).catch(explained);
   const applicationName = options.applicationName ?? found.applicationName ?? 'starling';
   const choose = () => chooseServer(found, { applicationName, readOnly });
-  const open = () => openConnections(server, { size: options.poolSize ?? databasePoolSize, setup: setupOf(options), clock, logger });
+  const open = () =>
+    openConnections({ ...server, pipeline }, { size: options.poolSize ?? databasePoolSize, setup: setupOf(options), clock, logger });
   let server = await choose().catch(explained);
   let connections = open();
   let choosing: Promise<void> | undefined;
@@ -184,7 +187,9 @@ function inTransaction<T>(
     try {
       await run(client, { text: begin }, answerMs);
       if (settings.unlimited) await run(client, { text: unlimited }, answerMs);
-      const result = await work({ query: (statement) => run(client, statement, limitMs) });
+      const query: Session['query'] = (statement) => run(client, statement, limitMs);
+      // Answers come in order, so the first failure is the one that is thrown. It has aborted the transaction for those behind it.
+      const result = await work({ query, pipeline: client.pipeline ? (statements) => Promise.all(statements.map(query)) : undefined });
       await run(client, { text: 'commit' }, limitMs);
       return result;
     } catch (cause) {

@@ -159,14 +159,15 @@ async function follow(runner: Runner): Promise<State> {
       // At most one step for each batch, and one after the other where nothing waits. Events end the rest between two.
       if (!isClean && source.waiting() === 0 && !until.aborted) {
         const restMs = cleanAt - clock.monotonicMs();
-        await rest(clock, () => (source.waiting() === 0 ? restMs : 0), until);
+        await rest(projection, clock, () => (source.waiting() === 0 ? restMs : 0), until);
         continue;
       }
       const commits = await source.take(eventsPerBatchMax);
       if (commits === undefined) return looking.signal.aborted ? look : leave;
       if (after !== undefined && commits.some((commit) => commit.events.some(({ type }) => type === after))) isClean = false;
       const events = await apply(runner, held, commits);
-      if (source.waiting() < eventsPerBatchMax) await rest(clock, () => restMsAfter(projection, events, isAwaited(projection.name)), until);
+      if (source.waiting() < eventsPerBatchMax)
+        await rest(projection, clock, () => restMsAfter(projection, events, isAwaited(projection.name)), until);
     }
   } finally {
     source.close();

@@ -206,7 +206,7 @@ export const statisticsProjection: Projection = {
   schema: 'statistics',
   version: 1,
   // Nobody reads statistics so soon.
-  restMs: { min: 20, max: 100 },
+  restMs: { min: 20, max: 100, unawaited: 250 },
   tables: [runs, seconds, types],
   write: async (session, schema, commits) => {
     const events = eventsOfRuns(commits, await findRunBefore(session, schema, commits[0]!.commit));

@@ -1,5 +1,6 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import { userOfStream } from '../../events/ids.ts';
+import { runAll } from '../postgres/database.ts';
 import type { Session, Statement } from '../postgres/database.ts';
 import { placeOfEvent } from '../../events/position.ts';
 import type { Loader, Projection, SchemaName } from '../projection.ts';
@@ -14,14 +15,15 @@ export function projectionOf({
   ...about
 }: Omit<Projection, 'tables' | 'write' | 'startLoad'> & { readonly tables: readonly Table[] }): Projection {
   const counts = countsOf(tables);
+  const hearing = hearingOf(tables);
   return {
     ...about,
     tables: tables.map((table) => ({ ...sqlOf(table), indexedAfterLoad: table.appendedByReplay ?? false })),
     write: async (session, schema, commits) => {
-      const fold = createFold(tables);
+      const fold = createFold(tables, hearing);
       for (const commit of commits) fold.add(commit);
       const statements = fold.take((table, changes) => writeRows(schema, table, changes, counts));
-      for (const statement of statements) await session.query(statement);
+      await runAll(session, statements);
     },
     startLoad: (schema) =>
       startLoad(
@@ -47,9 +49,7 @@ function startLoad(schema: SchemaName, tables: readonly Table[], leaveOut: reado
     add: fold.add,
     take() {
       const statements = fold.take((table, changes) => appends.get(table)?.rows(changes) ?? writeRows(schema, table, changes));
-      return async (session) => {
-        for (const statement of statements) await session.query(statement);
-      };
+      return (session) => runAll(session, statements);
     },
     afterLoad: () => [
       ...[...appends.values()].flatMap((append) => append.afterLoad()),
@@ -60,25 +60,33 @@ function startLoad(schema: SchemaName, tables: readonly Table[], leaveOut: reado
   };
 }
 
-function createFold(tables: readonly Table[]) {
-  const folds = tables.map((table) => ({ table, rows: createRowFold(table) }));
-  // Most tables hear of few events: so another table costs the others nothing.
-  const hearing = new Map<string, RowFold[]>();
-  for (const { table, rows } of folds) {
+/** By the type of an event. Most tables hear of few: so another table costs the others nothing. */
+function hearingOf(tables: readonly Table[]): ReadonlyMap<string, readonly Table[]> {
+  const hearing = new Map<string, Table[]>();
+  for (const table of tables) {
     for (const type of Object.keys({ ...table.addedBy, ...table.removedBy, ...table.changedBy }))
-      hearing.set(type, [...(hearing.get(type) ?? []), rows]);
+      hearing.set(type, [...(hearing.get(type) ?? []), table]);
   }
+  return hearing;
+}
+
+function createFold(tables: readonly Table[], hearing = hearingOf(tables)) {
+  const folds = new Map<Table, RowFold>();
   return {
     add({ commit, stream, time, events }: RecordedCommit): void {
       const user = userOfStream(stream);
       if (user === undefined) return;
       for (const [index, event] of events.entries()) {
         const about = { user, time, place: placeOfEvent(commit, index) };
-        for (const rows of hearing.get(event.type) ?? []) rows.add(event, about);
+        for (const table of hearing.get(event.type) ?? []) {
+          let rows = folds.get(table);
+          if (rows === undefined) folds.set(table, (rows = createRowFold(table)));
+          rows.add(event, about);
+        }
       }
     },
     take: (statementsOf: (table: Table, changes: RowChanges) => Statement[]): Statement[] =>
-      folds.flatMap(({ table, rows }) => statementsOf(table, rows.take())),
+      tables.filter((table) => folds.has(table)).flatMap((table) => statementsOf(table, folds.get(table)!.take())),
   };
 }
 
@@ -154,9 +162,10 @@ export async function takeAway(
   events: readonly { readonly event: DomainEvent; readonly about: EventAbout }[],
 ): Promise<void> {
   const counts = countsOf(tables);
-  for (const table of tables) {
+  const statements = tables.flatMap((table) => {
     const fold = createRowFold(table);
     for (const { event, about } of events) fold.add(event, about);
-    for (const statement of writeRows(schema, table, { ...fold.take(), added: [] }, counts)) await session.query(statement);
-  }
+    return writeRows(schema, table, { ...fold.take(), added: [] }, counts);
+  });
+  await runAll(session, statements);
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { silentLogger } from '../../../src/logger.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
+import { runAll } from '../../../src/projections/postgres/database.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
 import { startCuttableProxy } from '../../support/cuttable-proxy.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -26,6 +27,16 @@ describe('the database', () => {
     ).rejects.toMatchObject({ code: 'DATABASE_UNAVAILABLE', message: expect.stringContaining('25006') });
   });
 
+  it('sends statements without waiting in between, tells the first failure, and keeps nothing of them', async () => {
+    const database = await postgres.createDatabase();
+    await database.query({ text: 'create table x (n int unique)' });
+    const add = (n: number, name = 'add') => ({ name, text: 'insert into x values ($1)', values: [n] });
+    const failing = database.transaction({}, (session) => session.pipeline!([add(1), add(1), add(2, 'never prepared')]));
+    await expect(failing).rejects.toMatchObject({ code: '23505' });
+    await database.transaction({}, (session) => runAll(session, [add(3, 'never prepared'), { text: 'update x set n = 2 * n' }, add(3)]));
+    expect(await database.query({ text: 'select n from x order by n' })).toEqual([{ n: 3 }, { n: 6 }]);
+  });
+
   it('says DatabaseUnavailable when the server ends the connection, and works again after', async () => {
     const database = await postgres.createDatabase();
     const broken = database.transaction({}, async (session) => {
@@ -45,11 +56,11 @@ describe('the database', () => {
     await expect(openDatabase({ url: 'postgres://127.0.0.1:1/x' }, options)).rejects.toMatchObject({ code: 'DATABASE_UNAVAILABLE' });
   });
 
-  it('is there again soon after its machine vanished without a word', async () => {
+  it.each([false, true])('is there again soon after its machine vanished without a word (pipeline: %s)', async (pipeline) => {
     const { target } = await postgres.createDatabaseAt();
     const proxy = await startCuttableProxy({ path: `${target.host}/.s.PGSQL.5432` });
     const url = `postgres://${target.user}@127.0.0.1:${proxy.port}/${target.database}`;
-    const database = await openDatabase({ url }, { logger: silentLogger, answerMs: 3_000 });
+    const database = await openDatabase({ url }, { logger: silentLogger, answerMs: 3_000, pipeline });
     postgres.cleanUp(async () => {
       await proxy.close();
       await database.close();
@@ -62,13 +73,13 @@ describe('the database', () => {
     expect(await ask(), 'the other idle connections are not tried in turn').toEqual([{ one: 1 }]);
     const cutInside = database.transaction({}, async (session) => {
       proxy.abandon();
-      await session.query({ text: 'select 1' });
+      await runAll(session, [{ text: 'select 1' }, { text: 'select 2' }]);
     });
     await expect(cutInside).rejects.toMatchObject(silent);
     expect(await ask()).toEqual([{ one: 1 }]);
     // A job may take its time.
-    await database.transaction({ unlimited: true }, (session) => session.query({ text: 'select pg_sleep(3.5)' }));
-  }, 60_000);
+    if (!pipeline) await database.transaction({ unlimited: true }, (session) => session.query({ text: 'select pg_sleep(3.5)' }));
+  });
 
   it('tells who listens that its machine vanished without a word', async () => {
     const { target } = await postgres.createDatabaseAt();

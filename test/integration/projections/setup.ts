@@ -33,7 +33,8 @@ export function usePostgres({ own = false } = {}) {
   afterAll(() => postgres.stop());
   // Closed after each test: a server takes only so many connections.
   const createDatabaseAt = async () => {
-    const created = await postgres.createDatabase();
+    // As the connections of projections.
+    const created = await postgres.createDatabase({ pipeline: true });
     cleanUps.push(() => created.database.close());
     await migrate(created.database, keptTables);
     return created;

@@ -9,13 +9,14 @@ test('a projection rests briefly after what people do, longer in a flood, and ne
   expect(restMsAfter(networkProjection, 160, true)).toBe(10);
   expect(restMsAfter(networkProjection, 4_096, true)).toBe(25);
   expect([40, 800, 4_096].map((events) => restMsAfter(statisticsProjection, events, true))).toEqual([20, 50, 100]);
+  expect(restMsAfter(statisticsProjection, 1, false)).toBe(250);
 });
 
 test('while nobody waits, a projection lets more events gather, and goes on soon after somebody comes', async () => {
   const clock = createManualClock();
   let isAwaited = false;
   let rested = false;
-  const resting = rest(clock, () => restMsAfter(networkProjection, 40, isAwaited), new AbortController().signal).then(
+  const resting = rest(networkProjection, clock, () => restMsAfter(networkProjection, 40, isAwaited), new AbortController().signal).then(
     () => (rested = true),
   );
   await clock.advance(10);
