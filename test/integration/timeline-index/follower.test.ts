@@ -46,7 +46,7 @@ async function start({ bytesMax = 2 ** 26, counts = false, isLoading = false, is
   };
   const seen = { subscriptions: 0, sqlPages: 0, now: startTime };
   const timeOuts: (() => void)[] = [];
-  const after: typeof systemClock.after = (ms, work) => {
+  const later: typeof systemClock.after = (ms, work) => {
     if (!isPatient || ms !== indexBehindMs) return systemClock.after(ms, work);
     timeOuts.push(work);
     return () => void timeOuts.splice(timeOuts.indexOf(work), 1);
@@ -71,7 +71,7 @@ async function start({ bytesMax = 2 ** 26, counts = false, isLoading = false, is
     },
     caughtUp,
     bytesMax,
-    clock: { ...systemClock, after, now: () => seen.now },
+    clock: { ...systemClock, after: later, now: () => seen.now },
     logger: silentLogger,
     metrics: createMetrics(),
   });
