@@ -19,11 +19,11 @@ export function defaultTimelineMemoryMb(gateways = 1, { total, constrained, heap
 }
 
 /**
- * The part of that default which posts may take. Unlike follows they are objects, and what the other cores cannot mark of those in half a second holds
- * up requests: on two cores for a second with 430 MB, and for 0.3 s with 64.
+ * The part of that default which posts may take. Unlike follows they are objects, which each full collection has to mark: with few cores that holds up
+ * requests. With too few of them, pages of those who follow few come from PostgreSQL.
  */
 export function defaultPostsMemoryMb(cores = availableParallelism()): number {
-  return 32 * Math.max(2, cores);
+  return 128 * Math.max(2, cores);
 }
 
 function ofThisMachine(): MachineMemory {

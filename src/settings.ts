@@ -144,7 +144,7 @@ export const settings = {
     environment: 'STARLING_TIMELINE_MEMORY',
     flag: 'timeline-memory',
     placeholder: 'MB',
-    says: 'memory of a node for timelines; older entries come from PostgreSQL, and with 0 all do. A million users who follow 50 others each take 300 before any post (default: an eighth of the machine or container, of which posts take 32 for each core)',
+    says: 'memory of a node for timelines; older entries come from PostgreSQL, and with 0 all do. A million users who follow 50 others each take 300 before any post (default: an eighth of the machine or container, of which posts take 128 for each core)',
   },
   media: {
     environment: 'STARLING_MEDIA',
