@@ -8,10 +8,10 @@ export const isOneSeed = chosen !== undefined;
 
 /**
  * The seeds of this run: new ones each time, so that every run looks somewhere else. `STARLING_SEED=n` runs one alone, exactly as it ran;
- * `STARLING_SEEDS=n` runs so many, for a long look. Without either, a slow machine looks at fewer than `count`.
+ * `STARLING_SEEDS=n` runs so many, for a long look, from that one or from a new one. Without either, a slow machine looks at fewer than `count`.
  */
 export function newSeeds(count: number): readonly number[] {
-  if (chosen !== undefined) return [Number(chosen)];
+  if (chosen !== undefined) return from(Number(chosen), Number(wanted ?? 1));
   const first = Math.floor(Date.now() / 1000);
   return from(first, Number(wanted ?? count));
 }

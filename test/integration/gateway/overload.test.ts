@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { NetworkServices } from '../../../src/network/context.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { createGateway } from '../../../src/gateway/http/server.ts';
+import { limits } from '../../../src/limits.ts';
 import { databasePoolSize } from '../../../src/projections/postgres/pg-database.ts';
 import { sendImpatiently } from '../../support/impatient-clients.ts';
 import { startSystem } from './system.ts';
@@ -16,6 +17,8 @@ afterAll(() => system?.stop());
 /** How long each look at a user holds a connection to PostgreSQL. That alone bounds how many can be answered, on every machine. */
 const heldMs = 200;
 const mostPerSecond = (databasePoolSize * 1_000) / heldMs;
+/** A request that has begun takes up to a second more here. The rest is for a machine that is busy with other tests. */
+const patienceMs = limits.requestWaitMs + 2_000;
 
 async function startSlowGateway() {
   const { database, services } = system;
@@ -44,7 +47,7 @@ test('with three times the load that the database can carry, nearly as many get 
     body,
     perSecond: 3 * mostPerSecond,
     forMs: seconds * 1_000,
-    patienceMs: 2_000,
+    patienceMs,
   });
   expect(answered).toBeGreaterThan(0.75 * seconds * mostPerSecond);
   expect(refused).toBeGreaterThan(gaveUp);

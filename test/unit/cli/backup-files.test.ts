@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { mkdir, open, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -37,12 +37,18 @@ describe('a backup that is replaced', () => {
   });
 });
 
-it('a backup is compressed beside the work of the node', async () => {
+/** In ticks of 10 ms. Unlike the time of the event loop it does not grow while the machine runs others. */
+function cpuOf(who: 'self' | 'thread-self'): number {
+  const fields = readFileSync(`/proc/${who}/stat`, 'latin1').split(') ').at(-1)!.split(' ');
+  return Number(fields[11]) + Number(fields[12]);
+}
+
+it.runIf(process.platform === 'linux')('a backup is compressed beside the work of the node', async () => {
   const folder = await tempDir('backup-files');
-  await writeFile(join(folder, 'log.mdb'), randomBytes(2 ** 22).toString('hex'));
-  const before = performance.eventLoopUtilization();
+  await writeFile(join(folder, 'log.mdb'), randomBytes(2 ** 23).toString('hex'));
+  const [own, all] = [cpuOf('thread-self'), cpuOf('self')];
   await pack(folder, ['log.mdb'], join(folder, 'one.tar.gz'), { replace: false, signal: new AbortController().signal });
-  expect(performance.eventLoopUtilization(before).utilization).toBeLessThan(0.5);
+  expect(cpuOf('thread-self') - own).toBeLessThan((cpuOf('self') - all) / 2);
 });
 
 it('pictures are read as they are packed: one that is swept meanwhile is left out, and a store that goes ends the backup', async () => {
