@@ -19,8 +19,7 @@ export function defaultTimelineMemoryMb(gateways = 1, { total, constrained, heap
 }
 
 /**
- * The part of that default which posts may take. Unlike follows they are objects, which each full collection has to mark: with few cores that holds up
- * requests. With too few of them, pages of those who follow few come from PostgreSQL.
+ * The part of that default which posts may take. A gateway loads them at each start, some 30,000 a second, and PostgreSQL gives its pages until then.
  */
 export function defaultPostsMemoryMb(cores = availableParallelism()): number {
   return 128 * Math.max(2, cores);

@@ -3,7 +3,7 @@
 /** Far below V8's end: deleted keys count for a while, and a table that grows is copied in one go. Tests lower it. */
 export const part = { keysMax: 2 ** 22 };
 
-export class LargeMap<Key, Value extends object> {
+export class LargeMap<Key, Value extends object | number> {
   readonly #parts = [new Map<Key, Value>()];
 
   get(key: Key): Value | undefined {

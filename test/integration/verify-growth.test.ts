@@ -1,7 +1,5 @@
 import { getPriority } from 'node:os';
 import { join } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { expect, onTestFinished, test } from 'vitest';
 import { openLogToRead } from '../../src/cli/copy/log-address.ts';
 import type { CommandAnswer, Subscriber } from '../../src/cli/verify/records.ts';
@@ -17,15 +15,13 @@ import type { Database, Session } from '../../src/projections/postgres/database.
 import { systemRandom } from '../../src/random.ts';
 import { writeGrowingLog } from '../support/growing-log.ts';
 import { tempDir } from '../support/temp-dir.ts';
+import { memoryAfterCollection } from '../support/heap.ts';
 import { usePostgres } from './projections/setup.ts';
 import { createWriter } from './projections/writer.ts';
 
 const postgres = usePostgres({ own: true });
 const { signal } = new AbortController();
 const sample = { users: 3, seed: 1 };
-
-setFlagsFromString('--expose-gc');
-const collectGarbage = runInNewContext('gc') as () => void;
 
 async function logOf(people: number) {
   const directory = join(await tempDir('growing'), 'data');
@@ -50,10 +46,7 @@ async function heapBytesOf(people: number): Promise<number> {
     timeline,
     userId: idOf(1),
   }));
-  const heapBytes = () => {
-    collectGarbage();
-    return process.memoryUsage().heapUsed;
-  };
+  const heapBytes = () => memoryAfterCollection().heapUsed;
   const seen = [heapBytes()];
   const report = await verifySystem(
     { log, database: undefined },

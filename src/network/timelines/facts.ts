@@ -53,7 +53,7 @@ export class Facts {
         this.#people.forget(user);
         return true;
       case 'PostDeleted': {
-        const [entry] = this.#index.entries.ofPost(event.postId);
+        const entry = this.#index.entries.find(event.postId);
         // The event does not say which post has an answer less.
         if (entry === undefined) this.#counts.forgetAll();
         else if (entry.row.inReplyTo) this.#counts.forget(entry.row.inReplyTo);

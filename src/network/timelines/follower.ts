@@ -412,7 +412,7 @@ export class FollowedIndex {
     for (const [at, happened] of events.entries()) {
       const { event, user, position, posted } = happened;
       if (event.type === 'PostEdited') index.edit(event, happened.time);
-      if (event.type === 'PostDeleted') [happened.deleted] = index.entries.ofPost(event.postId);
+      if (event.type === 'PostDeleted') happened.deleted = index.entries.find(event.postId);
       if (posted === undefined) index.apply(event, user, position);
       const row = posted && (made[at] ?? read.get(posted));
       if (row === undefined) continue;

@@ -15,7 +15,7 @@ import type { Entry, Viewpoint } from './entry.ts';
 import { Facts } from './facts.ts';
 import type { FollowedIndex, FollowerPorts } from './follower.ts';
 import { everybody, placeOf, placeOfEntry } from './memory/timeline-index.ts';
-import { newestOf } from './memory/entry-lists.ts';
+import type { Shows } from './memory/entry-lists.ts';
 import type { EntryLists, TimelineIndex } from './memory/timeline-index.ts';
 import { findCheckpoint } from '../../projections/runner/checkpoints.ts';
 import type { Checkpoint } from '../../projections/runner/checkpoints.ts';
@@ -124,29 +124,18 @@ export interface IndexedPage {
 
 type IndexedRange = Omit<PageRange, 'take'>;
 
-type Shows = (entry: Entry) => boolean;
-
 /** What some owners have, as one timeline. Undefined if entries that have been dropped would be part of it. */
 function mergePage(lists: EntryLists, owners: Int32Array, shows: Shows, { count, after, before }: IndexedRange): IndexedPage | undefined {
   const below = after === undefined ? Infinity : placeOf(after);
   const end = before === undefined ? -1 : placeOf(before);
-  const entries = newestOf(lists, owners, shows, { below, end, count: count + 1 });
+  const entries = lists.newestOf(owners, shows, { below, end, count: count + 1 });
   const oldest = entries.length > count ? placeOfEntry(entries.at(-1)!) : end;
   if (lists.lacksAnyAfter(oldest, owners)) return undefined;
   return {
     entries: entries.slice(0, count),
     hasNextPage: entries.length > count,
-    hasPreviousPage: after !== undefined && hasAnyFrom(below, lists, owners, shows),
+    hasPreviousPage: after !== undefined && lists.newestOf(owners, shows, { below: Infinity, end: below - 1, count: 1 }).length > 0,
   };
-}
-
-function hasAnyFrom(place: number, lists: EntryLists, owners: Int32Array, shows: Shows): boolean {
-  for (const owner of owners) {
-    if (!(lists.newest[owner]! >= place)) continue;
-    const owned = lists.of(owner);
-    for (let at = owned.length - 1; at >= 0 && placeOfEntry(owned[at]!) >= place; at -= 1) if (shows(owned[at]!)) return true;
-  }
-  return false;
 }
 
 /**

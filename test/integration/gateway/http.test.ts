@@ -1,8 +1,6 @@
 import { once } from 'node:events';
 import type { Server } from 'node:http';
 import { connect } from 'node:net';
-import { setFlagsFromString } from 'node:v8';
-import { runInNewContext } from 'node:vm';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
@@ -14,6 +12,7 @@ import type { System } from './system.ts';
 import { compiledAfter } from '../../../src/gateway/graphql/compiled-operations.ts';
 import { networkApi } from '../../../src/network/api.ts';
 import { networkRoutes } from '../../../src/network/routes.ts';
+import { memoryAfterCollection } from '../../support/heap.ts';
 
 let system: System;
 beforeAll(async () => (system = await startSystem()));
@@ -471,10 +470,10 @@ test('a body in chunks of one byte each takes little memory, and is read', async
   const head =
     'POST /graphql HTTP/1.1\r\nHost: x\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\nConnection: close\r\n\r\n';
   const client = connect(port, '127.0.0.1');
-  const before = heapUsed();
+  const before = memoryAfterCollection().heapUsed;
   client.write(head + chunks);
   await eventually(() => received() === head.length + chunks.length, 'the gateway has read the chunks');
-  const taken = heapUsed() - before;
+  const taken = memoryAfterCollection().heapUsed - before;
   const answer = readAll(client);
   client.write('0\r\n\r\n');
   expect(await answer).toMatch(/^HTTP\/1.1 200 OK[^]*\{"data":\{"viewer":null\}\}/);
@@ -482,12 +481,6 @@ test('a body in chunks of one byte each takes little memory, and is read', async
   expect(taken).toBeLessThan(8_000_000);
   await gateway.close();
 });
-
-function heapUsed(): number {
-  setFlagsFromString('--expose-gc');
-  runInNewContext('gc')();
-  return process.memoryUsage().heapUsed;
-}
 
 async function readAll(stream: AsyncIterable<Buffer>): Promise<string> {
   let text = '';

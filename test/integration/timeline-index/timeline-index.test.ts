@@ -278,11 +278,11 @@ it.each(['the log', 'the tables'])('of what comes from %s, the oldest posts of a
   for (const user of [0, 1, 2]) await writer.register(user);
   await writer.follow(2, 1);
   await writer.post(1, 1_000, 'a rare word');
-  const early = source === 'the log' ? startPages(writer, projected, 60_000) : undefined;
+  const early = source === 'the log' ? startPages(writer, projected, 25_000) : undefined;
   await early?.begun();
   for (let post = 0; post < 300; post += 1) await writer.post(0, post);
   await projected.reach((await writer.log.tail())!.position);
-  const pages = early ?? startPages(writer, projected, 60_000);
+  const pages = early ?? startPages(writer, projected, 25_000);
   await pages.begun();
   const read = (user: number, count: number) => (from: TimelinePages) =>
     from.home(writer.userId(user), true, { take: 'first', count }, false);

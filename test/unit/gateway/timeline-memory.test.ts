@@ -7,6 +7,7 @@ import { MutedWords } from '../../../src/network/filters/muted-words.ts';
 import type { PostId } from '../../../src/network/posts/events.ts';
 import { Tally } from '../../../src/network/rates/tally.ts';
 import { Entry, rowOfNewPost } from '../../../src/network/timelines/entry.ts';
+import { unpacked } from '../../../src/network/timelines/memory/kept-entries.ts';
 import { NumberSets } from '../../../src/network/timelines/memory/relations.ts';
 import { TimelineIndex } from '../../../src/network/timelines/memory/timeline-index.ts';
 import { homeIn } from '../../../src/network/timelines/pages.ts';
@@ -39,9 +40,9 @@ function createIndex() {
   };
 }
 
-test('with 256 MB for 100,000 people, over 99 % of first pages come from memory, though many posts do not fit', () => {
+test('with 100 MB for 100,000 people, over 99 % of first pages come from memory, though many posts do not fit', () => {
   const users = sized(10_000, { soak: 100_000 });
-  const [posts, bytesMax] = [3.3 * users, (256 * 2 ** 20 * users) / 100_000];
+  const [posts, bytesMax] = [3.3 * users, (100 * 2 ** 20 * users) / 100_000];
   const { index, does, post } = createIndex();
   const { float } = seededRandom(3);
   const draw = (skew: number) => Math.floor(users * float() ** skew);
@@ -62,9 +63,9 @@ test('the oldest of all go first, and the last one takes its author along', () =
   for (let commit = 701; commit <= 1_400; commit += 1) post(commit % 5, commit);
   for (let commit = 2; commit <= 1_400; commit += 2) does(0, { type: 'PostDeleted', postId: postIdOf(commit) });
   for (let commit = 1; commit < 1_400; commit += 2) {
-    expect(index.entries.ofPost(postIdOf(commit))).toHaveLength(1);
+    expect(index.entries.find(postIdOf(commit))?.position).toEqual(at(commit));
     index.shrinkTo(index.bytes - 1);
-    expect(index.entries.ofPost(postIdOf(commit))).toEqual([]);
+    expect(index.entries.find(postIdOf(commit))).toBeUndefined();
   }
   expect([index.author(idOf(1)), index.bytes]).toEqual([undefined, index.relations.bytes]);
 });
@@ -74,7 +75,7 @@ test('posts keep their own bound, however much follows take', () => {
     const { index, does, post } = createIndex();
     for (let user = 1; user <= follows; user += 1) does(user, { type: 'UserFollowed', followeeId: idOf(0) });
     for (let commit = 1; commit <= 900; commit += 1) post(0, commit);
-    index.shrinkTo(index.roomWithin(2 ** 30, 400_000));
+    index.shrinkTo(index.roomWithin(2 ** 30, 150_000));
     return index.entries.count;
   });
   for (const count of kept) expect(count > 100 && count < 500, `${count} posts`).toBe(true);
@@ -102,8 +103,9 @@ test('sets that share buffers hold what plain ones do', () => {
 
 test('a gateway knows more people than fit into a Map or a Set', () => {
   const { keysMax } = part;
-  onTestFinished(() => void (part.keysMax = keysMax));
-  part.keysMax = 10;
+  const { most } = unpacked;
+  onTestFinished(() => void ([part.keysMax, unpacked.most] = [keysMax, most]));
+  [part.keysMax, unpacked.most] = [10, 10];
   const users = Array.from({ length: 50 }, (_, user) => user + 1);
   const { index, does, largest } = watchCollections(() => makeKnown(users));
   expect(largest).toBe(10);

@@ -1,60 +1,75 @@
-import type { UserId } from '../../../events/ids.ts';
-import { LargeMap } from '../../large-collections.ts';
 import type { UserRow } from '../../rows.ts';
+import { Figures, none } from './figures.ts';
+import { Records } from './records.ts';
 
-/** What an author takes besides texts and pictures, with a list of entries. */
-const bytesPerAuthor = 400;
-/** What a picture takes besides its description. */
-export const bytesPerPicture = 320;
+/** Its place among the lists of entries. */
+const bytesPerAuthor = 40;
 
-interface Author {
-  readonly row: UserRow;
-  bytes: number;
-  entries: number;
-}
-
-/** One object for all entries of a person, so that a new name stands at all of them. It goes with the last. */
+/** Those who have entries, by their numbers. All entries of a person share one object, so that a new name stands at all of them. It goes with the last. */
 export class Authors {
-  readonly #byId = new LargeMap<UserId, Author>();
-  readonly #released: Author[] = [];
+  readonly #records = new Records<UserRow>();
+  readonly #recordOf = new Figures(none);
+  readonly #entries = new Figures(0);
+  readonly #unpacked = new Map<number, UserRow>();
+  readonly #released: number[] = [];
   #bytes = 0;
 
-  /** Of those who have entries. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  get(id: UserId): UserRow | undefined {
-    return this.#byId.get(id)?.row;
+  /** How many are objects now. */
+  get unpacked(): number {
+    return this.#unpacked.size;
   }
 
-  change(id: UserId, changes: Partial<UserRow>): void {
-    const author = this.#byId.get(id);
-    if (author === undefined) return;
-    const bytes = bytesOf(Object.assign(author.row, changes));
-    if (author.entries > 0) this.#bytes += bytes - author.bytes;
-    author.bytes = bytes;
+  get(user: number): UserRow | undefined {
+    let row = this.#unpacked.get(user);
+    if (row !== undefined) return row;
+    const record = this.#recordOf.get(user);
+    if (record !== none) this.#unpacked.set(user, (row = this.#records.get(record)));
+    return row;
   }
 
-  hold(row: UserRow): void {
-    let author = this.#byId.get(row.id);
-    if (author === undefined) this.#byId.set(row.id, (author = { row, bytes: bytesOf(row), entries: 0 }));
-    if (author.entries++ === 0) this.#bytes += author.bytes;
+  change(user: number, changes: Partial<UserRow>): void {
+    const row = this.get(user);
+    if (row === undefined) return;
+    const before = this.#bytesOf(user);
+    this.#records.replace(this.#recordOf.get(user), Object.assign(row, changes));
+    if (this.#entries.get(user) > 0) this.#bytes += this.#bytesOf(user) - before;
   }
 
-  release({ id }: UserRow): void {
-    const author = this.#byId.get(id)!;
-    if (--author.entries > 0) return;
-    this.#bytes -= author.bytes;
-    this.#released.push(author);
+  /** `shares`: the row of somebody unknown becomes the object that all entries share. */
+  hold(user: number, row: UserRow, shares: boolean): void {
+    if (this.#recordOf.get(user) === none) {
+      this.#recordOf.set(user, this.#records.add(row));
+      if (shares) this.#unpacked.set(user, row);
+    }
+    if (this.#entries.add(user, 1) === 1) this.#bytes += this.#bytesOf(user);
+  }
+
+  release(user: number): void {
+    if (this.#entries.add(user, -1) > 0) return;
+    this.#bytes -= this.#bytesOf(user);
+    this.#released.push(user);
   }
 
   /** Only between batches: the rows of a batch are made at its beginning, and their authors have to hear of its changes. */
   sweep(): void {
-    for (const { row, entries } of this.#released.splice(0)) if (entries === 0) this.#byId.delete(row.id);
+    for (const user of this.#released.splice(0)) {
+      if (this.#entries.get(user) > 0 || this.#recordOf.get(user) === none) continue;
+      this.#records.delete(this.#recordOf.get(user));
+      this.#recordOf.set(user, none);
+      this.#unpacked.delete(user);
+    }
   }
-}
 
-function bytesOf({ name, bio, avatar, header }: UserRow): number {
-  return bytesPerAuthor + 2 * (name.length + bio.length) + (avatar ? bytesPerPicture : 0) + (header ? bytesPerPicture : 0);
+  /** The objects that were given hear of no more changes. */
+  forgetUnpacked(): void {
+    this.#unpacked.clear();
+  }
+
+  #bytesOf(user: number): number {
+    return bytesPerAuthor + this.#records.bytesOf(this.#recordOf.get(user));
+  }
 }

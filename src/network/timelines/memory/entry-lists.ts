@@ -1,15 +1,16 @@
 import { placeOfEvent } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
-import { LargeMap, SetsByKey } from '../../large-collections.ts';
 import type { PostId } from '../../posts/events.ts';
 import type { Entry } from '../entry.ts';
-import { Arrivals } from './arrivals.ts';
-import { bytesPerPicture } from './authors.ts';
-import type { Authors } from './authors.ts';
-import { ByUser } from './relations.ts';
+import { Chains } from './chains.ts';
+import { Figures, none } from './figures.ts';
+import type { KeptEntries } from './kept-entries.ts';
 
-/** What an entry takes besides its text, with its place in all lists and one edge, as measured with 110,000. */
-export const bytesPerEntry = 700;
+/** What an entry takes besides its record: ten figures in arrays that have just grown, and its key among the posts. */
+const bytesPerEntry = 140;
+
+/** With the record of the shortest text. */
+export const bytesPerEntryMin = bytesPerEntry + 148;
 
 /** So that nobody crowds out all others. */
 export const entriesPerOwnerMax = 1_000;
@@ -27,23 +28,27 @@ export function placeOfEntry({ position }: Entry): number {
  * lack one of those who write most.
  */
 export class EntryLists {
-  readonly #authors: Authors;
-  /** The oldest first. */
-  readonly #owned = new LargeMap<number, Entry[]>();
-  /** Also of entries that have gone, until they are the oldest. */
-  readonly #arrivals = new Arrivals();
-  readonly #posts = new LargeMap<PostId, Entry>();
-  readonly #reposts = new SetsByKey<PostId, Entry>();
-  readonly #newest = new ByUser(-1);
-  readonly #dropped = new ByUser(-1);
+  readonly #kept: KeptEntries;
+  readonly #byOwner = new Chains();
+  /** A post and its reposts, by a hash of its id. */
+  readonly #byPost = new Chains();
+  readonly #byAge = new Chains();
+  // By record.
+  readonly #places = new Figures(-1);
+  readonly #owners = new Figures(none);
+  readonly #hashes = new Figures(0);
+  // By owner. Most owners are passed over by a look at the place of their newest entry.
+  readonly #newest = new Figures(-1);
+  readonly #dropped = new Figures(-1);
+  readonly #counts = new Figures(0);
   /** Of all owners. */
   #newestDropped = -1;
   #newestUnread = -1;
   #count = 0;
   #bytes = 0;
 
-  constructor(authors: Authors) {
-    this.#authors = authors;
+  constructor(kept: KeptEntries) {
+    this.#kept = kept;
   }
 
   get count(): number {
@@ -52,59 +57,52 @@ export class EntryLists {
 
   /** Without their authors. */
   get bytes(): number {
-    return this.#bytes + this.#arrivals.bytes;
+    return this.#bytes;
   }
 
-  /** By the number of the owner: the place of the newest entry, or -1. Most owners are passed over by a look at it. */
-  get newest(): Float64Array {
-    return this.#newest.all;
-  }
-
-  /** The oldest first. */
-  of(owner: number): readonly Entry[] {
-    return this.#owned.get(owner) ?? [];
-  }
-
-  /** The post and its reposts. */
-  ofPost(id: PostId): Entry[] {
-    const post = this.#posts.get(id);
-    return [...(post ? [post] : []), ...this.#reposts.get(id)];
+  /** The post, or else a repost of it. */
+  find(id: PostId): Entry | undefined {
+    for (const record of this.#recordsOf(id)) return this.#kept.get(record);
+    return undefined;
   }
 
   /** `end`: what it is among all that are here. */
   add(owner: number, entry: Entry, end: 'newest' | 'oldest' = 'newest'): void {
-    let owned = this.#owned.get(owner);
-    if (owned === undefined) this.#owned.set(owner, (owned = [entry]));
-    else if (end === 'newest') owned.push(entry);
-    else owned.unshift(entry);
-    this.#newest.set(owner, placeOfEntry(owned.at(-1)!));
-    this.#arrivals.add(end, owner, placeOfEntry(entry));
-    this.#note(entry);
-    if (owned.length > entriesPerOwnerMax) this.#dropOldestOf(owner);
+    const record = this.#kept.add(entry, end === 'newest');
+    const hash = hashOf(entry.postId);
+    this.#places.set(record, placeOfEntry(entry));
+    this.#owners.set(record, owner);
+    this.#hashes.set(record, hash);
+    this.#byOwner.add(owner, record, end);
+    this.#byPost.add(hash, record, end);
+    this.#byAge.add(0, record, end);
+    this.#noteNewest(owner);
+    this.#count += 1;
+    this.#bytes += bytesPerEntry + this.#kept.bytesOf(record);
+    if (this.#counts.add(owner, 1) > entriesPerOwnerMax) this.#drop(this.#byOwner.oldest(owner));
   }
 
-  replace(owner: number, old: Entry, entry: Entry): void {
-    const owned = this.#owned.get(owner)!;
-    owned[owned.indexOf(old)] = entry;
-    this.#forget(old);
-    this.#note(entry);
+  /** The post and its reposts. */
+  change(id: PostId, changed: (entry: Entry) => Entry): void {
+    for (const record of this.#recordsOf(id)) {
+      this.#bytes -= this.#kept.bytesOf(record);
+      this.#kept.replace(record, changed(this.#kept.get(record)));
+      this.#bytes += this.#kept.bytesOf(record);
+    }
   }
 
-  remove(owner: number, entry: Entry): void {
-    const owned = this.#owned.get(owner) ?? [];
-    const at = owned.indexOf(entry);
-    if (at < 0) return;
-    owned.splice(at, 1);
-    const newest = owned.at(-1);
-    this.#newest.set(owner, newest === undefined ? -1 : placeOfEntry(newest));
-    if (newest === undefined) this.#owned.delete(owner);
-    this.#forget(entry);
-    while (this.#hasOldestGone()) this.#arrivals.dropOldest();
+  /** With its reposts. */
+  removePost(id: PostId): void {
+    for (const record of Array.from(this.#recordsOf(id))) this.#remove(record);
+  }
+
+  removeRepost(id: PostId, owner: number): void {
+    for (const record of Array.from(this.#recordsOf(id, owner))) if (this.#kept.get(record).repost !== null) this.#remove(record);
   }
 
   /** There must be one. */
   dropOldest(): void {
-    this.#dropOldestOf(this.#arrivals.oldest!.owner);
+    this.#drop(this.#byAge.oldest(0));
   }
 
   /** Anybody may have entries up to this place that were never here. */
@@ -121,83 +119,89 @@ export class EntryLists {
     return false;
   }
 
-  #hasOldestGone(): boolean {
-    const { oldest } = this.#arrivals;
-    if (oldest === undefined) return false;
-    const first = this.of(oldest.owner)[0];
-    return first === undefined || placeOfEntry(first) > oldest.place;
+  /**
+   * The newest `count` entries of some owners between two places, the newest first. Among a million people each look at an entry waits for the memory, so
+   * owners stand in a heap by the place of their next entry, and only those who come to its top are looked at.
+   */
+  newestOf(owners: Int32Array, shows: Shows, { below, end, count }: Stretch): Entry[] {
+    const found: Entry[] = [];
+    const places = this.#places;
+    heap.fill(owners, this.#newest.all);
+    while (found.length < count && heap.place > end) {
+      let record = heap.record === none ? this.#byOwner.newest(heap.owner) : heap.record;
+      if (heap.place < below) {
+        const entry = this.#kept.get(record);
+        if (shows(entry)) found.push(entry);
+      }
+      do record = this.#byOwner.older(record);
+      while (record !== none && places.get(record) >= below);
+      heap.lower(record, record === none ? -1 : places.get(record));
+    }
+    return found;
   }
 
-  #dropOldestOf(owner: number): void {
-    const entry = this.of(owner)[0]!;
-    const place = Math.max(this.#dropped.get(owner), placeOfEntry(entry));
+  *#recordsOf(id: PostId, owner?: number): Generator<number> {
+    for (const record of this.#byPost.all(hashOf(id)))
+      if ((owner === undefined || this.#owners.get(record) === owner) && this.#kept.get(record).postId === id) yield record;
+  }
+
+  #drop(record: number): void {
+    const owner = this.#owners.get(record);
+    const place = Math.max(this.#dropped.get(owner), this.#places.get(record));
     this.#dropped.set(owner, place);
     this.#newestDropped = Math.max(this.#newestDropped, place);
-    this.remove(owner, entry);
+    this.#remove(record);
   }
 
-  #note(entry: Entry): void {
-    if (entry.repost === null) this.#posts.set(entry.postId, entry);
-    else this.#reposts.add(entry.postId, entry);
-    this.#authors.hold(entry.row.author);
-    this.#count += 1;
-    this.#bytes += bytesOf(entry);
-  }
-
-  #forget(entry: Entry): void {
-    if (entry.repost === null) this.#posts.delete(entry.postId);
-    else this.#reposts.remove(entry.postId, entry);
-    this.#authors.release(entry.row.author);
+  #remove(record: number): void {
+    const owner = this.#owners.get(record);
+    this.#byOwner.remove(owner, record);
+    this.#byPost.remove(this.#hashes.get(record), record);
+    this.#byAge.remove(0, record);
+    this.#noteNewest(owner);
+    this.#counts.add(owner, -1);
     this.#count -= 1;
-    this.#bytes -= bytesOf(entry);
+    this.#bytes -= bytesPerEntry + this.#kept.bytesOf(record);
+    this.#kept.delete(record);
+  }
+
+  #noteNewest(owner: number): void {
+    const newest = this.#byOwner.newest(owner);
+    this.#newest.set(owner, newest === none ? -1 : this.#places.get(newest));
   }
 }
 
-function bytesOf({ row }: Entry): number {
-  const pictures = row.media?.reduce((sum, { description = '' }) => sum + bytesPerPicture + 2 * description.length, 0) ?? 0;
-  return bytesPerEntry + 2 * (row.text.length + (row.contentWarning?.length ?? 0)) + pictures;
+export type Shows = (entry: Entry) => boolean;
+
+interface Stretch {
+  readonly below: number;
+  readonly end: number;
+  readonly count: number;
 }
 
-/**
- * The newest `count` entries of some owners between two places, the newest first. Among a million people each look at an entry waits for the memory, so
- * owners stand in a heap by the place of their next entry, and only those who come to its top are looked at.
- */
-export function newestOf(
-  lists: EntryLists,
-  owners: Int32Array,
-  shows: (entry: Entry) => boolean,
-  { below, end, count }: { readonly below: number; readonly end: number; readonly count: number },
-): Entry[] {
-  const found: Entry[] = [];
-  heap.fill(owners, lists.newest);
-  while (found.length < count && heap.place > end) {
-    const owned = lists.of(heap.owner);
-    const older = countBelow(owned, Math.min(heap.place, below));
-    if (heap.place < below && shows(owned[older]!)) found.push(owned[older]!);
-    heap.lower(older === 0 ? -1 : placeOfEntry(owned[older - 1]!));
-  }
-  return found;
-}
-
-/** How many of the entries, which stand in the order of the log, are older than `place`. Mostly all but a few, so it gallops from the end. */
-function countBelow(entries: readonly Entry[], place: number): number {
-  let [low, high] = [0, entries.length];
-  for (let step = 1; low < high; step *= 2) {
-    const at = Math.max(high - step, (low + high) >> 1);
-    if (placeOfEntry(entries[at]!) < place) low = at + 1;
-    else high = at;
-  }
-  return low;
+/** FNV-1a, in so few bits that it is no object on the heap. */
+function hashOf(id: PostId): number {
+  let hash = 0x811c9dc5;
+  for (let at = 0; at < id.length; at += 1) hash = Math.imul(hash ^ id.charCodeAt(at), 0x01000193);
+  return hash >>> 2;
 }
 
 /** A binary heap with the latest place on top. */
 class OwnersByPlace {
-  #owners = new Int32Array();
+  #owners: Int32Array = new Int32Array();
+  /** Where each stands in `#owners` and `#records`. */
+  #order = new Int32Array();
   #places = new Float64Array();
+  #records = new Int32Array();
   #size = 0;
 
   get owner(): number {
-    return this.#owners[0]!;
+    return this.#owners[this.#order[0]!]!;
+  }
+
+  /** `none` while the owner stands at its newest. */
+  get record(): number {
+    return this.#records[this.#order[0]!]!;
   }
 
   /** -1 when nobody has more. */
@@ -207,33 +211,40 @@ class OwnersByPlace {
 
   fill(owners: Int32Array, newest: Float64Array): void {
     const size = (this.#size = owners.length);
-    if (size > this.#owners.length) [this.#owners, this.#places] = [new Int32Array(2 * size), new Float64Array(2 * size)];
-    this.#owners.set(owners);
+    if (size > this.#order.length)
+      [this.#order, this.#records, this.#places] = [new Int32Array(2 * size), new Int32Array(2 * size), new Float64Array(2 * size)];
+    this.#owners = owners;
+    this.#records.fill(none, 0, size);
+    const order = this.#order;
     const places = this.#places;
-    for (let at = 0; at < size; at += 1) places[at] = owners[at]! < newest.length ? newest[owners[at]!]! : -1;
+    for (let at = 0; at < size; at += 1) {
+      order[at] = at;
+      places[at] = owners[at]! < newest.length ? newest[owners[at]!]! : -1;
+    }
     for (let at = (size >> 1) - 1; at >= 0; at -= 1) this.#sink(at);
   }
 
-  /** Gives the owner on top an earlier place. */
-  lower(place: number): void {
+  /** Takes the owner on top to an older entry. */
+  lower(record: number, place: number): void {
+    this.#records[this.#order[0]!] = record;
     this.#places[0] = place;
     this.#sink(0);
   }
 
   #sink(from: number): void {
-    const owners = this.#owners;
+    const order = this.#order;
     const places = this.#places;
-    const owner = owners[from]!;
+    const which = order[from]!;
     const place = places[from]!;
     let at = from;
     for (let child = 2 * at + 1; child < this.#size; child = 2 * at + 1) {
       if (child + 1 < this.#size && places[child + 1]! > places[child]!) child += 1;
       if (places[child]! <= place) break;
-      owners[at] = owners[child]!;
+      order[at] = order[child]!;
       places[at] = places[child]!;
       at = child;
     }
-    owners[at] = owner;
+    order[at] = which;
     places[at] = place;
   }
 }

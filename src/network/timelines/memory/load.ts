@@ -4,7 +4,7 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { entryRows } from '../../rows.ts';
 import type { EntryColumns } from '../../rows.ts';
 import { Entry } from '../entry.ts';
-import { bytesPerEntry, entriesPerOwnerMax } from './entry-lists.ts';
+import { bytesPerEntryMin, entriesPerOwnerMax } from './entry-lists.ts';
 import { TimelineIndex } from './timeline-index.ts';
 import { findCheckpoint } from '../../../projections/runner/checkpoints.ts';
 import { live } from '../../live-schema.ts';
@@ -52,12 +52,12 @@ async function loadEntries(session: Session, logId: LogId, index: TimelineIndex,
   type Columns = EntryColumns & { readonly reacted_at: string | null };
   const entryOf = (found: Columns) => {
     const repost = found.reposted_by === null ? null : { by: found.reposted_by, at: Number(found.reacted_at) };
-    return new Entry(index.withSharedAuthor(entryRows.toRow(logId, found)), repost);
+    return new Entry(entryRows.toRow(logId, found), repost);
   };
   for await (const rows of batches<Columns>(session, newestPublic(entriesPerOwnerMax + 1)))
     for (const row of rows) index.addPublic(entryOf(row));
   // Entries that are not kept fill no room, so a few who write very much could make it read all there is.
-  let rowsLeft = bytesMax / bytesPerEntry;
+  let rowsLeft = bytesMax / bytesPerEntryMin;
   for await (const rows of batches<Columns>(session, newestOfAll(rowsOf))) {
     if (index.bytes >= bytesMax || rowsLeft <= 0) {
       index.entries.lackUpTo(Number(rows[0]!.place));

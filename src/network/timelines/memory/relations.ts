@@ -2,9 +2,10 @@ import type { DomainEvent } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { LargeSet, SetsByKey } from '../../large-collections.ts';
 import { keyOfTag } from '../../followed-tags/events.ts';
+import { Figures } from './figures.ts';
 
-/** The id and five figures, in arrays that have just grown. */
-const bytesPerUser = 100;
+/** The id and eight figures, in arrays that have just grown. */
+const bytesPerUser = 130;
 
 /** Who follows, blocks and mutes whom, and who is away, by the rules of their tables. */
 export class Relations {
@@ -143,9 +144,9 @@ const numbersPerBuffer = 2 ** 16;
 export class NumberSets {
   readonly #buffers: Int32Array[] = [];
   /** The number of the buffer times `numbersPerBuffer`, and where the block begins in it. */
-  readonly #addresses = new ByUser(0);
-  readonly #sizes = new ByUser(0);
-  readonly #capacities = new ByUser(0);
+  readonly #addresses = new Figures(0);
+  readonly #sizes = new Figures(0);
+  readonly #capacities = new Figures(0);
   /** Addresses of blocks, by the power of two that fits in. */
   readonly #free: number[][] = [];
   #usedOfLast = numbersPerBuffer;
@@ -300,29 +301,5 @@ export class UserNumbers {
       slots[slot] = number;
     }
     this.#slots = slots;
-  }
-}
-
-/** A figure for each user, by number. */
-export class ByUser {
-  /** It may end before a user who has none. */
-  all = new Float64Array();
-  readonly #atFirst: number;
-
-  constructor(atFirst: number) {
-    this.#atFirst = atFirst;
-  }
-
-  get(user: number): number {
-    return user < this.all.length ? this.all[user]! : this.#atFirst;
-  }
-
-  set(user: number, figure: number): void {
-    if (user >= this.all.length) {
-      const larger = new Float64Array(1_024 + Math.ceil(user * 1.25)).fill(this.#atFirst, this.all.length);
-      larger.set(this.all);
-      this.all = larger;
-    }
-    this.all[user] = figure;
   }
 }

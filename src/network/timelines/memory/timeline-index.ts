@@ -6,8 +6,8 @@ import type { PostRow, UserRow } from '../../rows.ts';
 import { rowAfterEdit } from '../../edits/events.ts';
 import type { PostEdited } from '../../edits/events.ts';
 import { Entry, changesOfProfile } from '../entry.ts';
-import { Authors } from './authors.ts';
 import { EntryLists, placeOf } from './entry-lists.ts';
+import { KeptEntries } from './kept-entries.ts';
 import { Relations } from './relations.ts';
 
 export { placeOf, placeOfEntry } from './entry-lists.ts';
@@ -20,11 +20,12 @@ export const everybody = 0;
 
 /** What all timelines are made of, as it was after one event of the log. */
 export class TimelineIndex {
-  readonly #authors = new Authors();
   readonly relations = new Relations();
-  readonly entries = new EntryLists(this.#authors);
-  /** The newest of all, without reposts. They are few, and mostly the same objects, so their room is not counted. */
-  readonly publicEntries = new EntryLists(this.#authors);
+  readonly #kept = new KeptEntries((user) => this.relations.numberOf(user));
+  readonly #authors = this.#kept.authors;
+  readonly entries = new EntryLists(this.#kept);
+  /** The newest of all, without reposts. They are few, so their room is not counted. */
+  readonly publicEntries = new EntryLists(this.#kept);
   readonly namespace: string;
   /** Of the tables that it was loaded from. It changes when other rows take their place. */
   readonly generation: string | undefined;
@@ -66,31 +67,31 @@ export class TimelineIndex {
   /** Makes new entries, since each remembers what its text names. */
   edit(event: PostEdited, time: number): void {
     const edited = ({ row, repost }: Entry) => new Entry(rowAfterEdit(row, event, time), repost);
-    for (const each of this.entries.ofPost(event.postId)) this.entries.replace(this.relations.numberOf(each.ownerId), each, edited(each));
-    for (const each of this.publicEntries.ofPost(event.postId)) this.publicEntries.replace(everybody, each, edited(each));
+    this.entries.change(event.postId, edited);
+    this.publicEntries.change(event.postId, edited);
   }
 
   /** Any other change than a new post or repost. */
   apply(event: DomainEvent, user: UserId, position: Position): void {
     this.#changedAt = placeOf(position);
     if (event.type === 'PostDeleted') {
-      for (const each of this.entries.ofPost(event.postId)) this.#remove(each);
-      for (const each of this.publicEntries.ofPost(event.postId)) this.publicEntries.remove(everybody, each);
+      this.entries.removePost(event.postId);
+      this.publicEntries.removePost(event.postId);
     } else if (event.type === 'RepostUndone') {
-      for (const each of this.entries.ofPost(event.postId)) if (each.repost?.by === user) this.#remove(each);
+      this.entries.removeRepost(event.postId, this.relations.numberOf(user));
     } else if (event.type === 'ProfileChanged') {
-      this.#authors.change(user, changesOfProfile(event));
+      this.#authors.change(this.relations.numberOf(user), changesOfProfile(event));
     } else this.relations.apply(event, user);
   }
 
   /** Undefined while no post of that user is here. The counts are old. */
   author(user: UserId): UserRow | undefined {
-    return this.#authors.get(user);
+    return this.#authors.get(this.relations.numberOf(user));
   }
 
   /** The row, with the author that all posts of that person share. */
   withSharedAuthor(row: PostRow): PostRow {
-    const known = this.#authors.get(row.author.id);
+    const known = this.author(row.author.id);
     return known === undefined || known === row.author ? row : { ...row, author: known };
   }
 
@@ -103,9 +104,5 @@ export class TimelineIndex {
   shrinkTo(bytesMax: number): void {
     while (this.entries.count > 0 && this.bytes > bytesMax) this.entries.dropOldest();
     this.#authors.sweep();
-  }
-
-  #remove(entry: Entry): void {
-    this.entries.remove(this.relations.numberOf(entry.ownerId), entry);
   }
 }

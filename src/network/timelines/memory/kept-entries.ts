@@ -1,0 +1,118 @@
+import type { LogId, UserId } from '../../../events/ids.ts';
+import type { PostRow } from '../../rows.ts';
+import { Entry } from '../entry.ts';
+import { Authors } from './authors.ts';
+import { Figures, none } from './figures.ts';
+import { Records } from './records.ts';
+
+/** Entries and authors that are objects at one time: some 25 MB. Then all go at once, and those that are still read are soon back. Tests lower it. */
+export const unpacked = { most: 30_000 };
+
+/** Entries by the numbers of their records. Only new ones, and those that pages have asked for lately, are objects. */
+export class KeptEntries {
+  readonly authors = new Authors();
+  readonly #numberOf: (user: UserId) => number;
+  readonly #records = new Records<Packed>();
+  readonly #authorOf = new Figures(none);
+  readonly #unpacked = new Map<number, Entry>();
+  /** All have the same. */
+  #logId: LogId | undefined;
+
+  constructor(numberOf: (user: UserId) => number) {
+    this.#numberOf = numberOf;
+  }
+
+  /** `isNew`: pages will soon ask for it, so it stays the object that pushes have. */
+  add(entry: Entry, isNew: boolean): number {
+    this.#makeRoom();
+    const record = this.#records.add(pack(entry));
+    const author = this.#numberOf(entry.row.author.id);
+    this.#logId = entry.position.logId;
+    this.#authorOf.set(record, author);
+    this.authors.hold(author, entry.row.author, isNew);
+    if (isNew && this.authors.get(author) === entry.row.author) this.#unpacked.set(record, entry);
+    return record;
+  }
+
+  /** With the same author. */
+  replace(record: number, entry: Entry): void {
+    this.#records.replace(record, pack(entry));
+    this.#unpacked.delete(record);
+  }
+
+  delete(record: number): void {
+    this.#records.delete(record);
+    this.#unpacked.delete(record);
+    this.authors.release(this.#authorOf.get(record));
+  }
+
+  get(record: number): Entry {
+    let entry = this.#unpacked.get(record);
+    if (entry !== undefined) return entry;
+    this.#makeRoom();
+    entry = unpack(this.#records.get(record), this.authors.get(this.#authorOf.get(record))!, this.#logId!);
+    this.#unpacked.set(record, entry);
+    return entry;
+  }
+
+  /** Without its author. */
+  bytesOf(record: number): number {
+    return this.#records.bytesOf(record);
+  }
+
+  #makeRoom(): void {
+    if (this.#unpacked.size + this.authors.unpacked < unpacked.most) return;
+    this.#unpacked.clear();
+    this.authors.forgetUnpacked();
+  }
+}
+
+type Packed = ReturnType<typeof pack>;
+
+/** What all rows have stands without its name. */
+function pack({ row, repost }: Entry) {
+  const {
+    author: _,
+    id,
+    text,
+    createdAt,
+    position,
+    inReplyTo,
+    parentAuthorId,
+    contentWarning,
+    sensitive,
+    language,
+    unlisted,
+    ...rest
+  } = row;
+  const { replyCount, repostCount, likeCount, ...rare } = rest;
+  return [
+    [id, text, createdAt, position.commit, position.index, inReplyTo, parentAuthorId, contentWarning, sensitive, language, unlisted],
+    [replyCount, repostCount, likeCount],
+    rare,
+    repost,
+  ] as const;
+}
+
+function unpack([usual, [replyCount, repostCount, likeCount], rare, repost]: Packed, author: PostRow['author'], logId: LogId): Entry {
+  const [id, text, createdAt, commit, index, inReplyTo, parentAuthorId, contentWarning, sensitive, language, unlisted] = usual;
+  const position = { logId, commit, index };
+  const row = {
+    id,
+    text,
+    createdAt,
+    position,
+    author,
+    inReplyTo,
+    parentAuthorId,
+    contentWarning,
+    sensitive,
+    language,
+    unlisted,
+    replyCount,
+    repostCount,
+    likeCount,
+    ...rare,
+  };
+  return new Entry(row, repost);
+}
