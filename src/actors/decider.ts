@@ -58,8 +58,10 @@ export function deciderOf<State extends ActorState>(
   for (const [type, change] of concerns.flatMap((concern) => Object.entries(concern.changes))) {
     changes.set(type, [...(changes.get(type) ?? []), change]);
   }
+  // Copied at once: an object that gets so many properties one by one becomes a dictionary, which takes 1.5 kB.
+  const atFirst = Object.fromEntries([['userId', undefined], ...concerns.flatMap(({ initial }) => Object.entries(initial))]) as State;
   return {
-    initial: (userId) => Object.assign({ userId }, ...concerns.map(({ initial }) => initial)) as State,
+    initial: (userId) => ({ ...atFirst, userId }),
     decide(command, state) {
       const refusal = refusalOf?.(command, state);
       return refusal === undefined ? entries.get(command.type)!.decide(command, state) : reject(refusal);
