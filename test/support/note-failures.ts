@@ -2,6 +2,7 @@ import { appendFileSync } from 'node:fs';
 import type { Reporter } from 'vitest/node';
 
 /** `npm test` runs several vitests at once, and an early failure scrolls away. So each notes its own in the file `FAILURES`, which is shown at the end. */
+// oxlint-disable-next-line import/no-default-export -- vitest loads a reporter this way
 export default class NoteFailures implements Reporter {
   readonly onTestRunEnd: Reporter['onTestRunEnd'] = (modules, unhandled) => {
     for (const module of modules) {
