@@ -19,7 +19,7 @@ export function defaultTimelineMemoryMb(gateways = 1, { total, constrained, heap
 }
 
 /**
- * The part of that default which posts may take. A gateway loads them at each start, some 30,000 a second, and PostgreSQL gives its pages until then.
+ * The part of that default which posts may take. A gateway loads them at each start, some 25,000 a second, and PostgreSQL gives its pages until then.
  */
 export function defaultPostsMemoryMb(cores = availableParallelism()): number {
   return 128 * Math.max(2, cores);
