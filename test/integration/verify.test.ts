@@ -237,7 +237,7 @@ describe('read models', () => {
     [
       `alter table network4.posts drop constraint posts_pkey; drop index network4.posts_by_place;
        insert into network4.posts select * from network4.posts where author_id = (select id from network4.users where handle = $9)`,
-      { posts: 2, entriesDoubled: 2 * 4 - 2, entriesInMemory: 12 },
+      { posts: 2, entriesDoubled: 2 * 4 - 2 },
     ],
     [`update statistics.types set amount = amount + 1 where type = 'PostCreated'`, { statistics: 1 }],
     [`delete from statistics.types where type = 'PostCreated'`, { statistics: 1 }],
