@@ -48,6 +48,9 @@ test('while a log lacks its end, commands are refused and the gateway is not rea
   await nats.restart();
   await eventually(async () => (await write()) === undefined, 'posts are taken', 30_000);
   expect(await write()).toBeUndefined();
+  // Statistics follow later than the network. Both have to stand past the end that is brought back.
+  const lags = async () => (await gql(node.url, '{ cluster { projections { lagEvents } } }')).cluster.projections;
+  await eventually(async () => (await lags()).every((each: { lagEvents: number }) => each.lagEvents === 0), 'all have the posts');
   await nats.stop();
   await save('newer');
 
