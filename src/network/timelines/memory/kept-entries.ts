@@ -69,7 +69,7 @@ export class KeptEntries {
 
 type Packed = ReturnType<typeof pack>;
 
-/** What all rows have stands without its name. */
+/** What all rows have stands without its name. Any other field is kept with its name, so a new one needs nothing here. */
 function pack({ row, repost }: Entry) {
   const {
     author: _,
@@ -83,9 +83,11 @@ function pack({ row, repost }: Entry) {
     sensitive,
     language,
     unlisted,
-    ...rest
+    replyCount,
+    repostCount,
+    likeCount,
+    ...rare
   } = row;
-  const { replyCount, repostCount, likeCount, ...rare } = rest;
   return [
     [id, text, createdAt, position.commit, position.index, inReplyTo, parentAuthorId, contentWarning, sensitive, language, unlisted],
     [replyCount, repostCount, likeCount],

@@ -6,8 +6,8 @@ const textBytesPerCell = 4 * (cellWords - 1);
 const cellsPerBlock = 4_096;
 
 /**
- * Values as JSON outside the heap, by small numbers that are given again. A full collection has to mark each object on the heap, and for 270,000 posts
- * that held up requests for a second. A record is a chain of equal cells, so whatever is freed fits whatever comes.
+ * Values as JSON outside the heap, where no garbage collection has to look at them. As objects, 270,000 posts held up requests for a second.
+ * A record is a chain of cells of one size, so any free cell can be used again. So can the number of a deleted record.
  */
 export class Records<Value> {
   readonly #blocks: Int32Array[] = [];
