@@ -124,17 +124,18 @@ export interface IndexedPage {
 
 type IndexedRange = Omit<PageRange, 'take'>;
 
-/** What some owners have, as one timeline. Undefined if entries that have been dropped would be part of it. */
+/** What some owners have, as one timeline. Undefined if dropped entries would be part of it, or if it lies too far back. */
 function mergePage(lists: EntryLists, owners: Int32Array, shows: Shows, { count, after, before }: IndexedRange): IndexedPage | undefined {
   const below = after === undefined ? Infinity : placeOf(after);
   const end = before === undefined ? -1 : placeOf(before);
   const entries = lists.newestOf(owners, shows, { below, end, count: count + 1 });
+  if (entries === undefined) return undefined;
   const oldest = entries.length > count ? placeOfEntry(entries.at(-1)!) : end;
   if (lists.lacksAnyAfter(oldest, owners)) return undefined;
   return {
     entries: entries.slice(0, count),
     hasNextPage: entries.length > count,
-    hasPreviousPage: after !== undefined && lists.newestOf(owners, shows, { below: Infinity, end: below - 1, count: 1 }).length > 0,
+    hasPreviousPage: after !== undefined && lists.newestOf(owners, shows, { below: Infinity, end: below - 1, count: 1 })?.length === 1,
   };
 }
 

@@ -3,6 +3,7 @@ import type { Handle, LogId, UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/posts/events.ts';
 import type { PostRow, UserRow } from '../../../src/network/rows.ts';
 import { Entry, rowOfNewPost } from '../../../src/network/timelines/entry.ts';
+import { skippedMax } from '../../../src/network/timelines/memory/entry-lists.ts';
 import { unpacked } from '../../../src/network/timelines/memory/kept-entries.ts';
 import { TimelineIndex, placeOf, placeOfEntry } from '../../../src/network/timelines/memory/timeline-index.ts';
 import { seededRandom } from '../../../src/random.ts';
@@ -78,6 +79,17 @@ test.each([1, 2, 3])('packed entries are what a plain list of them is, whatever 
   expect(index.entries.newestOf(ownersIn(index, authors), () => true, everything)).toEqual(plain);
   index.shrinkTo(0);
   expect(index.bytes).toBe(index.relations.bytes);
+});
+
+test('a page that lies behind very many entries is left to PostgreSQL', () => {
+  const index = new TimelineIndex(idOf(0), null, undefined);
+  const authors = Array.from({ length: 50 }, (_, user) => authorOf(user + 1));
+  const posts = skippedMax + 1_000;
+  for (let commit = 1; commit <= posts; commit += 1) index.add(new Entry(rowOf(authors[commit % 50]!, commit, `${commit}`), null));
+  const before = (commit: number) =>
+    index.entries.newestOf(ownersIn(index, authors), () => true, { below: placeOf(at(commit)), end: -1, count: 1 });
+  expect(before(2_000)?.map(({ row }) => row.text)).toEqual(['1999']);
+  expect(before(100)).toBeUndefined();
 });
 
 test('posts whose ids have the same hash are told apart', () => {

@@ -15,6 +15,9 @@ export const bytesPerEntryMin = bytesPerEntry + 148;
 /** So that nobody crowds out all others. */
 export const entriesPerOwnerMax = 1_000;
 
+/** Lists are walked from their newest entry, and other requests wait meanwhile: some milliseconds for so many. */
+export const skippedMax = 20_000;
+
 export function placeOf({ commit, index }: Position): number {
   return placeOfEvent(commit, index);
 }
@@ -122,10 +125,12 @@ export class EntryLists {
   /**
    * The newest `count` entries of some owners between two places, the newest first. Among a million people each look at an entry waits for the memory, so
    * owners stand in a heap by the place of their next entry, and only those who come to its top are looked at.
+   * Undefined if too many are newer than the stretch.
    */
-  newestOf(owners: Int32Array, shows: Shows, { below, end, count }: Stretch): Entry[] {
+  newestOf(owners: Int32Array, shows: Shows, { below, end, count }: Stretch): Entry[] | undefined {
     const found: Entry[] = [];
     const places = this.#places;
+    let skipped = 0;
     heap.fill(owners, this.#newest.all);
     while (found.length < count && heap.place > end) {
       let record = heap.record === none ? this.#byOwner.newest(heap.owner) : heap.record;
@@ -133,8 +138,9 @@ export class EntryLists {
         const entry = this.#kept.get(record);
         if (shows(entry)) found.push(entry);
       }
-      do record = this.#byOwner.older(record);
-      while (record !== none && places.get(record) >= below);
+      record = this.#byOwner.older(record);
+      for (; record !== none && places.get(record) >= below; skipped += 1) record = this.#byOwner.older(record);
+      if (skipped > skippedMax) return undefined;
       heap.lower(record, record === none ? -1 : places.get(record));
     }
     return found;
