@@ -43,16 +43,20 @@ export interface Concern<State> {
   readonly commands: readonly AnyEntry[];
   readonly rejections: readonly Rejection[];
   readonly changes: Changes<State>;
+  /** For its own commands, in place of the one that all share. */
+  readonly refusalOf?: RefusalOf<State>;
 }
+
+/** Why nothing is decided for a user, asked before each command. */
+type RefusalOf<State> = (command: Command, state: State) => Rejection | undefined;
 
 type AnyEntry = CommandEntry<Command, unknown, Rejection>;
 
-/** `refusalOf`: why nothing is decided for a user, asked before each command. */
-export function deciderOf<State extends ActorState>(
-  concerns: readonly Concern<State>[],
-  refusalOf?: (command: Command, state: State) => Rejection | undefined,
-): Decider<State> {
+export function deciderOf<State extends ActorState>(concerns: readonly Concern<State>[], refusalOf?: RefusalOf<State>): Decider<State> {
   const entries = new Map(concerns.flatMap(({ commands }) => commands.map((entry) => [entry.type, entry] as const)));
+  const refusals = new Map(
+    concerns.flatMap((concern) => concern.commands.map(({ type }) => [type, concern.refusalOf ?? refusalOf] as const)),
+  );
   // Several concerns may hear of one event.
   const changes = new Map<string, ((state: State, event: never) => void)[]>();
   for (const [type, change] of concerns.flatMap((concern) => Object.entries(concern.changes))) {
@@ -63,7 +67,7 @@ export function deciderOf<State extends ActorState>(
   return {
     initial: (userId) => ({ ...atFirst, userId }),
     decide(command, state) {
-      const refusal = refusalOf?.(command, state);
+      const refusal = refusals.get(command.type)?.(command, state);
       return refusal === undefined ? entries.get(command.type)!.decide(command, state) : reject(refusal);
     },
     evolve(state, event) {

@@ -17,7 +17,7 @@ import { polls } from './polls/commands.ts';
 import { quotes } from './quotes/commands.ts';
 import { threads } from './threads/commands.ts';
 import { reactions } from './reactions/commands.ts';
-import { moderation, reachesAbsent } from './moderation/commands.ts';
+import { moderation } from './moderation/commands.ts';
 import { messages } from './messages/commands.ts';
 import type { MessageId } from './messages/events.ts';
 import { reports } from './reports/commands.ts';
@@ -58,9 +58,7 @@ type Concern = (typeof concerns)[number];
 export type UserState = ActorState & AllOf<Concern['initial']>;
 type AllOf<Union> = (Union extends unknown ? (each: Union) => void : never) extends (all: infer All) => void ? All : never;
 
-export const decider = deciderOf<UserState>(concerns.map(heedingRates), (command, state) =>
-  reachesAbsent(command, state) ? undefined : refusalOf(command, state),
-);
+export const decider = deciderOf<UserState>(concerns.map(heedingRates), refusalOf);
 
 declare module '../registered.ts' {
   interface Registered {

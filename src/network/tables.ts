@@ -8,7 +8,7 @@ import { privacy } from './privacy/table.ts';
 import { accountChanges, endedRelations, entries } from './timelines/changes-tables.ts';
 import { departuresOf } from './accounts/departures.ts';
 import { hashtags, mentions, pictureUses, posts } from './posts/tables.ts';
-import { heedingLocks, lockTables } from './locks/tables.ts';
+import { lockTables, movingOfFollows } from './locks/tables.ts';
 import { follows } from './follows/table.ts';
 import { notifications } from './notifications/table.ts';
 import { postNews } from './notifications/post-news.ts';
@@ -82,16 +82,15 @@ const tables = [
 ];
 
 /** Users, the graph between them, posts and what people do with them: what timelines join, so one projection and one checkpoint. */
-export const networkProjection = heedingLocks(
-  projectionOf({
-    name: 'network',
-    schema: live,
-    formerSchemas: ['network', 'network2', 'network3'],
-    version: tablesVersion,
-    tables,
-    cleanUp: departuresOf(tables),
-  }),
-);
+export const networkProjection = projectionOf({
+  name: 'network',
+  schema: live,
+  formerSchemas: ['network', 'network2', 'network3'],
+  version: tablesVersion,
+  tables,
+  sequels: [movingOfFollows],
+  cleanUp: departuresOf(tables),
+});
 
 /** All read models that a node of the network has. */
 export const projections: NonEmpty<Projection> = [networkProjection, statisticsProjection];

@@ -52,7 +52,6 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     readModel,
     bytesMax: shareOf(config.timelineMemoryMb),
     postsBytesMax: shareOf(config.postsMemoryMb),
-    messageWatchers,
     mutedWords,
     throughput,
     sessions,

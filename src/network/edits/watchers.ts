@@ -1,3 +1,4 @@
+import type { EventType } from '../../events/event-types.ts';
 import type { UserId } from '../../events/ids.ts';
 import { LiveStream } from '../../gateway/live/live-stream.ts';
 import type { Metrics } from '../../metrics.ts';
@@ -11,6 +12,8 @@ import { SetsByKey } from '../large-collections.ts';
 
 /** So many changed posts are remembered, for who begins to watch later. To watch any others costs no statement. */
 const latelyMax = 10_000;
+
+export const changesPost: readonly EventType[] = ['PostEdited', 'QuoteRevoked', 'PollEnded'];
 
 interface Change {
   readonly postId: PostId;
@@ -71,8 +74,7 @@ export class PostWatchers {
   async push(batches: readonly Batch[]): Promise<void> {
     const changed = new Set<PostId>();
     for (const { events } of batches)
-      for (const { event } of events)
-        if (event.type === 'PostEdited' || event.type === 'QuoteRevoked' || event.type === 'PollEnded') changed.add(event.postId);
+      for (const { event } of events) if (changesPost.includes(event.type) && 'postId' in event && event.postId) changed.add(event.postId);
     for (const postId of changed) {
       this.#lately.delete(postId);
       if (this.#lately.add(postId).size > latelyMax) this.#lately.delete(this.#lately.values().next().value!);

@@ -1,4 +1,5 @@
 import { defineEvent, isText } from '../../events/event-types.ts';
+import type { EventType } from '../../events/event-types.ts';
 
 /** `until`: milliseconds since the epoch, or null for good. It holds until `WordUnmuted`, also beyond that time. */
 export type WordMuted = { readonly type: 'WordMuted'; readonly word: string; readonly until: number | null };
@@ -24,6 +25,4 @@ export const filterEvents = {
   }),
 };
 
-export function changesMutedWords({ type }: { readonly type: string }): boolean {
-  return type === 'WordMuted' || type === 'WordUnmuted';
-}
+export const changesMutedWords: readonly EventType[] = ['WordMuted', 'WordUnmuted'];

@@ -83,7 +83,7 @@ export class MutedWords {
 
   take(changes: readonly Change[], end: Position): void {
     for (const { event, user } of changes) {
-      if (!changesMutedWords(event) && event.type !== 'AccountDeleted') continue;
+      if (!changesMutedWords.includes(event.type) && event.type !== 'AccountDeleted') continue;
       this.#missed?.push({ event, user });
       const words = wordsAfter(event, this.#byUser.get(user) ?? none);
       if (words.length > 0) this.#byUser.set(user, words);

@@ -1,5 +1,5 @@
 import { table } from '../../projections/tables/table.ts';
-import { entitiesOf } from '../../words/entities.ts';
+import { rowsIfPostHas } from '../posts/events.ts';
 import { patternOf, patternOfPost } from './patterns.ts';
 
 const mutedWords = table({
@@ -28,10 +28,10 @@ const postPatterns = table({
   columns: { post_id: 'uuid not null', place: 'bigint not null', pattern: 'text collate "C" not null' },
   key: ['post_id'],
   addedBy: {
-    PostCreated: ({ postId, text, inReplyTo, details }) =>
-      inReplyTo || details?.to || details?.quote || entitiesOf(text).handles.length > 0
-        ? { post_id: postId, pattern: patternOfPost({ ...details, text }) }
-        : [],
+    PostCreated: rowsIfPostHas(['parent', 'talk', 'quote', 'mention'], ({ postId, text, details }) => ({
+      post_id: postId,
+      pattern: patternOfPost({ ...details, text }),
+    })),
     PostEdited: ({ postId, text, details }) => ({ post_id: postId, pattern: patternOfPost({ ...details, text }) }),
   },
   removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },

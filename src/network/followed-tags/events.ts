@@ -1,4 +1,5 @@
 import { defineEvent, isText } from '../../events/event-types.ts';
+import type { EventType } from '../../events/event-types.ts';
 import { parseHashtag } from '../../words/entities.ts';
 
 /** `tag`: as the user wrote it, in lower case and without "#". */
@@ -11,9 +12,7 @@ export function keyOfTag(tag: string): string {
   return parseHashtag(tag)?.key ?? '';
 }
 
-export function changesTags(event: { readonly type: string }): event is WithTag<'TagFollowed'> | WithTag<'TagUnfollowed'> {
-  return event.type === 'TagFollowed' || event.type === 'TagUnfollowed';
-}
+export const changesTags: readonly EventType[] = ['TagFollowed', 'TagUnfollowed'];
 
 function withTag<const Type extends string>(type: Type) {
   return defineEvent<WithTag<Type>, [string]>({

@@ -4,7 +4,8 @@ import type { Logged } from './queries.ts';
 
 // Memory and pushes know nothing of locks. They hear of a follow where it comes into force, and of an unfollow where it ends.
 
-export const changesFollowers: readonly EventType[] = ['FollowerAccepted', 'FollowerRemoved', 'AccountUnlocked'];
+export const mayBeginFollows: readonly EventType[] = ['UserFollowed', 'FollowerAccepted', 'AccountUnlocked'];
+export const changesFollowers: readonly EventType[] = [...mayBeginFollows, 'FollowerRemoved'];
 
 /** `begun`: whose follows the event has begun. */
 export function asFollowsInForce<Happened extends Logged>(happened: Happened, begun: readonly UserId[] = []): Happened | Happened[] {

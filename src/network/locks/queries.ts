@@ -17,11 +17,7 @@ export interface Logged {
   readonly position: Position;
 }
 
-export function mayBeginFollows({ event: { type } }: Logged): boolean {
-  return type === 'UserFollowed' || type === 'FollowerAccepted' || type === 'AccountUnlocked';
-}
-
-/** For each such event: whose follows it has brought into force. Of requests, those that have ended since are left out, and some may have held before. */
+/** For each event that may begin follows: whose follows it has brought into force. Of requests, those that have ended since are left out, and some may have held before. */
 export async function findFollowsBegun(session: Session, logId: LogId, events: readonly Logged[]) {
   const found = await session.query<{ read_at: string | null; followers: UserId[] }>({
     name: 'follows-begun',

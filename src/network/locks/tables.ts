@@ -4,12 +4,14 @@ import type { UserId } from '../../events/ids.ts';
 import { placeOfEvent } from '../../events/position.ts';
 import { plainArray } from '../../projections/postgres/array-literals.ts';
 import type { Statement } from '../../projections/postgres/database.ts';
-import type { Projection, SchemaName } from '../../projections/projection.ts';
+import type { SchemaName } from '../../projections/projection.ts';
+import type { Sequel } from '../../projections/tables/projection-of.ts';
 import { countingSql, countsOf, inSchema } from '../../projections/tables/table-sql.ts';
 import { table } from '../../projections/tables/table.ts';
 import type { Table } from '../../projections/tables/table.ts';
 import { wasDeleted } from '../accounts/absences.ts';
 import { rowsOfUser } from '../accounts/table.ts';
+import { mayBeginFollows } from './in-force.ts';
 import { follows } from '../follows/table.ts';
 
 // A wish to follow is one row: in `follow_requests` while it waits, otherwise in `follows`. It waits if it came after a lock that still holds, and no
@@ -51,21 +53,6 @@ const followRequests: Table = {
 
 export const lockTables = [locks, acceptances, followRequests];
 
-/** The same projection, which moves rows between the two tables. */
-export function heedingLocks(projection: Projection): Projection {
-  return {
-    ...projection,
-    async write(session, schema, commits) {
-      await projection.write(session, schema, commits);
-      for (const statement of movesOf(schema, commits)) await session.query(statement);
-    },
-    startLoad(schema) {
-      const loader = projection.startLoad!(schema);
-      return { ...loader, afterLoad: () => [...loader.afterLoad(), holdBack('true')] };
-    },
-  };
-}
-
 function* movesOf(schema: SchemaName, commits: readonly RecordedCommit[]): Generator<Statement> {
   const [followed, admitting] = [new Set<UserId>(), new Set<UserId>()];
   for (const { stream, events } of commits) {
@@ -106,3 +93,6 @@ const letIn = moving(
   'insert into schema.follows select * from moved on conflict do nothing',
   '+',
 );
+
+/** Moves rows between the two tables. */
+export const movingOfFollows: Sequel = { after: mayBeginFollows, statements: movesOf, afterLoad: holdBack('true') };

@@ -48,7 +48,7 @@ export const messages = {
   Subscription: {
     messageChanges(_: unknown, __: unknown, context: Context) {
       const [viewerId, { liveFeed, messageWatchers }] = [viewerOf(context), context.services];
-      return liveFeed.watch('messageChanges', (stream, position) => messageWatchers.join(viewerId, stream, position));
+      return liveFeed.watch('messageChanges', messageWatchers, (stream, position) => messageWatchers.join(viewerId, stream, position));
     },
   },
 

@@ -42,7 +42,6 @@ export class MessageWatchers {
   readonly #subject: string;
   readonly #hearing: Promise<Stop>;
   readonly #byViewer = new SetsByKey<UserId, Stream>();
-  #count = 0;
   #position: Position | undefined;
 
   constructor(ports: Ports) {
@@ -59,13 +58,9 @@ export class MessageWatchers {
   /** Returns what ends it. */
   join(viewerId: UserId, stream: Stream, position: Position): () => void {
     this.#position = position;
-    this.#count += 1;
     this.#byViewer.add(viewerId, stream);
     stream.begin([this.#itemOf({})]);
-    return () => {
-      this.#count -= 1;
-      this.#byViewer.remove(viewerId, stream);
-    };
+    return () => this.#byViewer.remove(viewerId, stream);
   }
 
   /** Reaches these users on all gateways. */
@@ -75,7 +70,6 @@ export class MessageWatchers {
 
   /** Takes events that the read model has applied. */
   async hear(events: readonly FeedEvent[]): Promise<void> {
-    if (this.#count === 0) return;
     const { database } = this.#ports;
     const written = events.flatMap(({ event }) => (event.type === 'MessageSent' || event.type === 'MessageDeleted' ? event.messageId : []));
     const changed = events.flatMap(({ event, user }) => (changesAccount(event) ? user : []));

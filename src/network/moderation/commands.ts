@@ -4,6 +4,7 @@ import type { UserEvent } from '../../events/event-types.ts';
 import { parseUserId } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
+import { refusalOf } from '../accounts/commands.ts';
 import type { AccountState } from '../accounts/commands.ts';
 import { hasSent } from '../messages/commands.ts';
 import type { MessagesState } from '../messages/commands.ts';
@@ -189,12 +190,10 @@ export const moderation = {
   rejections,
   commands: [decide, endMeasures, appeal, answerAppeal, makeNote, setRole, recordResetLink, deleteSuspendedAccount],
   changes,
+  // These commands reach suspended and deleted accounts too, and know what to answer there.
+  refusalOf: (command: { readonly type: string }, state: AccountState) =>
+    state.standing === 'active' ? refusalOf(command, state) : undefined,
 } as const;
-
-/** These commands reach suspended and deleted accounts too, and know what to answer there. */
-export function reachesAbsent(command: { readonly type: string }, { standing }: AccountState): boolean {
-  return standing !== 'active' && moderation.commands.some(({ type }) => type === command.type);
-}
 
 function change(state: ModerationState, to: (before: Moderated) => Moderated): void {
   state.moderated = { ...state.moderated, ...to(state.moderated) };

@@ -1,6 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
 import { table } from '../../projections/tables/table.ts';
-import { othersToldOf } from '../posts/events.ts';
+import { othersToldOf, rowsIfPostHas } from '../posts/events.ts';
 import { wasDeleted } from '../accounts/absences.ts';
 
 const notified = (recipient: UserId, kind: string, actor: UserId, about: string) => ({ recipient, kind, actor, about });
@@ -31,16 +31,15 @@ export const notifications = table({
       authorId === user ? [] : { ...notified(authorId, 'LIKE', user, postId), notified_at: time, undone: false },
     PostReposted: ({ postId, authorId }, { user, time }) =>
       authorId === user ? [] : { ...notified(authorId, 'REPOST', user, postId), notified_at: time, undone: false },
-    PostCreated(event, { user, time }) {
+    PostCreated: rowsIfPostHas(['parent', 'quote'], (event, { user, time }) => {
       const { postId, inReplyTo, details } = event;
-      if (inReplyTo === undefined && details?.quote === undefined) return [];
       // One event tells one user one thing: the last of these.
       const kinds = new Map(othersToldOf(event, user).map((other) => [other, 'CONVERSATION']));
       if (details?.quote) kinds.set(details.quote.authorId, 'QUOTE');
       if (inReplyTo) kinds.set(inReplyTo.authorId, 'REPLY');
       kinds.delete(user);
       return [...kinds].map(([recipient, kind]) => ({ ...notified(recipient, kind, user, postId), notified_at: time, undone: false }));
-    },
+    }),
   },
   // A like that stands in the log after the end of its post tells nobody.
   unless: [

@@ -2,7 +2,7 @@ import { accept, parsed, reject } from '../../actors/decider.ts';
 import type { Changes, CommandEntry } from '../../actors/decider.ts';
 import { IdSet } from '../../actors/id-set.ts';
 import { limits } from '../../limits.ts';
-import { parsePostId } from '../posts/events.ts';
+import { changeIfPostHas, parsePostId } from '../posts/events.ts';
 import type { PostId } from '../posts/events.ts';
 
 interface PollsState {
@@ -46,7 +46,7 @@ const endPoll: CommandEntry<EndPoll, PollsState, never> = {
 };
 
 const changes: Changes<PollsState> = {
-  PostCreated: (state, { postId, details }) => details?.poll && (state.openPolls ??= new IdSet()).add(postId),
+  PostCreated: changeIfPostHas('poll', (state, { postId }) => (state.openPolls ??= new IdSet()).add(postId)),
   PostDeleted: (state, { postId }) => state.openPolls?.delete(postId),
   PollEnded: (state, { postId }) => state.openPolls?.delete(postId),
   PollVoted: (state, { postId }) => (state.votedIn ??= new IdSet()).add(postId),

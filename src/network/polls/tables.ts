@@ -1,4 +1,5 @@
 import { table } from '../../projections/tables/table.ts';
+import { rowsIfPostHas } from '../posts/events.ts';
 import { wasDeleted } from '../accounts/absences.ts';
 
 /** When polls end. What they ask stands in the row of their post. */
@@ -17,10 +18,12 @@ const polls = table({
   indexes: { polls_by_end: '(ends_at) where ended is null' },
   addedBy: {
     // Nobody is told of the end of one that was imported after it.
-    PostCreated: ({ postId, details }, { user, time, place }) =>
-      details?.poll
-        ? { post_id: postId, author_id: user, ends_at: details.poll.endsAt, ended: details.poll.endsAt <= time ? place : null }
-        : [],
+    PostCreated: rowsIfPostHas(['poll'], ({ postId }, { user, time, place }, { endsAt }) => ({
+      post_id: postId,
+      author_id: user,
+      ends_at: endsAt,
+      ended: endsAt <= time ? place : null,
+    })),
   },
   changedBy: { PollEnded: ({ postId }, { place }) => ({ post_id: postId, ended: place }) },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },

@@ -1,4 +1,5 @@
 import { table } from '../../projections/tables/table.ts';
+import { rowsIfPostHas } from '../posts/events.ts';
 
 /** Quotes that are not revoked, also of posts that are gone. */
 export const quotes = table({
@@ -13,8 +14,12 @@ export const quotes = table({
   key: ['post_id'],
   indexes: { quotes_of_post: '(quoted_id, place)' },
   addedBy: {
-    PostCreated: ({ postId, details }, { user }) =>
-      details?.quote ? { post_id: postId, author_id: user, quoted_id: details.quote.postId, quoted_author_id: details.quote.authorId } : [],
+    PostCreated: rowsIfPostHas(['quote'], ({ postId }, { user }, quote) => ({
+      post_id: postId,
+      author_id: user,
+      quoted_id: quote.postId,
+      quoted_author_id: quote.authorId,
+    })),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }), QuoteRevoked: ({ postId }) => ({ post_id: postId }) },
 });

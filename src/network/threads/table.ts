@@ -1,5 +1,5 @@
 import { table } from '../../projections/tables/table.ts';
-import { isOpen } from '../posts/events.ts';
+import { isOpen, rowsIfPostHas } from '../posts/events.ts';
 
 /** Which post answers which; the parent may be gone. */
 export const replies = table({
@@ -12,7 +12,7 @@ export const replies = table({
   key: ['post_id'],
   indexes: { replies_by_parent: '(parent_id, place)' },
   addedBy: {
-    PostCreated: ({ postId, inReplyTo }) => (inReplyTo === undefined ? [] : { post_id: postId, parent_id: inReplyTo.postId }),
+    PostCreated: rowsIfPostHas(['parent'], ({ postId }, _, parent) => ({ post_id: postId, parent_id: parent.postId })),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
@@ -32,8 +32,12 @@ const threadLinks = table({
   key: ['post_id'],
   indexes: { thread_links_by_parent: '(parent_id, place)' },
   addedBy: {
-    PostCreated: ({ postId, inReplyTo, details }) =>
-      inReplyTo === undefined ? [] : { post_id: postId, parent_id: inReplyTo.postId, thread_id: null, closed: !isOpen(details) },
+    PostCreated: rowsIfPostHas(['parent'], ({ postId, details }, _, parent) => ({
+      post_id: postId,
+      parent_id: parent.postId,
+      thread_id: null,
+      closed: !isOpen(details),
+    })),
   },
   // Each takes the thread of its parent. Only older parents count, so it does not matter where a batch ends.
   // The batch is looked up as JSON: a join would read all of it again for each level of a deep thread.
@@ -58,7 +62,7 @@ const answerRules = table({
   columns: { thread_id: 'uuid not null', place: 'bigint not null', starter: 'uuid not null', rule: 'text not null' },
   key: ['thread_id', 'place'],
   addedBy: {
-    PostCreated: ({ postId, details }, { user }) => (details?.answers ? { thread_id: postId, starter: user, rule: details.answers } : []),
+    PostCreated: rowsIfPostHas(['answerRule'], ({ postId }, { user }, rule) => ({ thread_id: postId, starter: user, rule })),
     AnswerRuleChanged: ({ postId, rule }, { user }) => ({ thread_id: postId, starter: user, rule }),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ thread_id: postId }) },

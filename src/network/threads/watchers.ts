@@ -1,5 +1,7 @@
 import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
+import type { Clock } from '../../clock.ts';
+import { TimeSlice } from '../../gateway/live/live-stream.ts';
 import type { LiveStream } from '../../gateway/live/live-stream.ts';
 import type { PostId } from '../posts/events.ts';
 import type { ReadModel } from '../read-model.ts';
@@ -18,11 +20,21 @@ export interface ThreadChange {
 
 type Stream = LiveStream<FeedItem>;
 
+interface Ports {
+  readonly readModel: Pick<ReadModel, 'threadIds' | 'closedAnswers'>;
+  readonly clock: Clock;
+}
+
 /** The subscriptions to threads of one gateway. */
 export class ThreadWatchers {
+  readonly #ports: Ports;
   readonly #all = new Set<Stream>();
   /** By their thread, and by their viewer. */
   readonly #by = new SetsByKey<PostId | UserId | null, Stream>();
+
+  constructor(ports: Ports) {
+    this.#ports = ports;
+  }
 
   join(stream: Stream, threadId: PostId, viewerId: UserId | null, position: Position): void {
     this.#all.add(stream);
@@ -35,12 +47,19 @@ export class ThreadWatchers {
     for (const key of [threadId, viewerId]) this.#by.remove(key, stream);
   }
 
-  /** What events that the read model has applied push, and to whom. */
-  async pushesOf(
-    events: readonly FeedEvent[],
-    readModel: Pick<ReadModel, 'threadIds' | 'closedAnswers'>,
-  ): Promise<[FeedItem, ReadonlySet<Stream>][]> {
-    if (this.#all.size === 0) return [];
+  async hear(events: readonly FeedEvent[]): Promise<void> {
+    const slice = new TimeSlice(this.#ports.clock);
+    for (const [item, streams] of await this.#pushesOf(events)) {
+      for (const stream of streams) {
+        stream.push(item);
+        await slice.step();
+      }
+    }
+  }
+
+  /** What the events push, and to whom. */
+  async #pushesOf(events: readonly FeedEvent[]): Promise<[FeedItem, ReadonlySet<Stream>][]> {
+    const { readModel } = this.#ports;
     const posts = events.flatMap((each) => changedPost(each) ?? []);
     const [threadIds, closed] =
       posts.length === 0 ? [[], []] : await Promise.all([readModel.threadIds(posts), readModel.closedAnswers(posts)]);

@@ -12,6 +12,9 @@ import type { Sessions } from '../../gateway/sessions/sessions.ts';
 import { limits } from '../../limits.ts';
 import type { Logger } from '../../logger.ts';
 import type { DomainEvent, EventType } from '../../events/event-types.ts';
+import { changesMutedWords } from '../filters/events.ts';
+import { changesTags } from '../followed-tags/events.ts';
+import { changesPost } from '../edits/watchers.ts';
 import type { MutedWords } from '../filters/muted-words.ts';
 import type { PostRow } from '../rows.ts';
 import type { ReadModel } from '../read-model.ts';
@@ -24,8 +27,7 @@ import type { Database, Session } from '../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../projections/runner/caught-up.ts';
 import type { UserFollowed } from '../follows/events.ts';
 import { changesMembers } from '../lists/events.ts';
-import { asFollowsInForce, changesFollowers } from '../locks/in-force.ts';
-import { mayBeginFollows } from '../locks/queries.ts';
+import { asFollowsInForce, changesFollowers, mayBeginFollows } from '../locks/in-force.ts';
 
 // Each gateway follows the log once, from where it ended at the start. Batch by batch:
 //
@@ -86,10 +88,10 @@ interface Feed {
 }
 
 const changesTimelines: ReadonlySet<EventType> = new Set([
-  ...(['WordMuted', 'WordUnmuted'] as const),
+  ...changesMutedWords,
   ...(['PostCreated', 'PostEdited', 'PostDeleted', 'PostReposted', 'RepostUndone', 'ProfileChanged'] as const),
   ...(['UserFollowed', 'UserUnfollowed', 'UserBlocked', 'UserUnblocked', 'UserMuted', 'UserUnmuted'] as const),
-  ...(['TagFollowed', 'TagUnfollowed'] as const),
+  ...changesTags,
   ...(['AccountSuspended', 'AccountRestored', 'AccountDeleted', 'AccountLimited', 'AccountUnlimited'] as const),
 ]);
 const endsSessions: ReadonlySet<EventType> = new Set(['PasswordChanged', 'SessionsEnded', 'AccountSuspended', 'AccountDeleted']);
@@ -100,8 +102,7 @@ const matters: ReadonlySet<EventType> = new Set([
   ...changesFollowers,
   ...changesMembers,
   ...endsSessions,
-  'QuoteRevoked',
-  'PollEnded',
+  ...changesPost,
   'PostLiked',
   'PostUnliked',
   'MessageSent',
@@ -193,7 +194,7 @@ export class Follower {
     this.memory.isWaiting = true;
     if (logged.length > 0 || this.#ports.bytesMax > 0) await this.waitForReadModel(end);
     this.memory.isWaiting = false;
-    const events = await this.#heedLocks(logged);
+    const events = logged.some(({ event }) => changesFollowers.includes(event.type)) ? await this.#heedLocks(logged) : logged;
     if (this.isClosed) return;
     const projectedAt = clock.now();
 
@@ -212,7 +213,7 @@ export class Follower {
   }
 
   async #heedLocks(logged: readonly Happened[]): Promise<Happened[]> {
-    const asked = logged.filter(mayBeginFollows);
+    const asked = logged.filter(({ event }) => mayBeginFollows.includes(event.type));
     const begun = new Map<Happened, readonly UserId[]>();
     if (asked.length > 0)
       await this.retry('read the follows of a batch', async () => {

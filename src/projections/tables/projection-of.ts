@@ -7,13 +7,25 @@ import type { Loader, Projection, SchemaName } from '../projection.ts';
 import { completeSql, countAllSql, countsOf, createAppend, writeRows } from './table-sql.ts';
 import type { ByEvent, EventAbout, Row, RowChanges, Table } from './table.ts';
 import { sqlOf } from './table.ts';
-import type { DomainEvent } from '../../events/event-types.ts';
+import type { DomainEvent, EventType } from '../../events/event-types.ts';
+
+/** What some events do that no table can declare. It follows the rows of a batch that has one of them. */
+export interface Sequel {
+  readonly after: readonly EventType[];
+  statements(schema: SchemaName, commits: readonly RecordedCommit[]): Iterable<Statement>;
+  /** SQL that does the same for all rows of a replay, with `schema.` before the names of tables. */
+  readonly afterLoad: string;
+}
 
 /** A projection of declared tables. They are written in this order: a table that counts rows of others stands before them. */
 export function projectionOf({
   tables,
+  sequels = [],
   ...about
-}: Omit<Projection, 'tables' | 'write' | 'startLoad'> & { readonly tables: readonly Table[] }): Projection {
+}: Omit<Projection, 'tables' | 'write' | 'startLoad'> & {
+  readonly tables: readonly Table[];
+  readonly sequels?: readonly Sequel[];
+}): Projection {
   const counts = countsOf(tables);
   const hearing = hearingOf(tables);
   return {
@@ -23,6 +35,9 @@ export function projectionOf({
       const fold = createFold(tables, hearing);
       for (const commit of commits) fold.add(commit);
       const statements = fold.take((table, changes) => writeRows(schema, table, changes, counts));
+      for (const sequel of sequels)
+        if (commits.some(({ events }) => events.some(({ type }) => sequel.after.includes(type))))
+          statements.push(...sequel.statements(schema, commits));
       await runAll(session, statements);
     },
     startLoad: (schema) =>
@@ -32,6 +47,7 @@ export function projectionOf({
         tables.flatMap(({ name: table, unless = [] }) =>
           [unless].flat().map((condition) => `delete from schema.${table} new where ${condition}`),
         ),
+        sequels,
       ),
   };
 }
@@ -42,7 +58,7 @@ function withoutCondition(table: Table): Table {
 }
 
 /** `leaveOut`: SQL that takes out what `unless` says, which asks tables that have no index before the end. */
-function startLoad(schema: SchemaName, tables: readonly Table[], leaveOut: readonly string[]): Loader {
+function startLoad(schema: SchemaName, tables: readonly Table[], leaveOut: readonly string[], sequels: readonly Sequel[]): Loader {
   const fold = createFold(tables);
   const appends = new Map(tables.filter((table) => table.appendedByReplay).map((table) => [table, createAppend(schema, table)]));
   return {
@@ -56,6 +72,7 @@ function startLoad(schema: SchemaName, tables: readonly Table[], leaveOut: reado
       ...leaveOut,
       ...tables.flatMap(completeSql),
       ...countAllSql(countsOf(tables)),
+      ...sequels.map(({ afterLoad }) => afterLoad),
     ],
   };
 }

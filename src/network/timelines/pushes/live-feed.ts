@@ -18,7 +18,7 @@ import { Audiences, feedEventOf, shows, takenBackBy } from './who-gets-a-push.ts
 import type { FeedEvent, Timeline } from './who-gets-a-push.ts';
 import type { PostId } from '../../posts/events.ts';
 import { newlyMentioned } from '../../edits/events.ts';
-import { PostWatchers } from '../../edits/watchers.ts';
+import { PostWatchers, changesPost } from '../../edits/watchers.ts';
 import { ThreadWatchers } from '../../threads/watchers.ts';
 
 // The subscriptions of one gateway. For each batch of the follower:
@@ -33,8 +33,12 @@ export type PostStream = LiveStream<PushedPost>;
 export interface LiveFeedPorts extends Pick<FollowerPorts, 'log' | 'readModel' | 'caughtUp' | 'clock' | 'mutedWords'> {
   /** Told the way of new posts. */
   readonly posts?: Pick<PostTraces, 'add'>;
-  readonly messageWatchers?: { hear(events: readonly FeedEvent[]): Promise<void> };
   readonly metrics: Metrics;
+}
+
+/** A subject that feeds subscriptions of its own. While it has any, it hears of all events that the read model has applied, of some perhaps twice. */
+export interface Watchers {
+  hear(events: readonly FeedEvent[]): Promise<void>;
 }
 
 /** A post that comes later than this may be deleted or hidden by events that the follower has not seen yet. So the read model is asked. */
@@ -49,7 +53,9 @@ export class LiveFeed {
   /** All open subscriptions. They join the audiences once they have got what they missed. */
   readonly #streams = new Set<LiveStream<FeedItem>>();
   readonly #audiences = new Audiences();
-  readonly #threads = new ThreadWatchers();
+  readonly #threads: ThreadWatchers;
+  /** With the number of their subscriptions. */
+  readonly #watchers = new Map<Watchers, number>();
   readonly #handOvers: HandOvers;
   readonly #recordings = new Set<Recording>();
   #streamsWithCounts = 0;
@@ -61,6 +67,7 @@ export class LiveFeed {
     this.#ports = ports;
     this.#follower = follower;
     this.posts = new PostWatchers(ports);
+    this.#threads = new ThreadWatchers(ports);
     this.#position = follower.position;
     this.#handOvers = new HandOvers({ ...ports, audiences: this.#audiences, recordings: this.#recordings, position: () => this.#position });
     this.started = follower.start({
@@ -107,14 +114,18 @@ export class LiveFeed {
 
   /** What changes in a thread from now on. */
   threadChanges(viewerId: UserId | null, threadId: PostId): Promise<LiveStream<FeedItem>> {
-    return this.watch('threadChanges', (stream, position) => {
+    return this.watch('threadChanges', this.#threads, (stream, position) => {
       this.#threads.join(stream, threadId, viewerId, position);
       return () => this.#threads.leave(stream, threadId, viewerId);
     });
   }
 
-  /** A subscription from now on, which another part feeds. `join` returns what ends that. */
-  async watch(field: string, join: (stream: LiveStream<FeedItem>, position: Position) => () => void): Promise<LiveStream<FeedItem>> {
+  /** A subscription from now on, which `watchers` feed. `join` returns what ends that. */
+  async watch(
+    field: string,
+    watchers: Watchers,
+    join: (stream: LiveStream<FeedItem>, position: Position) => () => void,
+  ): Promise<LiveStream<FeedItem>> {
     await this.started;
     // What came before the feed began is never pushed, so it must be there to be read.
     await this.#follower.waitForReadModel(this.#position);
@@ -124,13 +135,21 @@ export class LiveFeed {
       onEnd: () => {
         this.#streams.delete(stream);
         leave();
+        this.#countWatch(watchers, -1);
         subscribers.dec({ field });
       },
     });
     this.#streams.add(stream);
     subscribers.inc({ field });
+    this.#countWatch(watchers, 1);
     const leave = join(stream, this.#position);
     return stream;
+  }
+
+  #countWatch(watchers: Watchers, more: 1 | -1): void {
+    const count = (this.#watchers.get(watchers) ?? 0) + more;
+    if (count > 0) this.#watchers.set(watchers, count);
+    else this.#watchers.delete(watchers);
   }
 
   /** What subscribers have been handed, or are handed now. */
@@ -191,18 +210,17 @@ export class LiveFeed {
     const { end } = batches.at(-1)!;
     // An earlier try has failed half-way: nothing may come twice.
     if (comparePositions(end, this.#position) <= 0) return;
-    await this.posts.push(batches);
-    const happened = this.#streams.size === 0 ? [] : batches.flatMap((batch) => batch.events);
-    const events = happened.map((each) => feedEventOf(each, log.namespace));
+    const happened = batches.flatMap((batch) => batch.events);
+    if (happened.some(({ event }) => changesPost.includes(event.type))) await this.posts.push(batches);
+    const events = this.#streams.size === 0 ? [] : happened.map((each) => feedEventOf(each, log.namespace));
     const taken = takenBackBy(events);
     if (events.length > 0) {
       await this.#addNews(events);
       const wanted = events.flatMap(({ items }) => items.filter((item) => this.#audiences.want(item)));
-      await this.#pushToThreads(events);
       await this.#takeEntries(wanted, happened, taken);
       await this.#load(wanted);
       await this.#loadRemovals(events);
-      await this.#ports.messageWatchers?.hear(events);
+      for (const watchers of [...this.#watchers.keys()]) await watchers.hear(events);
       if (this.#follower.isClosed) return;
     }
     // From here on the events count as delivered. A hand-over that ends in a pause of `#deliver` takes all of them from its recording.
@@ -241,16 +259,6 @@ export class LiveFeed {
       const mentioned = event.type === 'PostEdited' ? newlyMentioned(event, log.namespace) : [];
       for (const told of new Set([...mentioned, ...(await readModel.toldOfPost(event.postId, position))]))
         items.push(new NotificationEntry(told, user, event.postId, position));
-    }
-  }
-
-  async #pushToThreads(events: readonly FeedEvent[]): Promise<void> {
-    const slice = new TimeSlice(this.#ports.clock);
-    for (const [item, streams] of await this.#threads.pushesOf(events, this.#ports.readModel)) {
-      for (const stream of streams) {
-        stream.push(item);
-        await slice.step();
-      }
     }
   }
 

@@ -10,7 +10,7 @@ import type { Entry, FeedItem, TakenBack, Viewpoint } from '../entry.ts';
 import { changedHandles } from '../../edits/events.ts';
 import { changesMutedWords } from '../../filters/events.ts';
 import { changesTags, keyOfTag } from '../../followed-tags/events.ts';
-import { publicTagsOf } from '../../followed-tags/public-tags.ts';
+import { publicTagsOf } from '../../posts/events.ts';
 import type { ListId } from '../../lists/events.ts';
 import type { Happened } from '../follower.ts';
 import { SetsByKey } from '../../large-collections.ts';
@@ -29,8 +29,7 @@ export function feedEventOf({ event, user, position, posted, request, deleted }:
   const items: FeedItem[] = notificationsOf(request ?? event, user, position, namespace);
   if (posted !== undefined)
     items.unshift(Object.assign(new PushedPost(posted), event.type === 'PostCreated' && { tags: publicTagsOf(event) }));
-  else if (otherUserOf(event) !== undefined || changesAccount(event) || changesMutedWords(event) || changesTags(event))
-    items.unshift(new Reset(position));
+  else if (otherUserOf(event) !== undefined || changesAccount(event) || changesChoice(event)) items.unshift(new Reset(position));
   else if (event.type === 'PostEdited') items.push(new Reset(position));
   return { event, user, position, items, deleted };
 }
@@ -236,9 +235,12 @@ export class Audiences {
 
   /** Returns whose timelines the event of `from` has changed. */
   relate(event: DomainEvent, from: UserId): UserId[] {
-    if (changesTags(event) || 'listId' in event) for (const audience of this.#byViewer.get(from)) this.#choose(audience, event);
+    if (changesChoice(event) || 'listId' in event) {
+      for (const audience of this.#byViewer.get(from)) this.#choose(audience, event);
+      return [from];
+    }
     const to = otherUserOf(event);
-    if (to === undefined) return changesMutedWords(event) || changesTags(event) || 'listId' in event ? [from] : [];
+    if (to === undefined) return [];
     for (const audience of this.#byViewer.get(from)) {
       const { timeline, view } = audience;
       const follows = event.type === 'UserFollowed' && !view.blocked.has(to) && !view.blockedBy.has(to);
@@ -350,6 +352,9 @@ export function otherUserOf(event: DomainEvent): UserId | undefined {
   if (event.type === 'UserBlocked' || event.type === 'UserUnblocked') return event.blockedId;
   return event.type === 'UserMuted' || event.type === 'UserUnmuted' ? event.mutedId : undefined;
 }
+
+/** Of words and hashtags. */
+const changesChoice = ({ type }: DomainEvent) => changesMutedWords.includes(type) || changesTags.includes(type);
 
 export function changesAccount({ type }: DomainEvent): boolean {
   return (
