@@ -8,30 +8,28 @@ export interface UnderWay {
 }
 
 export function createUnderWay(): UnderWay {
-  let count = 0;
   let waiting: (() => void)[] = [];
 
   const end = () => {
-    count -= 1;
-    if (count > 0) return;
+    underWay.count -= 1;
+    if (underWay.count > 0) return;
     const resolves = waiting;
     waiting = [];
     for (const resolve of resolves) resolve();
   };
 
-  return {
-    get count() {
-      return count;
-    },
-    add(work) {
-      count += 1;
+  const underWay = {
+    count: 0,
+    add<W extends Promise<unknown>>(work: W): W {
+      underWay.count += 1;
       work.then(end, end);
       return work;
     },
     ended: () =>
-      new Promise((resolve) => {
-        if (count === 0) resolve();
+      new Promise<void>((resolve) => {
+        if (underWay.count === 0) resolve();
         else waiting.push(resolve);
       }),
   };
+  return underWay;
 }

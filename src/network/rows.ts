@@ -2,8 +2,6 @@ import type { Handle, LogId, UserId } from '../events/ids.ts';
 import type { PostId } from './posts/events.ts';
 import { positionOf } from '../events/position.ts';
 import type { Rows } from '../projections/pages.ts';
-import type { CursorKind } from '../gateway/connections.ts';
-import { Edge } from '../gateway/connections.ts';
 import type { Picture } from './media/picture.ts';
 import type { Poll } from './polls/poll.ts';
 import type { Position } from '../events/position.ts';
@@ -164,11 +162,6 @@ export const entryRows: Rows<EntryColumns, PostRow> = {
     return { ...post, entry: { position: positionOf(logId, found.place), repostedBy: found.reposted_by } };
   },
 };
-
-/** The edge of a post, the same from a query and from a push. It stands where the post does, or where it was reposted, liked or bookmarked. */
-export function postEdge(kind: CursorKind, row: PostRow): Edge<PostRow> {
-  return new Edge(kind, row.entry?.position ?? row.position, row.id, row);
-}
 
 // What others change of users and posts all the time.
 

@@ -1,6 +1,6 @@
 import DataLoader from 'dataloader';
 import type { UserId } from '../events/ids.ts';
-import { plainArray, textArray } from '../projections/postgres/array-literals.ts';
+import { plainArray, textArray } from '../projections/postgres/database.ts';
 import type { Session } from '../projections/postgres/database.ts';
 
 /** For a loader that all requests use. It reads once in a turn of the event loop, and remembers nothing: each wants the rows as they are now. */

@@ -1,7 +1,7 @@
 import type { LogId } from '../events/ids.ts';
 import { limits } from '../limits.ts';
 import { placeText, positionOrNull } from '../events/position.ts';
-import { plainArray } from './postgres/array-literals.ts';
+import { plainArray } from './postgres/database.ts';
 import type { Session } from './postgres/database.ts';
 import type { Position } from '../events/position.ts';
 import type { SchemaName } from './projection.ts';

@@ -23,7 +23,7 @@ import type * as networkContext from '../../src/network/context.ts';
 import type * as notificationsReadMarks from '../../src/network/notifications/read-marks.ts';
 import type * as postsEvents from '../../src/network/posts/events.ts';
 import type * as networkReadModel from '../../src/network/read-model.ts';
-import type * as networkRows from '../../src/network/rows.ts';
+import type * as timelinesEntry from '../../src/network/timelines/entry.ts';
 import type * as memoryLoad from '../../src/network/timelines/memory/load.ts';
 import type * as random from '../../src/random.ts';
 import type * as transportNatsTransport from '../../src/transport/nats-transport.ts';
@@ -52,7 +52,7 @@ interface Modules {
   'network/notifications/read-marks.js': typeof notificationsReadMarks;
   'network/posts/events.js': typeof postsEvents;
   'network/read-model.js': typeof networkReadModel;
-  'network/rows.js': typeof networkRows;
+  'network/timelines/entry.js': typeof timelinesEntry;
   'network/timelines/memory/load.js': typeof memoryLoad;
   'random.js': typeof random;
   'transport/nats-transport.js': typeof transportNatsTransport;

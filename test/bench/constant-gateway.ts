@@ -34,7 +34,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
   const { Operators } = await built('gateway/operators.js');
   const { createPasswords } = await built('gateway/sessions/passwords.js');
   const { connectionOf } = await built('gateway/connections.js');
-  const { postEdge } = await built('network/rows.js');
+  const { postEdge } = await built('network/timelines/entry.js');
 
   const { log, clock } = node;
   const readSide = node.readSide!;

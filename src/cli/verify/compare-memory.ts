@@ -1,6 +1,6 @@
 import { getHeapStatistics } from 'node:v8';
 import { live as schema } from '../../network/live-schema.ts';
-import { entriesPerOwnerMax } from '../../network/timelines/memory/entry-lists.ts';
+import { entriesPerOwnerMax } from '../../network/timelines/memory/timeline-index.ts';
 import { loadTimelineIndex } from '../../network/timelines/memory/load.ts';
 import type { RowsOf } from '../../network/timelines/memory/load.ts';
 import type { IndexedPage } from '../../network/timelines/pages.ts';

@@ -1,7 +1,105 @@
-import type { ServerResponse } from 'node:http';
+import { isUtf8 } from 'node:buffer';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { Socket } from 'node:net';
+import { errorCodes } from 'fastify';
+import type { FastifyInstance, FastifyReply, onRequestHookHandler } from 'fastify';
+import type { GraphQLFormattedError } from 'graphql';
 import type { Clock } from '../../clock.ts';
 import { limits } from '../../limits.ts';
-import { apiError, retryAfterMs } from '../errors.ts';
+import type { GatewayServices } from '../context.ts';
+import { apiError, badUserInput, retryAfterMs } from '../errors.ts';
+import type { Origins, TrustedProxies } from './asker.ts';
+import { CompressedBody } from './faults.ts';
+
+// What every request passes before its route: a time-out, headers that protect, its turn, and a limit on its body.
+
+/** How often connections are checked for the time-outs of headers and requests. */
+export const timeoutsCheckMs = 2_000;
+
+interface GuardOptions {
+  readonly origins: Origins;
+  readonly trustedProxies?: TrustedProxies;
+  readonly isDatabaseBusy?: () => boolean;
+}
+
+/** Returns the hook by which a route lets its requests wait their turn. */
+export function guardRequests(app: FastifyInstance, services: GatewayServices, options: GuardOptions): onRequestHookHandler {
+  limitSlowBodies(app, services.clock);
+  protectAndMeasure(app, services, options.origins);
+  warnOfUnknownProxy(app, services, options.trustedProxies);
+  const admission = new Admission({ clock: services.clock, isDatabaseBusy: options.isDatabaseBusy ?? (() => false) });
+  return (_, reply, done) => admission.enter(reply.raw, done);
+}
+
+/** Node has one time-out for all requests, which is that of uploads. This keeps the shorter one for others, and for uploads that were refused. */
+function limitSlowBodies(app: FastifyInstance, clock: Clock): void {
+  const newest = new Map<Socket, { readonly reply: FastifyReply; readonly since: number } | undefined>();
+  let cancel: (() => void) | undefined;
+  function check(): void {
+    for (const [socket, open] of newest) {
+      if (open === undefined || open.reply.request.raw.complete || socket.destroyed) newest.delete(socket);
+      else if (clock.monotonicMs() - open.since >= limits.requestTimeoutMs && !mayBeSlow(open.reply))
+        app.server.emit('clientError', Object.assign(new Error('Request timeout'), { code: 'ERR_HTTP_REQUEST_TIMEOUT' }), socket);
+    }
+    cancel = newest.size > 0 ? clock.after(timeoutsCheckMs, check) : undefined;
+  }
+  app.addHook('onRequest', ({ raw }, reply, done) => {
+    newest.set(raw.socket, { reply, since: clock.monotonicMs() });
+    cancel ??= clock.after(timeoutsCheckMs, check);
+    done();
+  });
+  // Kept until the next check, all that a request has made would reach the old generation, whose collection holds up others.
+  app.addHook('onResponse', ({ raw }, reply, done) => {
+    if (raw.complete && newest.get(raw.socket)?.reply === reply) newest.set(raw.socket, undefined);
+    done();
+  });
+  app.addHook('onClose', async () => cancel?.());
+}
+
+const mayBeSlow = ({ sent, request }: FastifyReply) => !sent && 'slowBody' in request.routeOptions.config;
+
+const guards = {
+  'x-content-type-options': 'nosniff',
+  'x-frame-options': 'DENY',
+  'referrer-policy': 'no-referrer',
+  'content-security-policy': "default-src 'none'; frame-ancestors 'none'",
+};
+
+export function sendFault(reply: FastifyReply, status: number, fault: GraphQLFormattedError): FastifyReply {
+  return reply
+    .headers(guards)
+    .code(status)
+    .type('application/json; charset=utf-8')
+    .send(JSON.stringify({ errors: [fault] }));
+}
+
+function protectAndMeasure(app: FastifyInstance, { metrics }: GatewayServices, origins: Origins): void {
+  app.addHook('onRequest', (request, reply, done) => {
+    reply.headers(guards).headers(origins.headersFor(request.raw));
+    done();
+  });
+  app.options('*', (request, reply) => reply.code(204).headers(origins.preflightHeaders(request.raw)).send());
+  app.addHook('onResponse', (request, reply, done) => {
+    // Not the path: clients could make ever new ones.
+    metrics.httpSeconds.observe({ route: request.routeOptions.url ?? 'none', status: reply.statusCode }, reply.elapsedTime / 1_000);
+    done();
+  });
+}
+
+/** Once: any client can send that header. */
+function warnOfUnknownProxy(app: FastifyInstance, { logger }: GatewayServices, trusted: TrustedProxies | undefined): void {
+  let warned = false;
+  app.addHook('onRequest', ({ raw: { headers, socket } }, _, done) => {
+    if (!warned && headers['x-forwarded-for'] !== undefined && !trusted?.includes(socket.remoteAddress ?? '')) {
+      warned = true;
+      logger.warn(
+        {},
+        'X-Forwarded-For came from a proxy that is not trusted, so its clients share the limits on log-ins: name it with STARLING_TRUST_PROXY',
+      );
+    }
+    done();
+  });
+}
 
 // Admission control: an overloaded gateway goes on answering about as many requests as it can.
 //
@@ -102,4 +200,43 @@ export class Admission {
 
 function isGone({ req }: ServerResponse): boolean {
   return req.socket.destroyed;
+}
+
+/** @throws BAD_USER_INPUT and errors about bodies that `describeFault` knows. */
+export async function readText(payload: IncomingMessage): Promise<string> {
+  if ((payload.headers['content-encoding'] ?? 'identity') !== 'identity') throw new CompressedBody();
+  const body = await readBody(payload);
+  // Other bytes would become question marks without a word.
+  if (!isUtf8(body)) throw badUserInput('The body is not UTF-8.');
+  return body.toString();
+}
+
+/**
+ * Reads a body into one buffer. Fastify keeps each chunk until the last has come. A client may send single bytes, and each chunk takes hundreds of bytes of
+ * memory. @throws when there are more than `limits.bodyBytesMax`, or the client goes away.
+ */
+function readBody(payload: IncomingMessage): Promise<Buffer> {
+  return new Promise((resolve, reject) => {
+    let room = Buffer.alloc(0);
+    let length = 0;
+    if (Number(payload.headers['content-length']) > limits.bodyBytesMax) return reject(new errorCodes.FST_ERR_CTP_BODY_TOO_LARGE());
+    payload.on('data', take);
+    payload.once('end', () => resolve(room.subarray(0, length)));
+    payload.once('error', () => reject(badUserInput('The body broke off.')));
+
+    function take(chunk: Buffer): void {
+      const longer = length + chunk.length;
+      if (longer > limits.bodyBytesMax) {
+        payload.off('data', take);
+        return reject(new errorCodes.FST_ERR_CTP_BODY_TOO_LARGE());
+      }
+      if (longer > room.length) {
+        const grown = Buffer.allocUnsafe(Math.max(longer, 2 * room.length));
+        room.copy(grown, 0, 0, length);
+        room = grown;
+      }
+      chunk.copy(room, length);
+      length = longer;
+    }
+  });
 }

@@ -1,3 +1,4 @@
+import type { IncomingMessage } from 'node:http';
 import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandler } from 'fastify';
 import { Kind, getOperationAST } from 'graphql';
 import type { GraphQLFormattedError, GraphQLSchema, OperationDefinitionNode } from 'graphql';
@@ -9,7 +10,7 @@ import { checkComplexity, documentsRememberedMax, parseDocument, parseRequest, r
 import type { GraphqlRequest } from '../graphql/documents.ts';
 import type { AskingRequest, TrustedProxies } from './asker.ts';
 import { describeFault, NotAcceptable } from './faults.ts';
-import { acceptOnlyJson, acceptedType, contentType } from './bodies.ts';
+import { readText } from './admission.ts';
 import { createContext } from '../context.ts';
 import { CompiledOperations, bytesOf, toJson } from '../graphql/compiled-operations.ts';
 import type { Executed, Json } from '../graphql/compiled-operations.ts';
@@ -192,4 +193,57 @@ function opensSession(definition: OperationDefinitionNode | null | undefined): b
 function errorsIn(error: unknown): readonly unknown[] {
   const { errors } = error as { errors?: unknown };
   return Array.isArray(errors) ? errors : [error];
+}
+
+/** Other media types are refused with 415. */
+function acceptOnlyJson(app: FastifyInstance): void {
+  const parseJson = app.getDefaultJsonParser('error', 'error');
+  app.removeAllContentTypeParsers();
+  app.addContentTypeParser('application/json', async (request: Parameters<typeof parseJson>[0], payload: IncomingMessage) => {
+    const text = await readText(payload);
+    return new Promise((resolve, reject) => {
+      void parseJson(request, text, (error, value) => (error ? reject(error) : resolve(value)));
+    });
+  });
+}
+
+// How an answer is labelled, by GraphQL over HTTP (September 2026, section 5). Its own media type tells clients that also an error comes from GraphQL
+// and not from a proxy on the way.
+
+const graphqlResponse = 'application/graphql-response+json';
+const json = 'application/json';
+
+interface MediaRange {
+  readonly type: string;
+  readonly quality: number;
+}
+
+/** The media type that the client prefers; undefined when it accepts neither. Without a preference it is plain JSON, which all clients read. */
+function acceptedType(accept: string | undefined): string | undefined {
+  if (accept === undefined || accept.trim() === '') return json;
+  const ranges = accept.split(',').map(parseRange);
+  const [ofResponse, ofJson] = [qualityOf(graphqlResponse, ranges), qualityOf(json, ranges)];
+  const isNamed = ranges.some(({ type }) => type === graphqlResponse);
+  if (ofResponse > 0 && (ofResponse > ofJson || (isNamed && ofResponse === ofJson))) return graphqlResponse;
+  return ofJson > 0 ? json : undefined;
+}
+
+/** Errors have the media type of GraphQL also for clients that did not ask for it. */
+function contentType(status: number, accept: string | undefined): string {
+  return `${status >= 400 ? graphqlResponse : (acceptedType(accept) ?? json)}; charset=utf-8`;
+}
+
+function parseRange(text: string): MediaRange {
+  const [type = '', ...parameters] = text.split(';').map((part) => part.trim().toLowerCase());
+  const quality = parameters.find((parameter) => parameter.startsWith('q='));
+  return { type, quality: quality === undefined ? 1 : Number(quality.slice(2)) || 0 };
+}
+
+/** By the range that names the type most exactly (RFC 9110, 12.5.1). */
+function qualityOf(type: string, ranges: readonly MediaRange[]): number {
+  for (const name of [type, 'application/*', '*/*']) {
+    const range = ranges.find((each) => each.type === name);
+    if (range !== undefined) return range.quality;
+  }
+  return 0;
 }

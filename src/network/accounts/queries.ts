@@ -1,5 +1,5 @@
 import type { Handle, UserId } from '../../events/ids.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { UserColumns, UserRow } from '../rows.ts';
 import { isAway } from '../blocks/hidden.ts';

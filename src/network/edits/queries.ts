@@ -1,5 +1,5 @@
 import type { UserId } from '../../events/ids.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { doesFollow, isHidden } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';

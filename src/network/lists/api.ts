@@ -12,7 +12,7 @@ import type { AtLeast, Context } from '../context.ts';
 import { withoutMutedWords } from '../filters/muted-words.ts';
 import { checkStorable, payloadOf, refused, userErrorMessages } from '../payloads.ts';
 import type { Payload } from '../payloads.ts';
-import { postEdge } from '../rows.ts';
+import { postEdge } from '../timelines/entry.ts';
 import { parseListId, parseListTitle } from './events.ts';
 import type { ListId } from './events.ts';
 import { findLists, readMembers } from './queries.ts';

@@ -2,7 +2,7 @@ import type { DomainEvent } from '../../events/event-types.ts';
 import type { LogId, UserId } from '../../events/ids.ts';
 import { placeText, positionOrNull } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { UserSql } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';

@@ -2,7 +2,7 @@ import type { RecordedCommit } from '../../events/event-log.ts';
 import { userOfStream } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
 import { placeOfEvent } from '../../events/position.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
 import type { Statement } from '../../projections/postgres/database.ts';
 import type { SchemaName } from '../../projections/projection.ts';
 import type { Sequel } from '../../projections/tables/projection-of.ts';

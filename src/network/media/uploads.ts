@@ -1,7 +1,7 @@
 import type { UserId } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
 import type { Encoded } from '../../media/picture.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
 import type { Database, Session } from '../../projections/postgres/database.ts';
 import { isAway } from '../blocks/hidden.ts';
 import type { Picture, Purpose } from './picture.ts';

@@ -1,7 +1,7 @@
 import type { UserId } from '../../events/ids.ts';
 import { readPage } from '../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../projections/pages.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { doesFollow, isBlocked } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';

@@ -3,7 +3,7 @@ import type { Position } from '../../events/position.ts';
 import type { LiveStream } from '../../gateway/live/live-stream.ts';
 import { isRecord } from '../../json.ts';
 import type { Logger } from '../../logger.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { Stop, Transport } from '../../transport/transport.ts';
 import { isBlocked } from '../blocks/hidden.ts';

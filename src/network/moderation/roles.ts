@@ -2,7 +2,7 @@ import type { UserId } from '../../events/ids.ts';
 import { viewerOf } from '../../gateway/context.ts';
 import type { GatewayContext, GatewayServices } from '../../gateway/context.ts';
 import { apiError } from '../../gateway/errors.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { isAway } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';

@@ -4,7 +4,7 @@ import { placeText, positionOf, positionOrNull } from '../../events/position.ts'
 import type { Position } from '../../events/position.ts';
 import { readPage } from '../../projections/pages.ts';
 import type { List, Page, PageRange, Rows } from '../../projections/pages.ts';
-import { plainArray, textArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray, textArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { doesFollow, hiddenFrom, isInHidden, isAway, isHidden } from '../blocks/hidden.ts';
 import type { UserSql } from '../blocks/hidden.ts';

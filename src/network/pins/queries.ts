@@ -2,7 +2,7 @@ import type { Session } from '../../projections/postgres/database.ts';
 import type { UserId } from '../../events/ids.ts';
 import { live } from '../live-schema.ts';
 import type { PostId } from '../posts/events.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
 
 /** For each user what is pinned, the last one first. */
 export async function findPins(session: Session, users: readonly UserId[]): Promise<PostId[][]> {

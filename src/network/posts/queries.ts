@@ -2,7 +2,7 @@ import type { PostId } from './events.ts';
 import type { LogId, UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import { placeText, positionOrNull } from '../../events/position.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
 import type { CountsOfPost, PostColumns, PostCountColumns, PostRow, UserColumns, UserCountColumns, UserRow } from '../rows.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { isAway, isBlocked } from '../blocks/hidden.ts';

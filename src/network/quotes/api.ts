@@ -8,7 +8,7 @@ import type { Context } from '../context.ts';
 import { payloadOf, refused } from '../payloads.ts';
 import { parsePostId } from '../posts/events.ts';
 import type { PostDetails, PostId } from '../posts/events.ts';
-import { postEdge } from '../rows.ts';
+import { postEdge } from '../timelines/entry.ts';
 import type { PostRow } from '../rows.ts';
 import { findQuoteStates, readQuotes } from './queries.ts';
 

@@ -1,7 +1,7 @@
 import type { LogId, UserId } from '../../events/ids.ts';
 import { readPages } from '../../projections/pages.ts';
 import type { List, PageRange } from '../../projections/pages.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { isBlocked, isHidden } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';

@@ -6,7 +6,7 @@ import type { PostRow } from '../rows.ts';
 import type { ReadModel } from '../read-model.ts';
 import type { Page, PageRange } from '../../projections/pages.ts';
 import { connectionOf, pageRange } from '../../gateway/connections.ts';
-import { postEdge } from '../rows.ts';
+import { postEdge } from '../timelines/entry.ts';
 import type { Edge, PageArguments } from '../../gateway/connections.ts';
 import type { AtLeast, Context } from '../context.ts';
 import { findPost } from '../accounts/names.ts';

@@ -2,7 +2,7 @@ import type { LogId, UserId } from '../../events/ids.ts';
 import type { PostId } from '../posts/events.ts';
 import type { Position } from '../../events/position.ts';
 import { placeText, positionOrNull } from '../../events/position.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { live } from '../live-schema.ts';
 import { sharedStatement } from '../shared-statement.ts';

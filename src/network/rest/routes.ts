@@ -11,7 +11,7 @@ import { endpoints } from './endpoints.ts';
 import { describeEndpoints } from './openapi.ts';
 import type { AnswerOperation } from '../../gateway/http/graphql-route.ts';
 import { describeFault } from '../../gateway/http/faults.ts';
-import { readText } from '../../gateway/http/bodies.ts';
+import { readText } from '../../gateway/http/admission.ts';
 import { publicUrlOf } from '../../gateway/http/asker.ts';
 
 interface RestPorts {

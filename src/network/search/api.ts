@@ -7,7 +7,7 @@ import type { Page, PageRange } from '../../projections/pages.ts';
 import { parseHashtagPrefix } from '../../words/entities.ts';
 import { parsePostSearch, searchWordsOf } from '../../words/search-words.ts';
 import { Edge, connectionOf, pageRange } from '../../gateway/connections.ts';
-import { postEdge } from '../rows.ts';
+import { postEdge } from '../timelines/entry.ts';
 import type { CursorKind, PageArguments } from '../../gateway/connections.ts';
 import type { AtLeast, Context } from '../context.ts';
 import { badUserInput } from '../../gateway/errors.ts';

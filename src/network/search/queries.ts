@@ -2,7 +2,7 @@ import type { LogId, UserId } from '../../events/ids.ts';
 import { readPage } from '../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../projections/pages.ts';
 import { positionOrNull } from '../../events/position.ts';
-import { textArray } from '../../projections/postgres/array-literals.ts';
+import { textArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { PostRow } from '../rows.ts';
 import { authorWord, spanBits, spansOfPost } from './tables.ts';

@@ -1,5 +1,5 @@
 import type { LogId } from '../../events/ids.ts';
-import { plainArray, textArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray, textArray } from '../../projections/postgres/database.ts';
 import type { Session, Statement } from '../../projections/postgres/database.ts';
 import { entitiesOf } from '../../words/entities.ts';
 import { isAway } from '../blocks/hidden.ts';

@@ -1,5 +1,5 @@
 import type { Handle, LogId, UserId } from '../../events/ids.ts';
-import { plainArray, textArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray, textArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { Popular } from './popular.ts';
 import type { Best } from './queries.ts';

@@ -1,5 +1,5 @@
 import type { Handle, UserId } from '../../events/ids.ts';
-import { textArray } from '../../projections/postgres/array-literals.ts';
+import { textArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { doesFollow, isHidden } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';

@@ -1,7 +1,7 @@
 import { entitiesOf } from '../../words/entities.ts';
 import type { PostRow } from '../rows.ts';
 import { connectionOf, pageRange } from '../../gateway/connections.ts';
-import { postEdge } from '../rows.ts';
+import { postEdge } from '../timelines/entry.ts';
 import type { Connection, CursorKind, PageArguments } from '../../gateway/connections.ts';
 import type { Context } from '../context.ts';
 import { apiError, badUserInput } from '../../gateway/errors.ts';

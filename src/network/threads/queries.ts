@@ -6,7 +6,7 @@ import { findPosts as readPosts } from '../posts/queries.ts';
 import { hiddenFrom, showsNobodyHidden } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';
 import { isMeantFor, maySee } from '../posts/may-see.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
 import { threadOf } from './rules.ts';
 
 /** Posts of one thread that are looked at, the nearest to its start first: of a larger one the rest is left out. */

@@ -1,6 +1,6 @@
 import DataLoader from 'dataloader';
 import type { UserId } from '../../events/ids.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { isHidden } from '../blocks/hidden.ts';
 import type { Context } from '../context.ts';

@@ -3,7 +3,7 @@ import type { UserId } from '../../events/ids.ts';
 import type { ProfileFilter } from './queries.ts';
 import type { UserRow } from '../rows.ts';
 import { connectionOf, pageRange, startOf } from '../../gateway/connections.ts';
-import { postEdge } from '../rows.ts';
+import { postEdge } from './entry.ts';
 import type { CursorKind, PageArguments, Since } from '../../gateway/connections.ts';
 import type { AtLeast, Context, NetworkServices } from '../context.ts';
 import { apiError, badUserInput } from '../../gateway/errors.ts';

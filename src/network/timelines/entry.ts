@@ -3,8 +3,8 @@ import type { Handle, UserId } from '../../events/ids.ts';
 import type { PostCreated, PostId } from '../posts/events.ts';
 import type { Position } from '../../events/position.ts';
 import type { Pushed } from '../../gateway/live/live-stream.ts';
-import { postEdge } from '../rows.ts';
-import type { Edge } from '../../gateway/connections.ts';
+import { Edge } from '../../gateway/connections.ts';
+import type { CursorKind } from '../../gateway/connections.ts';
 import type { CountsOfPost, PostRow, UserRow } from '../rows.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import { freshMs } from './home.ts';
@@ -250,6 +250,11 @@ export class PushedPost implements FeedItem {
   hashtagTimeline({ tag }: { readonly tag: string }) {
     return this.entry && postEdge(`tag/${parseHashtag(tag)!.name}`, this.entry.row);
   }
+}
+
+/** The edge of a post, the same from a query and from a push. It stands where the post does, or where it was reposted, liked or bookmarked. */
+export function postEdge(kind: CursorKind, row: PostRow): Edge<PostRow> {
+  return new Edge(kind, row.entry?.position ?? row.position, row.id, row);
 }
 
 /** Formats its cursor once: thousands of subscribers may ask for it. */

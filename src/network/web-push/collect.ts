@@ -4,7 +4,7 @@ import type { DomainEvent } from '../../events/event-types.ts';
 import type { UserId } from '../../events/ids.ts';
 import { comparePositions, lastPositionOf, placeText, positionOf } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
-import { plainArray } from '../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { newlyMentioned } from '../edits/events.ts';
 import { concernedInApps } from '../mastodon/push/concerned.ts';

@@ -3,7 +3,7 @@ import type { RecordedCommit } from '../../events/event-log.ts';
 import type { EventType } from '../../events/event-types.ts';
 import type { RunId } from '../../events/ids.ts';
 import { placeOfEvent } from '../../events/position.ts';
-import { plainArray } from '../postgres/array-literals.ts';
+import { plainArray } from '../postgres/database.ts';
 import type { Session } from '../postgres/database.ts';
 import { inSchema } from '../tables/table-sql.ts';
 import { sqlOf } from '../tables/table.ts';

@@ -2,7 +2,7 @@ import type { LogId, RunId } from '../../events/ids.ts';
 import { positionOf, positionOrNull } from '../../events/position.ts';
 import { readPage } from '../pages.ts';
 import type { List, Page, PageRange, Rows } from '../pages.ts';
-import { plainArray } from '../postgres/array-literals.ts';
+import { plainArray } from '../postgres/database.ts';
 import type { Session } from '../postgres/database.ts';
 import type { Position } from '../../events/position.ts';
 

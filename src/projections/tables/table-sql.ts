@@ -1,4 +1,4 @@
-import { plainArray, textArray } from '../postgres/array-literals.ts';
+import { plainArray, textArray } from '../postgres/database.ts';
 import type { Statement } from '../postgres/database.ts';
 import type { SchemaName } from '../projection.ts';
 import type { Row, RowChanges, Table } from './table.ts';

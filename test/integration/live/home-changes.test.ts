@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { PostId } from '../../../src/network/posts/events.ts';
 import { comparePositions, formatPosition, parsePosition } from '../../../src/events/position.ts';
-import { postEdge } from '../../../src/network/rows.ts';
+import { postEdge } from '../../../src/network/timelines/entry.ts';
 import { limits } from '../../../src/limits.ts';
 import { seededRandom } from '../../../src/random.ts';
 import { subscribeLive } from '../../support/live-entries.ts';

@@ -9,7 +9,7 @@ import type { UserId } from '../../../src/events/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
 import type { Connection, CursorKind } from '../../../src/gateway/connections.ts';
 import { connectionOf } from '../../../src/gateway/connections.ts';
-import { postEdge } from '../../../src/network/rows.ts';
+import { postEdge } from '../../../src/network/timelines/entry.ts';
 import { silentLogger } from '../../../src/logger.ts';
 import type { HandOver } from '../../../src/network/timelines/hand-over.ts';
 import type { PostRow } from '../../../src/network/rows.ts';

@@ -3,9 +3,8 @@ import type { Handle, LogId, UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/posts/events.ts';
 import type { PostRow, UserRow } from '../../../src/network/rows.ts';
 import { Entry, rowOfNewPost } from '../../../src/network/timelines/entry.ts';
-import { skippedMax } from '../../../src/network/timelines/memory/entry-lists.ts';
 import { unpacked } from '../../../src/network/timelines/memory/kept-entries.ts';
-import { TimelineIndex, placeOf, placeOfEntry } from '../../../src/network/timelines/memory/timeline-index.ts';
+import { TimelineIndex, placeOf, placeOfEntry, skippedMax } from '../../../src/network/timelines/memory/timeline-index.ts';
 import { seededRandom } from '../../../src/random.ts';
 import { memoryAfterCollection } from '../../support/heap.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { plainArray, textArray } from '../../../src/projections/postgres/array-literals.ts';
+import { plainArray, textArray } from '../../../src/projections/postgres/database.ts';
 
 describe('array literals', () => {
   it('leave plain values as they are', () => {

@@ -4,7 +4,7 @@ import { isAway } from '../../../network/blocks/hidden.ts';
 import { live } from '../../../network/live-schema.ts';
 import type { Picture } from '../../../network/media/picture.ts';
 import { conversationWith, mayWrite } from '../../../network/messages/conversations.ts';
-import { plainArray } from '../../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { ImportContext } from '../context.ts';
 import { findPicture } from '../pictures/files.ts';

@@ -6,7 +6,7 @@ import type { Caption, Picture } from '../../../network/media/picture.ts';
 import { type Sender, startPictures } from '../../../network/media/pictures.ts';
 import type { PostId } from '../../../network/posts/events.ts';
 import type { Node } from '../../../node/node.ts';
-import { plainArray } from '../../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
 
 /** What an import needs of a node for pictures. */
 export interface Intake {

@@ -1,6 +1,6 @@
 import DataLoader from 'dataloader';
 import { numberOf, placeText } from '../../../events/position.ts';
-import { plainArray } from '../../../projections/postgres/array-literals.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
 import { entitiesOf } from '../../../words/entities.ts';
 import type { Context } from '../../context.ts';
 import { filters } from '../../filters/api.ts';

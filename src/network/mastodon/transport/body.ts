@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { Busboy } from '@fastify/busboy';
-import { readText } from '../../../gateway/http/bodies.ts';
+import { readText } from '../../../gateway/http/admission.ts';
 import { isRecord } from '../../../json.ts';
 import { limits } from '../../../limits.ts';
 import { MediaRefused } from '../../../media/picture.ts';

@@ -4,8 +4,7 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { entryRows } from '../../rows.ts';
 import type { EntryColumns } from '../../rows.ts';
 import { Entry } from '../entry.ts';
-import { bytesPerEntryMin, entriesPerOwnerMax } from './entry-lists.ts';
-import { TimelineIndex } from './timeline-index.ts';
+import { TimelineIndex, bytesPerEntryMin, entriesPerOwnerMax } from './timeline-index.ts';
 import { findCheckpoint } from '../../../projections/runner/checkpoints.ts';
 import { live } from '../../live-schema.ts';
 

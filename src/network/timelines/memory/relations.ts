@@ -1,8 +1,7 @@
 import type { DomainEvent } from '../../../events/event-types.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { LargeSet, SetsByKey } from '../../large-collections.ts';
+import { Figures, LargeSet, SetsByKey } from '../../large-collections.ts';
 import { keyOfTag } from '../../followed-tags/events.ts';
-import { Figures } from './figures.ts';
 
 /** The id and eight figures, in arrays that have just grown. */
 const bytesPerUser = 130;
