@@ -14,11 +14,13 @@ export type Program = ReturnType<typeof startProgram>;
 /** A command of `starling`, with the options of `npm start`. All that it says goes into the file. */
 export function startProgram(args: readonly string[], file: string, env: Readonly<Record<string, string>> = {}) {
   const out = openSync(file, 'w');
-  const child = spawn(process.execPath, [...nodeOptions, starling, ...args], {
+  const isLoad = args[0] === 'load';
+  // With that young generation a small heap is collected whole each second, and the pause would count as the node's.
+  const child = spawn(process.execPath, [...(isLoad ? [] : nodeOptions), starling, ...args], {
     env: { ...neutralEnvironment(), ...env },
     stdio: ['ignore', out, out],
     // Linux shares the cores among sessions first. The load stands for other machines, and must not take of the node's share.
-    detached: args[0] === 'load',
+    detached: isLoad,
   });
   closeSync(out);
   const interrupt = () => void child.kill('SIGINT');
