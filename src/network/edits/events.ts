@@ -1,4 +1,5 @@
 import { defineEvent, isId, isText } from '../../events/event-types.ts';
+import type { EventType } from '../../events/event-types.ts';
 import { userIdOf } from '../../events/ids.ts';
 import type { Handle, UserId } from '../../events/ids.ts';
 import { entitiesOf } from '../../words/entities.ts';
@@ -61,3 +62,6 @@ export function rowAfterEdit(before: PostRow, { text, details, number }: PostEdi
   const { contentWarning = null, sensitive = false, language = null, media } = details ?? {};
   return { ...row, text, contentWarning, sensitive, language, ...(media && { media }), edited: { at: time, count: number } };
 }
+
+/** After these, clients read a post again. */
+export const changesPost: readonly EventType[] = ['PostEdited', 'QuoteRevoked', 'PollEnded'];

@@ -1,4 +1,3 @@
-import type { EventType } from '../../events/event-types.ts';
 import type { UserId } from '../../events/ids.ts';
 import { LiveStream } from '../../gateway/live/live-stream.ts';
 import type { Metrics } from '../../metrics.ts';
@@ -7,13 +6,12 @@ import type { ReadModel } from '../read-model.ts';
 import type { PostRow } from '../rows.ts';
 import type { Batch } from '../timelines/follower.ts';
 import { SetsByKey } from '../large-collections.ts';
+import { changesPost } from './events.ts';
 
 // A push names a post, which is read for each viewer when it is sent. So it is the newest text, and only for who may see that.
 
 /** So many changed posts are remembered, for who begins to watch later. To watch any others costs no statement. */
 const latelyMax = 10_000;
-
-export const changesPost: readonly EventType[] = ['PostEdited', 'QuoteRevoked', 'PollEnded'];
 
 interface Change {
   readonly postId: PostId;

@@ -14,7 +14,7 @@ import type { Logger } from '../../logger.ts';
 import type { DomainEvent, EventType } from '../../events/event-types.ts';
 import { changesMutedWords } from '../filters/events.ts';
 import { changesTags } from '../followed-tags/events.ts';
-import { changesPost } from '../edits/watchers.ts';
+import { changesPost } from '../edits/events.ts';
 import type { MutedWords } from '../filters/muted-words.ts';
 import type { PostRow } from '../rows.ts';
 import type { ReadModel } from '../read-model.ts';

@@ -110,6 +110,10 @@ test('messages, read marks and deletions are pushed across gateways; hidden mark
   let seen = 0;
   const next = async () => (await eventually(() => changes.entries.length > seen, 'a push'), changes.entries[seen++]);
   expect(await next()).toMatchObject({ conversation: null });
+  // One who leaves takes nothing from those who stay.
+  const leaving = elsewhere(cem).listen('messageChanges { deletedId }');
+  await eventually(() => leaving.entries.length > 0, 'a second subscription has begun');
+  await leaving.stop();
   await send(ben, [cem], 'not for ann');
   const { talk } = await send(ann, [ben], 'a request');
   const read = () => ben.act('markConversationRead', `id: "${talk}" upTo: "999999999999999999"`);

@@ -17,8 +17,8 @@ import { NotificationEntry, removalsOf } from './items.ts';
 import { Audiences, feedEventOf, shows, takenBackBy } from './who-gets-a-push.ts';
 import type { FeedEvent, Timeline } from './who-gets-a-push.ts';
 import type { PostId } from '../../posts/events.ts';
-import { newlyMentioned } from '../../edits/events.ts';
-import { PostWatchers, changesPost } from '../../edits/watchers.ts';
+import { changesPost, newlyMentioned } from '../../edits/events.ts';
+import { PostWatchers } from '../../edits/watchers.ts';
 import { ThreadWatchers } from '../../threads/watchers.ts';
 
 // The subscriptions of one gateway. For each batch of the follower:
