@@ -7,7 +7,7 @@ import type { Node } from '../../node/node.ts';
 import { replay, rollback } from '../../projections/replay/replay.ts';
 import type { ProjectionReplay } from '../../projections/replay/replay.ts';
 import { existingSystem, systemSettings } from '../command.ts';
-import { openBackground } from '../control/background-database.ts';
+import { openBackground } from '../control/background.ts';
 import { aSwitch, job, oneOf, optional, readSideOf } from '../control/job.ts';
 import type { JobContext } from '../control/server.ts';
 
@@ -67,7 +67,7 @@ export const replayJob = job('replay', { projection: aProjection, force: aSwitch
     },
   }).finally(() => {
     replayEvents.reset();
-    return background?.close();
+    return background?.database.close();
   });
 });
 

@@ -5,6 +5,7 @@ import type { Clock } from '../../clock.ts';
 import { postgresFolder } from '../../disk/data-directory.ts';
 import { lowerPriority, lowPriority } from '../../disk/process-priority.ts';
 import { createGiveWay, createMachinePace } from '../../pace.ts';
+import type { Pace } from '../../pace.ts';
 import type { Database, Session } from '../../projections/postgres/database.ts';
 import type { System } from './verify-system.ts';
 
@@ -20,8 +21,11 @@ export async function stepBack(system: System, dataDirectory: string, clock: Clo
   if (((await log.tail())?.position.commit ?? 0) < commitsMin) return system;
   await lowerPriority(process.pid);
   const cluster = join(dataDirectory, postgresFolder, 'cluster');
-  const pace = createMachinePace(clock, { idleMs: () => timeOfCores('idle'), usualMs: () => timeOfCores('user') });
-  return { ...system, database: database && withLowBackends(database, cluster), giveWay: createGiveWay(pace, clock) };
+  return { ...system, database: database && withLowBackends(database, cluster), giveWay: createGiveWay(paceOfThisMachine(clock), clock) };
+}
+
+export function paceOfThisMachine(clock: Clock): Pace {
+  return createMachinePace(clock, { idleMs: () => timeOfCores('idle'), usualMs: () => timeOfCores('user') });
 }
 
 /** `user` leaves out what runs at low priority. */

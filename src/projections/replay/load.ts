@@ -24,15 +24,27 @@ export interface LoadOptions {
   readonly count: (commits: number, events: number) => void;
 }
 
+export type ToLoad = Pick<Shadow, 'projection' | 'held' | 'targetCommit'>;
+
+/** For each shadow: the SQL that ends its load. */
+export type AfterLoad = readonly (readonly string[])[];
+
 /**
- * One pass over the log for all shadows, each to its own target, up to `furthest`, the last of these. Commits become rows as they come, so that their objects die young: at any time one batch of
+ * One pass over the log for all shadows, each to its own target. Commits become rows as they come, so that their objects die young: at any time one batch of
  * rows is being written, one waits, and one grows.
  * @throws {CannotApply} @throws {LogCorrupt} @throws {DatabaseUnavailable}
  */
-export async function load(shadows: readonly Shadow[], furthest: number, options: LoadOptions): Promise<void> {
-  const { log, signal, count, pace, clock, eventsPerBatch = eventsPerReplayBatchMax } = options;
-  if (furthest === 0) return;
+export async function load(shadows: readonly ToLoad[], options: LoadOptions): Promise<AfterLoad> {
   const loads = shadows.map((shadow) => createLoad(shadow, options));
+  const furthest = furthestOf(shadows);
+  if (furthest > 0) await loadUpTo(furthest, loads, options);
+  return loads.map(({ afterLoad }) => afterLoad());
+}
+
+export const furthestOf = (shadows: readonly ToLoad[]): number => Math.max(0, ...shadows.map(({ targetCommit }) => targetCommit));
+
+async function loadUpTo(furthest: number, loads: readonly ReturnType<typeof createLoad>[], options: LoadOptions): Promise<void> {
+  const { log, signal, count, pace, clock, eventsPerBatch = eventsPerReplayBatchMax } = options;
   const check = createPredecessorCheck(0);
   const giveWay = createGiveWay(pace, clock);
   const reading = new AbortController();
@@ -84,7 +96,8 @@ export async function load(shadows: readonly Shadow[], furthest: number, options
 }
 
 /** Of one shadow. `take` hands over the write of what was added since. */
-function createLoad({ projection, held, loader, targetCommit }: Shadow, { log, database, signal, eventsPerBatch }: LoadOptions) {
+function createLoad({ projection, held, targetCommit }: ToLoad, { log, database, signal, eventsPerBatch }: LoadOptions) {
+  const loader = startLoad(projection, held.schema);
   let last: RecordedCommit | undefined;
 
   async function write(upTo: RecordedCommit, rows: WriteRows): Promise<void> {
@@ -105,6 +118,7 @@ function createLoad({ projection, held, loader, targetCommit }: Shadow, { log, d
   }
 
   return {
+    afterLoad: () => loader.afterLoad(),
     add(commit: RecordedCommit): void {
       if (commit.commit > targetCommit) return;
       loader.add(commit);

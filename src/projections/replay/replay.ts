@@ -15,7 +15,7 @@ import type { Projection, ProjectionName } from '../projection.ts';
 import { eventsPerGentleBatchMax, forEachCommit } from './catch-up.ts';
 import { compareDigests, digestTable } from './digest.ts';
 import type { TableComparison } from './digest.ts';
-import { load } from './load.ts';
+import { furthestOf, load } from './load.ts';
 import { createProgress } from './progress.ts';
 import type { ReplayProgress } from './progress.ts';
 import { beginShadow, dropShadow, fewAtOnce, finishShadow } from './shadow.ts';
@@ -32,8 +32,8 @@ export interface ReplayOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly pace?: Pace;
-  /** Connections to the same database, for the long work that nobody waits for. */
-  readonly background?: Database | undefined;
+  /** For the long work that nobody waits for: connections to the same database, and perhaps another place to load. */
+  readonly background?: { readonly database: Database; readonly load?: typeof load } | undefined;
   /** Swap although rows differ. */
   readonly force?: boolean;
   readonly onProgress?: (progress: ReplayProgress) => void;
@@ -80,17 +80,17 @@ export function replay(options: ReplayOptions): Promise<ReplayReport> {
 async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>): Promise<ReplayReport> {
   const { projections, log, database, clock, logger, pace = fullSpeed } = options;
   const signal = options.signal ?? new AbortController().signal;
-  const background = options.background ? withoutTimeLimits(options.background) : database;
+  const background = options.background ? withoutTimeLimits(options.background.database) : database;
   const shadows = await Promise.all(projections.map((projection) => beginShadow(background, projection, log)));
-  const furthest = Math.max(0, ...shadows.map(({ targetCommit }) => targetCommit));
-  const progress = createProgress(clock, furthest, options.onProgress);
+  const progress = createProgress(clock, furthestOf(shadows), options.onProgress);
   try {
     progress.enter('loading');
-    await load(shadows, furthest, { ...options, database: background, pace, signal, count: progress.count });
+    const loadAll = options.background?.load ?? load;
+    const afterLoad = await loadAll(shadows, { ...options, database: background, pace, signal, count: progress.count });
     progress.enter('comparing');
     const compared = await Promise.all(
-      shadows.map(async (shadow): Promise<Omit<ProjectionReplay, 'swapped'>> => {
-        await finishShadow(background, shadow, pace);
+      shadows.map(async (shadow, at): Promise<Omit<ProjectionReplay, 'swapped'>> => {
+        await finishShadow(background, shadow, afterLoad[at]!, pace);
         const giveWay = createGiveWay(pace, clock);
         while (await cleanUpStep(background, shadow.projection, shadow.held)) {
           signal.throwIfAborted();

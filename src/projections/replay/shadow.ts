@@ -29,7 +29,6 @@ const oneCore = 'set local max_parallel_maintenance_workers = 0; set local max_p
 export interface Shadow {
   readonly projection: Projection;
   readonly held: Held;
-  readonly loader: Loader;
   /** The commit to load up to: where the live one stands if the two are compared, otherwise the end of the log. */
   readonly targetCommit: number;
   /** Why the two cannot be compared, or undefined. */
@@ -63,8 +62,7 @@ export async function beginShadow(database: Database, projection: Projection, lo
   const { checkpoint, isClean, digests } = await readLive(database, projection);
   // Asked afterwards: the live rows go on, and must not seem to be ahead of the log.
   const end = await lastCommitFrom(log, checkpoint?.place == null ? 0 : commitOfPlace(checkpoint.place));
-  const loader = startLoad(projection, schema);
-  const nothing = { projection, held, loader, targetCommit: end, notComparable: undefined, aheadOfLog: false, live: undefined };
+  const nothing = { projection, held, targetCommit: end, notComparable: undefined, aheadOfLog: false, live: undefined };
   if (checkpoint !== undefined && checkpoint.version !== projection.version) {
     return { ...nothing, notComparable: `not comparable: ${checkpoint.version} → ${projection.version}` };
   }
@@ -117,7 +115,12 @@ export function startLoad(projection: Projection, schema: SchemaName): Loader {
 }
 
 /** After the last load: rows as `write` would have made them, then indexes and keys. Few at a time, since readers of the live rows share the connections. */
-export async function finishShadow(database: Database, { projection, held, loader }: Shadow, pace: Pace): Promise<void> {
+export async function finishShadow(
+  database: Database,
+  { projection, held }: Shadow,
+  afterLoad: readonly string[],
+  pace: Pace,
+): Promise<void> {
   const carryOut = (statements: readonly string[]) =>
     database.transaction({ synchronousCommit: false }, async (session) => {
       await session.query({
@@ -128,7 +131,7 @@ export async function finishShadow(database: Database, { projection, held, loade
     });
   const unindexed = projection.tables.filter(({ indexedAfterLoad }) => indexedAfterLoad);
   // Each by itself: while a transaction lasts, live rows keep all their old versions, and readers pass over these.
-  for (const sql of loader.afterLoad()) await carryOut([sql]);
+  for (const sql of afterLoad) await carryOut([sql]);
   await fewAtOnce(
     unindexed.flatMap(({ indexes }) => indexes),
     pace,

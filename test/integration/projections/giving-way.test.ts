@@ -43,7 +43,7 @@ test('a replay beside people rests, builds one index at a time in the background
       }),
     );
   const pace = { isGentle: () => true, restMsAfter: () => (rests++, 0) };
-  const { projections } = await replay({ ...ports, log, database, background: { ...database, transaction }, pace });
+  const { projections } = await replay({ ...ports, log, database, background: { database: { ...database, transaction } }, pace });
   expect(projections).toMatchObject([{ outcome: 'equal', swapped: true }]);
   expect(rests).toBeGreaterThan(0);
   expect([...seen]).toEqual(['[1,{"workers":"0","snapshot":null}]']);

@@ -1,0 +1,77 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { getPriority } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { gql } from '../support/graphql-client.ts';
+import { livedInData } from '../support/lived-in/lived-in-data.ts';
+import { tokenOf } from '../support/lived-in/log-in.ts';
+import { isRunning } from '../support/postgres-of.ts';
+import { endOrphans, launchStarling, runStarling, startStarling } from '../support/starling-process.ts';
+import { tempDir } from '../support/temp-dir.ts';
+import { eventually } from '../support/wait-for.ts';
+
+async function loaderOf(pid: number): Promise<number | undefined> {
+  for (const child of (await readFile(`/proc/${pid}/task/${pid}/children`, 'utf8')).match(/\d+/g) ?? [])
+    if ((await readFile(`/proc/${child}/cmdline`, 'utf8').catch(() => '')).includes('background.js')) return Number(child);
+  return undefined;
+}
+
+/** A log that is long enough to be replayed apart. */
+async function importFollows(data: string): Promise<void> {
+  const file = join(await tempDir('follows'), 'follows.tsv');
+  const follows = Array.from({ length: 101 ** 2 }, (_, at) => `a${at % 101}\tb${Math.floor(at / 101)}\n`);
+  await writeFile(file, follows.join(''));
+  const { exitCode, output } = await runStarling(['import', '--follows', file, '--data', data], { timeoutMs: 120_000 });
+  expect(exitCode, output).toBe(0);
+}
+
+test(
+  'beside people a replay loads in a process of low priority, which ends with its job and with its node',
+  { timeout: 300_000 },
+  async ({ skip }) => {
+    skip(process.platform !== 'linux', 'it finds the process in /proc');
+    const data = await livedInData('replay-beside-people');
+    const node = await startStarling({ dataDirectory: data });
+    onTestFinished(() => node.kill().then(() => endOrphans(data)));
+    await importFollows(data);
+    const token = await tokenOf(node.url, 'ada');
+    const post = () => gql(node.url, 'mutation { createPost(input: { text: "meanwhile" }) { post { id } } }', {}, token);
+    const home = () => gql(node.url, '{ homeTimeline(first: 1) { edges { node { id } } } }', {}, token);
+
+    // Gateways report once a second that they have served somebody.
+    const servedUntil = performance.now() + 3_000;
+    await eventually(async () => (await home(), performance.now() > servedUntil), 'people have been served', 30_000, 100);
+
+    async function beginReplay() {
+      await home();
+      const command = launchStarling(['replay', '--data', data]);
+      let loader: number | undefined;
+      await eventually(async () => (await home(), (loader = await loaderOf(node.pid))), 'the process has started', 60_000, 10);
+      await eventually(() => getPriority(loader) >= 10, 'it has stepped back', 60_000, 5);
+      return { ...command, loader: loader! };
+    }
+    const isGone = (pid: number) => eventually(async () => !(await isRunning(pid)), 'the process has ended', 30_000);
+
+    const killed = await beginReplay();
+    process.kill(killed.loader, 'SIGKILL');
+    expect(await killed.ended).toBe(1);
+    expect(killed.output()).toContain('the process that loads the rows ended (SIGKILL): run it again');
+
+    const cancelled = await beginReplay();
+    cancelled.child.kill('SIGINT');
+    await isGone(cancelled.loader);
+    await eventually(async () => !(await (await fetch(`${node.url}/metrics`)).text()).includes('are="total"'), 'the job has ended', 30_000);
+
+    const whole = await beginReplay();
+    const { createPost } = await post();
+    expect(await whole.ended, whole.output()).toBe(0);
+    expect(whole.output()).toMatch(/network: the rows are equal, swapped[\s\S]*statistics: the rows are equal, swapped/);
+    expect(await isRunning(whole.loader)).toBe(false);
+    expect((await home()).homeTimeline.edges).toEqual([{ node: createPost.post }]);
+
+    const orphaned = await beginReplay();
+    await node.kill();
+    await isGone(orphaned.loader);
+    expect(await orphaned.ended).toBe(1);
+  },
+);
