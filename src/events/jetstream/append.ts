@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
+import type { Clock } from '../../clock.ts';
 import { recordedCommitOf } from '../codec.ts';
 import { WrongExpectedVersion, assertSize, assertWellFormed, headAfter } from '../event-log.ts';
 import type { EventLog } from '../event-log.ts';
 import type { LogId } from '../ids.ts';
 import type { JetStreamApi } from './api.ts';
 import { appendFailure } from './append-failure.ts';
-import { expectingLast } from './fence.ts';
+import { expectingLast, lastSequenceIn } from './fence.ts';
 import type { KnownCommits } from './known-commits.ts';
 import { commitOf, encodeMessage, sequenceOf, subjectOf } from './message.ts';
 import type { EventTypes } from '../event-types.ts';
@@ -16,12 +17,28 @@ export interface AppendPorts {
   readonly space: string;
   readonly logId: LogId;
   readonly commits: KnownCommits;
+  readonly clock: Pick<Clock, 'sleep'>;
   /** How many copies the log has now. */
   readonly replicas: () => number;
 }
 
+/** A server with replicas may call a subject busy just after it has confirmed the last append. That need not be a rival. */
+const busyPausesMs = [1, 4, 16, 64, 256];
+
 /** The port's `append`. The server checks the last sequence of the subject; whether that is what the writer expects is checked here. */
-export function createAppend({ api, space, logId, commits, replicas, eventTypes }: AppendPorts): EventLog['append'] {
+export function createAppend({ api, space, logId, commits, clock, replicas, eventTypes }: AppendPorts): EventLog['append'] {
+  async function publish(...message: Parameters<JetStreamApi['publish']>): Promise<number> {
+    for (const pauseMs of busyPausesMs) {
+      try {
+        return await api.publish(...message);
+      } catch (error) {
+        if (lastSequenceIn(error) !== 'busy') throw error;
+      }
+      await clock.sleep(pauseMs);
+    }
+    return api.publish(...message);
+  }
+
   return async (stream, expected, commit) => {
     assertWellFormed(stream, commit);
     assert(/^[\w-]+$/.test(stream), `${stream} is no name of a stream`);
@@ -32,7 +49,7 @@ export function createAppend({ api, space, logId, commits, replicas, eventTypes 
     assertSize(stream, body.length);
     const last = before ? sequenceOf(before.position.commit) : 0;
     try {
-      const sequence = await api.publish(subjectOf(space, stream), body, expectingLast(last));
+      const sequence = await publish(subjectOf(space, stream), body, expectingLast(last));
       const head = headAfter(logId, { ...unnumbered, commit: commitOf(sequence) });
       commits.remember(stream, head);
       return head;

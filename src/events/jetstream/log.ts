@@ -97,7 +97,7 @@ function createLog({ connection, requests, api, about }: LogParts, options: JetS
   }
 
   const commits = createKnownCommits({ api, stream, logId: id, eventTypes });
-  const append = createAppend({ api, space, logId: id, commits, eventTypes, replicas: () => leadership.replicas });
+  const append = createAppend({ api, space, logId: id, commits, clock, eventTypes, replicas: () => leadership.replicas });
   const ends = createEnds({ api, space, logId: id, commits, leadership, clock, assertOpen });
   const delivery = { connection, requests, api, stream, clock, random, logger, report: createConsumerReport(logger) };
   const read = createStreamReader({ ...delivery, space, commits, lastCommit: ends.lastCommit, closing: closing.signal, metrics });
