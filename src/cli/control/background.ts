@@ -38,7 +38,7 @@ export async function openBackground(node: Node): Promise<ReplayOptions['backgro
   return { database: withLowBackends(own, places.cluster), ...(node.embeddedLog && { load: loadApart.bind(null, places) }) };
 }
 
-/** The same as `load`. Beside requests on a full thread it took nearly twice as long. */
+/** `load` in another process. On a thread that is full of requests it takes up to twice as long. */
 async function loadApart(places: Order['places'], shadows: readonly ToLoad[], { signal, count, clock }: LoadOptions): Promise<AfterLoad> {
   signal.throwIfAborted();
   // It gets none of our settings, which hold passwords.
@@ -48,14 +48,14 @@ async function loadApart(places: Order['places'], shadows: readonly ToLoad[], { 
   try {
     return await new Promise<AfterLoad>((resolve, reject) => {
       signal.addEventListener('abort', () => reject(signal.reason), { signal: left.signal });
-      // Messages that are on their way come before this.
       child.on('error', reject).on('disconnect', () => {
         void ended.then((how) =>
           reject(new JobFailed('REPLAY_ENDED', `the process that loads the rows ended (${String(how)}): run it again`)),
         );
       });
       child.on('message', (news: News) => {
-        if ('isReady' in news) child.send({ places, shadows: shadows.map(nameOnly) } satisfies Order);
+        // A write fails only when the process has ended, which is told above.
+        if ('isReady' in news) child.send({ places, shadows: shadows.map(nameOnly) } satisfies Order, () => undefined);
         else if ('counted' in news) count(...news.counted);
         else if ('failed' in news) reject(new JobFailed(news.failed.code, news.failed.message));
         else {

@@ -4,9 +4,7 @@ import type { Metrics } from '../../metrics.ts';
 import type { PostId } from '../posts/events.ts';
 import type { ReadModel } from '../read-model.ts';
 import type { PostRow } from '../rows.ts';
-import type { Batch } from '../timelines/follower.ts';
 import { SetsByKey } from '../large-collections.ts';
-import { changesPost } from './events.ts';
 
 // A push names a post, which is read for each viewer when it is sent. So it is the newest text, and only for who may see that.
 
@@ -68,12 +66,9 @@ export class PostWatchers {
     return stream;
   }
 
-  /** The read model has applied the batches. It does no harm when they come again. */
-  async push(batches: readonly Batch[]): Promise<void> {
-    const changed = new Set<PostId>();
-    for (const { events } of batches)
-      for (const { event } of events) if (changesPost.includes(event.type) && 'postId' in event && event.postId) changed.add(event.postId);
-    for (const postId of changed) {
+  /** The read model has applied their changes. It does no harm when they come again. */
+  async push(changed: readonly PostId[]): Promise<void> {
+    for (const postId of new Set(changed)) {
       this.#lately.delete(postId);
       if (this.#lately.add(postId).size > latelyMax) this.#lately.delete(this.#lately.values().next().value!);
       for (const stream of this.#byPost.get(postId)) stream.push(changeOf(postId));

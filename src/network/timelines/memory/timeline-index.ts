@@ -126,8 +126,8 @@ export function placeOfEntry({ position }: Entry): number {
 }
 
 /**
- * The newest entries of all, by the numbers of their owners. The oldest make room, whoever wrote them: with equally many of each, nearly every page would
- * lack one of those who write most.
+ * The newest entries of all, by the numbers of their owners. The oldest make room, whoever wrote them.
+ * If each owner kept equally many, most pages would lack posts of those who write most.
  */
 export class EntryLists {
   readonly #kept: KeptEntries;

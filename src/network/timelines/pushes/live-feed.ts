@@ -211,7 +211,8 @@ export class LiveFeed {
     // An earlier try has failed half-way: nothing may come twice.
     if (comparePositions(end, this.#position) <= 0) return;
     const happened = batches.flatMap((batch) => batch.events);
-    if (happened.some(({ event }) => changesPost.includes(event.type))) await this.posts.push(batches);
+    const changed = happened.flatMap(({ event }) => (changesPost.includes(event.type) && 'postId' in event && event.postId) || []);
+    if (changed.length > 0) await this.posts.push(changed);
     const events = this.#streams.size === 0 ? [] : happened.map((each) => feedEventOf(each, log.namespace));
     const taken = takenBackBy(events);
     if (events.length > 0) {
