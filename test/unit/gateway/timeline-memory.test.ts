@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import type { Handle, LogId, UserId } from '../../../src/events/ids.ts';
 import { part } from '../../../src/network/large-collections.ts';
@@ -9,7 +9,7 @@ import { Tally } from '../../../src/network/rates/tally.ts';
 import { Entry, rowOfNewPost } from '../../../src/network/timelines/entry.ts';
 import { unpacked } from '../../../src/network/timelines/memory/kept-entries.ts';
 import { NumberSets } from '../../../src/network/timelines/memory/relations.ts';
-import { TimelineIndex } from '../../../src/network/timelines/memory/timeline-index.ts';
+import { entriesPerOwnerMax, TimelineIndex } from '../../../src/network/timelines/memory/timeline-index.ts';
 import { homeIn } from '../../../src/network/timelines/pages.ts';
 import { seededRandom } from '../../../src/random.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
@@ -157,3 +157,15 @@ function watchCollections<Given>(work: () => Given): Given & { readonly largest:
     Object.assign(globalThis, real);
   }
 }
+
+test.each(['AccountSuspended', 'AccountDeleted'] as const)('after %s, homes neither read nor miss the posts of somebody famous', (type) => {
+  const { index, does, post } = createIndex();
+  const [reader, famous, friend] = [1, 2, 3];
+  for (const followee of [famous, friend]) does(reader, { type: 'UserFollowed', followeeId: idOf(followee) });
+  post(friend, 1);
+  for (let commit = 2; commit < entriesPerOwnerMax + 10; commit += 1) post(famous, commit);
+  does(famous, { type });
+  const looks = vi.spyOn(index.relations, 'isAway');
+  expect(homeIn(index, idOf(reader), true, { count: 20 })?.entries.map(({ postId }) => postId)).toEqual([postIdOf(1)]);
+  expect(looks.mock.calls.length).toBeLessThan(10);
+});

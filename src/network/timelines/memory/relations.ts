@@ -56,6 +56,10 @@ export class Relations {
     return this.#away.size > 0 && this.#away.has(user);
   }
 
+  isAwayByNumber(user: number): boolean {
+    return this.#away.size > 0 && this.#away.has(this.#numbers.idOf(user));
+  }
+
   apply(event: DomainEvent, user: UserId): void {
     if (event.type === 'UserFollowed') this.#follow(user, event.followeeId);
     else if (event.type === 'UserUnfollowed') this.#unfollow(user, event.followeeId);

@@ -21,7 +21,7 @@ export class TimelineIndex {
   readonly relations = new Relations();
   readonly #kept = new KeptEntries((user) => this.relations.numberOf(user));
   readonly #authors = this.#kept.authors;
-  readonly entries = new EntryLists(this.#kept);
+  readonly entries = new EntryLists(this.#kept, (owner) => this.relations.isAwayByNumber(owner));
   /** The newest of all, without reposts. They are few, so their room is not counted. */
   readonly publicEntries = new EntryLists(this.#kept);
   readonly namespace: string;
@@ -131,6 +131,7 @@ export function placeOfEntry({ position }: Entry): number {
  */
 export class EntryLists {
   readonly #kept: KeptEntries;
+  readonly #isAway: (owner: number) => boolean;
   readonly #byOwner = new Chains();
   /** A post and its reposts, by a hash of its id. */
   readonly #byPost = new Chains();
@@ -149,8 +150,10 @@ export class EntryLists {
   #count = 0;
   #bytes = 0;
 
-  constructor(kept: KeptEntries) {
+  /** `isAway`: none of this owner's entries shows. So pages neither pass them one by one, nor miss those that were dropped. */
+  constructor(kept: KeptEntries, isAway = (_owner: number) => false) {
     this.#kept = kept;
+    this.#isAway = isAway;
   }
 
   get count(): number {
@@ -217,7 +220,7 @@ export class EntryLists {
     if (place < this.#newestUnread) return true;
     if (place >= this.#newestDropped) return false;
     const dropped = this.#dropped.all;
-    for (const owner of owners) if (dropped[owner]! > place) return true;
+    for (const owner of owners) if (dropped[owner]! > place && !this.#isAway(owner)) return true;
     return false;
   }
 
@@ -236,6 +239,10 @@ export class EntryLists {
       if (heap.place < below) {
         const entry = this.#kept.get(record);
         if (shows(entry)) found.push(entry);
+        else if (this.#isAway(heap.owner)) {
+          heap.lower(none, -1);
+          continue;
+        }
       }
       record = this.#byOwner.older(record);
       for (; record !== none && places.get(record) >= below; skipped += 1) record = this.#byOwner.older(record);
