@@ -41,7 +41,7 @@ import type { Pictures } from './media/pictures.ts';
 export interface NetworkServices extends GatewayServices {
   readonly about: AboutSite;
   readonly readModel: ReadModel;
-  readonly timelinePages: Pick<TimelinePages, 'home' | 'public' | 'profiles'>;
+  readonly timelinePages: Pick<TimelinePages, 'home' | 'public' | 'profiles' | 'giveFacts'>;
   readonly mutedWords: MutedWords;
   readonly popular: Popular;
   /** Whom the operators suggest to follow. */

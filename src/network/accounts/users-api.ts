@@ -24,7 +24,9 @@ export const users = {
     async user(_: unknown, args: { handle: string } & AtLeast, context: Context) {
       await waitForAtLeast(context, ['network'], args.atLeast);
       const handle = readHandle(args.handle);
-      return handle === undefined ? null : context.loaders.users.load(userIdOf(handle, context.services.namespace));
+      if (handle === undefined) return null;
+      await context.services.timelinePages.giveFacts(context.loaders);
+      return context.loaders.shownUser(userIdOf(handle, context.services.namespace));
     },
   },
 

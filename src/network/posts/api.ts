@@ -52,7 +52,9 @@ export const posts = {
     async post(_: unknown, { id, atLeast }: { id: string } & AtLeast, context: Context) {
       await waitForAtLeast(context, ['network'], atLeast);
       const postId = parsePostId(id);
-      return postId === undefined ? null : context.loaders.posts.load(postId);
+      if (postId === undefined) return null;
+      await context.services.timelinePages.giveFacts(context.loaders);
+      return context.loaders.shownPost(postId);
     },
 
     async postByUrl(_: unknown, { url, atLeast }: { url: string } & AtLeast, context: Context): Promise<PostRow | null> {

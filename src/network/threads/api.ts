@@ -36,10 +36,12 @@ export const threads = {
     ancestors: ({ id, inReplyTo }: PostRow, _: unknown, { services, viewerId }: Context) =>
       inReplyTo === null ? [] : services.readModel.ancestors(viewerId, id, threadPostsMax),
 
-    thread({ id }: PostRow, { first, skip }: { first: number; skip: number }, { services, viewerId }: Context) {
+    async thread(post: PostRow, { first, skip }: { first: number; skip: number }, { services, loaders, viewerId }: Context) {
       if (first < 1 || first > threadPostsMax) throw badUserInput(`"first" is 1 to ${threadPostsMax}, not ${first}.`);
       if (skip < 0) throw badUserInput(`"skip" is 0 or more, not ${skip}.`);
-      return services.readModel.thread(viewerId, id, skip, first);
+      // Most posts have no answer.
+      if ((await loaders.facts?.counted(post))?.replyCount === 0) return [];
+      return services.readModel.thread(viewerId, post.id, skip, first);
     },
 
     async linesAbove({ id, inReplyTo }: PostRow, _: unknown, context: Context) {

@@ -26,7 +26,7 @@ const kindBytesMax = 12 * 1024 ** 2;
 export type Soon<Value> = Value | Promise<Value>;
 
 export class Facts {
-  readonly verdict: () => Promise<Verdict>;
+  readonly departures: Departures;
   readonly #index: TimelineIndex;
   readonly #counts: Remembered<PostId, PostCounts>;
   readonly #posts: Remembered<PostId, KnownPost>;
@@ -34,12 +34,12 @@ export class Facts {
   readonly #marks: Remembered<UserId, NewestMarks>;
 
   constructor(database: Session, logId: LogId, index: TimelineIndex, clock: Clock) {
-    this.verdict = heedDepartures(() => isAnybodyLeaving(database), clock);
+    this.departures = new Departures(() => isAnybodyLeaving(database), clock);
     this.#index = index;
-    this.#counts = new Remembered((ids) => readCounts(database, ids));
-    this.#posts = new Remembered((ids) => readPosts(database, logId, ids));
-    this.#people = new Remembered((ids) => readPeople(database, ids));
-    this.#marks = new Remembered((ids) => readNewestMarks(database, ids));
+    this.#counts = new Remembered((ids) => readCounts(database, ids), this.departures);
+    this.#posts = new Remembered((ids) => readPosts(database, logId, ids), this.departures);
+    this.#people = new Remembered((ids) => readPeople(database, ids), this.departures);
+    this.#marks = new Remembered((ids) => readNewestMarks(database, ids), this.departures);
   }
 
   /** For an event that the read model has applied, and the index has not. False: it may have changed anything. */
@@ -91,6 +91,10 @@ export class Facts {
         return true;
       case 'UserBlocked':
         this.#people.forget(user, event.blockedId);
+        return true;
+      case 'AccountDeleted':
+        this.#people.forget(user);
+        this.departures.begin();
         return true;
       default:
         return changesNoFact.has(event.type);
@@ -202,26 +206,58 @@ export class Facts {
   }
 }
 
-type Verdict = 'use' | 'wait' | 'drop';
+/** For `shortMs` each request looks whether the rows are gone, and later only so often. */
+const departure = { shortMs: 1_000, lookEveryMs: 200, roundMs: 30_000 };
 
-const departure = { lookEveryMs: 200, shortMs: 1_000, renewAfterMs: 30_000 };
+/** More than a quiet gateway is asked for, and a few per cent of the work of a busy one. */
+export const renewalsPerSecond = 1_000;
 
 /**
- * The rows of a deleted account go without events. Pages do without facts for the moment that this mostly takes. For somebody famous it takes minutes,
- * which would overload the gateway: then counts fall in larger steps, as facts are dropped now and then, and at the end.
+ * The rows of a deleted account go without events, and for somebody famous that takes minutes. So a new round begins with the deletion, now and then,
+ * and when the rows are gone. Facts of earlier rounds are read again, but only so many in a second: all at once would overload a busy gateway.
+ * No fact shows the account itself meanwhile, since the index knows that it is away.
  */
-export function heedDepartures(isLeaving: () => Promise<boolean>, clock: Pick<Clock, 'monotonicMs'>): () => Promise<Verdict> {
-  const madeAt = clock.monotonicMs();
-  const look = () => isLeaving().catch(() => undefined);
-  const atFirst = look();
-  let last = { at: madeAt, goesOn: atFirst };
-  return async () => {
-    if ((await atFirst) === false) return 'use';
-    const now = clock.monotonicMs();
-    if (now - last.at > departure.lookEveryMs) last = { at: now, goesOn: look() };
-    if (!(await last.goesOn) || now - madeAt > departure.renewAfterMs) return 'drop';
-    return now - madeAt > departure.shortMs ? 'use' : 'wait';
-  };
+export class Departures {
+  round = 0;
+  readonly #clock: Pick<Clock, 'monotonicMs'>;
+  readonly #isLeaving: DataLoader<true, boolean>;
+  /** Undefined while nobody leaves. */
+  #times: { readonly begun: number; round: number; look: number } | undefined;
+  #renewals = { left: 0, since: -Infinity };
+
+  constructor(isLeaving: () => Promise<boolean>, clock: Pick<Clock, 'monotonicMs'>) {
+    this.#clock = clock;
+    this.#isLeaving = new DataLoader((askers) => isLeaving().then((is) => askers.map(() => is)), sharedByRequests);
+    // Somebody may be leaving already.
+    this.begin();
+  }
+
+  begin(): void {
+    const now = this.#clock.monotonicMs();
+    this.#times = { begun: now, round: now, look: now };
+    this.round += 1;
+  }
+
+  /** Before a request uses facts. @throws {DatabaseUnavailable} */
+  async look(): Promise<void> {
+    const times = this.#times;
+    if (times === undefined) return;
+    const now = this.#clock.monotonicMs();
+    if (now - times.begun > departure.shortMs && now - times.look < departure.lookEveryMs) return;
+    times.look = now;
+    const goesOn = await this.#isLeaving.load(true);
+    if (this.#times !== times || (goesOn && now - times.round < departure.roundMs)) return;
+    this.round += 1;
+    times.round = now;
+    if (!goesOn) this.#times = undefined;
+  }
+
+  /** May one more fact of an earlier round be read again? */
+  mayRenew(): boolean {
+    const now = this.#clock.monotonicMs();
+    if (now - this.#renewals.since >= 1_000) this.#renewals = { left: renewalsPerSecond, since: now };
+    return this.#renewals.left-- > 0;
+  }
 }
 
 /** Only frequent ones need to stand here. Who blocks and mutes whom is no fact: the index knows it. */
@@ -251,18 +287,27 @@ const bytesPerFact = 200;
 
 /** One kind of facts. What all requests miss in one turn is read together. Null: there is no such row. */
 export class Remembered<Id extends string, Fact extends object> {
-  readonly #known: LRUCache<Id, { readonly fact: Fact | null }>;
+  readonly #known: LRUCache<Id, { readonly fact: Fact | null; readonly round: number }>;
   readonly #reading = new Map<Id, Promise<Fact | null>>();
   readonly #loader: DataLoader<Id, Fact | null>;
+  readonly #rounds: Pick<Departures, 'round' | 'mayRenew'>;
 
-  constructor(read: (ids: readonly Id[]) => Promise<ReadonlyMap<Id, Fact>>, bytesMax = kindBytesMax) {
+  constructor(
+    read: (ids: readonly Id[]) => Promise<ReadonlyMap<Id, Fact>>,
+    rounds: Pick<Departures, 'round' | 'mayRenew'>,
+    bytesMax = kindBytesMax,
+  ) {
     this.#known = new LRUCache({ maxSize: bytesMax, sizeCalculation: ({ fact }) => bytesPerFact + 2 * JSON.stringify(fact).length });
     this.#loader = new DataLoader((ids) => read(ids).then((found) => ids.map((id) => found.get(id) ?? null)), sharedByRequests);
+    this.#rounds = rounds;
   }
 
   get(id: Id): Soon<Fact | null> {
     const known = this.#known.get(id);
-    return known ? known.fact : (this.#reading.get(id) ?? this.#read(id));
+    if (known === undefined) return this.#reading.get(id) ?? this.#read(id);
+    if (known.round === this.#rounds.round || !this.#rounds.mayRenew()) return known.fact;
+    this.#known.delete(id);
+    return this.#read(id);
   }
 
   forget(...ids: readonly Id[]): void {
@@ -279,11 +324,12 @@ export class Remembered<Id extends string, Fact extends object> {
   }
 
   #read(id: Id): Promise<Fact | null> {
+    const { round } = this.#rounds;
     const reading = this.#loader.load(id);
     this.#reading.set(id, reading);
     // What was forgotten while it was read may be old already.
     const end = () => this.#reading.get(id) === reading && this.#reading.delete(id);
-    reading.then((fact) => end() && this.#known.set(id, { fact }), end);
+    reading.then((fact) => end() && this.#known.set(id, { fact, round }), end);
     return reading;
   }
 }

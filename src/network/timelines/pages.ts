@@ -147,7 +147,11 @@ export const indexBehindMs = 1_000;
 const askAgainMs = 20;
 
 /** Whether counts of posts and their authors are looked at; otherwise they may be old. An operation that gives its loaders gets them, and the facts. */
-export type Counts = boolean | { knowFacts(facts: Facts, position: Position): void };
+export type Counts = boolean | TakesFacts;
+
+interface TakesFacts {
+  knowFacts(facts: Facts, position: Position): void;
+}
 
 type EdgeOf = (entry: Entry) => Connection<PostRow>['edges'][number];
 
@@ -212,6 +216,16 @@ export class TimelinePages {
     if (found !== undefined) return found;
     const pages = await readModel.userTimelines(viewer, users, filter, range);
     return pages.map((page, index) => connectionOf(page, log.id, (row) => postEdge(`user/${users[index]!}`, row)));
+  }
+
+  /** For an operation that begins with one post or person. It gets none where memory is behind, or changes are not heard of. */
+  async giveFacts(loaders: TakesFacts): Promise<void> {
+    if (this.#ports.caughtUp.told === undefined) return;
+    const index = await this.#currentIndex();
+    if (index === undefined) return;
+    const { position } = index;
+    const facts = await this.#factsOf(index);
+    if (facts) loaders.knowFacts(facts, position!);
   }
 
   /** What subscriptions begin with, as the read model gives it. */
@@ -286,9 +300,8 @@ export class TimelinePages {
     const memory = this.#memory;
     if (this.#checked?.told === undefined || memory.index !== index) return undefined;
     const facts = (memory.facts ??= new Facts(database, log.id, index, clock));
-    const verdict = await facts.verdict();
-    if (verdict === 'drop' && memory.facts === facts) memory.facts = undefined;
-    return verdict === 'use' ? facts : undefined;
+    await facts.departures.look();
+    return facts;
   }
 
   /** Edges with the counts of now. Undefined if one of the posts is gone by now. */

@@ -27,7 +27,7 @@ import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
 import { oneOf } from '../network/generate-operation.ts';
 
-// The site's home page from memory and pieces, against a gateway without memory where GraphQL itself executes.
+// The site's home page, posts and profiles from memory and pieces, against a gateway without memory where GraphQL itself executes.
 
 const [seed] = newSeeds(1);
 const random = seededRandom(seed!);
@@ -94,17 +94,34 @@ async function append(user: UserId, event: DomainEvent, ...more: DomainEvent[]) 
 async function post(authorId: UserId, more: Partial<PostCreated> = {}) {
   const postId = newPostId(system.node.clock, random);
   await append(authorId, { type: 'PostCreated', postId, text: oneOf(['plain', '"海" 🌊\n', 'é'], random), ...more });
+  newestPosts.push(postId);
   return { postId, authorId };
 }
 
-async function read({ url }: typeof fast, viewer: UserId, first: number): Promise<string> {
+async function ask({ url }: typeof fast, viewer: UserId | null, query: string, variables: object = {}): Promise<string> {
   const atLeast = formatPosition((await system.node.log.tail())!.position);
   const response = await fetch(`${url}/graphql`, {
     method: 'POST',
-    headers: { 'content-type': 'application/json', authorization: `Bearer ${tokens.get(viewer)}` },
-    body: JSON.stringify({ query: url === plain.url ? plainPage : page, variables: { first, atLeast } }),
+    headers: { 'content-type': 'application/json', ...(viewer && { authorization: `Bearer ${tokens.get(viewer)}` }) },
+    body: JSON.stringify({ query, variables: { ...variables, atLeast } }),
   });
   return Buffer.from(await response.arrayBuffer()).toString('latin1');
+}
+
+const read = (gateway: typeof fast, viewer: UserId, first: number) => ask(gateway, viewer, gateway === plain ? plainPage : page, { first });
+
+/** The newest posts and their authors, each asked for by itself. */
+const newestPosts: PostId[] = [];
+function singles(): string {
+  const posts = newestPosts
+    .slice(-12)
+    .map((id, at) => `p${at}: post(id: "${id}", atLeast: $atLeast) { ...Single thread(first: 9) { id } }`);
+  const people = ['cleo', 'iris', 'jack', 'nobody'].map(
+    (handle) => `${handle}: user(handle: "${handle}", atLeast: $atLeast) { ...Person }`,
+  );
+  return `query ($atLeast: Position) { ${[...posts, ...people].join(' ')} }
+    fragment Single on Post { text likeCount repostCount replyCount viewerLikes viewerBookmarked inReplyTo { id } author { name } }
+    fragment Person on User { name locked postCount followerCount followingCount viewerFollows viewerBlocks viewerMutes followsViewer }`;
 }
 
 async function compare(after: string, viewers = [ada], first = 6) {
@@ -113,6 +130,11 @@ async function compare(after: string, viewers = [ada], first = 6) {
     expect(expected).toMatch(/^\{"data":\{"page":.*\}\}\}\}$/s);
     if (found !== expected) expect(JSON.parse(found), after).toEqual(JSON.parse(expected));
     expect(found, after).toBe(expected);
+  }
+  for (const viewer of [...viewers, null]) {
+    const [found, expected] = await Promise.all([fast, plain].map(async (gateway) => JSON.parse(await ask(gateway, viewer, singles()))));
+    expect(expected.errors).toBeUndefined();
+    expect(found, after).toEqual(expected);
   }
 }
 
@@ -185,7 +207,18 @@ test(`and after changes in any order, while others read (STARLING_SEED=${seed})`
   }
 });
 
-test('and with pictures, polls and muted words', async () => {
+test('a post without answers and its author need no statement once they are known', async () => {
+  const { postId } = await post(cleo);
+  const query = `query ($atLeast: Position) { post(id: "${postId}", atLeast: $atLeast) { text viewerLikes thread(first: 9) { id } }
+    user(handle: "cleo") { followerCount viewerFollows } }`;
+  await eventually(async () => {
+    fast.statements.length = 0;
+    expect(JSON.parse(await ask(fast, ada, query)).data).toMatchObject({ post: { thread: [] }, user: { viewerFollows: true } });
+    return fast.statements.length === 0;
+  }, 'they need no statement');
+});
+
+test('a page is the same with pictures, polls and muted words', async () => {
   const picture = { id: 'a'.repeat(32), width: 4, height: 3, animated: false, blurhash: '000000', description: 'Möwe' };
   await post(cleo, { details: { quote: await post(cleo, { text: 'a gull', details: { media: [picture] } }) } });
   const { postId } = await post(cleo, { details: { poll: { options: ['yes', 'no'], endsAt: Date.UTC(2100, 0), seconds: 3_600 } } });

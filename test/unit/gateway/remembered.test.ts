@@ -1,13 +1,15 @@
 import { expect, test } from 'vitest';
 import { Remembered } from '../../../src/network/timelines/facts.ts';
 
+const oneRound = { round: 0, mayRenew: () => true };
+
 test('a fact that was forgotten while it was read is read again', async () => {
   let likes = 0;
   const counts: Remembered<string, { likes: number }> = new Remembered(async () => {
     const found = new Map([['post', { likes }]]);
     if (likes++ === 0) counts.forget('post');
     return found;
-  });
+  }, oneRound);
   await counts.get('post');
   expect(await counts.get('post')).toEqual({ likes: 1 });
   expect(counts.get('post')).toEqual({ likes: 1 });
@@ -15,13 +17,13 @@ test('a fact that was forgotten while it was read is read again', async () => {
 
 test('a failed read is not remembered', async () => {
   let reads = 0;
-  const counts = new Remembered(async () => (reads++ === 0 ? Promise.reject(new Error('away')) : new Map()));
+  const counts = new Remembered(async () => (reads++ === 0 ? Promise.reject(new Error('away')) : new Map()), oneRound);
   await expect(counts.get('post')).rejects.toThrow('away');
   expect(await counts.get('post')).toBeNull();
 });
 
 test('the oldest facts make room', async () => {
-  const texts = new Remembered(async (ids) => new Map(ids.map((id) => [id, { text: id.repeat(1_000) }])), 5_000);
+  const texts = new Remembered(async (ids) => new Map(ids.map((id) => [id, { text: id.repeat(1_000) }])), oneRound, 5_000);
   for (const id of 'abc') await texts.get(id);
   expect(texts.get('c')).not.toBeInstanceOf(Promise);
   await expect(texts.get('a')).resolves.toBeDefined();
