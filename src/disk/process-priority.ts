@@ -1,8 +1,10 @@
-import { readdir } from 'node:fs/promises';
+import { execFile } from 'node:child_process';
+import { readdir, writeFile } from 'node:fs/promises';
 import { constants, getPriority, setPriority } from 'node:os';
+import { promisify } from 'node:util';
 
 /** The lowest priority would starve on a busy machine. */
-export const lowPriority = constants.priority.PRIORITY_BELOW_NORMAL;
+const lowPriority = constants.priority.PRIORITY_BELOW_NORMAL;
 
 /** Others get the CPU before this process. */
 export async function lowerPriority(pid: number): Promise<void> {
@@ -14,4 +16,18 @@ export async function lowerPriority(pid: number): Promise<void> {
       // It has ended, or is another user's.
     }
   }
+}
+
+/**
+ * The same for a long job, in a process that leads a session. Linux takes a core with work of low priority for busy, and so crowds all who serve on the
+ * others. It does not where the work is of the idle class, which `chrt` of util-linux sets. Without that program the low priority has to do.
+ */
+export async function useIdleTime(pid: number): Promise<void> {
+  // To start a program holds a large process up for a moment.
+  if (getPriority(pid) < lowPriority) {
+    await lowerPriority(pid);
+    await promisify(execFile)('chrt', ['--idle', '--all-tasks', '--pid', '0', String(pid)]).catch(() => undefined);
+  }
+  // Linux may share the CPU among sessions first: then the job keeps a tenth of a full machine. It refuses changes in quick succession.
+  await writeFile(`/proc/${pid}/autogroup`, String(lowPriority)).catch(() => undefined);
 }

@@ -2,6 +2,12 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { getPriority } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { logFolder } from '../../src/disk/data-directory.ts';
+import { openLmdbLog } from '../../src/events/lmdb/log.ts';
+import { parsePosition } from '../../src/events/position.ts';
+import { silentLogger } from '../../src/logger.ts';
+import { eventTypes } from '../../src/network/events.ts';
+import { systemRandom } from '../../src/random.ts';
 import { gql } from '../support/graphql-client.ts';
 import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
@@ -16,6 +22,9 @@ async function loaderOf(pid: number): Promise<number | undefined> {
   return undefined;
 }
 
+/** Field 41, by proc(5). */
+const isOfIdleClass = async (pid: number) => (await readFile(`/proc/${pid}/stat`, 'utf8')).split(') ')[1]!.split(' ')[38] === '5';
+
 /** A log that is long enough to be replayed apart. */
 async function importFollows(data: string): Promise<void> {
   const file = join(await tempDir('follows'), 'follows.tsv');
@@ -26,7 +35,7 @@ async function importFollows(data: string): Promise<void> {
 }
 
 test(
-  'beside people a replay loads in a process of low priority, which ends with its job and with its node',
+  'beside people a replay and a backup work in a process of low priority, which ends with its job and with its node',
   { timeout: 300_000 },
   async ({ skip }) => {
     skip(process.platform !== 'linux', 'it finds the process in /proc');
@@ -47,7 +56,7 @@ test(
       const command = launchStarling(['replay', '--data', data]);
       let loader: number | undefined;
       await eventually(async () => (await home(), (loader = await loaderOf(node.pid))), 'the process has started', 60_000, 10);
-      await eventually(() => getPriority(loader) >= 10, 'it has stepped back', 60_000, 5);
+      await eventually(async () => getPriority(loader) >= 10 && (await isOfIdleClass(loader!)), 'it has stepped back', 60_000, 5);
       return { ...command, loader: loader! };
     }
     const isGone = (pid: number) => eventually(async () => !(await isRunning(pid)), 'the process has ended', 30_000);
@@ -68,6 +77,22 @@ test(
     expect(whole.output()).toMatch(/network: the rows are equal, swapped[\s\S]*statistics: the rows are equal, swapped/);
     expect(await isRunning(whole.loader)).toBe(false);
     expect((await home()).homeTimeline.edges).toEqual([{ node: createPost.post }]);
+
+    const [archive, restored] = [join(await tempDir('backup'), 'backup.tar.gz'), join(await tempDir('restored'), 'data')];
+    const { position } = (await gql(node.url, 'mutation { createPost(input: { text: "last" }) { position } }', {}, token)).createPost;
+    const backup = launchStarling(['backup', archive, '--data', data]);
+    await eventually(() => loaderOf(node.pid), 'the process that copies has started', 60_000, 5);
+    expect(await backup.ended, backup.output()).toBe(0);
+    expect((await runStarling(['restore', archive, '--data', restored])).exitCode).toBe(0);
+    const copy = await openLmdbLog({
+      eventTypes,
+      directory: join(restored, logFolder),
+      readOnly: true,
+      random: systemRandom,
+      logger: silentLogger,
+    });
+    onTestFinished(() => copy.close());
+    expect(copy.commitCount).toBeGreaterThanOrEqual(parsePosition(position)!.commit);
 
     const orphaned = await beginReplay();
     await node.kill();

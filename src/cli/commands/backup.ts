@@ -19,6 +19,7 @@ import { gatherBeside } from '../backup/partial.ts';
 import { saveSessions, savedSessionsName } from '../backup/saved-sessions.ts';
 import { existingSystem } from '../command.ts';
 import type { CommandContext } from '../command.ts';
+import { copyInBackground } from '../control/background.ts';
 import { aPath, aSwitch, job, readSideOf } from '../control/job.ts';
 import { JobFailed } from '../control/protocol.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
@@ -87,7 +88,7 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
     const sessionsFile = await open(join(folder, savedSessionsName), 'wx', 0o600);
     const { sessions, others } = await saveSessions(database, sessionsFile).finally(() => sessionsFile.close());
     step('copying the log');
-    await write(join(folder, logFileName), log.backup(join(folder, logFileName)));
+    await write(join(folder, logFileName), log.backup(join(folder, logFileName), await copyInBackground(node)));
     step('listing pictures');
     const { rows, pictures, lacking, more } = await gatherPictures(node, withoutMedia ? undefined : node.media, folder, context);
     step('checking the copy');

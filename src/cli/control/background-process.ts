@@ -1,39 +1,53 @@
 import { once } from 'node:events';
+import { join } from 'node:path';
 import { systemClock as clock } from '../../clock.ts';
-import { lowerPriority } from '../../disk/process-priority.ts';
+import { logFolder } from '../../disk/data-directory.ts';
+import { useIdleTime } from '../../disk/process-priority.ts';
+import type { EventLog } from '../../events/event-log.ts';
+import { openLmdbLog } from '../../events/lmdb/log.ts';
 import { silentLogger as logger } from '../../logger.ts';
+import { eventTypes } from '../../network/events.ts';
 import { projections } from '../../network/tables.ts';
 import type { DatabaseTarget } from '../../projections/postgres/address.ts';
 import { withoutTimeLimits } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
+import { catchUp } from '../../projections/replay/catch-up.ts';
 import { load } from '../../projections/replay/load.ts';
 import type { AfterLoad, ToLoad } from '../../projections/replay/load.ts';
 import { systemRandom as random } from '../../random.ts';
-import { openLogToRead } from '../copy/log-address.ts';
 import { paceOfThisMachine, withLowBackends } from '../verify/step-back.ts';
 
-// The program that `background.ts` starts. It fills the shadows of one replay, and ends when its node lets go of it, or is gone.
+// The program that `background.ts` starts. It does one step of a replay or a backup, and ends when its node lets go of it, or is gone.
 
-export interface Order {
+export type Order = ReplayStep | { readonly step: 'copy'; readonly directory: string; readonly to: string };
+
+export interface ReplayStep {
+  readonly step: 'load' | 'catch up';
   /** The data directory, its PostgreSQL, and the files of that. */
   readonly places: { readonly directory: string; readonly target: DatabaseTarget; readonly cluster: string };
   readonly shadows: readonly (Omit<ToLoad, 'projection'> & { readonly name: string })[];
 }
 
+/** Both have an element for each shadow. */
+export interface Done {
+  readonly reached: readonly (string | null)[];
+  readonly afterLoad: AfterLoad;
+}
+
 export type News =
   | { readonly isReady: true }
   | { readonly counted: readonly [commits: number, events: number] }
-  | { readonly reached: readonly (string | null)[]; readonly afterLoad: AfterLoad }
+  | Done
   | { readonly failed: { readonly code: string; readonly message: string } };
 
-// Ctrl-C reaches the whole group of processes. The node stops us in order.
+// A service manager signals all processes. The node stops us in order.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => undefined);
 const alone = new AbortController();
 process.on('disconnect', () => alone.abort());
 const tell = (news: News) => void process.send!(news, () => undefined);
 
 try {
-  await lowerPriority(process.pid);
+  await useIdleTime(process.pid);
   tell({ isReady: true });
   const [order] = await once(process, 'message', { signal: alone.signal });
   tell(await carryOut(order as Order));
@@ -42,21 +56,24 @@ try {
   tell({ failed: { code: typeof code === 'string' ? code : 'INTERNAL', message } });
 }
 
-async function carryOut({ places, shadows: named }: Order): Promise<News> {
-  const shadows = named.map((shadow) => ({ ...shadow, projection: projections.find(({ name }) => name === shadow.name)! }));
-  const { log } = await openLogToRead({ engine: 'lmdb', directory: places.directory }, { clock, random, logger });
+async function carryOut(order: Order): Promise<Done> {
+  const directory = join(order.step === 'copy' ? order.directory : order.places.directory, logFolder);
+  const log = await openLmdbLog({ eventTypes, directory, readOnly: true, clock, random, logger });
   try {
-    const own = await openDatabase(places.target, { logger, applicationName: 'starling background' });
-    const afterLoad = await load(shadows, {
-      log,
-      database: withoutTimeLimits(withLowBackends(own, places.cluster)),
-      clock,
-      pace: paceOfThisMachine(clock),
-      signal: alone.signal,
-      count: (...counted) => tell({ counted }),
-    }).finally(() => own.close());
-    return { reached: shadows.map(({ held }) => held.place), afterLoad };
+    if (order.step !== 'copy') return await replayFrom(log, order);
+    await log.backup(order.to);
+    return { reached: [], afterLoad: [] };
   } finally {
     await log.close();
   }
+}
+
+async function replayFrom(log: EventLog, { step, places, shadows: named }: ReplayStep): Promise<Done> {
+  const shadows = named.map((shadow) => ({ ...shadow, projection: projections.find(({ name }) => name === shadow.name)! }));
+  const own = await openDatabase(places.target, { logger, applicationName: 'starling background' });
+  const database = withoutTimeLimits(withLowBackends(own, places.cluster));
+  const work = { log, database, clock, pace: paceOfThisMachine(clock), signal: alone.signal };
+  const working = step === 'load' ? load(shadows, { ...work, count: (...counted) => tell({ counted }) }) : catchUp(shadows, work);
+  const afterLoad = (await working.finally(() => own.close())) ?? [];
+  return { reached: shadows.map(({ held }) => held.place), afterLoad };
 }

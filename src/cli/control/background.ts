@@ -5,11 +5,12 @@ import { postgresFolder } from '../../disk/data-directory.ts';
 import type { Node } from '../../node/node.ts';
 import { findEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
+import type { Work } from '../../projections/replay/catch-up.ts';
 import type { AfterLoad, LoadOptions, ToLoad } from '../../projections/replay/load.ts';
 import type { ReplayOptions } from '../../projections/replay/replay.ts';
 import { nodeOptions } from '../cluster/node-options.ts';
 import { withLowBackends } from '../verify/step-back.ts';
-import type { News, Order } from './background-process.ts';
+import type { Done, News, Order, ReplayStep } from './background-process.ts';
 import { readSideOf } from './job.ts';
 import { JobFailed } from './protocol.ts';
 
@@ -19,15 +20,25 @@ const program = new URL('../../../dist/bundle/background.js', import.meta.url);
 /** It ends its last transaction, and gives its place among the readers of the log back. */
 const exitMs = 5_000;
 
-/** The indexes of a shorter log are built in moments. */
+/** A job on a shorter log is done in moments. */
 const commitsMin = 10_000;
+
+const isWorthIt = async ({ pace, log }: Node) => pace.isGentle() && ((await log.tail())?.position.commit ?? 0) >= commitsMin;
+
+/** LMDB copies at full speed and cannot rest, so it gets a process that has the CPU after all others. Undefined where that is not worth it. */
+export async function copyInBackground(node: Node): Promise<((to: string) => Promise<void>) | undefined> {
+  if (!(await isWorthIt(node))) return undefined;
+  // Nothing stops a copy: killed, it would keep its place among the readers, and the log could reuse no page.
+  const signal = new AbortController().signal;
+  return async (to) => void (await doApart({ step: 'copy', directory: node.directory.path, to }, { signal, clock: node.clock }));
+}
 
 /**
  * Lets a replay have the CPU after all others. It gets connections to the embedded PostgreSQL that are not the node's, since a priority cannot be raised
  * again. And it reads the embedded log in a process of its own. Undefined where nobody is served, the log is short, or the node uses another server.
  */
 export async function openBackground(node: Node): Promise<ReplayOptions['background']> {
-  if (!node.pace.isGentle() || ((await node.log.tail())?.position.commit ?? 0) < commitsMin) return undefined;
+  if (!(await isWorthIt(node))) return undefined;
   const folder = node.directory.inside(postgresFolder);
   const target = await findEmbeddedPostgres(folder);
   if (target === undefined) return undefined;
@@ -35,33 +46,49 @@ export async function openBackground(node: Node): Promise<ReplayOptions['backgro
   if ((await readSideOf(node).database.query({ text, values: [target.host, target.database] })).length === 0) return undefined;
   const own = await openDatabase(target, { logger: node.logger, applicationName: 'starling background' });
   const places = { directory: node.directory.path, target, cluster: join(folder, 'cluster') };
-  return { database: withLowBackends(own, places.cluster), ...(node.embeddedLog && { load: loadApart.bind(null, places) }) };
+  const database = withLowBackends(own, places.cluster);
+  if (node.embeddedLog === undefined) return { database };
+  return {
+    database,
+    load: (shadows, options) => replayApart('load', places, shadows, options),
+    catchUp: async (shadows, work) => void (await replayApart('catch up', places, shadows, work)),
+  };
 }
 
-/** `load` in another process. On a thread that is full of requests it takes up to twice as long. */
-async function loadApart(places: Order['places'], shadows: readonly ToLoad[], { signal, count, clock }: LoadOptions): Promise<AfterLoad> {
+/** On a thread that is full of requests a step takes many times as long. */
+async function replayApart(
+  step: ReplayStep['step'],
+  places: ReplayStep['places'],
+  shadows: readonly ToLoad[],
+  work: Work,
+): Promise<AfterLoad> {
+  const named = shadows.map(({ projection, held, targetCommit }) => ({ name: projection.name, held, targetCommit }));
+  const { reached, afterLoad } = await doApart({ step, places, shadows: named }, work);
+  for (const [at, { held }] of shadows.entries()) held.place = reached[at]!;
+  return afterLoad;
+}
+
+async function doApart(order: Order, { signal, count, clock }: Pick<Work, 'signal' | 'clock'> & Partial<LoadOptions>): Promise<Done> {
   signal.throwIfAborted();
+  // A session of its own gives it a share of its own: see `useIdleTime`.
+  const detached = process.platform === 'linux';
   // It gets none of our settings, which hold passwords.
-  const child = fork(program, { execArgv: [...nodeOptions], env: {}, stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
+  const child = fork(program, { execArgv: [...nodeOptions], env: {}, detached, stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
   const ended = new Promise<unknown>((resolve) => child.on('exit', (code, killedBy) => resolve(killedBy ?? code)).on('error', resolve));
+  const [code, does] = order.step === 'copy' ? ['BACKUP_ENDED', 'copies the log'] : ['REPLAY_ENDED', 'loads the rows'];
   const left = new AbortController();
   try {
-    return await new Promise<AfterLoad>((resolve, reject) => {
+    return await new Promise<Done>((resolve, reject) => {
       signal.addEventListener('abort', () => reject(signal.reason), { signal: left.signal });
       child.on('error', reject).on('disconnect', () => {
-        void ended.then((how) =>
-          reject(new JobFailed('REPLAY_ENDED', `the process that loads the rows ended (${String(how)}): run it again`)),
-        );
+        void ended.then((how) => reject(new JobFailed(code, `the process that ${does} ended (${String(how)}): run it again`)));
       });
       child.on('message', (news: News) => {
         // A write fails only when the process has ended, which is told above.
-        if ('isReady' in news) child.send({ places, shadows: shadows.map(nameOnly) } satisfies Order, () => undefined);
-        else if ('counted' in news) count(...news.counted);
+        if ('isReady' in news) child.send(order, () => undefined);
+        else if ('counted' in news) count?.(...news.counted);
         else if ('failed' in news) reject(new JobFailed(news.failed.code, news.failed.message));
-        else {
-          for (const [at, { held }] of shadows.entries()) held.place = news.reached[at]!;
-          resolve(news.afterLoad);
-        }
+        else resolve(news);
       });
     });
   } finally {
@@ -71,5 +98,3 @@ async function loadApart(places: Order['places'], shadows: readonly ToLoad[], { 
     await ended;
   }
 }
-
-const nameOnly = ({ projection, held, targetCommit }: ToLoad) => ({ name: projection.name, held, targetCommit });

@@ -1,9 +1,9 @@
-import { realpath, writeFile } from 'node:fs/promises';
+import { realpath } from 'node:fs/promises';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import type { Clock } from '../../clock.ts';
 import { postgresFolder } from '../../disk/data-directory.ts';
-import { lowerPriority, lowPriority } from '../../disk/process-priority.ts';
+import { lowerPriority, useIdleTime } from '../../disk/process-priority.ts';
 import { createGiveWay, createMachinePace } from '../../pace.ts';
 import type { Pace } from '../../pace.ts';
 import type { Database, Session } from '../../projections/postgres/database.ts';
@@ -47,8 +47,5 @@ async function lowerBackend(session: Session, cluster: string): Promise<void> {
   const { pid } = (await session.query<{ pid: number }>({ text: 'select pg_backend_pid() as pid' }))[0]!;
   // The number means another process here, if the server is in another container or on another machine.
   const [found, own] = await Promise.all([`/proc/${pid}/cwd`, cluster].map((path) => realpath(path).catch(() => undefined)));
-  if (own === undefined || found !== own) return;
-  await lowerPriority(pid);
-  // Linux may share the CPU among sessions first, and each backend leads one of its own.
-  await writeFile(`/proc/${pid}/autogroup`, String(lowPriority)).catch(() => undefined);
+  if (own !== undefined && found === own) await useIdleTime(pid);
 }

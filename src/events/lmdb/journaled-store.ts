@@ -81,9 +81,9 @@ export function createJournaledStore(
       if (!areas.isEmpty && !areas.broken) moving ??= moveAll();
       return true;
     },
-    async backup(path) {
+    async backup(path, copy) {
       await areas.moveUpTo(last);
-      await table.backup(path);
+      await table.backup(path, copy);
     },
     async close() {
       closing.abort();

@@ -40,8 +40,11 @@ export interface LmdbEventLog extends EventLog {
   readonly commitCount: number;
   /** Where the index says that a stream ends; undefined when the index does not reach commit `last` yet. To check the index, which has no checksums. */
   indexedHead(stream: StreamName, last: number): ExpectedVersion | undefined;
-  /** Writes a copy of the log's file as of one moment, synced, readable by its owner alone. Appends go on. `path` must not exist. */
-  backup(path: string): Promise<void>;
+  /**
+   * Writes a copy of the log's file as of one moment, synced, readable by its owner alone. Appends go on. `path` must not exist.
+   * `copy`: has a reader in another process call this. Alone, a reader would leave out what is only in the journal.
+   */
+  backup(path: string, copy?: (path: string) => Promise<void>): Promise<void>;
 }
 
 /** The file in the log's directory. LMDB keeps its lock table beside it. */
@@ -75,7 +78,7 @@ export async function openLmdbLog(options: LmdbLogOptions): Promise<LmdbEventLog
         return bytes === undefined ? 'no-stream' : decodeHead(store.id, bytes);
       },
       refusal: async () => ((await isFull(directory)) ? 'its disk is full. Make room, then it goes on' : undefined),
-      backup: (to) => store.backup(to),
+      backup: (to, copy) => store.backup(to, copy),
     };
   } catch (error) {
     await store.close();

@@ -64,7 +64,7 @@ export interface LmdbStore extends CommitStore {
   /** Synced when it resolves. */
   writeAbout(about: LogAbout): Promise<void>;
   /** A copy of the file as of one moment, synced, readable by its owner alone. `path` must not exist. */
-  backup(path: string): Promise<void>;
+  backup(path: string, copy?: (path: string) => Promise<void>): Promise<void>;
 }
 
 /** The file of an embedded log. Nothing else knows that it is LMDB. @throws {LogUnavailable} with the cure. @throws {LogCorrupt} */
@@ -164,8 +164,8 @@ async function openTables(
         throw failure;
       }
     },
-    async backup(to) {
-      await env.backup(to, true);
+    async backup(to, copy = (file) => env.backup(file, true)) {
+      await copy(to);
       await chmod(to, 0o600);
       await syncPath(to);
     },

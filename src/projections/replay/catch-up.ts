@@ -1,12 +1,45 @@
+import type { Clock } from '../../clock.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { positionOf } from '../../events/position.ts';
-import { openCommitSource } from '../runner/apply.ts';
+import { createGiveWay } from '../../pace.ts';
+import type { Pace } from '../../pace.ts';
+import type { Database } from '../postgres/database.ts';
+import { applyCommits, openCommitSource } from '../runner/apply.ts';
+import type { Shadow } from './shadow.ts';
 
 /** Events of one transaction of a replay: more would only grow old in memory before they are written. */
 export const eventsPerReplayBatchMax = 4_096;
 
 /** The same while people are served: its rows are made in one turn of the event loop. */
-export const eventsPerGentleBatchMax = 256;
+const eventsPerGentleBatchMax = 256;
+
+export const batchAt = (pace: Pace) => (pace.isGentle() ? eventsPerGentleBatchMax : undefined);
+
+/** What long work on shadows needs. */
+export interface Work {
+  readonly pace: Pace;
+  readonly clock: Clock;
+  readonly log: EventLog;
+  readonly database: Database;
+  readonly signal: AbortSignal;
+}
+
+/** Runs after the end of the log as long as that leaves much less each time. The rest is for the swap, which holds off what comes. */
+export async function catchUp(shadows: readonly Pick<Shadow, 'projection' | 'held'>[], work: Work): Promise<void> {
+  const { log, database, clock, pace, signal } = work;
+  const giveWay = createGiveWay(pace, clock);
+  const tail = async () => (await log.tail())?.position.commit ?? 0;
+  for (let end = await tail(), before = Infinity; ;) {
+    for (const { projection, held } of shadows)
+      await forEachCommit(log, held.place, end, { signal, eventsPerBatch: batchAt(pace) }, async (commits) => {
+        await applyCommits(database, projection, held, commits);
+        await giveWay();
+      });
+    const left = (await tail()) - end;
+    if (left <= eventsPerGentleBatchMax || left > before / 2) return;
+    [end, before] = [end + left, left];
+  }
+}
 
 /** Hands over every commit after `place` up to `targetCommit`, in order and in large batches, reading ahead. @throws when the log ends before. */
 export async function forEachCommit(

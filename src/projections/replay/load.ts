@@ -1,25 +1,18 @@
-import type { Clock } from '../../clock.ts';
 import { createGiveWay } from '../../pace.ts';
-import type { Pace } from '../../pace.ts';
-import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
+import type { RecordedCommit } from '../../events/event-log.ts';
 import { applyOrHalve, createPredecessorCheck, isForRows, writeUpTo } from '../runner/apply.ts';
-import type { Database } from '../postgres/database.ts';
 import type { WriteRows } from '../projection.ts';
 import { eventsPerReplayBatchMax, forEachCommit } from './catch-up.ts';
+import type { Work } from './catch-up.ts';
 import { startLoad } from './shadow.ts';
 import type { Shadow } from './shadow.ts';
 
 /** Events of one transaction while people are served: its rows become text in one turn of the event loop. */
 const eventsPerGentleLoadMax = 1_024;
 
-export interface LoadOptions {
-  readonly pace: Pace;
-  readonly clock: Clock;
-  readonly log: EventLog;
-  readonly database: Database;
+export interface LoadOptions extends Work {
   /** Events of one transaction. */
   readonly eventsPerBatch?: number;
-  readonly signal: AbortSignal;
   /** What has been written. */
   readonly count: (commits: number, events: number) => void;
 }

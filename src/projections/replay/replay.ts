@@ -4,7 +4,7 @@ import { lastCommitFrom } from '../../events/confirmed-end.ts';
 import type { Logger } from '../../logger.ts';
 import { createGiveWay, fullSpeed } from '../../pace.ts';
 import type { Pace } from '../../pace.ts';
-import { applyCommits, cleanUpStep } from '../runner/apply.ts';
+import { cleanUpStep } from '../runner/apply.ts';
 import type { Held } from '../runner/apply.ts';
 import { advance, findCheckpoint, replayLock } from '../runner/checkpoints.ts';
 import { DatabaseUnavailable, withoutTimeLimits } from '../postgres/database.ts';
@@ -12,10 +12,12 @@ import type { Database, Session } from '../postgres/database.ts';
 import { migrate } from '../migrate.ts';
 import { commitOfPlace, placeOfEvent } from '../../events/position.ts';
 import type { Projection, ProjectionName } from '../projection.ts';
-import { eventsPerGentleBatchMax, forEachCommit } from './catch-up.ts';
+import { batchAt, catchUp, forEachCommit } from './catch-up.ts';
+import type { Work } from './catch-up.ts';
 import { compareDigests, digestTable } from './digest.ts';
 import type { TableComparison } from './digest.ts';
 import { furthestOf, load } from './load.ts';
+import type { ToLoad } from './load.ts';
 import { createProgress } from './progress.ts';
 import type { ReplayProgress } from './progress.ts';
 import { beginShadow, dropShadow, fewAtOnce, finishShadow } from './shadow.ts';
@@ -32,8 +34,14 @@ export interface ReplayOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly pace?: Pace;
-  /** For the long work that nobody waits for: connections to the same database, and perhaps another place to load. */
-  readonly background?: { readonly database: Database; readonly load?: typeof load } | undefined;
+  /** For the long work that nobody waits for: connections to the same database, and perhaps another place to read the log. */
+  readonly background?:
+    | {
+        readonly database: Database;
+        readonly load?: typeof load;
+        readonly catchUp?: (shadows: readonly ToLoad[], work: Work) => Promise<void>;
+      }
+    | undefined;
   /** Swap although rows differ. */
   readonly force?: boolean;
   readonly onProgress?: (progress: ReplayProgress) => void;
@@ -85,8 +93,8 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
   const progress = createProgress(clock, furthestOf(shadows), options.onProgress);
   try {
     progress.enter('loading');
-    const loadAll = options.background?.load ?? load;
-    const afterLoad = await loadAll(shadows, { ...options, database: background, pace, signal, count: progress.count });
+    const work = { ...options, database: background, pace, signal };
+    const afterLoad = await (options.background?.load ?? load)(shadows, { ...work, count: progress.count });
     progress.enter('comparing');
     const compared = await Promise.all(
       shadows.map(async (shadow, at): Promise<Omit<ProjectionReplay, 'swapped'>> => {
@@ -108,7 +116,7 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
     const refused = compared.some(({ outcome }) => outcome === 'different') || shadows.some(({ aheadOfLog }) => aheadOfLog);
     if (!refused || options.force) {
       progress.enter('catching up');
-      for (const { projection, held } of shadows) await catchUp(options, projection, held, signal);
+      await (options.background?.catchUp ?? catchUp)(shadows, work);
       progress.enter('swapping');
       for (const [at, { projection, held }] of shadows.entries()) {
         await swapIn(
@@ -134,23 +142,6 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
     throw cause;
   }
 }
-
-/** To the end of the log as it is now; what comes meanwhile is left to the swap, which holds it off. */
-async function catchUp(
-  { log, database, clock, pace = fullSpeed }: ReplayOptions,
-  projection: Projection,
-  held: Held,
-  signal: AbortSignal,
-): Promise<void> {
-  const end = (await log.tail())?.position.commit ?? 0;
-  const giveWay = createGiveWay(pace, clock);
-  await forEachCommit(log, held.place, end, { signal, eventsPerBatch: batchAt(pace) }, async (commits) => {
-    await applyCommits(database, projection, held, commits);
-    await giveWay();
-  });
-}
-
-const batchAt = (pace: Pace) => (pace.isGentle() ? eventsPerGentleBatchMax : undefined);
 
 /** The last step, inside the transaction of the swap. */
 async function bringUpTo(
@@ -184,7 +175,7 @@ export function rollback(
 ): Promise<{ readonly projections: readonly ProjectionName[] }> {
   const database = withoutTimeLimits(options.database);
   return alone(database, async (assertAlone) => {
-    const { projections, clock, logger } = options;
+    const { projections, clock, logger, pace = fullSpeed } = options;
     const signal = options.signal ?? new AbortController().signal;
     const kept: { projection: Projection; held: Held }[] = [];
     for (const projection of projections) {
@@ -200,7 +191,7 @@ export function rollback(
       kept.push({ projection, held: { schema, epoch: old.epoch, place: old.place } });
     }
     for (const { projection, held } of kept) {
-      await catchUp({ ...options, database }, projection, held, signal);
+      await catchUp([{ projection, held }], { ...options, database, pace, signal });
       await swapIn(database, clock, projection, { kind: 'old', isEqual: false }, async (session, place) => {
         await assertAlone();
         await bringUpTo(options, session, projection, held, place, signal);
