@@ -246,9 +246,12 @@ export class Follower {
     if (wanted.length === 0) return rows;
     await this.retry('read the posts of a batch', async () => {
       const reposts = wanted.filter(({ repost }) => repost !== null);
-      const standing = reposts.length > 0 ? await readModel.repostsAsOf(reposts.map(({ position }) => position)) : undefined;
+      // Both at once, since pages wait meanwhile.
+      const [standing, found] = await Promise.all([
+        reposts.length > 0 ? readModel.repostsAsOf(reposts.map(({ position }) => position)) : undefined,
+        readModel[query](wanted.map(({ postId }) => postId)),
+      ]);
       checkNotBehind(standing?.position ?? null, reposts);
-      const found = await readModel[query](wanted.map(({ postId }) => postId));
       checkNotBehind(found.position, wanted);
       for (const [at, posted] of wanted.entries()) {
         const [row, { position, repost }] = [found.posts[at], posted];
