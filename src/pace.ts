@@ -70,15 +70,18 @@ export function createPace(clock: Clock, busyMs = () => 0): Pace & { served(ms: 
 }
 
 /** In cores: a machine is full when so little is idle, and programs of usual priority take so much. */
-const machine = { idleMin: 0.6, usualMin: 0.25, restMax: 5 };
+const machine = { idleMin: 0.6, usualMin: 0.25 };
+
+/** Work in the idle class of Linux disturbs less, but still takes caches and memory from those who serve. */
+export const machineRestMax = { lowPriority: 5, idleClass: 2 };
 
 /**
  * For a job of low priority in a process of its own, which hears no reports. Priority alone does not protect requests: it counts only within one
  * session or container. `idleMs`, `usualMs`: sums over all cores so far.
  */
-export function createMachinePace(clock: Clock, times: { idleMs(): number; usualMs(): number }): Pace {
+export function createMachinePace(clock: Clock, times: { idleMs(): number; usualMs(): number }, most = machineRestMax.lowPriority): Pace {
   const [idleSince, usualSince] = [growthOf(times.idleMs), growthOf(times.usualMs)];
-  const rest = followLoad(clock, machine.restMax, (ms) => {
+  const rest = followLoad(clock, most, (ms) => {
     const [idle, usual] = [idleSince() / ms, usualSince() / ms];
     return idle < machine.idleMin && usual > machine.usualMin;
   });

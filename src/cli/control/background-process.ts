@@ -8,6 +8,7 @@ import { openLmdbLog } from '../../events/lmdb/log.ts';
 import { silentLogger as logger } from '../../logger.ts';
 import { eventTypes } from '../../network/events.ts';
 import { projections } from '../../network/tables.ts';
+import { machineRestMax } from '../../pace.ts';
 import type { DatabaseTarget } from '../../projections/postgres/address.ts';
 import { withoutTimeLimits } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
@@ -72,7 +73,7 @@ async function replayFrom(log: EventLog, { step, places, shadows: named }: Repla
   const shadows = named.map((shadow) => ({ ...shadow, projection: projections.find(({ name }) => name === shadow.name)! }));
   const own = await openDatabase(places.target, { logger, applicationName: 'starling background' });
   const database = withoutTimeLimits(withLowBackends(own, places.cluster));
-  const work = { log, database, clock, pace: paceOfThisMachine(clock), signal: alone.signal };
+  const work = { log, database, clock, pace: paceOfThisMachine(clock, machineRestMax.idleClass), signal: alone.signal };
   const working = step === 'load' ? load(shadows, { ...work, count: (...counted) => tell({ counted }) }) : catchUp(shadows, work);
   const afterLoad = (await working.finally(() => own.close())) ?? [];
   return { reached: shadows.map(({ held }) => held.place), afterLoad };

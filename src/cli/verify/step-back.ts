@@ -24,8 +24,8 @@ export async function stepBack(system: System, dataDirectory: string, clock: Clo
   return { ...system, database: database && withLowBackends(database, cluster), giveWay: createGiveWay(paceOfThisMachine(clock), clock) };
 }
 
-export function paceOfThisMachine(clock: Clock): Pace {
-  return createMachinePace(clock, { idleMs: () => timeOfCores('idle'), usualMs: () => timeOfCores('user') });
+export function paceOfThisMachine(clock: Clock, restMax?: number): Pace {
+  return createMachinePace(clock, { idleMs: () => timeOfCores('idle'), usualMs: () => timeOfCores('user') }, restMax);
 }
 
 /** `user` leaves out what runs at low priority. */

@@ -11,6 +11,9 @@ export const gentleUsersMax = 8;
 /** Commits that the read model may lack: whoever wants to read what she has just written waits for them. */
 export const gentleAheadMax = 48;
 
+/** Fewer commands of one user wait as long for the log, but are less work. */
+const commandsOfFullRest = 3;
+
 /** While the read model is away or far behind, an import takes a step after this time. */
 const readModelMs = 2_000;
 
@@ -29,7 +32,7 @@ export function pacedCommands({ commands, readSide, pace, clock }: Ports): Comma
   const sendGently: CommandClient['sendAll'] = async (user, wanted) => {
     const begun = clock.monotonicMs();
     const answers = await commands.sendAll(user, wanted);
-    await clock.sleep(pace.restMsAfter(clock.monotonicMs() - begun));
+    await clock.sleep(pace.restMsAfter(clock.monotonicMs() - begun) * Math.min(1, wanted.length / commandsOfFullRest));
     for (const answer of answers) if (answer.outcome === 'accepted' && answer.position) newest.push(answer.position);
     const due = newest.splice(0, newest.length - gentleAheadMax).at(-1);
     if (due) await readSide?.caughtUp.waitFor(['network'], due, readModelMs);
