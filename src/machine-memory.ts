@@ -30,17 +30,15 @@ function ofThisMachine(): MachineMemory {
 }
 
 /**
- * Under load Node collects a large heap every few seconds, however much memory is free. Where there is room, this lets it grow fourfold first,
- * and eightfold with much room: on two busy cores each collection holds requests up for a third of a second.
+ * Under load Node collects a large heap every few seconds, however much memory is free. Where there is room, this lets it grow fourfold first.
  * Only once the heap is large, since other flags make the kept compiled code useless. `NODE_OPTIONS` cannot carry them.
  */
 export function collectLargeHeapRarely(): void {
-  const { heap } = ofThisMachine();
-  if (heap < 2 * 1024 ** 3) return;
+  if (ofThisMachine().heap < 2 * 1024 ** 3) return;
   const observer = new PerformanceObserver(() => {
     if (getHeapStatistics().used_heap_size < 150 * 1024 ** 2) return;
     observer.disconnect();
-    setFlagsFromString(`--heap-growing-percent=${heap < 4 * 1024 ** 3 ? 300 : 700}`);
+    setFlagsFromString('--heap-growing-percent=300');
     if (process.versions.node.startsWith('26.')) setFlagsFromString('--external-memory-accounted-in-global-limit');
   });
   observer.observe({ type: 'gc' });
