@@ -168,9 +168,11 @@ test('a plain post costs no statement for what it does not have', async () => {
   const query = vi.spyOn(system.node.readSide!.database, 'query');
   const statements = async (post: Id) => {
     await read(ada, post, 'editedAt edits { text } quote { state } poll { ended }');
-    return query.mock.calls.filter(([{ name = '' }]) => ['versions', 'quote-states', 'tallies'].includes(name)).length;
+    return query.mock.calls.map(([{ name = '' }]) => name).filter((name) => ['versions', 'quote-states', 'tallies'].includes(name));
   };
-  expect([await statements(plain), await statements(rich)]).toEqual([0, 3]);
+  expect(await statements(plain)).toEqual([]);
+  // The state of a quote comes from the gateway's memory.
+  expect((await statements(rich)).toSorted()).toEqual(['tallies', 'versions']);
   query.mockRestore();
 });
 
