@@ -23,11 +23,12 @@ export async function lowerPriority(pid: number): Promise<void> {
  * others. It does not where the work is of the idle class, which `chrt` of util-linux sets. Without that program the low priority has to do.
  */
 export async function useIdleTime(pid: number): Promise<void> {
-  // To start a program holds a large process up for a moment.
-  if (getPriority(pid) < lowPriority) {
-    await lowerPriority(pid);
-    await promisify(execFile)('chrt', ['--idle', '--all-tasks', '--pid', '0', String(pid)]).catch(() => undefined);
-  }
-  // Linux may share the CPU among sessions first: then the job keeps a tenth of a full machine. It refuses changes in quick succession.
+  await lowerPriority(pid);
+  await promisify(execFile)('chrt', ['--idle', '--all-tasks', '--pid', '0', String(pid)]).catch(() => undefined);
+  await lowerSession(pid);
+}
+
+/** Linux may share the CPU among sessions first: then the job keeps a tenth of a full machine. It refuses changes in quick succession. */
+export async function lowerSession(pid: number): Promise<void> {
   await writeFile(`/proc/${pid}/autogroup`, String(lowPriority)).catch(() => undefined);
 }

@@ -3,7 +3,7 @@ import { cpus } from 'node:os';
 import { join } from 'node:path';
 import type { Clock } from '../../clock.ts';
 import { postgresFolder } from '../../disk/data-directory.ts';
-import { lowerPriority, useIdleTime } from '../../disk/process-priority.ts';
+import { lowerPriority, lowerSession, useIdleTime } from '../../disk/process-priority.ts';
 import { createGiveWay, createMachinePace } from '../../pace.ts';
 import type { Pace } from '../../pace.ts';
 import type { Database, Session } from '../../projections/postgres/database.ts';
@@ -35,17 +35,21 @@ function timeOfCores(kind: 'idle' | 'user'): number {
 
 /** `cluster`: the files of the one server whose processes may be touched. */
 export function withLowBackends(database: Database, cluster: string): Database {
+  const lowered = new Set<number>();
   const transaction: Database['transaction'] = (settings, work) =>
     database.transaction(settings, async (session) => {
-      await lowerBackend(session, cluster);
+      await lowerBackend(session, cluster, lowered);
       return work(session);
     });
   return { ...database, transaction };
 }
 
-async function lowerBackend(session: Session, cluster: string): Promise<void> {
+async function lowerBackend(session: Session, cluster: string, lowered: Set<number>): Promise<void> {
   const { pid } = (await session.query<{ pid: number }>({ text: 'select pg_backend_pid() as pid' }))[0]!;
   // The number means another process here, if the server is in another container or on another machine.
   const [found, own] = await Promise.all([`/proc/${pid}/cwd`, cluster].map((path) => realpath(path).catch(() => undefined)));
-  if (own !== undefined && found === own) await useIdleTime(pid);
+  if (own === undefined || found !== own) return;
+  // Once, since to start a program holds a large process up for a moment.
+  await (lowered.has(pid) ? lowerSession(pid) : useIdleTime(pid));
+  lowered.add(pid);
 }
