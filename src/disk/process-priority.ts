@@ -19,8 +19,8 @@ export async function lowerPriority(pid: number): Promise<void> {
 }
 
 /**
- * The same for a long job, in a process that leads a session. Linux takes a core with work of low priority for busy, and so crowds all who serve on the
- * others. It does not where the work is of the idle class, which `chrt` of util-linux sets. Without that program the low priority has to do.
+ * The same for a long job, in a process that leads a session. To Linux a core with work of low priority is busy, so it crowds all who serve on the others.
+ * A core with work of the idle class counts as free. `chrt` of util-linux sets that class. Without it the low priority has to do.
  */
 export async function useIdleTime(pid: number): Promise<void> {
   await lowerPriority(pid);

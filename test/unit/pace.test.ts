@@ -109,6 +109,18 @@ it('keeps an import in step with the read model while people are served, and onl
   caughtUp.close();
 });
 
+it('lets an import rest less after a single command than after several', async () => {
+  const sleep = vi.fn<(ms: number) => Promise<void>>(async () => undefined);
+  const commands = pacedCommands({
+    commands: { sendAll: async () => [] } as unknown as CommandClient,
+    readSide: undefined,
+    pace: { isGentle: () => true, restMsAfter: () => 240 },
+    clock: { ...createManualClock(), sleep },
+  });
+  for (const more of [0, 2, 9]) await commands.sendAll('user' as UserId, [{} as Wanted, ...Array<Wanted>(more).fill({} as Wanted)]);
+  expect(sleep.mock.calls.map(([ms]) => ms)).toEqual([80, 240, 240]);
+});
+
 it('syncs a backup while it grows, and fails if one of those syncs did', async () => {
   const clock = createManualClock();
   const sync = vi.fn<() => Promise<void>>(async () => undefined);

@@ -42,7 +42,7 @@ export interface LmdbEventLog extends EventLog {
   indexedHead(stream: StreamName, last: number): ExpectedVersion | undefined;
   /**
    * Writes a copy of the log's file as of one moment, synced, readable by its owner alone. Appends go on. `path` must not exist.
-   * `copy`: has a reader in another process call this. Alone, a reader would leave out what is only in the journal.
+   * `copy` writes the file in our place, such as in another process. It is called once the journal's commits are in the log's file.
    */
   backup(path: string, copy?: (path: string) => Promise<void>): Promise<void>;
 }

@@ -218,7 +218,7 @@ export class TimelinePages {
     return pages.map((page, index) => connectionOf(page, log.id, (row) => postEdge(`user/${users[index]!}`, row)));
   }
 
-  /** For an operation that begins with one post or person. It gets none where memory is behind, or changes are not heard of. */
+  /** For an operation that begins with one post or person. It waits for memory as a page does, and gets no facts where a page would not. */
   async giveFacts(loaders: TakesFacts): Promise<void> {
     if (this.#ports.caughtUp.told === undefined) return;
     const index = await this.#currentIndex();

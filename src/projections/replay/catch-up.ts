@@ -24,7 +24,7 @@ export interface Work {
   readonly signal: AbortSignal;
 }
 
-/** Runs after the end of the log as long as that leaves much less each time. The rest is for the swap, which holds off what comes. */
+/** Applies the log to its end, and again while each pass halves what is left. The swap applies the rest. */
 export async function catchUp(shadows: readonly Pick<Shadow, 'projection' | 'held'>[], work: Work): Promise<void> {
   const { log, database, clock, pace, signal } = work;
   const giveWay = createGiveWay(pace, clock);

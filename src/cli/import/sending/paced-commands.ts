@@ -11,7 +11,7 @@ export const gentleUsersMax = 8;
 /** Commits that the read model may lack: whoever wants to read what she has just written waits for them. */
 export const gentleAheadMax = 48;
 
-/** Fewer commands of one user wait as long for the log, but are less work. */
+/** A send of fewer commands earns a shorter rest: it waits as long for the log, but is less work. */
 const commandsOfFullRest = 3;
 
 /** While the read model is away or far behind, an import takes a step after this time. */
