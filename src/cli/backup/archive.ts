@@ -20,30 +20,38 @@ export interface Entry {
   readonly content: Iterable<Buffer> | AsyncIterable<Buffer>;
 }
 
+interface Packing {
+  readonly signal: AbortSignal;
+  readonly giveWay?: GiveWay;
+}
+
+/** The beginning of an archive, or with `isAll` the whole. */
+export interface Files {
+  readonly folder: string;
+  readonly names: readonly string[];
+  readonly isAll: boolean;
+}
+
 /**
  * Packs the files, and then `more`, into a `.tar.gz` that only its owner can read. It appears complete and synced, or not at all.
- * @throws {JobFailed} when `target` exists and may not be replaced.
+ * `packApart`: does `packFiles` elsewhere. @throws {JobFailed} when `target` exists and may not be replaced.
  */
 export async function pack(
   folder: string,
   names: readonly string[],
   target: string,
-  options: { replace: boolean; signal: AbortSignal; more?: AsyncIterable<Entry> | undefined; giveWay?: GiveWay },
+  options: Packing & {
+    replace: boolean;
+    more?: AsyncIterable<Entry> | undefined;
+    packApart?: ((files: Files) => Promise<void>) | undefined;
+  },
 ): Promise<void> {
+  const { more, packApart = (files) => packFiles(files, options) } = options;
   const draft = draftOf(folder);
   try {
-    await pipeline(
-      tarOf(folder, names, options.more),
-      async function* (blocks: AsyncIterable<Buffer>) {
-        for await (const block of blocks) {
-          yield block;
-          await options.giveWay?.();
-        }
-      },
-      createGzip({ chunkSize: maxReadSize }),
-      createWriteStream(draft, { mode: 0o600, flags: 'wx' }),
-      { signal: options.signal },
-    );
+    await packApart({ folder, names, isAll: more === undefined });
+    // A second member of the gzip file (RFC 1952, 2.2), which is only stored: pictures are compressed already.
+    if (more) await writeMember(tarOf(folder, more, true), draft, { flags: 'a', level: constants.Z_NO_COMPRESSION }, options);
     await syncPath(draft);
     if (options.replace) await rename(draft, target);
     else await link(draft, target).catch(refuseToReplace(target));
@@ -51,6 +59,26 @@ export async function pack(
   } finally {
     await rm(draft, { force: true });
   }
+}
+
+export async function packFiles({ folder, names, isAll }: Files, packing: Packing): Promise<void> {
+  const entries = await Promise.all(names.map((name) => entryOf(folder, name)));
+  await writeMember(tarOf(folder, entries, isAll), draftOf(folder), { flags: 'wx', level: constants.Z_DEFAULT_COMPRESSION }, packing);
+}
+
+function writeMember(
+  blocks: AsyncIterable<Buffer>,
+  file: string,
+  { flags, level }: { readonly flags: string; readonly level: number },
+  { signal, giveWay }: Packing,
+): Promise<void> {
+  async function* givingWay() {
+    for await (const block of blocks) {
+      yield block;
+      await giveWay?.();
+    }
+  }
+  return pipeline(givingWay, createGzip({ chunkSize: maxReadSize, level }), createWriteStream(file, { mode: 0o600, flags }), { signal });
 }
 
 /** Where the archive grows. */
@@ -63,18 +91,16 @@ export async function entryOf(folder: string, name: string): Promise<Entry> {
 }
 
 /** The library packs what is on a disk, and pictures may be in S3. */
-async function* tarOf(folder: string, names: readonly string[], more?: AsyncIterable<Entry>): AsyncIterable<Buffer> {
+async function* tarOf(folder: string, entries: Iterable<Entry> | AsyncIterable<Entry>, isEnd: boolean): AsyncIterable<Buffer> {
   const { mtime } = await stat(folder);
-  async function* blocksOf({ name, bytes, content }: Entry) {
+  for await (const { name, bytes, content } of entries) {
     const header = Buffer.alloc(blockBytes);
     new Header({ path: name, type: 'File', size: bytes, mode: 0o600, mtime }).encode(header);
     yield header;
     yield* content;
     if (bytes % blockBytes > 0) yield Buffer.alloc(blockBytes - (bytes % blockBytes));
   }
-  for (const name of names) yield* blocksOf(await entryOf(folder, name));
-  for await (const entry of more ?? []) yield* blocksOf(entry);
-  yield Buffer.alloc(2 * blockBytes);
+  if (isEnd) yield Buffer.alloc(2 * blockBytes);
 }
 
 /** Unpacks into an empty folder. The archive must have only plain files with known names. @throws {JobFailed} */

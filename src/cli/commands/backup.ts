@@ -19,7 +19,7 @@ import { gatherBeside } from '../backup/partial.ts';
 import { saveSessions, savedSessionsName } from '../backup/saved-sessions.ts';
 import { existingSystem } from '../command.ts';
 import type { CommandContext } from '../command.ts';
-import { copyInBackground } from '../control/background.ts';
+import { backUpInBackground } from '../control/background.ts';
 import { aPath, aSwitch, job, readSideOf } from '../control/job.ts';
 import { JobFailed } from '../control/protocol.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
@@ -88,12 +88,13 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
     const sessionsFile = await open(join(folder, savedSessionsName), 'wx', 0o600);
     const { sessions, others } = await saveSessions(database, sessionsFile).finally(() => sessionsFile.close());
     step('copying the log');
-    await write(join(folder, logFileName), log.backup(join(folder, logFileName), await copyInBackground(node)));
+    const apart = await backUpInBackground(node, context.signal);
+    await write(join(folder, logFileName), log.backup(join(folder, logFileName), apart?.copy));
     step('listing pictures');
     const { rows, pictures, lacking, more } = await gatherPictures(node, withoutMedia ? undefined : node.media, folder, context);
     step('checking the copy');
     const about = await describeCopy(folder, node);
-    const manifest = await createManifest(
+    const manifest = await (apart?.createManifest ?? createManifest)(
       {
         format: formatFor(others, rows + pictures),
         createdAt: new Date(node.clock.now()).toISOString(),
@@ -107,7 +108,10 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
     await writeFile(join(folder, manifestName), `${JSON.stringify(manifest, null, 2)}\n`);
     step('packing');
     const names = [manifestName, logFileName, savedSessionsName];
-    await write(draftOf(folder), pack(folder, names, file, { replace, signal: context.signal, more, giveWay }));
+    await write(
+      draftOf(folder),
+      pack(folder, names, file, { replace, signal: context.signal, more, giveWay, packApart: apart?.packFiles }),
+    );
     return { ...manifest, lacking };
   }).catch((cause: unknown) => {
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;

@@ -5,10 +5,12 @@ import { logFolder } from '../../disk/data-directory.ts';
 import { useIdleTime } from '../../disk/process-priority.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import { openLmdbLog } from '../../events/lmdb/log.ts';
+import type { LmdbEventLog } from '../../events/lmdb/log.ts';
 import { silentLogger as logger } from '../../logger.ts';
 import { eventTypes } from '../../network/events.ts';
 import { projections } from '../../network/tables.ts';
-import { machineRestMax } from '../../pace.ts';
+import { createGiveWay, machineRestMax } from '../../pace.ts';
+import type { Pace } from '../../pace.ts';
 import type { DatabaseTarget } from '../../projections/postgres/address.ts';
 import { withoutTimeLimits } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
@@ -16,11 +18,19 @@ import { catchUp } from '../../projections/replay/catch-up.ts';
 import { load } from '../../projections/replay/load.ts';
 import type { AfterLoad, ToLoad } from '../../projections/replay/load.ts';
 import { systemRandom as random } from '../../random.ts';
+import { packFiles } from '../backup/archive.ts';
+import type { Files } from '../backup/archive.ts';
+import { createManifest } from '../backup/manifest.ts';
+import type { Manifest } from '../backup/manifest.ts';
 import { paceOfThisMachine, withLowBackends } from '../verify/step-back.ts';
 
 // The program that `background.ts` starts. It does one step of a replay or a backup, and ends when its node lets go of it, or is gone.
 
-export type Order = ReplayStep | { readonly step: 'copy'; readonly directory: string; readonly to: string };
+export type Order =
+  | ReplayStep
+  | { readonly step: 'copy'; readonly directory: string; readonly to: string }
+  | { readonly step: 'check'; readonly about: Omit<Manifest, 'files'>; readonly files: readonly string[] }
+  | { readonly step: 'pack'; readonly files: Files };
 
 export interface ReplayStep {
   readonly step: 'load' | 'catch up';
@@ -30,7 +40,7 @@ export interface ReplayStep {
 }
 
 /** Both have an element for each shadow. */
-export interface Done {
+export interface Replayed {
   readonly reached: readonly (string | null)[];
   readonly afterLoad: AfterLoad;
 }
@@ -38,7 +48,7 @@ export interface Done {
 export type News =
   | { readonly isReady: true }
   | { readonly counted: readonly [commits: number, events: number] }
-  | Done
+  | { readonly done: unknown }
   | { readonly failed: { readonly code: string; readonly message: string } };
 
 // A service manager signals all processes. The node stops us in order.
@@ -51,29 +61,39 @@ try {
   await useIdleTime(process.pid);
   tell({ isReady: true });
   const [order] = await once(process, 'message', { signal: alone.signal });
-  tell(await carryOut(order as Order));
+  tell({ done: (await carryOut(order as Order)) ?? null });
 } catch (error) {
   const { code, message } = error as Error & { code?: unknown };
   tell({ failed: { code: typeof code === 'string' ? code : 'INTERNAL', message } });
 }
 
-async function carryOut(order: Order): Promise<Done> {
-  const directory = join(order.step === 'copy' ? order.directory : order.places.directory, logFolder);
-  const log = await openLmdbLog({ eventTypes, directory, readOnly: true, clock, random, logger });
-  try {
-    if (order.step !== 'copy') return await replayFrom(log, order);
-    await log.backup(order.to);
-    return { reached: [], afterLoad: [] };
-  } finally {
-    await log.close();
+function carryOut(order: Order): Promise<unknown> {
+  const { signal } = alone;
+  const pace = paceOfThisMachine(clock, machineRestMax.idleClass);
+  const giveWay = createGiveWay(pace, clock);
+  switch (order.step) {
+    case 'copy':
+      return withLog(order.directory, (log) => log.backup(order.to));
+    case 'check':
+      return createManifest(order.about, order.files, () => (signal.throwIfAborted(), giveWay()));
+    case 'pack':
+      return packFiles(order.files, { signal, giveWay });
+    case 'load':
+    case 'catch up':
+      return withLog(order.places.directory, (log) => replayFrom(log, pace, order));
   }
 }
 
-async function replayFrom(log: EventLog, { step, places, shadows: named }: ReplayStep): Promise<Done> {
+async function withLog<T>(dataDirectory: string, work: (log: LmdbEventLog) => Promise<T>): Promise<T> {
+  const log = await openLmdbLog({ eventTypes, directory: join(dataDirectory, logFolder), readOnly: true, clock, random, logger });
+  return work(log).finally(() => log.close());
+}
+
+async function replayFrom(log: EventLog, pace: Pace, { step, places, shadows: named }: ReplayStep): Promise<Replayed> {
   const shadows = named.map((shadow) => ({ ...shadow, projection: projections.find(({ name }) => name === shadow.name)! }));
   const own = await openDatabase(places.target, { logger, applicationName: 'starling background' });
   const database = withoutTimeLimits(withLowBackends(own, places.cluster));
-  const work = { log, database, clock, pace: paceOfThisMachine(clock, machineRestMax.idleClass), signal: alone.signal };
+  const work = { log, database, clock, pace, signal: alone.signal };
   const working = step === 'load' ? load(shadows, { ...work, count: (...counted) => tell({ counted }) }) : catchUp(shadows, work);
   const afterLoad = (await working.finally(() => own.close())) ?? [];
   return { reached: shadows.map(({ held }) => held.place), afterLoad };

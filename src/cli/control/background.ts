@@ -8,9 +8,11 @@ import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import type { Work } from '../../projections/replay/catch-up.ts';
 import type { AfterLoad, LoadOptions, ToLoad } from '../../projections/replay/load.ts';
 import type { ReplayOptions } from '../../projections/replay/replay.ts';
+import type { Files } from '../backup/archive.ts';
+import type { Manifest } from '../backup/manifest.ts';
 import { nodeOptions } from '../cluster/node-options.ts';
 import { withLowBackends } from '../verify/step-back.ts';
-import type { Done, News, Order, ReplayStep } from './background-process.ts';
+import type { News, Order, Replayed, ReplayStep } from './background-process.ts';
 import { readSideOf } from './job.ts';
 import { JobFailed } from './protocol.ts';
 
@@ -25,12 +27,26 @@ const commitsMin = 10_000;
 
 const isWorthIt = async ({ pace, log }: Node) => pace.isGentle() && ((await log.tail())?.position.commit ?? 0) >= commitsMin;
 
-/** LMDB copies at full speed and cannot rest, so it gets a process that has the CPU after all others. Undefined where that is not worth it. */
-export async function copyInBackground(node: Node): Promise<((to: string) => Promise<void>) | undefined> {
+/** The steps of a backup that pass over the whole log. */
+export interface BackupSteps {
+  readonly copy: (to: string) => Promise<void>;
+  readonly createManifest: (about: Omit<Manifest, 'files'>, files: readonly string[]) => Promise<Manifest>;
+  readonly packFiles: (files: Files) => Promise<void>;
+}
+
+/**
+ * Each gets a process that has the CPU after all others. LMDB copies at full speed and cannot rest, and the buffers of the other two would make the node
+ * collect its whole heap again and again. Undefined where that is not worth it.
+ */
+export async function backUpInBackground(node: Node, signal: AbortSignal): Promise<BackupSteps | undefined> {
   if (!(await isWorthIt(node))) return undefined;
-  // Nothing stops a copy: killed, it would keep its place among the readers, and the log could reuse no page.
-  const signal = new AbortController().signal;
-  return async (to) => void (await doApart({ step: 'copy', directory: node.directory.path, to }, { signal, clock: node.clock }));
+  const { clock, directory } = node;
+  return {
+    // Nothing stops a copy: killed, it would keep its place among the readers, and the log could reuse no page.
+    copy: (to) => doApart({ step: 'copy', directory: directory.path, to }, { signal: new AbortController().signal, clock }),
+    createManifest: (about, files) => doApart({ step: 'check', about, files }, { signal, clock }),
+    packFiles: (files) => doApart({ step: 'pack', files }, { signal, clock }),
+  };
 }
 
 /**
@@ -63,19 +79,27 @@ async function replayApart(
   work: Work,
 ): Promise<AfterLoad> {
   const named = shadows.map(({ projection, held, targetCommit }) => ({ name: projection.name, held, targetCommit }));
-  const { reached, afterLoad } = await doApart({ step, places, shadows: named }, work);
+  const { reached, afterLoad } = await doApart<Replayed>({ step, places, shadows: named }, work);
   for (const [at, { held }] of shadows.entries()) held.place = reached[at]!;
   return afterLoad;
 }
 
-async function doApart(order: Order, { signal, count, clock }: Pick<Work, 'signal' | 'clock'> & Partial<LoadOptions>): Promise<Done> {
+const doing: Readonly<Record<Order['step'], readonly [code: string, does: string]>> = {
+  load: ['REPLAY_ENDED', 'loads the rows'],
+  'catch up': ['REPLAY_ENDED', 'loads the rows'],
+  copy: ['BACKUP_ENDED', 'copies the log'],
+  check: ['BACKUP_ENDED', 'checks the copy'],
+  pack: ['BACKUP_ENDED', 'packs the backup'],
+};
+
+async function doApart<Done>(order: Order, { signal, count, clock }: Pick<Work, 'signal' | 'clock'> & Partial<LoadOptions>): Promise<Done> {
   signal.throwIfAborted();
   // A session of its own gives it a share of its own: see `useIdleTime`.
   const detached = process.platform === 'linux';
   // It gets none of our settings, which hold passwords.
   const child = fork(program, { execArgv: [...nodeOptions], env: {}, detached, stdio: ['ignore', 'ignore', 'inherit', 'ipc'] });
   const ended = new Promise<unknown>((resolve) => child.on('exit', (code, killedBy) => resolve(killedBy ?? code)).on('error', resolve));
-  const [code, does] = order.step === 'copy' ? ['BACKUP_ENDED', 'copies the log'] : ['REPLAY_ENDED', 'loads the rows'];
+  const [code, does] = doing[order.step];
   const left = new AbortController();
   try {
     return await new Promise<Done>((resolve, reject) => {
@@ -88,7 +112,7 @@ async function doApart(order: Order, { signal, count, clock }: Pick<Work, 'signa
         if ('isReady' in news) child.send(order, () => undefined);
         else if ('counted' in news) count?.(...news.counted);
         else if ('failed' in news) reject(new JobFailed(news.failed.code, news.failed.message));
-        else resolve(news);
+        else resolve(news.done as Done);
       });
     });
   } finally {

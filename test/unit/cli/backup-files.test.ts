@@ -1,10 +1,12 @@
+import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
-import { mkdir, open, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, open, readdir, readFile, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { extract } from 'tar';
 import { describe, expect, it } from 'vitest';
-import { assertReplaceable, pack } from '../../../src/cli/backup/archive.ts';
+import { assertReplaceable, draftOf, pack } from '../../../src/cli/backup/archive.ts';
 import { createManifest, manifestName, verifyManifest } from '../../../src/cli/backup/manifest.ts';
 import { saveSessions } from '../../../src/cli/backup/saved-sessions.ts';
 import { isSameLog } from '../../../src/cli/copy/log-address.ts';
@@ -71,6 +73,24 @@ it('pictures are read as they are packed: one that is swept meanwhile is left ou
     code: 'MEDIA_STORE_UNAVAILABLE',
   });
   expect(await readdir(folder)).toEqual(['media.sha256']);
+});
+
+it('pictures follow the packed files, and tar reads both as one archive, wherever a read ends', async () => {
+  const [folder, out] = [await tempDir('backup-files'), await tempDir('unpacked')];
+  await writeFile(join(folder, 'log.mdb'), 'log'.repeat(10_000));
+  const [target, picture, signal] = [join(out, 'one.tar.gz'), randomBytes(70_000), new AbortController().signal];
+  let packedBytes = 0;
+  async function* more() {
+    packedBytes = (await stat(draftOf(folder))).size;
+    yield { name: 'picture', bytes: picture.length, content: [picture] };
+  }
+  await pack(folder, ['log.mdb'], target, { replace: false, signal, more: more() });
+  expect(execFileSync('tar', ['-tzf', target], { encoding: 'utf8' })).toBe('log.mdb\npicture\n');
+  for (const maxReadSize of [packedBytes - 1, packedBytes, packedBytes + 1]) {
+    await extract({ file: target, cwd: out, strict: true, maxReadSize });
+    expect((await readFile(join(out, 'picture'))).equals(picture)).toBe(true);
+    await rm(join(out, 'picture'));
+  }
 });
 
 it('a manifest that lacks something is told before anything is restored', async () => {
