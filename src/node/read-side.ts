@@ -131,7 +131,6 @@ async function startProjections(
     poolSize,
     idleInTransactionMs: leaseIdleInTransactionMs,
     answerMs: batchAnswerMs,
-    pipeline: true,
   });
   stack.push('database of the projections', () => own.close());
   return Promise.all(

@@ -19,7 +19,6 @@ export interface TestPostgres {
   /** A fresh and empty database, some 50 ms, or a copy of a closed `template`; `stop` closes it if nobody did before. */
   createDatabase(options?: {
     poolSize?: number;
-    pipeline?: boolean;
     template?: string;
   }): Promise<{ database: Database; target: Extract<DatabaseTarget, { host: string }> }>;
   /** Closes what was opened, stops the server and removes its files. */

@@ -1,6 +1,7 @@
 import type { UserEvent } from '../../events/event-types.ts';
 import type { PostId } from '../posts/events.ts';
 import type { UserId } from '../../events/ids.ts';
+import { runAll } from '../../projections/postgres/database.ts';
 import { inSchema } from '../../projections/tables/table-sql.ts';
 import type { CleanUp } from '../../projections/projection.ts';
 import { takeAway } from '../../projections/tables/projection-of.ts';
@@ -49,6 +50,9 @@ const found = `
     union ${relations('UserUnmuted', 'mutes', 'muter', 'muted')}
   ) rows limit ${rowsPerStep}`;
 
+const someNotifications = `delete from schema.notifications where ctid = any(array(
+  select ctid from schema.notifications where recipient = $1 limit ${rowsPerStep})) returning 1`;
+
 function eventOf({ type, about, author_id: authorId }: Found): UserEvent {
   const post = { postId: about as PostId, authorId: authorId! };
   const other = about as UserId;
@@ -68,21 +72,22 @@ export function departuresOf(tables: readonly Table[]): CleanUp {
     isNeeded: async (session, schema) => (await session.query({ text: inSchema(`select ${leaving} limit 1`, schema) })).length > 0,
 
     async step(session, schema) {
-      const query = <Row extends object>(name: string, sql: string, ...values: unknown[]) =>
-        session.query<Row>({ name: `${schema} ${name}`, text: inSchema(sql, schema), values });
+      const statement = (name: string, sql: string, ...values: string[]) => ({
+        name: `${schema} ${name}`,
+        text: inSchema(sql, schema),
+        values,
+      });
+      const query = <Row extends object>(...parts: Parameters<typeof statement>) => session.query<Row>(statement(...parts));
       const [first] = await query<{ user_id: UserId; place: string }>('leaving', `select user_id, place ${leaving} order by place limit 1`);
       if (first === undefined) return false;
       const { user_id: user, place } = first;
       const rows = await query<Found>('rows of leaving', found, user);
       const events = rows.map((row) => ({ event: eventOf(row), about: { user: row.user_id, time: 0, place: Number(place) } }));
       await takeAway(session, schema, tables, events);
-      const told = await query(
-        'notifications of leaving',
-        `delete from schema.notifications where ctid = any(array(
-          select ctid from schema.notifications where recipient = $1 limit ${rowsPerStep})) returning 1`,
-        user,
-      );
-      if (rows.length + told.length === 0) await query('gone', `update schema.absences set state = 'gone' where user_id = $1`, user);
+      // Its answer is waited for only in the end, since the events of others wait meanwhile.
+      if (rows.length > 0) await runAll(session, [statement('notifications of leaving', someNotifications, user)]);
+      else if ((await query('notifications of leaving', someNotifications, user)).length === 0)
+        await query('gone', `update schema.absences set state = 'gone' where user_id = $1`, user);
       return true;
     },
   };

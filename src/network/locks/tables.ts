@@ -3,7 +3,7 @@ import { userOfStream } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
 import { placeOfEvent } from '../../events/position.ts';
 import { plainArray } from '../../projections/postgres/database.ts';
-import type { Statement } from '../../projections/postgres/database.ts';
+import type { Write } from '../../projections/postgres/database.ts';
 import type { SchemaName } from '../../projections/projection.ts';
 import type { Sequel } from '../../projections/tables/projection-of.ts';
 import { countingSql, countsOf, inSchema } from '../../projections/tables/table-sql.ts';
@@ -53,7 +53,7 @@ const followRequests: Table = {
 
 export const lockTables = [locks, acceptances, followRequests];
 
-function* movesOf(schema: SchemaName, commits: readonly RecordedCommit[]): Generator<Statement> {
+function* movesOf(schema: SchemaName, commits: readonly RecordedCommit[]): Generator<Write> {
   const [followed, admitting] = [new Set<UserId>(), new Set<UserId>()];
   for (const { stream, events } of commits) {
     for (const event of events) {
@@ -61,12 +61,12 @@ function* movesOf(schema: SchemaName, commits: readonly RecordedCommit[]): Gener
       else if (event.type === 'FollowerAccepted' || event.type === 'AccountUnlocked') admitting.add(userOfStream(stream)!);
     }
   }
-  const statement = (name: string, sql: string, ...values: unknown[]) => ({
+  const statement = (name: string, sql: string, ...values: string[]) => ({
     name: `${schema} ${name}`,
     text: inSchema(sql, schema),
     values,
   });
-  if (followed.size > 0) yield statement('hold back', holdBackNew, plainArray([...followed]), placeOfEvent(commits[0]!.commit, 0));
+  if (followed.size > 0) yield statement('hold back', holdBackNew, plainArray([...followed]), String(placeOfEvent(commits[0]!.commit, 0)));
   if (admitting.size > 0) yield statement('let in', letIn, plainArray([...admitting]));
 }
 

@@ -7,16 +7,21 @@ export interface Statement {
   readonly values?: readonly unknown[];
 }
 
+/** A single statement whose rows nobody reads. */
+export interface Write extends Statement {
+  readonly values?: readonly (string | null)[];
+}
+
 /** One connection inside a transaction. */
 export interface Session {
   query<Row extends object>(statement: Statement): Promise<Row[]>;
-  /** Where a connection can: sends all without waiting for answers in between. */
-  readonly pipeline?: ((statements: readonly Statement[]) => Promise<unknown>) | undefined;
+  /** With the option `deferring`: they are sent before the next query, or with the commit. That one fails if one of them does. */
+  readonly defer?: ((statements: readonly Write[]) => void) | undefined;
 }
 
-/** In their order, until one fails. On a busy node each wait for an answer takes a turn of the event loop, so it saves those where it can. */
-export async function runAll(session: Session, statements: readonly Statement[]): Promise<void> {
-  if (session.pipeline) await session.pipeline(statements);
+/** In their order, until one fails. They are deferred where the session can. */
+export async function runAll(session: Session, statements: readonly Write[]): Promise<void> {
+  if (session.defer) session.defer(statements);
   else for (const statement of statements) await session.query(statement);
 }
 
@@ -27,6 +32,10 @@ export interface TransactionOptions {
   readonly synchronousCommit?: boolean;
   /** For jobs that take long, such as making an index over a large table: no time limit ends them. */
   readonly unlimited?: boolean;
+  /** On a busy node each wait for an answer takes a turn of the event loop. A transaction that defers all its statements waits once. */
+  readonly deferring?: boolean;
+  /** Its statements have few rows, so plans that are made once serve them. To plan them each time costs more than to carry them out. */
+  readonly isSmall?: boolean;
 }
 
 export interface Database extends Session {

@@ -4,11 +4,12 @@ import type { Clock } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import type { DatabaseTarget } from './address.ts';
 import { DatabaseUnavailable } from './database.ts';
-import type { Database, Session, Statement, TransactionOptions } from './database.ts';
+import type { Database, Session, Statement, TransactionOptions, Write } from './database.ts';
 import { explainAddress, isSilence, translate } from './failures.ts';
 import { openConnections } from './pg-connections.ts';
 import type { Connections } from './pg-connections.ts';
 import { createListener } from './pg-listener.ts';
+import { Message, inMessages } from './pg-message.ts';
 import { chooseServer, readTarget } from './pg-server.ts';
 
 /** A transaction whose holder stands still this long is ended by the server. */
@@ -39,8 +40,6 @@ export interface DatabaseOptions {
   readonly answerMs?: number;
   /** A server that takes no writes will do. */
   readonly readOnly?: boolean;
-  /** Transactions have `Session.pipeline`. */
-  readonly pipeline?: boolean;
 }
 
 /**
@@ -49,15 +48,14 @@ export interface DatabaseOptions {
  * @throws {Error} when it cannot be used. Both name the cure.
  */
 export async function openDatabase(target: DatabaseTarget, options: DatabaseOptions): Promise<Database> {
-  const { logger, clock = systemClock, answerMs = databaseAnswerMs, readOnly = false, pipeline = false } = options;
+  const { logger, clock = systemClock, answerMs = databaseAnswerMs, readOnly = false } = options;
   const explained = (cause: unknown): never => {
     throw 'url' in target ? explainAddress(cause) : cause;
   };
   const found = await readTarget(target).catch(explained);
   const applicationName = options.applicationName ?? found.applicationName ?? 'starling';
   const choose = () => chooseServer(found, { applicationName, readOnly });
-  const open = () =>
-    openConnections({ ...server, pipeline }, { size: options.poolSize ?? databasePoolSize, setup: setupOf(options), clock, logger });
+  const open = () => openConnections(server, { size: options.poolSize ?? databasePoolSize, setup: setupOf(options), clock, logger });
   let server = await choose().catch(explained);
   let connections = open();
   let choosing: Promise<void> | undefined;
@@ -159,15 +157,31 @@ async function withClient<T>(
 /** `answerMs`: 0 for no limit. */
 async function run<Row extends object>(client: pg.PoolClient, statement: Statement, answerMs: number): Promise<Row[]> {
   try {
-    const result = await client.query<Row>({ ...statement, query_timeout: answerMs } as pg.QueryConfig);
+    const result = await client.query<Row>({ query_timeout: answerMs, ...statement } as pg.QueryConfig);
     return result.rows;
   } catch (cause) {
     throw translate(cause);
   }
 }
 
-/** Older servers do not have all of these settings. */
-const unlimited = `select set_config(name, '0', true) from pg_settings where name in ('statement_timeout', 'transaction_timeout')`;
+async function send(client: pg.PoolClient, statements: readonly Write[], answerMs: number): Promise<void> {
+  for (const message of inMessages(statements))
+    await new Promise<void>((resolve, reject) => {
+      client.query(new Message(message, answerMs, (failure) => (failure ? reject(translate(failure)) : resolve())));
+    });
+}
+
+function beginningOf({ isolation = 'read committed', readOnly, isSmall, synchronousCommit, unlimited }: TransactionOptions): Write[] {
+  const texts = [
+    `begin isolation level ${isolation}${readOnly ? ' read only' : ''}`,
+    // Batches of rows are of any size, and the best plan depends on it.
+    !isSmall && 'set local plan_cache_mode = auto',
+    synchronousCommit === false && 'set local synchronous_commit = off',
+    // Older servers do not have all of these settings.
+    unlimited && `select set_config(name, '0', true) from pg_settings where name in ('statement_timeout', 'transaction_timeout')`,
+  ];
+  return texts.flatMap((text) => (text ? { text } : []));
+}
 
 function inTransaction<T>(
   connections: Connections,
@@ -175,22 +189,23 @@ function inTransaction<T>(
   answerMs: number,
   work: (session: Session) => Promise<T>,
 ): Promise<T> {
-  const isolation = settings.isolation === 'repeatable read' ? 'repeatable read' : 'read committed';
-  const begin = [
-    `begin isolation level ${isolation}${settings.readOnly ? ' read only' : ''}`,
-    // Batches of rows are of any size, and the best plan depends on it.
-    'set local plan_cache_mode = auto',
-    ...(settings.synchronousCommit === false ? ['set local synchronous_commit = off'] : []),
-  ].join('; ');
   const limitMs = settings.unlimited ? 0 : answerMs;
   const carryOut = async (client: pg.PoolClient, discard: (cause: Error) => void) => {
+    const deferred = beginningOf(settings);
+    let sent = Promise.resolve();
+    const sendDeferred = (ms = limitMs) => {
+      const statements = deferred.splice(0);
+      return statements.length === 0 ? sent : (sent = sent.then(() => send(client, statements, ms)));
+    };
     try {
-      await run(client, { text: begin }, answerMs);
-      if (settings.unlimited) await run(client, { text: unlimited }, answerMs);
-      const query: Session['query'] = (statement) => run(client, statement, limitMs);
-      // Answers come in order, so the first failure is the one that is thrown. It has aborted the transaction for those behind it.
-      const result = await work({ query, pipeline: client.pipeline ? (statements) => Promise.all(statements.map(query)) : undefined });
-      await run(client, { text: 'commit' }, limitMs);
+      // Work without a time limit must not begin on a connection that is silent.
+      if (!settings.deferring || settings.unlimited) await sendDeferred(answerMs);
+      const result = await work({
+        query: (statement) => sendDeferred().then(() => run(client, statement, limitMs)),
+        defer: settings.deferring ? (statements) => void deferred.push(...statements) : undefined,
+      });
+      deferred.push({ text: 'commit' });
+      await sendDeferred();
       return result;
     } catch (cause) {
       if (!(cause instanceof DatabaseUnavailable)) await run(client, { text: 'rollback' }, answerMs).catch(discard);

@@ -6,7 +6,7 @@ import { createGiveWay, fullSpeed } from '../../pace.ts';
 import type { Pace } from '../../pace.ts';
 import { cleanUpStep } from '../runner/apply.ts';
 import type { Held } from '../runner/apply.ts';
-import { advance, findCheckpoint, replayLock } from '../runner/checkpoints.ts';
+import { advancing, explainFence, findCheckpoint, replayLock } from '../runner/checkpoints.ts';
 import { DatabaseUnavailable, withoutTimeLimits } from '../postgres/database.ts';
 import type { Database, Session } from '../postgres/database.ts';
 import { migrate } from '../migrate.ts';
@@ -162,7 +162,7 @@ async function bringUpTo(
     async (commits) => {
       const last = commits.at(-1)!;
       const to = String(placeOfEvent(last.commit, last.events.length - 1));
-      await advance(session, { projection: held.schema, epoch: held.epoch }, held.place, to);
+      await session.query(advancing(held, held.place, to)).catch((cause: unknown) => explainFence(held.schema, cause));
       await projection.write(session, held.schema, commits);
       held.place = to;
     },

@@ -1,7 +1,7 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
-import { advance, FenceLost } from './checkpoints.ts';
-import { DatabaseUnavailable } from '../postgres/database.ts';
-import type { Database } from '../postgres/database.ts';
+import { advancing, explainFence, FenceLost } from './checkpoints.ts';
+import { DatabaseUnavailable, runAll } from '../postgres/database.ts';
+import type { Database, Session } from '../postgres/database.ts';
 import { placeOfEvent, positionOrNull } from '../../events/position.ts';
 import type { Projection, ProjectionName, SchemaName, WriteRows } from '../projection.ts';
 import type { Position } from '../../events/position.ts';
@@ -36,24 +36,29 @@ export function applyCommits(database: Database, projection: Projection, held: H
   return applyOrHalve(database, held, commits, (some) => (session) => projection.write(session, held.schema, some));
 }
 
+/** So many rows PostgreSQL expects of an array that it does not know. */
+const smallBatchEvents = 10;
+
 /** Writes the rows of all commits up to `last`, in one transaction with the checkpoint. */
-export async function writeUpTo(database: Database, held: Held, last: RecordedCommit, write: WriteRows): Promise<void> {
+export async function writeUpTo(database: Database, held: Held, last: RecordedCommit, write: WriteRows, isSmall = false): Promise<void> {
   const to = String(placeOfEvent(last.commit, last.events.length - 1));
-  await database.transaction({ synchronousCommit: false }, async (session) => {
-    await advance(session, { projection: held.schema, epoch: held.epoch }, held.place, to);
-    await write(session);
-  });
+  await whileHeld(database, held, to, isSmall, write);
   held.place = to;
 }
 
 /** Returns false when nothing is left to clean up. @throws {FenceLost} @throws {DatabaseUnavailable} */
 export async function cleanUpStep(database: Database, { cleanUp }: Projection, held: Held): Promise<boolean> {
-  const { place } = held;
-  if (cleanUp === undefined || place === null) return false;
-  return database.transaction({ synchronousCommit: false }, async (session) => {
-    await advance(session, { projection: held.schema, epoch: held.epoch }, place, place);
-    return cleanUp.step(session, held.schema);
-  });
+  if (cleanUp === undefined || held.place === null) return false;
+  return whileHeld(database, held, held.place, false, (session) => cleanUp.step(session, held.schema));
+}
+
+function whileHeld<T>(database: Database, held: Held, to: string, isSmall: boolean, work: (session: Session) => Promise<T>): Promise<T> {
+  return database
+    .transaction({ synchronousCommit: false, deferring: true, isSmall }, async (session) => {
+      await runAll(session, [advancing(held, held.place, to)]);
+      return work(session);
+    })
+    .catch((cause: unknown) => explainFence(held.schema, cause));
 }
 
 /** If commits cannot be applied together they are applied in halves, so that everything before the culprit is there and the culprit has a name. */
@@ -65,7 +70,7 @@ export async function applyOrHalve(
 ): Promise<void> {
   const last = commits.at(-1)!;
   try {
-    await writeUpTo(database, held, last, rowsOf(commits));
+    await writeUpTo(database, held, last, rowsOf(commits), eventsIn(commits) <= smallBatchEvents);
   } catch (cause) {
     if (!isForRows(cause)) throw cause;
     if (commits.length === 1) {
@@ -80,6 +85,8 @@ export async function applyOrHalve(
     await applyOrHalve(database, held, commits.slice(half), rowsOf);
   }
 }
+
+const eventsIn = (commits: readonly RecordedCommit[]) => commits.reduce((sum, { events }) => sum + events.length, 0);
 
 /** The event is to blame: PostgreSQL refuses its data (SQLSTATE classes 22 and 23), or our code fails on it. All else may pass, as a missing right. */
 export function isForRows(cause: unknown): boolean {
@@ -292,7 +299,7 @@ export function standAt(runner: Runner, place: string | null): void {
 
 /** Returns the number of events. */
 export function countApplied(runner: Runner, commits: readonly RecordedCommit[]): number {
-  const events = commits.reduce((sum, commit) => sum + commit.events.length, 0);
+  const events = eventsIn(commits);
   runner.failures = 0;
   runner.waitsFor = null;
   runner.stoppedBy = null;

@@ -4,7 +4,7 @@ import type { EventLog } from '../../events/event-log.ts';
 import type { LogId } from '../../events/ids.ts';
 import { positionOf, positionOrNull } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
-import type { Database, Session } from '../postgres/database.ts';
+import type { Database, Session, Write } from '../postgres/database.ts';
 import { giveToOwner } from '../owner.ts';
 import { inSchema } from '../tables/table-sql.ts';
 import { tableSql } from '../projection.ts';
@@ -229,20 +229,25 @@ export async function tellOfSwap(session: Session): Promise<void> {
   await session.query({ text: `notify ${newsChannel}, '${swapped}'` });
 }
 
-/** First in each transaction that writes rows: moves the checkpoint, if it is still ours and still stands at `from`. @throws {FenceLost} */
-export async function advance(
-  session: Session,
-  held: { projection: SchemaName; epoch: string },
-  from: string | null,
-  to: string,
-): Promise<void> {
-  const moved = await session.query({
+/** SQL cannot raise an error by itself, so this text is taken for a number. The server's log then has it too. */
+const fenceLost = 'the checkpoint has moved';
+
+/** First in each transaction that writes rows: moves the checkpoint. It fails unless that is still ours and still stands at `from`. */
+export function advancing(held: { schema: SchemaName; epoch: string }, from: string | null, to: string): Write {
+  return {
     name: 'advance checkpoint',
-    text: `update starling.checkpoints set place = $4 where projection = $1 and epoch = $2 and place is not distinct from $3
-      returning pg_notify('${newsChannel}', projection || ' ' || place)`,
-    values: [held.projection, held.epoch, from, to],
-  });
-  if (moved.length === 0) throw new FenceLost(`${held.projection}: somebody else has taken it over`);
+    text: `with moved as (
+        update starling.checkpoints set place = $4 where projection = $1 and epoch = $2 and place is not distinct from $3
+        returning pg_notify('${newsChannel}', projection || ' ' || place))
+      select (case count(*) when 0 then '${fenceLost}' else '1' end)::int from moved`,
+    values: [held.schema, held.epoch, from, to],
+  };
+}
+
+/** @throws {FenceLost} in the place of the failure of `advancing`, and any other as it is. */
+export function explainFence(schema: SchemaName, cause: unknown): never {
+  const isLost = cause instanceof Error && 'code' in cause && cause.code === '22P02' && cause.message.includes(fenceLost);
+  throw isLost ? new FenceLost(`${schema}: somebody else has taken it over`) : cause;
 }
 
 export interface Positions {

@@ -1,7 +1,7 @@
 import type { RecordedCommit } from '../../events/event-log.ts';
 import { userOfStream } from '../../events/ids.ts';
 import { runAll } from '../postgres/database.ts';
-import type { Session, Statement } from '../postgres/database.ts';
+import type { Session, Write } from '../postgres/database.ts';
 import { placeOfEvent } from '../../events/position.ts';
 import type { Loader, Projection, SchemaName } from '../projection.ts';
 import { completeSql, countAllSql, countsOf, createAppend, writeRows } from './table-sql.ts';
@@ -12,7 +12,7 @@ import type { DomainEvent, EventType } from '../../events/event-types.ts';
 /** What some events do that no table can declare. It follows the rows of a batch that has one of them. */
 export interface Sequel {
   readonly after: readonly EventType[];
-  statements(schema: SchemaName, commits: readonly RecordedCommit[]): Iterable<Statement>;
+  statements(schema: SchemaName, commits: readonly RecordedCommit[]): Iterable<Write>;
   /** SQL that does the same for all rows of a replay, with `schema.` before the names of tables. */
   readonly afterLoad: string;
 }
@@ -102,7 +102,7 @@ function createFold(tables: readonly Table[], hearing = hearingOf(tables)) {
         }
       }
     },
-    take: (statementsOf: (table: Table, changes: RowChanges) => Statement[]): Statement[] =>
+    take: (statementsOf: (table: Table, changes: RowChanges) => Write[]): Write[] =>
       tables.filter((table) => folds.has(table)).flatMap((table) => statementsOf(table, folds.get(table)!.take())),
   };
 }

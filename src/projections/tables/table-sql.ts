@@ -1,5 +1,5 @@
 import { plainArray, textArray } from '../postgres/database.ts';
-import type { Statement } from '../postgres/database.ts';
+import type { Write } from '../postgres/database.ts';
 import type { SchemaName } from '../projection.ts';
 import type { Row, RowChanges, Table } from './table.ts';
 
@@ -10,7 +10,7 @@ export interface RowSet {
 }
 
 /** Carries out changes, each kind in one statement. `counts`: those of all tables; undefined while a replay loads, which counts in the end. */
-export function writeRows(schema: SchemaName, table: Table, changes: RowChanges, counts?: readonly Count[]): Statement[] {
+export function writeRows(schema: SchemaName, table: Table, changes: RowChanges, counts?: readonly Count[]): Write[] {
   // A connection that has loaded may write afterwards: each text has a name of its own.
   const [add, remove] = counts === undefined ? ['load', 'unload'] : ['add', 'remove'];
   const own = (counts ?? []).filter((count) => count.table === table.name);
@@ -44,7 +44,7 @@ export function rowSets(rows: readonly Row[]): RowSet[] {
   return [...sets.values()];
 }
 
-export function statementOf(schema: SchemaName, table: Table, verb: string, sql: string, { columns, rows }: RowSet): Statement {
+export function statementOf(schema: SchemaName, table: Table, verb: string, sql: string, { columns, rows }: RowSet): Write {
   return {
     name: `${schema} ${verb} ${table.name} ${signsOf(table, columns)}`,
     text: inSchema(sql, schema),
@@ -177,7 +177,7 @@ function sumSql(counts: readonly Count[], from: (count: Count) => string): strin
 
 export interface Append {
   /** Statements for one batch. */
-  rows(changes: RowChanges): Statement[];
+  rows(changes: RowChanges): Write[];
   /** SQL that carries out what was noted. */
   afterLoad(): string[];
 }

@@ -1,7 +1,9 @@
-import { describe, expect, it } from 'vitest';
+import pg from 'pg';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { silentLogger } from '../../../src/logger.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
 import { runAll } from '../../../src/projections/postgres/database.ts';
+import type { Session } from '../../../src/projections/postgres/database.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
 import { startCuttableProxy } from '../../support/cuttable-proxy.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -27,14 +29,52 @@ describe('the database', () => {
     ).rejects.toMatchObject({ code: 'DATABASE_UNAVAILABLE', message: expect.stringContaining('25006') });
   });
 
-  it('sends statements without waiting in between, tells the first failure, and keeps nothing of them', async () => {
+  it('defers statements until a query or the commit, tells the first failure, and keeps nothing of them', async () => {
     const database = await postgres.createDatabase();
     await database.query({ text: 'create table x (n int unique)' });
-    const add = (n: number, name = 'add') => ({ name, text: 'insert into x values ($1)', values: [n] });
-    const failing = database.transaction({}, (session) => session.pipeline!([add(1), add(1), add(2, 'never prepared')]));
-    await expect(failing).rejects.toMatchObject({ code: '23505' });
-    await database.transaction({}, (session) => runAll(session, [add(3, 'never prepared'), { text: 'update x set n = 2 * n' }, add(3)]));
-    expect(await database.query({ text: 'select n from x order by n' })).toEqual([{ n: 3 }, { n: 6 }]);
+    const add = (n: number, name = 'add') => ({ name, text: 'insert into x values ($1)', values: [String(n)] });
+    const deferring = <T>(work: (session: Session) => Promise<T>) => database.transaction({ deferring: true }, work);
+    const failing = [add(1), add(1), add(2, 'never prepared')];
+    await expect(deferring((session) => runAll(session, failing))).rejects.toMatchObject({ code: '23505' });
+    const hidingFailure = async (session: Session) => {
+      await runAll(session, failing);
+      await session.query({ text: 'select 1' }).catch(() => undefined);
+    };
+    await expect(deferring(hidingFailure)).rejects.toMatchObject({ code: '23505' });
+    const seen = await deferring(async (session) => {
+      await runAll(session, [add(3, 'never prepared'), { text: 'update x set n = 2 * n returning n' }, add(3)]);
+      const rows = await session.query({ text: 'select n from x order by n' });
+      await runAll(session, [add(7)]);
+      return rows;
+    });
+    expect(seen).toEqual([{ n: 3 }, { n: 6 }]);
+    await database.query(add(8, 'never prepared'));
+    expect(await database.query({ text: 'select sum(n)::int as sum from x' })).toEqual([{ sum: 24 }]);
+  });
+
+  it('carries out no deferred statement behind a beginning that fails', async () => {
+    const database = await postgres.createDatabase();
+    await database.query({ text: 'create table x (n int)' });
+    const failing = database.transaction({ deferring: true, isolation: 'of no kind' as never }, (session) =>
+      runAll(session, [{ text: 'insert into x values (1)' }]),
+    );
+    await expect(failing).rejects.toMatchObject({ code: '42601' });
+    expect(await database.query({ text: 'select from x' })).toEqual([]);
+  });
+
+  it('waits for one answer in a transaction of deferred statements, and for more where a socket would not take them at once', async () => {
+    const database = await postgres.createDatabase();
+    await database.query({ text: 'create table x (text text)' });
+    const asked = vi.spyOn(pg.Client.prototype, 'query');
+    onTestFinished(() => asked.mockRestore());
+    const answersFor = async (...lengths: number[]) => {
+      asked.mockClear();
+      const statements = lengths.map((length) => ({ text: 'insert into x values ($1)', values: ['x'.repeat(length)] }));
+      await database.transaction({ deferring: true }, (session) => runAll(session, statements));
+      return asked.mock.calls.length;
+    };
+    expect([await answersFor(10, 1_000, 10), await answersFor(40_000, 40_000, 10)]).toEqual([1, 2]);
+    expect(await database.query({ text: 'select sum(length(text))::int as sum from x' })).toEqual([{ sum: 81_030 }]);
   });
 
   it('says DatabaseUnavailable when the server ends the connection, and works again after', async () => {
@@ -56,11 +96,11 @@ describe('the database', () => {
     await expect(openDatabase({ url: 'postgres://127.0.0.1:1/x' }, options)).rejects.toMatchObject({ code: 'DATABASE_UNAVAILABLE' });
   });
 
-  it.each([false, true])('is there again soon after its machine vanished without a word (pipeline: %s)', async (pipeline) => {
+  it.each([false, true])('is there again soon after its machine vanished without a word (deferring: %s)', async (deferring) => {
     const { target } = await postgres.createDatabaseAt();
     const proxy = await startCuttableProxy({ path: `${target.host}/.s.PGSQL.5432` });
     const url = `postgres://${target.user}@127.0.0.1:${proxy.port}/${target.database}`;
-    const database = await openDatabase({ url }, { logger: silentLogger, answerMs: 3_000, pipeline });
+    const database = await openDatabase({ url }, { logger: silentLogger, answerMs: 3_000 });
     postgres.cleanUp(async () => {
       await proxy.close();
       await database.close();
@@ -71,14 +111,14 @@ describe('the database', () => {
     const silent = { code: 'DATABASE_UNAVAILABLE' };
     await expect(ask()).rejects.toMatchObject(silent);
     expect(await ask(), 'the other idle connections are not tried in turn').toEqual([{ one: 1 }]);
-    const cutInside = database.transaction({}, async (session) => {
+    const cutInside = database.transaction({ deferring }, async (session) => {
       proxy.abandon();
       await runAll(session, [{ text: 'select 1' }, { text: 'select 2' }]);
     });
     await expect(cutInside).rejects.toMatchObject(silent);
     expect(await ask()).toEqual([{ one: 1 }]);
     // A job may take its time.
-    if (!pipeline) await database.transaction({ unlimited: true }, (session) => session.query({ text: 'select pg_sleep(3.5)' }));
+    if (!deferring) await database.transaction({ unlimited: true }, (session) => session.query({ text: 'select pg_sleep(3.5)' }));
   });
 
   it('tells who listens that its machine vanished without a word', async () => {

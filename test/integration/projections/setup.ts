@@ -33,8 +33,7 @@ export function usePostgres({ own = false } = {}) {
   afterAll(() => postgres.stop());
   // Closed after each test: a server takes only so many connections.
   const createDatabaseAt = async () => {
-    // As the connections of projections.
-    const created = await postgres.createDatabase({ pipeline: true });
+    const created = await postgres.createDatabase();
     cleanUps.push(() => created.database.close());
     await migrate(created.database, keptTables);
     return created;
