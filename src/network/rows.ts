@@ -159,9 +159,41 @@ export const entryRows: Rows<EntryColumns, PostRow> = {
     const post = postRow(logId, found);
     // Elsewhere than the post itself, where somebody reposted, liked or bookmarked it.
     if (found.place === found.post_place) return post;
-    return { ...post, entry: { position: positionOf(logId, found.place), repostedBy: found.reposted_by } };
+    return asEntry(post, positionOf(logId, found.place), found.reposted_by);
   },
 };
+
+/** Not `{ ...post, entry }`: V8 gives each object that begins with a spread and then grows a class of its own, which slows all who read it. */
+export function asEntry(post: PostRow, position: Position, repostedBy: UserId | null): PostRow {
+  return Object.assign({}, post, { entry: { position, repostedBy } });
+}
+
+/** Field by field, so that all rows of a page have one shape. */
+export function countedRow(row: PostRow, { replyCount, repostCount, likeCount }: PostCounts, author: UserRow): PostRow {
+  return {
+    id: row.id,
+    text: row.text,
+    createdAt: row.createdAt,
+    position: row.position,
+    author,
+    inReplyTo: row.inReplyTo,
+    parentAuthorId: row.parentAuthorId,
+    contentWarning: row.contentWarning,
+    sensitive: row.sensitive,
+    language: row.language,
+    unlisted: row.unlisted,
+    closed: row.closed,
+    media: row.media,
+    edited: row.edited,
+    quotedId: row.quotedId,
+    poll: row.poll,
+    limited: row.limited,
+    entry: row.entry,
+    replyCount,
+    repostCount,
+    likeCount,
+  } satisfies Record<keyof PostRow, unknown> as PostRow;
+}
 
 // What others change of users and posts all the time.
 

@@ -26,11 +26,11 @@ export const notifications = table({
   uniqueIndexes: { notifications_by_place: '(recipient, place)' },
   indexes: { notifications_about: '(about)' },
   addedBy: {
-    UserFollowed: ({ followeeId }, { user, time }) => ({ ...notified(followeeId, 'FOLLOW', user, user), notified_at: time, undone: false }),
+    UserFollowed: ({ followeeId }, { user, time }) => ({ notified_at: time, undone: false, ...notified(followeeId, 'FOLLOW', user, user) }),
     PostLiked: ({ postId, authorId }, { user, time }) =>
-      authorId === user ? [] : { ...notified(authorId, 'LIKE', user, postId), notified_at: time, undone: false },
+      authorId === user ? [] : { notified_at: time, undone: false, ...notified(authorId, 'LIKE', user, postId) },
     PostReposted: ({ postId, authorId }, { user, time }) =>
-      authorId === user ? [] : { ...notified(authorId, 'REPOST', user, postId), notified_at: time, undone: false },
+      authorId === user ? [] : { notified_at: time, undone: false, ...notified(authorId, 'REPOST', user, postId) },
     PostCreated: rowsIfPostHas(['parent', 'quote'], (event, { user, time }) => {
       const { postId, inReplyTo, details } = event;
       // One event tells one user one thing: the last of these.
@@ -38,7 +38,7 @@ export const notifications = table({
       if (details?.quote) kinds.set(details.quote.authorId, 'QUOTE');
       if (inReplyTo) kinds.set(inReplyTo.authorId, 'REPLY');
       kinds.delete(user);
-      return [...kinds].map(([recipient, kind]) => ({ ...notified(recipient, kind, user, postId), notified_at: time, undone: false }));
+      return [...kinds].map(([recipient, kind]) => ({ notified_at: time, undone: false, ...notified(recipient, kind, user, postId) }));
     }),
   },
   // A like that stands in the log after the end of its post tells nobody.
@@ -47,23 +47,23 @@ export const notifications = table({
     `new.kind in ('LIKE', 'REPOST') and not exists (select from schema.posts where posts.id = new.about)`,
   ],
   changedBy: {
-    UserFollowed: ({ followeeId }, { user }) => ({ ...notified(followeeId, 'FOLLOW', user, user), undone: false }),
-    UserUnfollowed: ({ followeeId }, { user }) => ({ ...notified(followeeId, 'FOLLOW', user, user), undone: true }),
-    FollowerRemoved: ({ followerId }, { user }) => ({ ...notified(user, 'FOLLOW', followerId, followerId), undone: true }),
+    UserFollowed: ({ followeeId }, { user }) => ({ undone: false, ...notified(followeeId, 'FOLLOW', user, user) }),
+    UserUnfollowed: ({ followeeId }, { user }) => ({ undone: true, ...notified(followeeId, 'FOLLOW', user, user) }),
+    FollowerRemoved: ({ followerId }, { user }) => ({ undone: true, ...notified(user, 'FOLLOW', followerId, followerId) }),
     // A block ends the follows between the two. Those that were passed over while it lasted go with its end.
     UserBlocked: ({ blockedId }, { user }) => followsBetween(user, blockedId),
     UserUnblocked: ({ blockedId }, { user }) => followsBetween(user, blockedId),
-    PostLiked: ({ postId, authorId }, { user }) => ({ ...notified(authorId, 'LIKE', user, postId), undone: false }),
-    PostUnliked: ({ postId, authorId }, { user }) => ({ ...notified(authorId, 'LIKE', user, postId), undone: true }),
-    PostReposted: ({ postId, authorId }, { user }) => ({ ...notified(authorId, 'REPOST', user, postId), undone: false }),
-    RepostUndone: ({ postId, authorId }, { user }) => ({ ...notified(authorId, 'REPOST', user, postId), undone: true }),
+    PostLiked: ({ postId, authorId }, { user }) => ({ undone: false, ...notified(authorId, 'LIKE', user, postId) }),
+    PostUnliked: ({ postId, authorId }, { user }) => ({ undone: true, ...notified(authorId, 'LIKE', user, postId) }),
+    PostReposted: ({ postId, authorId }, { user }) => ({ undone: false, ...notified(authorId, 'REPOST', user, postId) }),
+    RepostUndone: ({ postId, authorId }, { user }) => ({ undone: true, ...notified(authorId, 'REPOST', user, postId) }),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ about: postId }) },
 });
 
 function followsBetween(one: UserId, other: UserId) {
   return [
-    { ...notified(one, 'FOLLOW', other, other), undone: true },
-    { ...notified(other, 'FOLLOW', one, one), undone: true },
+    { undone: true, ...notified(one, 'FOLLOW', other, other) },
+    { undone: true, ...notified(other, 'FOLLOW', one, one) },
   ];
 }

@@ -8,6 +8,7 @@ import type { Relation } from '../follows/queries.ts';
 import type { PostId } from '../posts/events.ts';
 import type { QuoteState } from '../quotes/queries.ts';
 import type { Marks } from '../reactions/queries.ts';
+import { countedRow } from '../rows.ts';
 import type { PostCounts, PostRow, UserRow } from '../rows.ts';
 import { sharedByRequests } from '../shared-statement.ts';
 import { isAnybodyLeaving, readCounts, readNewestMarks, readPeople, readPosts } from './facts-queries.ts';
@@ -270,8 +271,7 @@ const changesNoFact: ReadonlySet<EventType> = new Set([
 ]);
 
 function rowOf(row: PostRow, counts: PostCounts | null, author: KnownPerson | null): PostRow | null {
-  if (counts === null || author === null) return null;
-  return { ...row, replyCount: counts.replyCount, repostCount: counts.repostCount, likeCount: counts.likeCount, author: author.row };
+  return counts && author && countedRow(row, counts, author.row);
 }
 
 export function when<Value, Result>(value: Soon<Value>, use: (value: Value) => Soon<Result>): Soon<Result> {

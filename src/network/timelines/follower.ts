@@ -16,6 +16,7 @@ import { changesMutedWords } from '../filters/events.ts';
 import { changesTags } from '../followed-tags/events.ts';
 import { changesPost } from '../edits/events.ts';
 import type { MutedWords } from '../filters/muted-words.ts';
+import { asEntry } from '../rows.ts';
 import type { PostRow } from '../rows.ts';
 import type { ReadModel } from '../read-model.ts';
 import { Entry, rowOfNewPost } from './entry.ts';
@@ -255,7 +256,7 @@ export class Follower {
       checkNotBehind(found.position, wanted);
       for (const [at, posted] of wanted.entries()) {
         const [row, { position, repost }] = [found.posts[at], posted];
-        if (row) rows.set(posted, repost ? { ...row, entry: { position, repostedBy: repost.by } } : row);
+        if (row) rows.set(posted, repost ? asEntry(row, position, repost.by) : row);
       }
       // Who reposts a post again puts nothing into timelines.
       for (const [at, posted] of reposts.entries()) if (!standing?.inForce[at]) rows.delete(posted);

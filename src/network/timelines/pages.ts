@@ -248,7 +248,7 @@ export class TimelinePages {
     if (facts && typeof counts === 'object') counts.knowFacts(facts, position!);
     if (!pages.every((page) => page !== undefined)) return undefined;
     const toEdge = counts ? await this.#countedEdges(edgeOf, pages, facts) : edgeOf;
-    return toEdge && pages.map(({ entries, ...page }) => connectionOf({ ...page, rows: entries, position }, this.#ports.log.id, toEdge));
+    return toEdge && pages.map(({ entries, ...page }) => connectionOf({ rows: entries, position, ...page }, this.#ports.log.id, toEdge));
   }
 
   /** The index, if it knows all that the read model knows. It changes with the log, so take what you need at once. */
