@@ -170,7 +170,7 @@ export function asEntry(post: PostRow, position: Position, repostedBy: UserId | 
 
 /** Field by field, so that all rows of a page have one shape. */
 export function countedRow(row: PostRow, { replyCount, repostCount, likeCount }: PostCounts, author: UserRow): PostRow {
-  return {
+  const counted: Record<keyof PostRow, unknown> = {
     id: row.id,
     text: row.text,
     createdAt: row.createdAt,
@@ -192,7 +192,8 @@ export function countedRow(row: PostRow, { replyCount, repostCount, likeCount }:
     replyCount,
     repostCount,
     likeCount,
-  } satisfies Record<keyof PostRow, unknown> as PostRow;
+  };
+  return counted as PostRow;
 }
 
 // What others change of users and posts all the time.

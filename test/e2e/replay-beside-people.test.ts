@@ -81,7 +81,8 @@ test(
     const [archive, restored] = [join(await tempDir('backup'), 'backup.tar.gz'), join(await tempDir('restored'), 'data')];
     const { position } = (await gql(node.url, 'mutation { createPost(input: { text: "last" }) { position } }', {}, token)).createPost;
     const backup = launchStarling(['backup', archive, '--data', data]);
-    await eventually(() => loaderOf(node.pid), 'the process that copies has started', 60_000, 5);
+    const steps = new Set<number | undefined>([undefined]);
+    await eventually(async () => steps.add(await loaderOf(node.pid)).size > 3, 'one process each copies, checks and packs', 60_000, 5);
     expect(await backup.ended, backup.output()).toBe(0);
     expect((await runStarling(['restore', archive, '--data', restored])).exitCode).toBe(0);
     const copy = await openLmdbLog({
