@@ -235,6 +235,7 @@ class Measurer {
       if (defaultValue?.kind === Kind.INT) defaults[variable.name.value] = Number(defaultValue.value);
     }
     const cost = this.#costOfSelections(operation.selectionSet, this.#schema.getRootType(operation.operation) ?? undefined);
+    // Most operations have none, and need no copy of their variables for each request.
     if (Object.keys(defaults).length === 0) return cost;
     return (variables, memo) => cost({ ...defaults, ...variables }, memo);
   }

@@ -4,6 +4,7 @@ import { numberOf, placeText, positionOf, positionOfNumber } from '../../events/
 import type { Context } from '../context.ts';
 import { live } from '../live-schema.ts';
 import type { PostId } from '../posts/events.ts';
+import { asEntry } from '../rows.ts';
 import type { PostRow, UserRow } from '../rows.ts';
 import type { Call } from './route.ts';
 import { found } from './transport/refusal.ts';
@@ -39,7 +40,7 @@ export async function entryAt(number: string, context: Context): Promise<PostRow
   if (!post || !entry?.by) return post;
   const [user, relation] = await Promise.all([loaders.users.load(entry.by), viewerId && loaders.relations.load(entry.by)]);
   if (!user || relation?.blocks || relation?.blockedBy) return null;
-  return { ...post, entry: { position: entry.position, repostedBy: entry.by } };
+  return asEntry(post, entry.position, entry.by);
 }
 
 /** Of a repost its original. */

@@ -5,6 +5,7 @@ import type { Position } from '../../events/position.ts';
 import type { Pushed } from '../../gateway/live/live-stream.ts';
 import { Edge } from '../../gateway/connections.ts';
 import type { CursorKind } from '../../gateway/connections.ts';
+import { countedRow } from '../rows.ts';
 import type { CountsOfPost, PostRow, UserRow } from '../rows.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
 import { freshMs } from './home.ts';
@@ -51,7 +52,7 @@ export function changesOfProfile(event: Extract<DomainEvent, { type: 'ProfileCha
 }
 
 export function withCounts(row: PostRow, { post, author }: CountsOfPost): PostRow {
-  return { ...row, ...post, author: { ...row.author, ...author } };
+  return countedRow(row, post, { ...row.author, ...author });
 }
 
 /** Who reposted a post, and when, in milliseconds since the epoch. */
