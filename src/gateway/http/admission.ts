@@ -28,6 +28,7 @@ export function guardRequests(app: FastifyInstance, services: GatewayServices, o
   protectAndMeasure(app, services, options.origins);
   warnOfUnknownProxy(app, services, options.trustedProxies);
   const admission = new Admission({ clock: services.clock, isDatabaseBusy: options.isDatabaseBusy ?? (() => false) });
+  app.server.on('connection', () => admission.noteConnection());
   return (_, reply, done) => admission.enter(reply.raw, done);
 }
 
@@ -106,7 +107,8 @@ function warnOfUnknownProxy(app: FastifyInstance, { logger }: GatewayServices, t
 // A request begins at once, unless the gateway or its database is behind. Then few run at a time, and the others wait, which costs next to nothing.
 // A request is dropped when its client has gone, and refused after `limits.requestWaitMs`. So nobody works for clients that have given up.
 //
-// Node takes a single new connection in each turn of the event loop. How long clients wait for that is not seen here.
+// Node takes a single new connection in each turn of the event loop, and a busy gateway has fewer than a hundred turns in a second. So after a
+// new connection no request begins until a turn has brought none. Such turns are short, and those who connect wait no longer than the others.
 
 /** Requests that run at the same time while the database is behind, or the gateway. The second is more, since many commands share one sync of the log. */
 const runningMaxOfDatabase = 16;
@@ -117,6 +119,9 @@ const beginInTurnMax = 16;
 
 /** A gateway whose turn of the event loop took longer is behind. */
 const longTurnMs = 20;
+
+/** However many connections come, requests get a turn after this time. */
+const connectingMaxMs = 20;
 
 /** Pause before looking again whether there is room. */
 const fullPauseMs = 2;
@@ -137,6 +142,9 @@ export class Admission {
   #begunInTurn = 0;
   #isBehind = false;
   #hasNextTurn = false;
+  #hasConnectedInTurn = false;
+  /** Undefined unless new connections go first. */
+  #connectingSince: number | undefined;
 
   constructor({ clock, isDatabaseBusy }: { readonly clock: Clock; readonly isDatabaseBusy: () => boolean }) {
     this.#clock = clock;
@@ -149,24 +157,42 @@ export class Admission {
     this.#beginWaiting();
   }
 
+  /** The server has taken a new connection. More may wait behind it. */
+  noteConnection(): void {
+    this.#hasConnectedInTurn = true;
+    this.#connectingSince ??= this.#clock.monotonicMs();
+    this.#planTurn();
+  }
+
   #beginWaiting(): void {
     this.#refuseLate();
     while (this.#waiting.length > 0 && this.#begunInTurn < beginInTurnMax && this.#hasRoom()) this.#beginFirst();
-    if (this.#hasNextTurn || (this.#waiting.length === 0 && this.#begunInTurn === 0)) return;
+    this.#planTurn();
+  }
+
+  #planTurn(): void {
+    const isAtOnce = this.#begunInTurn > 0 || this.#connectingSince !== undefined;
+    if (this.#hasNextTurn || (this.#waiting.length === 0 && !isAtOnce)) return;
     this.#hasNextTurn = true;
     const plannedAt = this.#clock.monotonicMs();
-    if (this.#begunInTurn > 0) setImmediate(() => this.#turn(plannedAt));
+    if (isAtOnce) setImmediate(() => this.#turn(plannedAt));
     else this.#clock.after(fullPauseMs, () => this.#turn(plannedAt + fullPauseMs));
   }
 
   #turn(plannedAt: number): void {
+    const now = this.#clock.monotonicMs();
+    const since = this.#connectingSince;
+    // A turn in which nothing begins is short, also on a gateway that is behind.
+    this.#isBehind = now - plannedAt > longTurnMs || (this.#isBehind && since !== undefined && this.#begunInTurn === 0);
+    if (since !== undefined && (!this.#hasConnectedInTurn || now - since >= connectingMaxMs)) this.#connectingSince = undefined;
     this.#hasNextTurn = false;
+    this.#hasConnectedInTurn = false;
     this.#begunInTurn = 0;
-    this.#isBehind = this.#clock.monotonicMs() - plannedAt > longTurnMs;
     this.#beginWaiting();
   }
 
   #hasRoom(): boolean {
+    if (this.#connectingSince !== undefined) return false;
     if (this.#running < runningMaxOfDatabase) return true;
     return !(this.#isBehind && this.#running >= runningMaxOfGateway) && !this.#isDatabaseBusy();
   }

@@ -20,6 +20,9 @@ import type { FastifyInstance, RouteShorthandOptions, onRequestHookHandler } fro
 /** How often a closing gateway closes the connections that have become idle. */
 const drainLookMs = 20;
 
+/** Connections that may wait to be taken. With Node's 511, the next ones try again only after a second. Linux allows no more than this by default. */
+const backlog = 4_096;
+
 export interface Readiness {
   readonly ready: boolean;
   /** For people. Everybody may read it: nothing personal, and no address of a database. `problems`: sentences that say why it is not ready. */
@@ -96,7 +99,7 @@ export async function createGateway(services: GatewayServices, options: GatewayO
   return {
     async listen({ host, port }) {
       try {
-        await app.listen({ host, port });
+        await app.listen({ host, port, backlog });
       } catch (cause) {
         throw listenFailure(host, port, cause);
       }

@@ -2,10 +2,15 @@ import { once } from 'node:events';
 import { IncomingMessage, ServerResponse, createServer } from 'node:http';
 import { Socket, connect } from 'node:net';
 import type { AddressInfo } from 'node:net';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { fastify } from 'fastify';
 import { expect, test } from 'vitest';
 import { systemClock } from '../../../src/clock.ts';
-import { Admission } from '../../../src/gateway/http/admission.ts';
+import type { GatewayServices } from '../../../src/gateway/context.ts';
+import { Admission, guardRequests } from '../../../src/gateway/http/admission.ts';
+import { Origins } from '../../../src/gateway/http/asker.ts';
 import { limits } from '../../../src/limits.ts';
+import { createMetrics } from '../../../src/metrics.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 import { eventually } from '../../support/wait-for.ts';
 
@@ -19,7 +24,7 @@ function start() {
     admission.enter(response, (refusal) => said.push(refusal === undefined ? name : `${name} refused`));
     return response;
   };
-  return { clock, database, said, enter };
+  return { clock, database, said, enter, admission };
 }
 
 const names = (count: number) => Array.from({ length: count }, (_, index) => `${index}`);
@@ -75,4 +80,41 @@ test('requests that were sent together over one connection make room for others 
   other.destroy();
   server.close();
   await once(server, 'close');
+});
+
+test('those who connect to a busy gateway do not each wait for a turn full of requests', async () => {
+  const app = fastify({ forceCloseConnections: true });
+  const services = { clock: systemClock, metrics: createMetrics() } as GatewayServices;
+  let [answered, connected] = [0, 0];
+  app.get('/', { onRequest: guardRequests(app, services, { origins: new Origins({ origins: [] }) }) }, () => String(++answered));
+  await app.listen({ host: '127.0.0.1', port: 0 });
+  const open = () => connect((app.server.address() as AddressInfo).port, '127.0.0.1').on('error', () => undefined);
+  const busy = open().resume();
+  busy.write('GET / HTTP/1.1\r\nHost: localhost\r\n\r\n'.repeat(1_500));
+  await once(busy, 'data');
+  const before = answered;
+  const others = names(80).map(open);
+  await new Promise<void>((resolve) => app.server.on('connection', () => ++connected === others.length && resolve()));
+  // Sixteen for each connection would be 1,280.
+  expect(answered - before).toBeLessThan(300);
+  await eventually(() => answered === 1_500, 'all are answered');
+  await app.close();
+});
+
+test('requests begin although connections come without end', async () => {
+  const { clock, admission, said, enter } = start();
+  admission.noteConnection();
+  enter('waiting');
+  for (let turn = 0; turn < 10; turn += 1) {
+    admission.noteConnection();
+    await nextTurn();
+  }
+  expect(said).toEqual([]);
+  let goesOn = true;
+  const connecting = () => goesOn && (admission.noteConnection(), setImmediate(connecting));
+  connecting();
+  await clock.advance(20);
+  await nextTurn();
+  goesOn = false;
+  expect(said).toEqual(['waiting']);
 });
