@@ -127,7 +127,8 @@ export const posts = {
     async post({ postId, position }: PostPayload, _: unknown, context: Context) {
       if (postId === undefined) return null;
       await waitForAtLeast(context, ['network'], position);
-      return context.loaders.posts.load(postId);
+      await context.services.timelinePages.giveFacts(context.loaders);
+      return context.loaders.shownPost(postId);
     },
   },
 };

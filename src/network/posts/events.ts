@@ -175,6 +175,15 @@ const clockErrorMaxMs = 24 * 3_600_000;
 
 /** When a post was written: its id says so for one that was imported long after that. `recorded`: when the log got it. In milliseconds since the epoch. */
 export function timeOfPost(id: PostId, recorded: number): number {
-  const written = Number.parseInt(id.slice(0, 8) + id.slice(9, 13), 16);
+  const written = timeIn(id);
   return written === timeOfUndatedPosts || recorded - written < clockErrorMaxMs ? recorded : written;
 }
+
+/** Longer than a command usually takes, and too short for an import to bring a post and an answer. */
+const justMs = 2_000;
+
+export function isJustWritten(id: PostId, recorded: number): boolean {
+  return Math.abs(recorded - timeIn(id)) < justMs;
+}
+
+const timeIn = (id: PostId) => Number.parseInt(id.slice(0, 8) + id.slice(9, 13), 16);

@@ -7,7 +7,7 @@ import type { Marks } from '../reactions/queries.ts';
 import { postColumns, postCountColumns, postCounts, postRow, userColumns, userRow } from '../rows.ts';
 import type { PostColumns, PostCountColumns, PostCounts, PostRow, UserColumns, UserRow } from '../rows.ts';
 
-// Whatever is read here has to be forgotten in `Facts.forget`, by each event that changes it.
+// Whatever is read here has to be forgotten in `Facts.take`, by each event that changes it.
 
 export async function readCounts(session: Session, ids: readonly PostId[]): Promise<Map<PostId, PostCounts>> {
   const found = await session.query<PostCountColumns & { id: PostId }>({
@@ -50,17 +50,25 @@ export interface KnownPerson {
   readonly locked: boolean;
   /** Somebody waits to follow. */
   readonly isAsked: boolean;
+  /** It holds all events up to this place. */
+  readonly upTo: number;
 }
 
 export async function readPeople(session: Session, ids: readonly UserId[]): Promise<Map<UserId, KnownPerson>> {
-  const found = await session.query<UserColumns & { locked: boolean; asked: boolean }>({
+  const found = await session.query<UserColumns & { locked: boolean; asked: boolean; read_at: string }>({
     name: 'known-people',
     text: `select ${userColumns}, exists (select from ${live}.locks where user_id = users.id and ended is null offset 0) as locked,
-        exists (select from ${live}.follow_requests where followee = users.id offset 0) as asked
+        exists (select from ${live}.follow_requests where followee = users.id offset 0) as asked,
+        (select place from starling.checkpoints where projection = '${live}') as read_at
       from ${live}.users where id = any($1::uuid[])`,
     values: [plainArray(ids)],
   });
-  return new Map(found.map((columns) => [columns.user_id, { row: userRow(columns), locked: columns.locked, isAsked: columns.asked }]));
+  return new Map(
+    found.map((columns) => {
+      const { locked, asked: isAsked, read_at } = columns;
+      return [columns.user_id, { row: userRow(columns), locked, isAsked, upTo: Number(read_at) }];
+    }),
+  );
 }
 
 /** Of each kind, for one viewer. */

@@ -3,25 +3,32 @@ import { LRUCache } from 'lru-cache';
 import type { Clock } from '../../clock.ts';
 import type { DomainEvent, EventType } from '../../events/event-types.ts';
 import type { LogId, UserId } from '../../events/ids.ts';
+import type { Position } from '../../events/position.ts';
 import type { Session } from '../../projections/postgres/database.ts';
+import { entitiesOf } from '../../words/entities.ts';
 import type { Relation } from '../follows/queries.ts';
-import type { PostId } from '../posts/events.ts';
+import { isJustWritten } from '../posts/events.ts';
+import type { PostCreated, PostId } from '../posts/events.ts';
 import type { QuoteState } from '../quotes/queries.ts';
 import type { Marks } from '../reactions/queries.ts';
 import { countedRow } from '../rows.ts';
 import type { PostCounts, PostRow, UserRow } from '../rows.ts';
 import { sharedByRequests } from '../shared-statement.ts';
+import { rowOfNewPost } from './entry.ts';
 import { isAnybodyLeaving, readCounts, readNewestMarks, readPeople, readPosts } from './facts-queries.ts';
 import type { KnownPerson, KnownPost, NewestMarks } from './facts-queries.ts';
 import { placeOf } from './memory/timeline-index.ts';
 import type { TimelineIndex } from './memory/timeline-index.ts';
 
 // What a page shows around its entries: counts, marks, people, and the posts that are answered or quoted. Each fact is read from PostgreSQL once, and
-// forgotten when the follower of the log brings an event that changes it. None is about a viewer and a post together, so a page that somebody sees for
-// the first time needs no statement either. Who may see what is decided for each request; a test holds these rules against those in SQL.
+// forgotten when the follower of the log brings an event that changes it. Only a new post brings its own. None is about a viewer and a post together,
+// so a page that somebody sees for the first time needs no statement either.
+// Who may see what is decided for each request; a test holds these rules against those in SQL.
 
 /** Room for each of the four kinds. What was not asked for longest goes first. */
 const kindBytesMax = 12 * 1024 ** 2;
+
+const noCounts: PostCounts = { replyCount: 0, repostCount: 0, likeCount: 0 };
 
 /** Without a promise where it is known: a page asks for hundreds. */
 export type Soon<Value> = Value | Promise<Value>;
@@ -43,15 +50,13 @@ export class Facts {
     this.#marks = new Remembered((ids) => readNewestMarks(database, ids), this.departures);
   }
 
-  /** For an event that the read model has applied, and the index has not. False: it may have changed anything. */
-  forget(event: DomainEvent, user: UserId): boolean {
+  /** An event that the read model has applied, and the index has not. False: it may have changed anything. */
+  take(event: DomainEvent, user: UserId, position: Position, time: number): boolean {
     // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- a new event is safe without a case
     switch (event.type) {
       case 'PostCreated':
         if (event.inReplyTo) this.#counts.forget(event.inReplyTo.postId);
-        // An import may bring it after its answers.
-        this.#posts.forget(event.postId);
-        this.#people.forget(user);
+        this.#takePost(event, user, position, time);
         return true;
       case 'PostDeleted': {
         const entry = this.#index.entries.find(event.postId);
@@ -100,6 +105,24 @@ export class Facts {
       default:
         return changesNoFact.has(event.type);
     }
+  }
+
+  /** The next pages will show it. If they have shown its author before, they need no statement for that. */
+  #takePost(post: PostCreated, user: UserId, position: Position, time: number): void {
+    const { postId, text, details } = post;
+    const [author, place] = [this.#people.peek(user), placeOf(position)];
+    // An import may bring a post after its answers.
+    if (!author || author.upTo >= place || !isJustWritten(postId, time)) {
+      this.#counts.forget(postId);
+      this.#posts.forget(postId);
+      return this.#people.forget(user);
+    }
+    this.#people.replace(user, { ...author, row: { ...author.row, postCount: author.row.postCount + 1 }, upTo: place });
+    this.#counts.foresee(postId, noCounts);
+    // Only the read model knows who is mentioned, and whether a quote holds.
+    if (details?.quote || entitiesOf(text).handles.length > 0) return this.#posts.forget(postId);
+    const row = rowOfNewPost(post, author.row, position, time);
+    this.#posts.foresee(postId, { row, mentioned: [], isHiddenAnswer: false, quotedAuthorId: null });
   }
 
   /** The posts of entries as they are now. Undefined if one of them is gone. */
@@ -308,6 +331,23 @@ export class Remembered<Id extends string, Fact extends object> {
     if (known.round === this.#rounds.round || !this.#rounds.mayRenew()) return known.fact;
     this.#known.delete(id);
     return this.#read(id);
+  }
+
+  /** Reads nothing. */
+  peek(id: Id): Fact | null | undefined {
+    return this.#known.peek(id)?.fact;
+  }
+
+  /** One that is known. It stays in its round. */
+  replace(id: Id, fact: Fact): void {
+    const known = this.#known.peek(id);
+    if (known) this.#known.set(id, { fact, round: known.round });
+  }
+
+  /** What a row begins with. One that was asked for already may have been read when it was further, and is forgotten instead. */
+  foresee(id: Id, fact: Fact): void {
+    if (this.#known.has(id) || this.#reading.has(id)) this.forget(id);
+    else this.#known.set(id, { fact, round: this.#rounds.round });
   }
 
   forget(...ids: readonly Id[]): void {

@@ -204,7 +204,7 @@ export class Follower {
 
     this.#position = end;
     this.#ports.mutedWords?.take(events, end);
-    this.memory.forgetFacts(commits);
+    this.memory.updateFacts(commits);
     await this.memory.take(events, end);
 
     this.#unpushed.push({ commits, events, end, committedAt, projectedAt });
@@ -351,12 +351,14 @@ export class FollowedIndex {
     });
   }
 
-  forgetFacts(commits: readonly RecordedCommit[]): void {
+  updateFacts(commits: readonly RecordedCommit[]): void {
     const { facts } = this;
     if (facts === undefined) return;
-    for (const { stream, events } of commits) {
+    const logId = this.#ports.log.id;
+    for (const { commit, stream, time, events } of commits) {
       const user = userOfStream(stream);
-      if (user === undefined || !events.every((event) => facts.forget(event, user))) this.facts = undefined;
+      const hold = user && events.every((event, index) => facts.take(event, user, { logId, commit, index }, time));
+      if (!hold) this.facts = undefined;
     }
   }
 

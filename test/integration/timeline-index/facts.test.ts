@@ -9,6 +9,8 @@ import { live } from '../../../src/network/live-schema.ts';
 import { newPostId } from '../../../src/network/posts/events.ts';
 import type { PostCreated, PostId } from '../../../src/network/posts/events.ts';
 import { isAnybodyLeaving, newestMarksMax } from '../../../src/network/timelines/facts-queries.ts';
+import { Facts } from '../../../src/network/timelines/facts.ts';
+import type { TimelineIndex } from '../../../src/network/timelines/memory/timeline-index.ts';
 import { networkFace } from '../../../src/node/network-face.ts';
 import { createShutdownStack } from '../../../src/node/shutdown-stack.ts';
 import { startGateway } from '../../../src/node/start-gateway.ts';
@@ -216,6 +218,37 @@ test('a post without answers and its author need no statement once they are know
     expect(JSON.parse(await ask(fast, ada, query)).data).toMatchObject({ post: { thread: [] }, user: { viewerFollows: true } });
     return fast.statements.length === 0;
   }, 'they need no statement');
+});
+
+test('a new post of somebody who was shown needs no statement about either', async () => {
+  await withoutStatements();
+  fast.statements.length = 0;
+  const { postId } = await post(cleo);
+  const query = `query ($atLeast: Position) { post(id: "${postId}", atLeast: $atLeast) { text likeCount author { postCount } } }`;
+  expect(await ask(fast, ada, query)).toBe(await ask(plain, ada, query));
+  expect(await read(fast, ada, 6)).toContain(postId);
+  expect(fast.statements.filter((name) => name.startsWith('known-'))).toEqual([]);
+  await compare('a new post');
+});
+
+test('a post counts once, also if its author was read when the read model had it already', async () => {
+  const { log, readSide, clock } = system.node;
+  const facts = new Facts(readSide!.database, log.id, { relations: { isAway: () => false } } as unknown as TimelineIndex, clock);
+  const event = { type: 'PostCreated', postId: newPostId(clock, random), text: 'early' } as const;
+  const position = await append(cleo, event);
+  await readSide!.caughtUp.waitFor(['network'], position, 5_000);
+  const { postCount } = (await facts.user(cleo))!;
+  facts.take(event, cleo, position, clock.now());
+  expect((await facts.user(cleo))!.postCount).toBe(postCount);
+});
+
+test('a post that is imported after its answer is the same', async () => {
+  const postId = newPostId({ ...system.node.clock, now: () => Date.UTC(2024, 0) }, random);
+  await post(iris, { inReplyTo: { postId, authorId: cleo } });
+  await withoutStatements();
+  await append(cleo, { type: 'PostCreated', postId, text: 'late' });
+  newestPosts.push(postId);
+  await compare('the import');
 });
 
 test('a page is the same with pictures, polls and muted words', async () => {

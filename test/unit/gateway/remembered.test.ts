@@ -28,3 +28,13 @@ test('the oldest facts make room', async () => {
   expect(texts.get('c')).not.toBeInstanceOf(Promise);
   await expect(texts.get('a')).resolves.toBeDefined();
 });
+
+test('what a row begins with does not replace what was read of it', async () => {
+  const counts = new Remembered(async (ids) => new Map(ids.map((id) => [id, { likes: 1 }])), oneRound);
+  await counts.get('read');
+  const reading = counts.get('being read');
+  for (const id of ['new', 'read', 'being read']) counts.foresee(id, { likes: 0 });
+  await reading;
+  expect(counts.get('new')).toEqual({ likes: 0 });
+  expect([await counts.get('read'), await counts.get('being read')]).toEqual([{ likes: 1 }, { likes: 1 }]);
+});
