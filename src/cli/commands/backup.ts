@@ -6,15 +6,15 @@ import { postgresFolder } from '../../disk/data-directory.ts';
 import { exists } from '../../disk/exists.ts';
 import { syncPath } from '../../disk/sync-path.ts';
 import type { LmdbEventLog } from '../../events/lmdb/log.ts';
-import { logFileName, openLmdbLog } from '../../events/lmdb/log.ts';
-import { formatPosition } from '../../events/position.ts';
+import { logFileName } from '../../events/lmdb/log.ts';
 import type { Node } from '../../node/node.ts';
 import { deleteLeftovers } from '../../network/leftovers.ts';
 import { forgetDeletedOwners } from '../../network/trackers/deleted-owners.ts';
 import { createGiveWay } from '../../pace.ts';
 import { syncAlong } from '../backup/sync-along.ts';
 import { assertReplaceable, draftOf, pack, refuseToReplace } from '../backup/archive.ts';
-import { type Manifest, createManifest, formatFor, manifestName } from '../backup/manifest.ts';
+import { describeCopy } from '../backup/describe-copy.ts';
+import { createManifest, formatFor, manifestName } from '../backup/manifest.ts';
 import { gatherBeside } from '../backup/partial.ts';
 import { saveSessions, savedSessionsName } from '../backup/saved-sessions.ts';
 import { existingSystem } from '../command.ts';
@@ -24,7 +24,6 @@ import { aPath, aSwitch, job, readSideOf } from '../control/job.ts';
 import { JobFailed } from '../control/protocol.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { counted } from '../terminal/counted.ts';
-import { eventTypes } from '../../network/events.ts';
 import { listPictures, storeAt } from '../../media/storage.ts';
 import { nameOfStore } from '../../media/store/address.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
@@ -93,7 +92,7 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
     step('listing pictures');
     const { rows, pictures, lacking, more } = await gatherPictures(node, withoutMedia ? undefined : node.media, folder, context);
     step('checking the copy');
-    const about = await describeCopy(folder, node);
+    const about = await (apart?.describeCopy ?? describeCopy)(folder);
     const manifest = await (apart?.createManifest ?? createManifest)(
       {
         format: formatFor(others, rows + pictures),
@@ -135,17 +134,6 @@ async function gatherPictures(node: Node, media: Node['media'], folder: string, 
   // A backup of the wrong place would look like a good one.
   if (lacking > 0 && listed.size === 0) throw new MediaStoreUnavailable(`${nameOfStore(media)} has none of them`);
   return { rows, pictures: listed.size, lacking, more: listed.size > 0 ? pictureEntries(store, listed, folder, context) : undefined };
-}
-
-/** Opens the copy as a log, to make sure that it can be restored. */
-async function describeCopy(folder: string, node: Node): Promise<Pick<Manifest, 'logId' | 'commits' | 'position'>> {
-  const copy = await openLmdbLog({ eventTypes, directory: folder, readOnly: true, random: node.random, logger: node.logger });
-  try {
-    const tail = await copy.tail();
-    return { logId: copy.id, commits: copy.commitCount, position: tail === undefined ? null : formatPosition(tail.position) };
-  } finally {
-    await copy.close();
-  }
 }
 
 function embeddedLogOf(node: Node): LmdbEventLog {

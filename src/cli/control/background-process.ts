@@ -20,6 +20,7 @@ import type { AfterLoad, ToLoad } from '../../projections/replay/load.ts';
 import { systemRandom as random } from '../../random.ts';
 import { packFiles } from '../backup/archive.ts';
 import type { Files } from '../backup/archive.ts';
+import { describeCopy } from '../backup/describe-copy.ts';
 import { createManifest } from '../backup/manifest.ts';
 import type { Manifest } from '../backup/manifest.ts';
 import { paceOfThisMachine, withLowBackends } from '../verify/step-back.ts';
@@ -29,6 +30,7 @@ import { paceOfThisMachine, withLowBackends } from '../verify/step-back.ts';
 export type Order =
   | ReplayStep
   | { readonly step: 'copy'; readonly directory: string; readonly to: string }
+  | { readonly step: 'describe'; readonly folder: string }
   | { readonly step: 'check'; readonly about: Omit<Manifest, 'files'>; readonly files: readonly string[] }
   | { readonly step: 'pack'; readonly files: Files };
 
@@ -74,6 +76,8 @@ function carryOut(order: Order): Promise<unknown> {
   switch (order.step) {
     case 'copy':
       return withLog(order.directory, (log) => log.backup(order.to));
+    case 'describe':
+      return describeCopy(order.folder);
     case 'check':
       return createManifest(order.about, order.files, () => (signal.throwIfAborted(), giveWay()));
     case 'pack':

@@ -9,6 +9,7 @@ import type { Work } from '../../projections/replay/catch-up.ts';
 import type { AfterLoad, LoadOptions, ToLoad } from '../../projections/replay/load.ts';
 import type { ReplayOptions } from '../../projections/replay/replay.ts';
 import type { Files } from '../backup/archive.ts';
+import type { describeCopy } from '../backup/describe-copy.ts';
 import type { Manifest } from '../backup/manifest.ts';
 import { nodeOptions } from '../cluster/node-options.ts';
 import { withLowBackends } from '../verify/step-back.ts';
@@ -30,12 +31,13 @@ const isWorthIt = async ({ pace, log }: Node) => pace.isGentle() && ((await log.
 /** The steps of a backup that pass over the whole log. */
 export interface BackupSteps {
   readonly copy: (to: string) => Promise<void>;
+  readonly describeCopy: typeof describeCopy;
   readonly createManifest: (about: Omit<Manifest, 'files'>, files: readonly string[]) => Promise<Manifest>;
   readonly packFiles: (files: Files) => Promise<void>;
 }
 
 /**
- * Each gets a process that has the CPU after all others. LMDB copies at full speed and cannot rest, and the buffers of the other two would make the node
+ * Each gets a process that has the CPU after all others. LMDB cannot rest while it copies or opens a log, and the buffers of the other two would make the node
  * collect its whole heap again and again. Undefined where that is not worth it.
  */
 export async function backUpInBackground(node: Node, signal: AbortSignal): Promise<BackupSteps | undefined> {
@@ -44,6 +46,7 @@ export async function backUpInBackground(node: Node, signal: AbortSignal): Promi
   return {
     // Nothing stops a copy: killed, it would keep its place among the readers, and the log could reuse no page.
     copy: (to) => doApart({ step: 'copy', directory: directory.path, to }, { signal: new AbortController().signal, clock }),
+    describeCopy: (folder) => doApart({ step: 'describe', folder }, { signal, clock }),
     createManifest: (about, files) => doApart({ step: 'check', about, files }, { signal, clock }),
     packFiles: (files) => doApart({ step: 'pack', files }, { signal, clock }),
   };
@@ -88,6 +91,7 @@ const doing: Readonly<Record<Order['step'], readonly [code: string, does: string
   load: ['REPLAY_ENDED', 'loads the rows'],
   'catch up': ['REPLAY_ENDED', 'loads the rows'],
   copy: ['BACKUP_ENDED', 'copies the log'],
+  describe: ['BACKUP_ENDED', 'checks the copy'],
   check: ['BACKUP_ENDED', 'checks the copy'],
   pack: ['BACKUP_ENDED', 'packs the backup'],
 };
