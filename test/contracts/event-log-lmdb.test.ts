@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
+import { systemClock } from '../../src/clock.ts';
 import { LogCorrupt, LogUnavailable, PositionOfAnotherLog } from '../../src/events/event-log.ts';
 import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
 import type { PostId } from '../../src/network/posts/events.ts';
@@ -206,6 +207,21 @@ describe('durability of the LMDB log', () => {
     await own.append(stream, ownHead, commitOf('after'));
     await expect(own.commitAt(head.position)).rejects.toThrow(PositionOfAnotherLog);
     expect((await collect(own, 2)).map(({ events: [event] }) => event)).toMatchObject([{ text: 'before' }, { text: 'after' }]);
+  });
+
+  it('gives others turns while it reads a stream from a slow disk', async () => {
+    // By this clock, each commit takes half a millisecond.
+    let ms = 0;
+    const clock = { ...systemClock, monotonicMs: () => (ms += 0.5) };
+    const log = await openLmdbLog({ eventTypes, directory: await tempDir('log'), ...ports, clock });
+    await log.appendAll(stream, 'no-stream', [commitOf('first'), ...Array.from({ length: 99 }, () => commitOf('more'))]);
+    let [turns, read] = [0, 0];
+    const count = () => read === 0 && ((turns += 1), setImmediate(count));
+    setImmediate(count);
+    for await (const batch of log.read(stream)) read += batch.length;
+    await log.close();
+    expect(read).toBe(100);
+    expect(turns).toBeGreaterThanOrEqual(40);
   });
 
   it('grows beyond any size it was opened with', { timeout: 60_000 }, async () => {

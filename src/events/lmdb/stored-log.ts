@@ -2,7 +2,8 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Clock } from '../../clock.ts';
 import type { Logger } from '../../logger.ts';
 import type { Metrics } from '../../metrics.ts';
-import { commitsPerBatchMax, createCommitFeed, elementsFrom, takeBatch } from '../commit-feed.ts';
+import type { GiveWay } from '../../pace.ts';
+import { createCommitFeed, elementsFrom, takeBatch } from '../commit-feed.ts';
 import { LogCorrupt, LogUnavailable, assertOfLog, createChainCheck, headAfter } from '../event-log.ts';
 import type { EventLog, RecordedCommit, StreamHead } from '../event-log.ts';
 import { lastPositionOf } from '../position.ts';
@@ -15,6 +16,9 @@ import type { StreamName } from '../ids.ts';
 
 /** How often a process that only reads the log looks for commits of the one that writes. */
 const readOnlyPollMs = 50;
+
+/** A stream is read for so long at a time. Its commits lie far apart, and each that is not in memory holds the thread until the disk has answered. */
+const readingStepMs = 1;
 
 export interface StoredLogOptions {
   readonly readOnly: boolean;
@@ -41,6 +45,17 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
     const batch = takeBatch(readEach(store, commits));
     metrics?.commitsRead.inc(batch.length);
     return batch;
+  }
+
+  /** It gives others a turn after each step, and returns nothing in between. */
+  function createPause(): GiveWay {
+    let since = clock.monotonicMs();
+    const pause = async () => {
+      await nextTurn();
+      appends.assertRunning();
+      since = clock.monotonicMs();
+    };
+    return () => (clock.monotonicMs() - since < readingStepMs ? undefined : pause());
   }
 
   async function write(group: readonly EncodedCommit[]): Promise<void> {
@@ -96,9 +111,11 @@ export function createStoredLog(store: CommitStore, { readOnly, clock, logger, m
 
     async *read(stream, fromVersion = 0) {
       const { heads } = present();
-      const commits = await commitsOfStream(store, heads.get(stream), fromVersion);
+      const pause = createPause();
+      const commits = await commitsOfStream(store, heads.get(stream), fromVersion, pause);
       const check = createChainCheck(stream, fromVersion === 0);
       for (let at = 0; at < commits.length;) {
+        await pause();
         appends.assertRunning();
         const batch = readBatch(elementsFrom(commits, at));
         at += batch.length;
@@ -169,15 +186,15 @@ export function readStored(store: CommitStore, commit: number): SizedCommit {
 }
 
 /** Numbers of the commits of a stream, from the one that holds the version to the end. Found by walking back from the end. @throws {LogCorrupt} */
-export async function commitsOfStream(store: CommitStore, head: StreamHead | undefined, fromVersion: number): Promise<number[]> {
+async function commitsOfStream(store: CommitStore, head: StreamHead | undefined, fromVersion: number, pause: GiveWay): Promise<number[]> {
   const commits: number[] = [];
   let commit = head === undefined || head.version < fromVersion ? 0 : head.position.commit;
   while (commit > 0) {
     commits.push(commit);
     const { firstVersion, predecessor } = decodeLink(commit, storedBytes(store, commit));
     commit = firstVersion <= fromVersion ? 0 : predecessor;
-    // A long walk through memory never waits, and others must have a turn.
-    if (commits.length % commitsPerBatchMax === 0) await nextTurn();
+    const pausing = pause();
+    if (pausing) await pausing;
   }
   return commits.toReversed();
 }
