@@ -46,6 +46,9 @@ const settings: Readonly<Record<string, string>> = {
   checkpoint_timeout: '15min',
   // Index-only scans, which lists live on, need pages that a vacuum has seen.
   autovacuum_naptime: '15s',
+  // By default its worker takes a core for seconds, from those who serve. It cannot rest while it sorts a sample, so that is as small as after a replay.
+  autovacuum_vacuum_cost_delay: '10ms',
+  default_statistics_target: '10',
   jit: 'off',
   max_parallel_workers_per_gather: '0',
   max_logical_replication_workers: '0',
