@@ -214,7 +214,7 @@ describe('durability of the LMDB log', () => {
     let ms = 0;
     const clock = { ...systemClock, monotonicMs: () => (ms += 0.5) };
     const log = await openLmdbLog({ eventTypes, directory: await tempDir('log'), ...ports, clock });
-    await log.appendAll(stream, 'no-stream', [commitOf('first'), ...Array.from({ length: 99 }, () => commitOf('more'))]);
+    await log.appendAll!(stream, 'no-stream', [commitOf('first'), ...Array.from({ length: 99 }, () => commitOf('more'))]);
     let [turns, read] = [0, 0];
     const count = () => read === 0 && ((turns += 1), setImmediate(count));
     setImmediate(count);
