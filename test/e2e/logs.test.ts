@@ -49,7 +49,8 @@ test('logs hold nothing personal: no handle, name, text, password, token, comman
   await database.query({ text: `alter table network4.posts add constraint refused check (text not like '${mark}%') not valid` });
   await database.query({ text: 'alter table network4.users rename column bio to biography' });
   await database.close();
-  expect(await codes(`{ user(handle: "${mark}_ann") { bio } }`)).toEqual(['INTERNAL']);
+  // Ann is in memory since her post.
+  expect(await codes(`{ user(handle: "${mark}_ben") { bio } }`)).toEqual(['INTERNAL']);
   expect((await ask(post('refused'))).data).toMatchObject({ createPost: { post: null, userErrors: [] } });
   const postgres = (await postgresPidOf(data))!;
   process.kill(postgres, 'SIGKILL');
