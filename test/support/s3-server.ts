@@ -59,6 +59,9 @@ export async function startS3Server() {
         return (await client.fetch(`http://${bucket}`, { method: 'PUT' })).ok;
       };
       await eventually(make, 'S3 makes a bucket', 60_000, 100);
+      // The first write into a new bucket may take about as long as our store waits for one.
+      await client.fetch(`http://${bucket}/first`, { method: 'PUT', body: 'first' });
+      await client.fetch(`http://${bucket}/first`, { method: 'DELETE' });
       return `http://${accessKey}:${encodeURIComponent(secretKey)}@${bucket}`;
     },
     signal: (signal: 'SIGSTOP' | 'SIGCONT') => running.child.kill(signal),
