@@ -7,7 +7,7 @@ import type { Marks } from '../reactions/queries.ts';
 import { postColumns, postCountColumns, postCounts, postRow, userColumns, userRow } from '../rows.ts';
 import type { PostColumns, PostCountColumns, PostCounts, PostRow, UserColumns, UserRow } from '../rows.ts';
 
-// Whatever is read here has to be forgotten in `Facts.take`, by each event that changes it.
+// For each column that is read here, `Facts.take` must know the events that change it.
 
 export async function readCounts(session: Session, ids: readonly PostId[]): Promise<Map<PostId, PostCounts>> {
   const found = await session.query<PostCountColumns & { id: PostId }>({

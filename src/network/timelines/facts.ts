@@ -338,13 +338,13 @@ export class Remembered<Id extends string, Fact extends object> {
     return this.#known.peek(id)?.fact;
   }
 
-  /** One that is known. It stays in its round. */
+  /** Only a fact that is known. It stays in its round. */
   replace(id: Id, fact: Fact): void {
     const known = this.#known.peek(id);
     if (known) this.#known.set(id, { fact, round: known.round });
   }
 
-  /** What a row begins with. One that was asked for already may have been read when it was further, and is forgotten instead. */
+  /** Keeps the first value of a new row. If the row was read already, that may be newer, so both are dropped. */
   foresee(id: Id, fact: Fact): void {
     if (this.#known.has(id) || this.#reading.has(id)) this.forget(id);
     else this.#known.set(id, { fact, round: this.#rounds.round });

@@ -46,7 +46,7 @@ const settings: Readonly<Record<string, string>> = {
   checkpoint_timeout: '15min',
   // Index-only scans, which lists live on, need pages that a vacuum has seen.
   autovacuum_naptime: '15s',
-  // By default its worker takes a core for seconds, from those who serve. It cannot rest while it sorts a sample, so that is as small as after a replay.
+  // By default autovacuum takes a core for seconds. It cannot rest while it sorts a sample, so samples are as small as those of a replay.
   autovacuum_vacuum_cost_delay: '10ms',
   default_statistics_target: '10',
   jit: 'off',
