@@ -69,7 +69,8 @@ export async function measureBusyDay(stand: Stand): Promise<readonly Result[]> {
 async function live(day: Day, load: string): Promise<Result[]> {
   const { crowd, say } = day;
   await sleep(rampSeconds * 1_000);
-  const quiet = await watch(day, 'quiet', () => sleep(Math.max(10_000, day.ms / 30)));
+  // Long enough to have a full collection in it, as most jobs do. One comes about every two minutes.
+  const quiet = await watch(day, 'quiet', () => sleep(Math.max(10_000, day.ms / 12)));
   say(lineOf(quiet, quiet));
   const jobs: Phase[] = [];
   for (const [name, work] of Object.entries(jobsOf(day))) {
