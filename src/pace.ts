@@ -18,8 +18,8 @@ const presentMs = 30_000;
 const windowMs = 2_000;
 
 /** Rest for each millisecond of work: so much for each request in progress, up to a bound with which a job still ends on a busy system. */
-const restPerRequest = 0.25;
-const restMax = 3;
+const restPerRequest = 1.5;
+const restMax = 5;
 
 /** A longer rest helps nobody who has waited for the step before it. */
 const restMaxMs = 250;
@@ -49,7 +49,7 @@ function growthOf(sum: () => number): () => number {
 }
 
 /** Reports of requests come a second late, and by then a full event loop has made a long queue. So a job looks at its own thread too. */
-const thread = { busyMax: 0.8, restMax: 15 };
+const thread = { busyMax: 0.7, restMax: 15 };
 
 /** `busyMs`: how long this thread has worked so far. `served`: tells that requests were answered, which took so long together. */
 export function createPace(clock: Clock, busyMs = () => 0): Pace & { served(ms: number): void } {
@@ -73,7 +73,7 @@ export function createPace(clock: Clock, busyMs = () => 0): Pace & { served(ms: 
 const machine = { idleMin: 0.6, usualMin: 0.25 };
 
 /** Work in the idle class of Linux disturbs less, but still takes caches and memory from those who serve. */
-export const machineRestMax = { lowPriority: 5, idleClass: 2 };
+export const machineRestMax = { lowPriority: 5, idleClass: 3 };
 
 /**
  * For a job of low priority in a process of its own, which hears no reports. Priority alone does not protect requests: it counts only within one

@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import type { CommandClient, Wanted } from '../../src/actors/command-client.ts';
 import type { Answer } from '../../src/actors/messages.ts';
 import { syncAlong } from '../../src/cli/backup/sync-along.ts';
-import { gentleAheadMax, gentleUsersMax, pacedCommands } from '../../src/cli/import/sending/paced-commands.ts';
+import { gentleAheadMax, gentleTogetherMax, gentleUsersMax, pacedCommands } from '../../src/cli/import/sending/paced-commands.ts';
 import type { LogId, UserId } from '../../src/events/ids.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { startActivityReports } from '../../src/meters/activity-reports.ts';
@@ -44,8 +44,9 @@ it('lets a job rest the longer the more people wait, but never for good, and not
   expect(await rests()).toBe(false);
   const [few, many, crowd] = [10, 4_000, 1e9].map((ms) => (pace.served(ms), pace.restMsAfter(10)));
   expect(few).toBeLessThan(0.1);
-  expect(many).toBeGreaterThan(2);
-  expect(crowd).toBeLessThanOrEqual(30);
+  // Two requests in progress leave a job a quarter of the time.
+  expect(many).toBeCloseTo(30, 0);
+  expect(crowd).toBe(50);
   expect(await rests()).toBe(true);
 });
 
@@ -62,8 +63,8 @@ it('lets a job rest at once when its own thread is full, before requests are lat
     }
     return pace.restMsAfter(1);
   };
-  expect(await restAfter(10, 0.7)).toBeLessThan(0.1);
-  expect(await restAfter(8, 1)).toBeGreaterThan(3);
+  expect(await restAfter(10, 0.6)).toBeLessThan(0.1);
+  expect(await restAfter(8, 0.75)).toBeGreaterThan(3);
   expect(await restAfter(50, 1)).toBe(15);
   expect(await restAfter(50, 0.5)).toBeLessThan(0.1);
 });
@@ -111,14 +112,44 @@ it('keeps an import in step with the read model while people are served, and onl
 
 it('lets an import rest less after a single command than after several', async () => {
   const sleep = vi.fn<(ms: number) => Promise<void>>(async () => undefined);
+  const sendAll: CommandClient['sendAll'] = async (_, wanted) => wanted.map(() => ({ outcome: 'accepted' }) as Answer);
   const commands = pacedCommands({
-    commands: { sendAll: async () => [] } as unknown as CommandClient,
+    commands: { sendAll } as CommandClient,
     readSide: undefined,
     pace: { isGentle: () => true, restMsAfter: () => 240 },
     clock: { ...createManualClock(), sleep },
   });
-  for (const more of [0, 2, 9]) await commands.sendAll('user' as UserId, [{} as Wanted, ...Array<Wanted>(more).fill({} as Wanted)]);
+  for (const more of [0, 2, 3]) await commands.sendAll('user' as UserId, [{} as Wanted, ...Array<Wanted>(more).fill({} as Wanted)]);
   expect(sleep.mock.calls.map(([ms]) => ms)).toEqual([80, 240, 240]);
+});
+
+it('sends many commands of one user in small parts, in their order, and none behind one that must be sent again', async () => {
+  const all = Array.from({ length: 3 * gentleTogetherMax + 1 }, (_, at) => ({ commandId: String(at) }) as Wanted);
+  const send = async (overloadedAt?: number) => {
+    const parts: (readonly Wanted[])[] = [];
+    const sendAll: CommandClient['sendAll'] = async (_, wanted) => {
+      parts.push(wanted);
+      return wanted.map((each) => ({ outcome: all.indexOf(each) === overloadedAt ? 'overloaded' : 'rejected' }) as Answer);
+    };
+    const answers = await pacedCommands({
+      commands: { sendAll } as CommandClient,
+      readSide: undefined,
+      pace: { isGentle: () => true, restMsAfter: () => 0 },
+      clock: { ...createManualClock(), sleep: async () => undefined },
+    }).sendAll('user' as UserId, [all[0]!, ...all.slice(1)]);
+    return { parts, outcomes: answers.map(({ outcome }) => outcome) };
+  };
+
+  const whole = await send();
+  expect(whole.parts.map(({ length }) => length)).toEqual([gentleTogetherMax, gentleTogetherMax, gentleTogetherMax, 1]);
+  expect(whole.parts.flat()).toEqual(all);
+  expect(whole.outcomes).toEqual(all.map(() => 'rejected'));
+
+  const broken = await send(gentleTogetherMax);
+  expect(broken.parts).toHaveLength(2);
+  expect(broken.outcomes).toEqual(
+    all.map((_, at) => (at === gentleTogetherMax || at >= 2 * gentleTogetherMax ? 'overloaded' : 'rejected')),
+  );
 });
 
 it('syncs a backup while it grows, and fails if one of those syncs did', async () => {
