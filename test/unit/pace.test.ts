@@ -110,13 +110,13 @@ it('keeps an import in step with the read model while people are served, and onl
   caughtUp.close();
 });
 
-it('lets an import rest less after a single command than after several', async () => {
+it('lets an import rest less after a single command than after several, and also if the answer came at once', async () => {
   const sleep = vi.fn<(ms: number) => Promise<void>>(async () => undefined);
   const sendAll: CommandClient['sendAll'] = async (_, wanted) => wanted.map(() => ({ outcome: 'accepted' }) as Answer);
   const commands = pacedCommands({
     commands: { sendAll } as CommandClient,
     readSide: undefined,
-    pace: { isGentle: () => true, restMsAfter: () => 240 },
+    pace: { isGentle: () => true, restMsAfter: (ms) => 60 * ms },
     clock: { ...createManualClock(), sleep },
   });
   for (const more of [0, 2, 3]) await commands.sendAll('user' as UserId, [{} as Wanted, ...Array<Wanted>(more).fill({} as Wanted)]);

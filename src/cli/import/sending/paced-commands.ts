@@ -18,6 +18,9 @@ export const gentleAheadMax = 48;
 /** A send of fewer commands earns a shorter rest: it waits as long for the log, but is less work. */
 const commandsOfFullRest = 3;
 
+/** What was carried out before is answered at once. With rests that are as short, the users together would fill the thread. */
+const sendMinMs = 4;
+
 /** While the read model is away or far behind, an import takes a step after this time. */
 const readModelMs = 2_000;
 
@@ -36,7 +39,8 @@ export function pacedCommands({ commands, readSide, pace, clock }: Ports): Comma
   const sendAndRest: CommandClient['sendAll'] = async (user, wanted) => {
     const begun = clock.monotonicMs();
     const answers = await commands.sendAll(user, wanted);
-    await clock.sleep(pace.restMsAfter(clock.monotonicMs() - begun) * Math.min(1, wanted.length / commandsOfFullRest));
+    const tookMs = Math.max(sendMinMs, clock.monotonicMs() - begun);
+    await clock.sleep(pace.restMsAfter(tookMs) * Math.min(1, wanted.length / commandsOfFullRest));
     for (const answer of answers) if (answer.outcome === 'accepted' && answer.position) newest.push(answer.position);
     const due = newest.splice(0, newest.length - gentleAheadMax).at(-1);
     if (due) await readSide?.caughtUp.waitFor(['network'], due, readModelMs);
