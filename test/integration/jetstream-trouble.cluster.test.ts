@@ -255,8 +255,9 @@ it('makes a consumer anew that was deleted, or fell silent, and hands out every 
       20_000,
     );
     if (deleted.size > 0 && hostOf(current) !== 0) break;
-    deleted.add(current.name);
-    await manager.consumers.delete(natsStream, current.name);
+    // The log may have replaced it since it was listed: then the next one is taken.
+    const isGone = (error: unknown) => (String(error).includes('consumer not found') ? false : Promise.reject(error));
+    if (await manager.consumers.delete(natsStream, current.name).catch(isGone)) deleted.add(current.name);
     await append();
     await eventually(() => seen.length === appended, 'what came meanwhile is seen', 20_000);
   } while (deleted.size < 50);
