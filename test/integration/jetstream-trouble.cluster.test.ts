@@ -256,8 +256,8 @@ it('makes a consumer anew that was deleted, or fell silent, and hands out every 
     );
     if (deleted.size > 0 && hostOf(current) !== 0) break;
     // The log may have replaced it since it was listed: then the next one is taken.
-    const isGone = (error: unknown) => (String(error).includes('consumer not found') ? false : Promise.reject(error));
-    if (await manager.consumers.delete(natsStream, current.name).catch(isGone)) deleted.add(current.name);
+    const falseIfGone = (error: unknown) => (String(error).includes('consumer not found') ? false : Promise.reject(error));
+    if (await manager.consumers.delete(natsStream, current.name).catch(falseIfGone)) deleted.add(current.name);
     await append();
     await eventually(() => seen.length === appended, 'what came meanwhile is seen', 20_000);
   } while (deleted.size < 50);

@@ -2,7 +2,9 @@ import { expect, it, vi } from 'vitest';
 import type { CommandClient, Wanted } from '../../src/actors/command-client.ts';
 import type { Answer } from '../../src/actors/messages.ts';
 import { syncAlong } from '../../src/cli/backup/sync-along.ts';
-import { gentleAheadMax, gentleTogetherMax, gentleUsersMax, pacedCommands } from '../../src/cli/import/sending/paced-commands.ts';
+import { createAbsent } from '../../src/cli/import/sending/absent.ts';
+import { gentleAheadMax, gentleUsersMax, pacedCommands } from '../../src/cli/import/sending/paced-commands.ts';
+import { runPhase } from '../../src/cli/import/sending/run-phase.ts';
 import type { LogId, UserId } from '../../src/events/ids.ts';
 import { silentLogger } from '../../src/logger.ts';
 import { startActivityReports } from '../../src/meters/activity-reports.ts';
@@ -123,33 +125,32 @@ it('lets an import rest less after a single command than after several, and also
   expect(sleep.mock.calls.map(([ms]) => ms)).toEqual([80, 240, 240]);
 });
 
-it('sends many commands of one user in small parts, in their order, and none behind one that must be sent again', async () => {
-  const all = Array.from({ length: 3 * gentleTogetherMax + 1 }, (_, at) => ({ commandId: String(at) }) as Wanted);
-  const send = async (overloadedAt?: number) => {
-    const parts: (readonly Wanted[])[] = [];
-    const sendAll: CommandClient['sendAll'] = async (_, wanted) => {
-      parts.push(wanted);
-      return wanted.map((each) => ({ outcome: all.indexOf(each) === overloadedAt ? 'overloaded' : 'rejected' }) as Answer);
-    };
-    const answers = await pacedCommands({
-      commands: { sendAll } as CommandClient,
-      readSide: undefined,
-      pace: { isGentle: () => true, restMsAfter: () => 0 },
-      clock: { ...createManualClock(), sleep: async () => undefined },
-    }).sendAll('user' as UserId, [all[0]!, ...all.slice(1)]);
-    return { parts, outcomes: answers.map(({ outcome }) => outcome) };
+it('lets an import send few commands of one user together from when people come', async () => {
+  const clock = createManualClock();
+  const pace = createPace(clock);
+  const sizes: number[] = [];
+  const sendAll: CommandClient['sendAll'] = async (_, wanted) => {
+    sizes.push(wanted.length);
+    pace.served(1);
+    return wanted.map(() => ({ outcome: 'accepted' }) as Answer);
   };
-
-  const whole = await send();
-  expect(whole.parts.map(({ length }) => length)).toEqual([gentleTogetherMax, gentleTogetherMax, gentleTogetherMax, 1]);
-  expect(whole.parts.flat()).toEqual(all);
-  expect(whole.outcomes).toEqual(all.map(() => 'rejected'));
-
-  const broken = await send(gentleTogetherMax);
-  expect(broken.parts).toHaveLength(2);
-  expect(broken.outcomes).toEqual(
-    all.map((_, at) => (at === gentleTogetherMax || at >= 2 * gentleTogetherMax ? 'overloaded' : 'rejected')),
+  async function* items() {
+    yield Array<Wanted>(73).fill({} as Wanted);
+  }
+  await runPhase(
+    { name: 'posts', total: 73, items: items(), userOf: () => 1, wantedOf: (wanted) => wanted },
+    {
+      commands: { sendAll } as CommandClient,
+      clock,
+      pace,
+      signal: new AbortController().signal,
+      idOf: () => 'user' as UserId,
+      absent: createAbsent(),
+      inFlightMax: 100,
+      report: () => undefined,
+    },
   );
+  expect(sizes).toEqual([64, 4, 4, 1]);
 });
 
 it('syncs a backup while it grows, and fails if one of those syncs did', async () => {

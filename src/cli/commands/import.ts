@@ -128,7 +128,15 @@ export const importJob = job('import', takes, async (node, { password, ...wish }
   try {
     const summary = await importNetwork(
       { ...wish, passwordHash: password === undefined ? noPassword : await hashPassword(password) },
-      { commands: pacedCommands(node), namespace: node.log.namespace, clock: node.clock, openIntake: open, readModels, ...context },
+      {
+        commands: pacedCommands(node),
+        pace: node.pace,
+        namespace: node.log.namespace,
+        clock: node.clock,
+        openIntake: open,
+        readModels,
+        ...context,
+      },
     );
     await waitUntilProjected(node, context);
     return summary;

@@ -1,3 +1,4 @@
+import type { Pace } from '../../pace.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { Progress } from '../control/protocol.ts';
 import type { Intake } from './pictures/intake.ts';
@@ -5,6 +6,7 @@ import type { Sender } from './sending/send-commands.ts';
 
 export interface ImportContext extends Sender {
   readonly namespace: string;
+  readonly pace?: Pace;
   /** Waits until they have all that was sent. Absent on a node without a database. */
   readonly readModels?: (() => Promise<Session>) | undefined;
   /** Called if posts or messages name pictures. */

@@ -76,7 +76,13 @@ describe('forEachInLanes', () => {
             expect(read - done.length - atWork.size).toBeLessThan(bounds.aheadMax);
             read += count;
           };
-          const finished = forEachInLanes(inBatches(items, batchSize, readMore), { ...bounds, keyOf: userOf, signal: never, work });
+          const finished = forEachInLanes(inBatches(items, batchSize, readMore), {
+            ...bounds,
+            togetherMax: () => bounds.togetherMax,
+            keyOf: userOf,
+            signal: never,
+            work,
+          });
           await scheduler.waitFor(finished);
           expect(done.toSorted((a, b) => a.number - b.number)).toEqual(items);
           for (const user of new Set(users)) {
@@ -97,7 +103,7 @@ describe('forEachInLanes', () => {
         yield itemsOf('aa');
         await ending;
       })();
-      const all = forEachInLanes(batches, { keyOf: userOf, togetherMax: 1, inFlightMax: 1, aheadMax: 10, signal: never, work });
+      const all = forEachInLanes(batches, { keyOf: userOf, togetherMax: () => 1, inFlightMax: 1, aheadMax: 10, signal: never, work });
       await turn();
       const ends = [endBatches, () => running.get(0)!.end()];
       const [later, now] = apart < 0 ? ends : ends.toReversed();
@@ -122,7 +128,7 @@ describe('forEachInLanes', () => {
     const { work, running, begun } = heldWork();
     const finished = forEachInLanes(inBatches(itemsOf('abbbccd'), 7), {
       keyOf: userOf,
-      togetherMax: 1,
+      togetherMax: () => 1,
       inFlightMax: 2,
       aheadMax: 100,
       signal: never,
@@ -146,7 +152,7 @@ describe('forEachInLanes', () => {
     const { work, running, begun } = heldWork();
     const finished = forEachInLanes(inBatches(itemsOf('abbbbb'), 6), {
       keyOf: userOf,
-      togetherMax: 3,
+      togetherMax: () => 3,
       inFlightMax: 5,
       aheadMax: 100,
       signal: never,
@@ -168,7 +174,7 @@ describe('forEachInLanes', () => {
     const { work, running, begun } = heldWork();
     const finished = forEachInLanes(inBatches(itemsOf('abcd'), 2), {
       keyOf: userOf,
-      togetherMax: 1,
+      togetherMax: () => 1,
       inFlightMax: 2,
       aheadMax: 1,
       signal: never,
@@ -191,7 +197,7 @@ describe('forEachInLanes', () => {
     const stop = new AbortController();
     const finished = forEachInLanes(inBatches(itemsOf('abc'), 3), {
       keyOf: userOf,
-      togetherMax: 1,
+      togetherMax: () => 1,
       inFlightMax: 1,
       aheadMax: 9,
       signal: stop.signal,
@@ -211,7 +217,7 @@ describe('forEachInLanes', () => {
       yield itemsOf('aab');
       throw new Error('line 4');
     }
-    const finished = forEachInLanes(broken(), { keyOf: userOf, togetherMax: 1, inFlightMax: 1, aheadMax: 9, signal: never, work });
+    const finished = forEachInLanes(broken(), { keyOf: userOf, togetherMax: () => 1, inFlightMax: 1, aheadMax: 9, signal: never, work });
     const outcome = expect(finished).rejects.toThrow('line 4');
     await turn();
     for (const { end } of [...running.values()]) end();

@@ -4,8 +4,8 @@ import { type Bunch, createLaneQueue } from './lane-queue.ts';
 export interface LaneOptions<T, K> {
   /** Items with the same key are begun in their order. */
   readonly keyOf: (item: T) => K;
-  /** Items with the same key that are begun together; the next ones when all of these have ended. */
-  readonly togetherMax: number;
+  /** Items with the same key that are begun together; the next ones when all of these have ended. Asked for each bunch. */
+  readonly togetherMax: () => number;
   /** Items at work at the same time, over all keys. */
   readonly inFlightMax: number;
   /** Items that are read ahead, in search of keys that are free; a whole batch may go beyond it. */
@@ -32,7 +32,7 @@ export async function forEachInLanes<T, K>(batches: AsyncIterable<readonly T[]>,
 
   const begin = (): void => {
     while (running < inFlightMax && !stopped()) {
-      const bunch = queue.take(Math.min(togetherMax, inFlightMax - running));
+      const bunch = queue.take(Math.min(togetherMax(), inFlightMax - running));
       if (bunch === undefined) return;
       running += bunch.items.length;
       work(bunch.items).then(

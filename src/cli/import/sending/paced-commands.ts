@@ -1,5 +1,4 @@
 import type { CommandClient } from '../../../actors/command-client.ts';
-import type { Answer } from '../../../actors/messages.ts';
 import type { Clock } from '../../../clock.ts';
 import type { Position } from '../../../events/position.ts';
 import type { Pace } from '../../../pace.ts';
@@ -8,9 +7,6 @@ import { Semaphore } from '../../../semaphore.ts';
 
 /** Users whose commands are on their way at once: their actors decide in one turn of the event loop. */
 export const gentleUsersMax = 8;
-
-/** Commands of one user in one message. No rest helps those who wait while hundreds are decided in one turn. */
-export const gentleTogetherMax = 4;
 
 /** Commits that the read model may lack: whoever wants to read what she has just written waits for them. */
 export const gentleAheadMax = 48;
@@ -36,7 +32,7 @@ export function pacedCommands({ commands, readSide, pace, clock }: Ports): Comma
   const places = new Semaphore(gentleUsersMax);
   const newest: Position[] = [];
 
-  const sendAndRest: CommandClient['sendAll'] = async (user, wanted) => {
+  const sendGently: CommandClient['sendAll'] = async (user, wanted) => {
     const begun = clock.monotonicMs();
     const answers = await commands.sendAll(user, wanted);
     const tookMs = Math.max(sendMinMs, clock.monotonicMs() - begun);
@@ -44,19 +40,6 @@ export function pacedCommands({ commands, readSide, pace, clock }: Ports): Comma
     for (const answer of answers) if (answer.outcome === 'accepted' && answer.position) newest.push(answer.position);
     const due = newest.splice(0, newest.length - gentleAheadMax).at(-1);
     if (due) await readSide?.caughtUp.waitFor(['network'], due, readModelMs);
-    return answers;
-  };
-
-  const sendGently: CommandClient['sendAll'] = async (user, wanted) => {
-    const answers: Answer[] = [];
-    while (answers.length < wanted.length) {
-      const [first, ...others] = wanted.slice(answers.length, answers.length + gentleTogetherMax);
-      const part = await sendAndRest(user, [first!, ...others]);
-      answers.push(...part);
-      // The others must not overtake a command that is to be sent again.
-      const open = part.find(({ outcome }) => outcome !== 'accepted' && outcome !== 'rejected');
-      if (open) return wanted.map((_, at) => answers[at] ?? open);
-    }
     return answers;
   };
 

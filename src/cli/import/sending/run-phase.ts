@@ -2,6 +2,7 @@ import type { Wanted } from '../../../actors/command-client.ts';
 import type { NonEmpty } from '../../../events/event-log.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../limits.ts';
+import { fullSpeed, type Pace } from '../../../pace.ts';
 import type { Progress } from '../../control/protocol.ts';
 import type { Absent } from './absent.ts';
 import { forEachInLanes } from './lanes.ts';
@@ -12,6 +13,8 @@ import type { FileUser } from '../users.ts';
 const importAheadMax = 16_384;
 /** An import reports its progress each time so many more commands have their answer. */
 const commandsPerReport = 256;
+/** Commands of one user in one message while people are served. No rest helps those who wait while hundreds are decided in one turn. */
+const gentleTogetherMax = 4;
 
 /** One command for each item. */
 export interface Phase<T> {
@@ -37,6 +40,7 @@ export interface PhaseContext extends Sender {
   readonly idOf: (user: FileUser) => UserId;
   readonly absent: Absent;
   readonly inFlightMax: number;
+  readonly pace?: Pace;
   report(progress: Progress): void;
 }
 
@@ -50,7 +54,7 @@ export interface PhaseResult {
 export async function runPhase<T>(phase: Phase<T>, context: PhaseContext): Promise<PhaseResult> {
   const { name, total, userOf, otherOf = () => undefined, wantedOf, aheadMax = importAheadMax, thenAsk } = phase;
   const { inTurn = (_, work) => work(), isDone, isSlow } = phase;
-  const { idOf, absent, inFlightMax, signal } = context;
+  const { idOf, absent, inFlightMax, pace = fullSpeed, signal } = context;
   let seen = 0;
   let told = 0;
   let leftOut = 0;
@@ -82,7 +86,7 @@ export async function runPhase<T>(phase: Phase<T>, context: PhaseContext): Promi
   tell();
   await forEachInLanes(present(), {
     keyOf: userOf,
-    togetherMax: limits.commandsTogetherMax,
+    togetherMax: () => (pace.isGentle() ? gentleTogetherMax : limits.commandsTogetherMax),
     inFlightMax,
     aheadMax,
     signal,
