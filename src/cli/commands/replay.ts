@@ -6,6 +6,7 @@ import { duration } from '../terminal/progress.ts';
 import type { Node } from '../../node/node.ts';
 import { replay, rollback } from '../../projections/replay/replay.ts';
 import type { ProjectionReplay } from '../../projections/replay/replay.ts';
+import { waitingUntilClean } from '../../projections/runner/until-clean.ts';
 import { existingSystem, systemSettings } from '../command.ts';
 import { openBackground } from '../control/background.ts';
 import { aSwitch, job, oneOf, optional, readSideOf } from '../control/job.ts';
@@ -22,6 +23,7 @@ export const spec: CommandSpec = {
   ...systemSettings,
   notes: [
     'The live read models serve on meanwhile. Where rows differ, every table is named, nothing is swapped and the exit code is 1.',
+    'While the rows of a deleted account are being removed it waits, unless it is forced.',
     'A database or schema that was lost needs no replay: it is filled again by itself. Only sessions end.',
   ],
 };
@@ -63,7 +65,8 @@ export const replayJob = job('replay', { projection: aProjection, force: aSwitch
       replayEvents.set({ are: 'done' }, eventsDone);
       replayEvents.set({ are: 'total' }, eventsTotal);
       if (phase === 'loading') context.report({ phase: 'rebuilding', done: eventsDone, total: eventsTotal, unit: 'events' });
-      else if (phase !== 'done') context.report({ phase, done: 0, total: 0, unit: 'events' });
+      else if (phase !== 'done')
+        context.report({ phase: phase === 'waiting' ? waitingUntilClean : phase, done: 0, total: 0, unit: 'events' });
     },
   }).finally(() => {
     replayEvents.reset();

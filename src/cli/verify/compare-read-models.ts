@@ -1,6 +1,7 @@
 import { lastCommitFrom } from '../../events/confirmed-end.ts';
 import { commitOfPlace } from '../../events/position.ts';
 import { findCheckpoint, refuseDatabaseOfAnotherLog } from '../../projections/runner/checkpoints.ts';
+import { waitingUntilClean, waitUntilClean } from '../../projections/runner/until-clean.ts';
 import { projections } from '../../network/tables.ts';
 import { systemClock } from '../../clock.ts';
 import type { Database, Session } from '../../projections/postgres/database.ts';
@@ -12,12 +13,6 @@ import { unhurried, withRebuilt } from './rebuild.ts';
 import type { Rebuilt } from './rebuild.ts';
 import type { Sample } from './sample.ts';
 
-/** How often to look whether the last rows of deleted accounts have gone. */
-const lookEveryMs = 250;
-
-/** After a crash, another node goes on within this time. */
-const nextNodeWithin = '10 s';
-
 interface Ports extends Omit<Comparing, 'live' | 'rebuilt'> {
   readonly database: Database;
   readonly scratch: Database;
@@ -26,18 +21,20 @@ interface Ports extends Omit<Comparing, 'live' | 'rebuilt'> {
 
 /** Rebuilds each projection from the log up to its checkpoint, and compares a snapshot of the live rows with that. */
 export async function compareReadModels(ports: Ports): Promise<void> {
-  const { database, log, findings } = ports;
+  const { database, log, findings, report, signal } = ports;
+  const onWait = () => report({ phase: waitingUntilClean, done: 0, total: 0, unit: 'rows' });
+  const waiting = { database, clock: systemClock, signal, onWait };
   if (!(await finds(database, `select where to_regclass('starling.checkpoints') is not null`))) return;
   await refuseDatabaseOfAnotherLog(database, log.id);
   for (const projection of projections) {
     const commit = await checkpointOf(projection, database, ports);
     if (commit === undefined) continue;
-    if (!(await waitUntilClean(projection, ports))) return findings.postponed();
+    if (!(await waitUntilClean(projection, waiting))) return findings.postponed();
     await withRebuilt(projection, ports, async (rebuilt) => {
       // Most of the log is applied before the snapshot is taken, so that the snapshot does not get old.
       await rebuilt.advanceTo(commit);
       while (!(await compareSnapshot(projection, rebuilt, ports)))
-        if (!(await waitUntilClean(projection, ports))) return findings.postponed();
+        if (!(await waitUntilClean(projection, waiting))) return findings.postponed();
     }).catch((error: unknown) => {
       // SQLSTATE class 23: the events break a constraint, as two posts with one id do.
       if (!/^23...$/.test(String((error as { code?: unknown }).code))) throw error;
@@ -89,18 +86,6 @@ async function checkpointOf({ name, schema }: Projection, session: Session, { lo
   findings.looked('read models', { [`${name} at commit`]: commit });
   findings.found('beyondLog', `${name}: stands at commit ${commit}, and the log ends with commit ${end}`);
   return undefined;
-}
-
-/** Rows of deleted accounts go in steps. Returns false where no node removes them: Starling does not run, or could not apply an event. */
-async function waitUntilClean({ schema, cleanUp }: Projection, { database, report, signal }: Ports): Promise<boolean> {
-  const held = `select from starling.leases where projection = $1 and stopped_by is null and expires_at > clock_timestamp() - $2::interval`;
-  while (await cleanUp?.isNeeded(database, schema)) {
-    signal.throwIfAborted();
-    if (!(await finds(database, held, schema, nextNodeWithin))) return false;
-    report({ phase: 'waiting until the rows of deleted accounts are gone', done: 0, total: 0, unit: 'rows' });
-    await systemClock.sleep(lookEveryMs, signal);
-  }
-  return true;
 }
 
 async function finds(session: Session, text: string, ...values: string[]): Promise<boolean> {

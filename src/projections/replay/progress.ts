@@ -1,6 +1,7 @@
 import type { Clock } from '../../clock.ts';
 
-export type ReplayPhase = 'loading' | 'comparing' | 'catching up' | 'swapping' | 'done';
+/** `waiting`: until the rows of deleted accounts are gone. */
+export type ReplayPhase = 'waiting' | 'loading' | 'comparing' | 'catching up' | 'swapping' | 'done';
 
 export interface ReplayProgress {
   readonly phase: ReplayPhase;
@@ -11,6 +12,14 @@ export interface ReplayProgress {
   /** Undefined before there is anything to judge by. */
   readonly secondsLeft: number | undefined;
 }
+
+export const waitingProgress: ReplayProgress = {
+  phase: 'waiting',
+  eventsDone: 0,
+  eventsTotal: 0,
+  eventsPerSecond: 0,
+  secondsLeft: undefined,
+};
 
 /** Counts what was loaded and tells at most every 100 ms, and at each new phase. */
 export function createProgress(clock: Clock, commitsTotal: number, onProgress: ((progress: ReplayProgress) => void) | undefined) {

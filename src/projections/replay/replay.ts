@@ -7,6 +7,7 @@ import type { Pace } from '../../pace.ts';
 import { cleanUpStep } from '../runner/apply.ts';
 import type { Held } from '../runner/apply.ts';
 import { advancing, explainFence, findCheckpoint, replayLock } from '../runner/checkpoints.ts';
+import { waitUntilClean } from '../runner/until-clean.ts';
 import { DatabaseUnavailable, withoutTimeLimits } from '../postgres/database.ts';
 import type { Database, Session } from '../postgres/database.ts';
 import { migrate } from '../migrate.ts';
@@ -18,9 +19,9 @@ import { compareDigests, digestTable } from './digest.ts';
 import type { TableComparison } from './digest.ts';
 import { furthestOf, load } from './load.ts';
 import type { ToLoad } from './load.ts';
-import { createProgress } from './progress.ts';
+import { createProgress, waitingProgress } from './progress.ts';
 import type { ReplayProgress } from './progress.ts';
-import { beginShadow, dropShadow, fewAtOnce, finishShadow } from './shadow.ts';
+import { beginShadow, createShadow, dropShadow, fewAtOnce, finishShadow } from './shadow.ts';
 import { swapIn } from './swap.ts';
 
 // A replay builds projections anew in shadow schemas while the live ones serve: begin, load to exactly where the live rows were read, compare,
@@ -52,7 +53,7 @@ export interface ReplayOptions {
 
 export interface ProjectionReplay {
   readonly projection: ProjectionName;
-  /** `built`: there was nothing to compare with; `not-comparable`: the live rows are of another version, or ahead of the log. */
+  /** `built`: there was nothing to compare with; `not-comparable`: see `detail`. */
   readonly outcome: 'equal' | 'different' | 'built' | 'not-comparable';
   /** For people, where `outcome` alone does not say it: "not comparable: 3 → 4". */
   readonly detail?: string;
@@ -89,9 +90,13 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
   const { projections, log, database, clock, logger, pace = fullSpeed } = options;
   const signal = options.signal ?? new AbortController().signal;
   const background = options.background ? withoutTimeLimits(options.background.database) : database;
-  const shadows = await Promise.all(projections.map((projection) => beginShadow(background, projection, log)));
-  const progress = createProgress(clock, furthestOf(shadows), options.onProgress);
+  await Promise.all(projections.map((projection) => createShadow(background, projection, log)));
+  const waiting = { database: background, clock, signal, onWait: () => options.onProgress?.(waitingProgress) };
+  // Forced, it swaps whatever a comparison would say.
+  const untilClean = async (projection: Projection) => !options.force && waitUntilClean(projection, waiting);
   try {
+    const shadows = await Promise.all(projections.map((each) => beginShadow(background, each, log, () => untilClean(each))));
+    const progress = createProgress(clock, furthestOf(shadows), options.onProgress);
     progress.enter('loading');
     const work = { ...options, database: background, pace, signal };
     const afterLoad = await (options.background?.load ?? load)(shadows, { ...work, count: progress.count });
@@ -138,7 +143,7 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
     logger.info({ outcomes: compared.map(({ projection, outcome }) => `${projection} ${outcome}`), swapped }, 'replay finished');
     return { projections: compared.map((each) => ({ ...each, swapped })), events: progress.events(), seconds: progress.seconds() };
   } catch (cause) {
-    for (const { projection } of shadows) await dropShadow(database, projection).catch(() => undefined);
+    for (const projection of projections) await dropShadow(database, projection).catch(() => undefined);
     throw cause;
   }
 }

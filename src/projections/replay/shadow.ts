@@ -39,8 +39,8 @@ export interface Shadow {
   readonly live: Promise<readonly TableDigest[]> | undefined;
 }
 
-/** Cleans up after a replay that was killed, makes an empty shadow, and begins to read the live rows at their checkpoint, in one snapshot. */
-export async function beginShadow(database: Database, projection: Projection, log: EventLog): Promise<Shadow> {
+/** Cleans up after a replay that was killed, and makes an empty shadow. */
+export async function createShadow(database: Database, projection: Projection, log: EventLog): Promise<void> {
   const schema: SchemaName = `${projection.schema}_shadow`;
   await database.transaction({}, async (session) => {
     await lockSchemas(session);
@@ -58,8 +58,19 @@ export async function beginShadow(database: Database, projection: Projection, lo
       projection.tables.map((table) => (table.indexedAfterLoad ? table.create : tableSql(table))),
     );
   });
-  const held: Held = { schema, epoch: '0', place: null };
-  const { checkpoint, isClean, digests } = await readLive(database, projection);
+}
+
+/** Begins to read the live rows at their checkpoint, in one snapshot. `untilClean` returns false where it does not wait. */
+export async function beginShadow(
+  database: Database,
+  projection: Projection,
+  log: EventLog,
+  untilClean: () => Promise<boolean>,
+): Promise<Shadow> {
+  const held: Held = { schema: `${projection.schema}_shadow`, epoch: '0', place: null };
+  let live = await readLive(database, projection);
+  while (!live.isClean && (await untilClean())) live = await readLive(database, projection);
+  const { checkpoint, isClean, digests } = live;
   // Asked afterwards: the live rows go on, and must not seem to be ahead of the log.
   const end = await lastCommitFrom(log, checkpoint?.place == null ? 0 : commitOfPlace(checkpoint.place));
   const nothing = { projection, held, targetCommit: end, notComparable: undefined, aheadOfLog: false, live: undefined };

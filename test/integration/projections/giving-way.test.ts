@@ -1,10 +1,11 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { systemClock } from '../../../src/clock.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import { silentLogger } from '../../../src/logger.ts';
 import { createMetrics } from '../../../src/metrics.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
+import type { ReplayProgress } from '../../../src/projections/replay/progress.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
 import { findCheckpoint, replayLock } from '../../../src/projections/runner/checkpoints.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
@@ -70,7 +71,8 @@ test('a swap that waits for a vacuum holds up nobody, and equal rows leave gatew
   expect(await generation()).not.toBe(before);
 });
 
-test('events of others are applied while the removal of a deleted account rests', async () => {
+/** The removal of a deleted account has taken a step, and rests until `goOn`. */
+async function startWithRestingRemoval() {
   const writer = createWriter();
   for (const user of [1, 2]) await writer.register(user);
   await writer.post(1, 1);
@@ -81,11 +83,10 @@ test('events of others are applied while the removal of a deleted account rests'
   // The first step comes before the first event.
   const pace = { isGentle: () => true, restMsAfter: () => (++steps === 2 ? 60_000 : 0) };
   const clock = { ...systemClock, monotonicMs: () => systemClock.monotonicMs() + skippedMs };
-  const projection = networkProjection;
   const running = await startProjection({
     ...ports,
     clock,
-    projection,
+    projection: networkProjection,
     nodeId: newNodeId(),
     log,
     database,
@@ -94,12 +95,47 @@ test('events of others are applied while the removal of a deleted account rests'
   });
   postgres.cleanUp(() => running.stop());
   await eventually(() => steps >= 2, 'the removal has begun');
+  const goOn = () => ((skippedMs = 60_000), writer.post(2, 3));
+  return { writer, log, database, running, steps: () => steps, goOn };
+}
+
+test('events of others are applied while the removal of a deleted account rests', async () => {
+  const { writer, database, running, steps, goOn } = await startWithRestingRemoval();
   const { commit } = await writer.post(2, 2);
   await eventually(async () => (await running.status()).position?.commit === commit, 'the post can be read');
-  expect(steps).toBe(2);
-  skippedMs = 60_000;
-  await writer.post(2, 3);
-  await eventually(async () => !(await projection.cleanUp!.isNeeded(database, 'network4')), 'the rows are gone');
+  expect(steps()).toBe(2);
+  await goOn();
+  await eventually(async () => !(await networkProjection.cleanUp!.isNeeded(database, 'network4')), 'the rows are gone');
+});
+
+describe('a replay while the rows of a deleted account are being removed', () => {
+  const whenItWaits = (then: () => unknown) => {
+    let waits = 0;
+    return ({ phase }: ReplayProgress) => void (phase === 'waiting' && waits++ === 0 && then());
+  };
+
+  test('waits for that, and so swaps in nothing that differs', async () => {
+    const { log, database, goOn } = await startWithRestingRemoval();
+    await database.query({ text: `update network4.users set name = 'not from the log'` });
+    const { projections } = await replay({ ...ports, log, database, onProgress: whenItWaits(goOn) });
+    expect(projections).toMatchObject([{ outcome: 'different', swapped: false }]);
+  });
+
+  test('leaves nothing when it is cancelled meanwhile', async () => {
+    const { log, database } = await startWithRestingRemoval();
+    const cancelling = new AbortController();
+    const onProgress = whenItWaits(() => cancelling.abort(new Error('cancelled')));
+    await expect(replay({ ...ports, log, database, onProgress, signal: cancelling.signal })).rejects.toThrow('cancelled');
+    expect(await findCheckpoint(database, 'network4_shadow')).toBeUndefined();
+  });
+
+  test.each(['is forced', 'would wait for nobody'])('goes on without comparing, and says so, where it %s', async (reason) => {
+    const { log, database, running } = await startWithRestingRemoval();
+    const force = reason === 'is forced';
+    if (!force) await running.stop();
+    const { projections } = await replay({ ...ports, log, database, force });
+    expect(projections).toMatchObject([{ outcome: 'not-comparable', detail: expect.stringContaining('deleted account'), swapped: true }]);
+  });
 });
 
 test('a follow of somebody famous does not read her notifications, whatever the planner has guessed', async () => {
