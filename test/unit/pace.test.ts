@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import type { CommandClient, Wanted } from '../../src/actors/command-client.ts';
 import type { Answer } from '../../src/actors/messages.ts';
-import { syncAlong } from '../../src/cli/backup/sync-along.ts';
+import { syncAlong } from '../../src/cli/backup/share-disk.ts';
 import { createAbsent } from '../../src/cli/import/sending/absent.ts';
 import { gentleAheadMax, gentleUsersMax, pacedCommands } from '../../src/cli/import/sending/paced-commands.ts';
 import { runPhase } from '../../src/cli/import/sending/run-phase.ts';

@@ -11,7 +11,7 @@ import type { Node } from '../../node/node.ts';
 import { deleteLeftovers } from '../../network/leftovers.ts';
 import { forgetDeletedOwners } from '../../network/trackers/deleted-owners.ts';
 import { createGiveWay } from '../../pace.ts';
-import { syncAlong } from '../backup/sync-along.ts';
+import { emptyInSteps, syncAlong } from '../backup/share-disk.ts';
 import { assertReplaceable, draftOf, pack, refuseToReplace } from '../backup/archive.ts';
 import { describeCopy } from '../backup/describe-copy.ts';
 import { createManifest, formatFor, manifestName } from '../backup/manifest.ts';
@@ -111,6 +111,7 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
       draftOf(folder),
       pack(folder, names, file, { replace, signal: context.signal, more, giveWay, packApart: apart?.packFiles }),
     );
+    if (node.pace.isGentle()) await emptyInSteps(join(folder, logFileName), node.clock, context.signal);
     return { ...manifest, lacking };
   }).catch((cause: unknown) => {
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;

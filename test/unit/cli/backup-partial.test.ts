@@ -1,9 +1,10 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, readdir, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { gatherBeside } from '../../../src/cli/backup/partial.ts';
+import { emptyInSteps } from '../../../src/cli/backup/share-disk.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 test('a backup removes what killed ones have left beside its file, and nothing else', async () => {
@@ -43,4 +44,16 @@ test('a backup to a full disk says which one', async () => {
   await expect(gatherBeside(file, () => writeFile('/dev/full', 'part'))).rejects.toThrow(full);
   // As LMDB says it.
   await expect(gatherBeside(file, () => Promise.reject(new Error('No space left on device')))).rejects.toThrow(full);
+});
+
+test('the copy of a log is given back to the disk in small parts, with a rest after each, unless the job is cancelled', async () => {
+  const file = join(await tempDir('backup'), 'log.mdb');
+  const mebibyte = 2 ** 20;
+  await writeFile(file, Buffer.alloc(20 * mebibyte));
+  const left: number[] = [];
+  const clock = { sleep: async () => void left.push((await stat(file)).size / mebibyte) };
+  await emptyInSteps(file, clock, AbortSignal.abort());
+  expect(left).toEqual([]);
+  await emptyInSteps(file, clock, new AbortController().signal);
+  expect(left).toEqual([12, 4, 0]);
 });
