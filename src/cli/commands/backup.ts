@@ -111,7 +111,8 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
       draftOf(folder),
       pack(folder, names, file, { replace, signal: context.signal, more, giveWay, packApart: apart?.packFiles }),
     );
-    if (node.pace.isGentle()) await emptyInSteps(join(folder, logFileName), node.clock, context.signal);
+    // The backup is complete. If this fails, the copy is removed at once with its folder.
+    if (node.pace.isGentle()) await emptyInSteps(join(folder, logFileName), node.clock, context.signal).catch(() => undefined);
     return { ...manifest, lacking };
   }).catch((cause: unknown) => {
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;

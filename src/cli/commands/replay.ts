@@ -6,7 +6,6 @@ import { duration } from '../terminal/progress.ts';
 import type { Node } from '../../node/node.ts';
 import { replay, rollback } from '../../projections/replay/replay.ts';
 import type { ProjectionReplay } from '../../projections/replay/replay.ts';
-import { waitingUntilClean } from '../../projections/runner/until-clean.ts';
 import { existingSystem, systemSettings } from '../command.ts';
 import { openBackground } from '../control/background.ts';
 import { aSwitch, job, oneOf, optional, readSideOf } from '../control/job.ts';
@@ -65,8 +64,7 @@ export const replayJob = job('replay', { projection: aProjection, force: aSwitch
       replayEvents.set({ are: 'done' }, eventsDone);
       replayEvents.set({ are: 'total' }, eventsTotal);
       if (phase === 'loading') context.report({ phase: 'rebuilding', done: eventsDone, total: eventsTotal, unit: 'events' });
-      else if (phase !== 'done')
-        context.report({ phase: phase === 'waiting' ? waitingUntilClean : phase, done: 0, total: 0, unit: 'events' });
+      else if (phase !== 'done') context.report({ phase, done: 0, total: 0, unit: 'events' });
     },
   }).finally(() => {
     replayEvents.reset();

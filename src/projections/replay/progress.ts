@@ -1,7 +1,7 @@
 import type { Clock } from '../../clock.ts';
+import { waitingUntilClean } from '../runner/until-clean.ts';
 
-/** `waiting`: until the rows of deleted accounts are gone. */
-export type ReplayPhase = 'waiting' | 'loading' | 'comparing' | 'catching up' | 'swapping' | 'done';
+export type ReplayPhase = typeof waitingUntilClean | 'loading' | 'comparing' | 'catching up' | 'swapping' | 'done';
 
 export interface ReplayProgress {
   readonly phase: ReplayPhase;
@@ -14,7 +14,7 @@ export interface ReplayProgress {
 }
 
 export const waitingProgress: ReplayProgress = {
-  phase: 'waiting',
+  phase: waitingUntilClean,
   eventsDone: 0,
   eventsTotal: 0,
   eventsPerSecond: 0,

@@ -92,7 +92,7 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
   const background = options.background ? withoutTimeLimits(options.background.database) : database;
   await Promise.all(projections.map((projection) => createShadow(background, projection, log)));
   const waiting = { database: background, clock, signal, onWait: () => options.onProgress?.(waitingProgress) };
-  // Forced, it swaps whatever a comparison would say.
+  // A forced replay swaps in any case, so it need not wait to compare.
   const untilClean = async (projection: Projection) => !options.force && waitUntilClean(projection, waiting);
   try {
     const shadows = await Promise.all(projections.map((each) => beginShadow(background, each, log, () => untilClean(each))));

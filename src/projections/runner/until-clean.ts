@@ -2,7 +2,7 @@ import type { Clock } from '../../clock.ts';
 import type { Database } from '../postgres/database.ts';
 import type { Projection } from '../projection.ts';
 
-// Rows of deleted accounts go in steps. Until the last one, the live rows differ from any that are built anew: whoever compares them has to wait.
+// Rows of deleted accounts go in steps. Live rows can be compared with rebuilt ones only after the last step.
 
 const lookEveryMs = 250;
 

@@ -111,7 +111,7 @@ test('events of others are applied while the removal of a deleted account rests'
 describe('a replay while the rows of a deleted account are being removed', () => {
   const whenItWaits = (then: () => unknown) => {
     let waits = 0;
-    return ({ phase }: ReplayProgress) => void (phase === 'waiting' && waits++ === 0 && then());
+    return ({ phase }: ReplayProgress) => void (phase.startsWith('waiting') && waits++ === 0 && then());
   };
 
   test('waits for that, and so swaps in nothing that differs', async () => {
