@@ -35,8 +35,6 @@ export interface Sink<Item> {
 /** For items whose fields had not been read when they were pushed. */
 interface Late<Item> {
   load?(items: readonly Item[]): Promise<void>;
-  /** Should the subscriber have it, by what its fields say? */
-  shows?(item: Item): boolean;
   /** Asked of every item, right before it is delivered. */
   hides?(item: Item): boolean | undefined;
 }
@@ -51,8 +49,6 @@ export class LiveStream<Item extends Pushed> implements AsyncIterable<Item> {
   #pumping = false;
   /** The line waits for the client, not for the database. */
   #clientIsFull = false;
-  /** Items that were read here: whoever pushed them could not know whether they show. */
-  readonly #unchecked = new WeakSet<Item>();
   /** Taken out of the line, and not handed over yet; undefined also when it shows no more. */
   #next: Item | undefined;
   #ended = false;
@@ -155,7 +151,7 @@ export class LiveStream<Item extends Pushed> implements AsyncIterable<Item> {
         const item = this.#takeNext();
         if (item === undefined) break;
         if (!item.loaded) await this.#loadLine();
-        if (this.#isNextWanted() && this.#isShown(item)) await this.#sink?.deliver(item, this.#isNextWanted);
+        if (this.#isNextWanted() && !this.#late.hides?.(item)) await this.#sink?.deliver(item, this.#isNextWanted);
         this.#next = undefined;
         // A thousand executions in a row would keep all others waiting.
         if (delivered % 32 === 0) await nextTurn();
@@ -175,14 +171,7 @@ export class LiveStream<Item extends Pushed> implements AsyncIterable<Item> {
 
   /** Reads the fields of this item, and of all behind it that have none, in one go. */
   async #loadLine(): Promise<void> {
-    const unread = [...this.waiting()].filter(({ loaded }) => !loaded);
-    await this.#late.load?.(unread);
-    for (const each of unread) this.#unchecked.add(each);
-  }
-
-  #isShown(item: Item): boolean {
-    if (this.#late.hides?.(item)) return false;
-    return !this.#unchecked.has(item) || (this.#late.shows?.(item) ?? true);
+    await this.#late.load?.([...this.waiting()].filter(({ loaded }) => !loaded));
   }
 
   readonly #isNextWanted = (): boolean => !this.#ended && this.#next !== undefined && !this.#next.gone;

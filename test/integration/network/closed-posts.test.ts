@@ -129,12 +129,17 @@ test.each(['unfollow', 'removeFollower', 'block'])('what waits for a slow client
   onTestFinished(() => feed.close());
   const end = async () => (await node.log.tail())!.position;
   await friend.act('follow', 'handle: "wren"');
-  // Nobody takes anything from them.
+  // Nobody takes anything from them yet.
   const streams = [feed.homeTimeline(idOf(friend), await end()), feed.userTimeline(idOf(friend), idOf(wren), await end())];
   const waiting = () => streams.flatMap((stream) => [...stream.waiting()]).length;
   await wren.post('psst', closed);
   await expect.poll(waiting).toBe(2);
   await (ending === 'unfollow' ? friend.act(ending, 'handle: "wren"') : wren.act(ending, 'handle: "friend"'));
   await eventually(async () => comparePositions(feed.position, await end()) >= 0, 'the feed has it');
-  expect(waiting()).toBe(0);
+  // A post that came during the hand-over waits unread, and is checked when its turn comes.
+  const sent: string[] = [];
+  for (const stream of streams)
+    stream.attach({ room: () => undefined, deliver: ({ postId }) => void sent.push(postId), ended: () => undefined });
+  await expect.poll(waiting).toBe(0);
+  expect(sent).toEqual([]);
 });

@@ -190,6 +190,29 @@ test('a post that came during the hand-over shows only if the rules say so, thou
   expect([birds!.ids, all!.ids]).toEqual([[], [post]]);
 });
 
+test('the rules also hold for a post that waited unread, and was then read for somebody else', async () => {
+  world = createWorld({ manual: true });
+  await breathe();
+  const slow = world.feed.publicTimeline(null, 'bird', undefined);
+  const quick = collect(world.feed.publicTimeline(null, null, undefined));
+  await breathe();
+  world.answerOne();
+  world.answerOne();
+  const post = await world.post(ann);
+  world.advance();
+  await breathe();
+  // Both have joined before the post is read.
+  for (let turn = 0; turn < 2; turn += 1) world.deliverOne();
+  await breathe();
+  expect([...slow.waiting()]).toMatchObject([{ postId: post, loaded: false }]);
+  world.answerOne();
+  world.deliverOne();
+  await breathe();
+  const birds = collect(slow);
+  await breathe();
+  expect([birds.ids, quick.ids]).toEqual([[], [post]]);
+});
+
 test('a thousand subscribers at once read the log not at all and the database a few at a time', async () => {
   world = createWorld();
   await world.post(ann);

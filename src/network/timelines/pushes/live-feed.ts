@@ -58,6 +58,8 @@ export class LiveFeed {
   readonly #watchers = new Map<Watchers, number>();
   readonly #handOvers: HandOvers;
   readonly #recordings = new Set<Recording>();
+  /** Read after they were pushed, perhaps anew after an edit. Subscribers share them, so each must be checked, whoever had them read. */
+  readonly #readLate = new WeakSet<FeedItem>();
   #streamsWithCounts = 0;
   #position: Position;
   #damage: LogCorrupt | undefined;
@@ -171,19 +173,17 @@ export class LiveFeed {
   /** A timeline decides which items come. */
   #subscribe<Item extends FeedItem>(field: string, timeline: Timeline, since: Position | undefined, counts: boolean): LiveStream<Item> {
     const { log, metrics, mutedWords } = this.#ports;
-    const isShown = (item: Item) => {
-      const audience = this.#audiences.find(timeline);
-      return !(item instanceof PushedPost) || audience === undefined || shows(audience, item, log.namespace);
-    };
     const stream = new LiveStream<Item>({
-      load: (items) => this.#load(items),
-      hides(item) {
+      load: (items) => {
+        for (const item of items) this.#readLate.add(item);
+        return this.#load(items);
+      },
+      hides: (item) => {
         if (!(item instanceof PushedPost)) return false;
-        // It may have been edited while it waited, and read again for another subscriber.
-        if (item.entry?.row.edited && !isShown(item)) return true;
+        const audience = this.#readLate.has(item) ? this.#audiences.find(timeline) : undefined;
+        if (audience !== undefined && !shows(audience, item, log.namespace)) return true;
         return timeline.kind !== 'user' && mutedWords?.hides(item.entry?.row, timeline.viewerId);
       },
-      shows: isShown,
       onEnd: () => {
         this.#streams.delete(stream);
         if (counts) this.#streamsWithCounts -= 1;
