@@ -27,6 +27,8 @@ const project = (name: string, include: string | string[], testTimeout: number, 
     execArgv: shortLived,
     testTimeout,
     hookTimeout: testTimeout,
+    // The usual second is soon over where three files share two cores.
+    expect: { poll: { timeout: 10_000 } },
     // Files leave nothing behind, and to load the same modules anew for each takes a fifth of the time of all the tests.
     isolate: false,
     // Otherwise each project of each run would transform all of src/ anew.

@@ -30,13 +30,13 @@ test('a chess club runs on the machine, and its table comes back from the log', 
   const both = [{ name: 'judit' }, { name: 'vera' }];
   const club = await openClub(data);
   expect([await club.join('judit'), await club.join('vera'), await club.join('Judit')]).toEqual(['welcome', 'welcome', 'already-a-member']);
-  await expect.poll(club.members, { timeout: 10_000 }).toEqual(both);
+  await expect.poll(club.members).toEqual(both);
   await club.close();
 
   await rm(join(data, 'postgres'), { recursive: true });
   const again = await openClub(data);
   expect(await again.join('vera')).toBe('already-a-member');
-  await expect.poll(again.members, { timeout: 10_000 }).toEqual(both);
+  await expect.poll(again.members).toEqual(both);
 });
 
 test('it compiles without any file of the network', async () => {

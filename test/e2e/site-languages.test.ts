@@ -147,11 +147,11 @@ describe.skipIf(chromium === undefined)('the site in other languages and on a ph
       window.evaluate(
         'navigator.serviceWorker.ready.then((worker) => worker.getNotifications()).then((all) => all.map((one) => [one.title, one.data]))',
       );
-    await expect.poll(shown, { timeout: 10_000 }).toEqual([['a_friend te mencionó', url]]);
+    await expect.poll(shown).toEqual([['a_friend te mencionó', url]]);
     expect(await worker.evaluate('self.badge')).toBe(1);
-    await expect.poll(() => window.evaluate('window.badge'), { timeout: 10_000 }).toBe(1);
+    await expect.poll(() => window.evaluate('window.badge')).toBe(1);
     await window.getByRole('button', { name: t('Log out'), exact: true }).click();
-    await expect.poll(shown, { timeout: 10_000 }).toEqual([]);
+    await expect.poll(shown).toEqual([]);
     expect([await window.evaluate('window.badge'), window.complaints]).toEqual([0, []]);
   });
 });

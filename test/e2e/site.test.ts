@@ -304,7 +304,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     const before = await window.evaluate(inView);
     await gql(starling.url, 'mutation { createPost(input: { text: "new" }) { position } }', {}, token);
     await window.reload();
-    await expect.poll(() => window.evaluate(inView), { timeout: 10_000 }).toEqual(before);
+    await expect.poll(() => window.evaluate(inView)).toEqual(before);
     await window.getByRole('button', { name: 'Back' }).click();
     await window.getByRole('heading', { name: 'Many small voices' }).waitFor();
     expect(window.url()).toBe(`${proxy.url}/`);
@@ -469,7 +469,7 @@ describe.skipIf(chromium === undefined)('the site, in a browser, below a path of
     const window = await windows.open();
     await window.goto(url);
     const links = () => window.locator('.focal .post-text a').evaluateAll((all) => all.map((link) => link.href));
-    await expect.poll(links, { timeout: 10_000 }).toEqual([`${proxy.url}/@silent`, 'https://example.org/a', 'https://www.example.com/']);
+    await expect.poll(links).toEqual([`${proxy.url}/@silent`, 'https://example.org/a', 'https://www.example.com/']);
     await window.getByText('@nobody_here').waitFor();
   });
 

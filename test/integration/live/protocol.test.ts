@@ -227,7 +227,7 @@ test('whoever answers no ping is cut off', async () => {
   let pings = 0;
   alive.on('ping', () => (pings += 1));
   expect((await closing(deaf))[0]).toBe(1006);
-  await expect.poll(() => pings, { timeout: 10_000 }).toBeGreaterThan(3);
+  await expect.poll(() => pings).toBeGreaterThan(3);
   expect(alive.readyState).toBe(alive.OPEN);
   await impatient.close();
 });

@@ -47,6 +47,11 @@ const texts = async (person: Online, list: string) => (await nodes(person, list,
 const told = async (person: Online, { id }: Id) =>
   (await nodes(person, 'notifications', 'id kind post { id }')).filter(({ post }: { post?: Id }) => post?.id === id);
 const since = async () => `since: "${(await now(ada, 'publicTimeline { pageInfo { position } }')).pageInfo.position}"`;
+const endIn = (ms: number) =>
+  endDuePolls(
+    { ...system.node, database: system.node.readSide!.database, clock: { ...systemClock, now: () => Date.now() + ms } },
+    context.signal,
+  );
 
 async function commitsOf(log: EventLog): Promise<RecordedCommit[]> {
   const end = (await system.node.log.tail())!.position.commit;
@@ -106,8 +111,8 @@ test('who is newly mentioned is told, who stays is not told again, and who share
   const [toBob, toCat] = [bob.listen(news), cat.listen(news)];
   await Promise.all([toBob.connected, toCat.connected]);
   await edit(post, 'text: "hello @cat @dan"');
-  await expect.poll(() => toBob.entries, { timeout: 10_000 }).toEqual([{ node: { kind: 'EDIT' } }]);
-  await expect.poll(() => toCat.entries, { timeout: 10_000 }).toEqual([{ node: { kind: 'MENTION' } }]);
+  await expect.poll(() => toBob.entries).toEqual([{ node: { kind: 'EDIT' } }]);
+  await expect.poll(() => toCat.entries).toEqual([{ node: { kind: 'MENTION' } }]);
   expect(await told(dan, post)).toEqual(before);
   expect(await read(ada, post, 'mentions { handle }')).toEqual({ mentions: [{ handle: 'cat' }, { handle: 'dan' }] });
   await edit(post, 'text: "hello @cat"');
@@ -120,13 +125,13 @@ test('the new text is pushed to who may see it, and to nobody else', async () =>
   await bob.act('mute', 'handle: "dan"');
   const [home, changes] = [bob.listen('postChanges { text }'), bob.listen(`homeTimelineChanges(${await since()}) { __typename }`)];
   const [toCat, toDan] = [cat, dan].map((person) => person.listen(`postChanges(ids: ["${closed.id}", "${open.id}"]) { text }`));
-  for (const each of [toCat!, toDan!]) await expect.poll(() => each.entries, { timeout: 10_000 }).toEqual([{ text: 'missed' }]);
+  for (const each of [toCat!, toDan!]) await expect.poll(() => each.entries).toEqual([{ text: 'missed' }]);
   await edit(closed, 'text: "for @dan #inner"');
   await edit(open, 'text: "end"');
-  await expect.poll(() => toCat!.entries, { timeout: 10_000 }).toEqual([{ text: 'missed' }, { text: 'end' }]);
-  await expect.poll(() => toDan!.entries, { timeout: 10_000 }).toEqual([{ text: 'missed' }, { text: 'for @dan #inner' }, { text: 'end' }]);
-  await expect.poll(() => home.entries, { timeout: 10_000 }).toContainEqual({ text: 'end' });
-  await expect.poll(() => changes.entries, { timeout: 10_000 }).toEqual([{ __typename: 'TimelineReset' }]);
+  await expect.poll(() => toCat!.entries).toEqual([{ text: 'missed' }, { text: 'end' }]);
+  await expect.poll(() => toDan!.entries).toEqual([{ text: 'missed' }, { text: 'for @dan #inner' }, { text: 'end' }]);
+  await expect.poll(() => home.entries).toContainEqual({ text: 'end' });
+  await expect.poll(() => changes.entries).toEqual([{ __typename: 'TimelineReset' }]);
   expect((await texts(bob, 'homeTimeline')).join()).not.toContain('for @');
   expect(await read(cat, closed, 'edits { text }')).toBeNull();
   for (const list of ['hashtagTimeline(tag: "inner")', 'search(text: "inner", type: POSTS)']) expect(await texts(ada, list)).toEqual([]);
@@ -212,11 +217,6 @@ test('a poll counts each voter once, until the log ends it', async () => {
     undefined,
   ]);
   const result = async () => (await read(cat, post, 'poll { ended voterCount viewerChoices options { voteCount } }')).poll;
-  const endIn = (ms: number) =>
-    endDuePolls(
-      { ...system.node, database: system.node.readSide!.database, clock: { ...systemClock, now: () => Date.now() + ms } },
-      context.signal,
-    );
   await endIn(0);
   expect(await result()).toEqual({ ended: false, voterCount: 2, viewerChoices: [1], options: [{ voteCount: null }, { voteCount: null }] });
   await Promise.all([endIn(601_000), endIn(601_000)]);
@@ -234,6 +234,9 @@ test('a vote whose time in the log is after the end does not count, whatever the
   await expect.poll(Date.now).toBeGreaterThan(endsAt + 10);
   await send('bob', { type: 'Vote', postId, choices: [0], isLate: false });
   expect(await read(bob, { id: postId }, 'poll { voterCount }')).toEqual({ poll: { voterCount: 0 } });
+  // Left open, it would be ended by the node while a later test compares rows.
+  await endIn(0);
+  expect(await read(bob, { id: postId }, 'poll { ended voterCount }')).toEqual({ poll: { ended: true, voterCount: 0 } });
 });
 
 test('polls and quotes come out of an export, and into an import', async () => {

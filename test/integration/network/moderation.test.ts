@@ -96,7 +96,7 @@ test('reports of one post are one case and one mail; one decision closes all, an
   expect(await casesOf('rude', 'post { text } above { text } reports { by }')).toMatchObject([
     { post: { text: 'You fool' }, above: [{ text: 'Good morning' }], reports: [{ by: 'witness' }, { by: 'witness2' }] },
   ]);
-  await expect.poll(() => device.got, { timeout: 10_000 }).toMatchObject([{ body: 'A report is waiting.', path: 'moderation' }]);
+  await expect.poll(() => device.got).toMatchObject([{ body: 'A report is waiting.', path: 'moderation' }]);
   await act('mod', 'makeNote', { handle: 'rude', words: 'Watch him' });
   const words = 'No.\r\nBcc: other@example.org';
   const input = { handle: 'rude', postId, measures: ['DELETE', 'WARN'], rule: 'Be kind', words, commandId: 'once' };
@@ -223,7 +223,7 @@ test('measures end once when their time is up, unless a later decision took them
   const stops = [1, 2].map(() =>
     startEnds({ ...node, ...node.readSide!, clock, mail: { toUsers }, webPush: { push: async () => undefined } }),
   );
-  await expect.poll(() => personOf('timed', 'suspended limited'), { timeout: 10_000 }).toEqual({ suspended: false, limited: true });
+  await expect.poll(() => personOf('timed', 'suspended limited')).toEqual({ suspended: false, limited: true });
   for (const stop of stops) await stop();
   expect(told).toHaveLength(1);
   expect((await personOf('timed', 'history { kind }')).history).toEqual(['ENDED', 'DECISION', 'DECISION'].map((kind) => ({ kind })));

@@ -62,7 +62,7 @@ test('pins go with their account; verify misses a lost one, and a replay brings 
   await system.caughtUp();
   const { database } = system.node.readSide!;
   const rows = (verb: string, values: string[]) => database.query({ text: `${verb} from ${live}.pins where post_id = $1`, values });
-  await expect.poll(() => rows('select', leaves.ids), { timeout: 10_000 }).toEqual([]);
+  await expect.poll(() => rows('select', leaves.ids)).toEqual([]);
 
   await rows('delete', stays.ids);
   const quiet = { signal: new AbortController().signal, report: () => undefined };

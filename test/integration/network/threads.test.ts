@@ -294,7 +294,7 @@ test('an account goes in the middle of a talk; verify and replay agree with all 
   await hiro.tries('deleteAccount', 'password: "correct horse"');
   const { database } = system.node.readSide!;
   const text = `select from ${live}.absences where user_id = $1 and state = 'gone'`;
-  await expect.poll(() => database.query({ text, values: [hiro.id] }), { timeout: 10_000 }).toHaveLength(1);
+  await expect.poll(() => database.query({ text, values: [hiro.id] })).toHaveLength(1);
   await ama.says('e', d);
   await system.caughtUp();
   const quiet = { signal: new AbortController().signal, report: () => undefined };
