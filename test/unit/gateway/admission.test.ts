@@ -6,6 +6,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { fastify } from 'fastify';
 import { expect, test } from 'vitest';
 import { systemClock } from '../../../src/clock.ts';
+import type { Clock } from '../../../src/clock.ts';
 import type { GatewayServices } from '../../../src/gateway/context.ts';
 import { Admission, guardRequests } from '../../../src/gateway/http/admission.ts';
 import { Origins } from '../../../src/gateway/http/asker.ts';
@@ -84,7 +85,8 @@ test('requests that were sent together over one connection make room for others 
 
 test('those who connect to a busy gateway do not each wait for a turn full of requests', async () => {
   const app = fastify({ forceCloseConnections: true });
-  const services = { clock: systemClock, metrics: createMetrics() } as GatewayServices;
+  // Time stands still: on a slow machine, requests would be refused for their wait.
+  const services = { clock: createManualClock() as Clock, metrics: createMetrics() } as GatewayServices;
   let [answered, connected] = [0, 0];
   app.get('/', { onRequest: guardRequests(app, services, { origins: new Origins({ origins: [] }) }) }, () => String(++answered));
   await app.listen({ host: '127.0.0.1', port: 0 });
