@@ -85,7 +85,7 @@ const tables = [
 export const networkProjection = projectionOf({
   name: 'network',
   schema: live,
-  formerSchemas: ['network', 'network2', 'network3'],
+  formerSchemas: ['network', 'network2', 'network3', 'network4'],
   version: tablesVersion,
   tables,
   sequels: [movingOfFollows],

@@ -13,7 +13,7 @@ const goldenRatio = 0.618_033_988_75;
 export function createGeneratedFollows({ users, followsPerUser }: FollowsSize): Database {
   let rows: Iterator<object[]> | undefined;
   const query = ({ text }: Statement): object[] => {
-    if (text.startsWith('declare')) rows = text.includes('from network4.follows') ? generate(users, followsPerUser) : undefined;
+    if (text.startsWith('declare')) rows = text.includes('from network5.follows') ? generate(users, followsPerUser) : undefined;
     const next = text.startsWith('fetch') ? rows?.next() : undefined;
     return next?.done === false ? next.value : [];
   };

@@ -21,9 +21,9 @@ export async function addSocialLife(node: Node, { likes, reposts, replies }: Soc
   const { newPostId } = await built('network/posts/events.js');
   const random = seededRandom(1);
   const { database } = node.readSide!;
-  const users = await database.query<{ id: UserId }>({ text: 'select id from network4.users order by place' });
+  const users = await database.query<{ id: UserId }>({ text: 'select id from network5.users order by place' });
   const posts = await database.query<{ id: PostId; author: UserId }>({
-    text: 'select id, author_id as author from network4.posts order by place',
+    text: 'select id, author_id as author from network5.posts order by place',
   });
   const byUser = new Map<UserId, Wanted[]>();
   const add = (count: number, commandOf: (about: { postId: PostId; authorId: UserId }) => Command) => {

@@ -91,7 +91,7 @@ const handlers = {
 
   /** What PostgreSQL would begin by itself within 15 seconds of a load: done here, or it would run beside some rounds of what is measured next and not beside others. */
   async vacuumed(): Promise<void> {
-    for (const table of ['network4.users', 'network4.follows', 'network4.posts', 'network4.likes', 'network4.reposts'])
+    for (const table of ['network5.users', 'network5.follows', 'network5.posts', 'network5.likes', 'network5.reposts'])
       await running().node.readSide!.database.query({ text: `vacuum (analyze) ${table}` });
   },
 
@@ -118,7 +118,7 @@ const handlers = {
     const { node } = running();
     // Spread over all of them: those who came first are not like the others.
     const users = await node.readSide!.database.query<{ id: UserId; handle: string }>({
-      text: `select id, handle from (select id, handle, row_number() over (order by place) as place, count(*) over () as users from network4.users
+      text: `select id, handle from (select id, handle, row_number() over (order by place) as place, count(*) over () as users from network5.users
                where $2::text[] is null or handle in (select unnest($2))) as ranked
              where $1::int is null or place % greatest(1, users / $1::int) = 0 order by place limit $1::int`,
       values: [usersMax ?? null, handles ?? null],
@@ -139,9 +139,9 @@ const handlers = {
   /** The handles of the most followed user and of all who follow this one. */
   async mostFollowed(): Promise<{ author: string; followers: string[] }> {
     const rows = await running().node.readSide!.database.query<{ author: string; follower: string }>({
-      text: `with author as (select id, handle from network4.users order by follower_count desc, place limit 1)
+      text: `with author as (select id, handle from network5.users order by follower_count desc, place limit 1)
              select author.handle as author, users.handle as follower
-             from author join network4.follows on followee = author.id join network4.users on users.id = follower`,
+             from author join network5.follows on followee = author.id join network5.users on users.id = follower`,
     });
     return { author: rows[0]!.author, followers: rows.map(({ follower }) => follower) };
   },
@@ -153,7 +153,7 @@ const handlers = {
     const { database } = running().node.readSide!;
     const { createReadModel } = await built('network/read-model.js');
     const readModel = createReadModel(database, running().node.log.id);
-    const users = await database.query<{ id: UserId }>({ text: 'select id from network4.users order by id limit 500' });
+    const users = await database.query<{ id: UserId }>({ text: 'select id from network5.users order by id limit 500' });
     const pages: Page<PostRow>[] = [];
     for (const { id } of users) pages.push(await readModel.homeTimeline(id, { take: 'first', count: 20 }));
     const mean = Math.round(pages.reduce((sum, page) => sum + page.rows.length, 0) / pages.length);

@@ -245,7 +245,7 @@ describe('replay', () => {
       { host: join(dataDirectory, 'postgres', 'socket'), user: 'starling', database: 'postgres' },
       { logger: silentLogger },
     );
-    await database.query({ text: `update network4.users set name = 'somebody else' where handle = 'ben'` }).finally(() => database.close());
+    await database.query({ text: `update network5.users set name = 'somebody else' where handle = 'ben'` }).finally(() => database.close());
     const different = await replay('network');
     // The tables go to standard output and the rest to standard error: which of the two is read first is up to the system.
     expect(different).toMatchObject({

@@ -25,7 +25,7 @@ test('sessions have ended although kill -9 came between the event and their end'
     await session.query({ text: 'select from starling.sessions for update' });
     const asked = gqlAnswer(first.url, 'mutation { logoutEverywhere { userErrors { code } } }', {}, token).catch(() => undefined);
     await eventually(
-      async () => (await database.query({ text: 'select from network4.users where sessions_from > place' })).length === 1,
+      async () => (await database.query({ text: 'select from network5.users where sessions_from > place' })).length === 1,
       'the log has ended the sessions',
     );
     await first.kill();

@@ -46,8 +46,8 @@ test('logs hold nothing personal: no handle, name, text, password, token, comman
   // What nobody foresaw: PostgreSQL would tell the whole row that it does not take.
   const address = { host: join(data, 'postgres', 'socket'), user: 'starling', database: 'postgres' };
   const database = await openDatabase(address, { logger: silentLogger });
-  await database.query({ text: `alter table network4.posts add constraint refused check (text not like '${mark}%') not valid` });
-  await database.query({ text: 'alter table network4.users rename column bio to biography' });
+  await database.query({ text: `alter table network5.posts add constraint refused check (text not like '${mark}%') not valid` });
+  await database.query({ text: 'alter table network5.users rename column bio to biography' });
   await database.close();
   // Ann is in memory since her post.
   expect(await codes(`{ user(handle: "${mark}_ben") { bio } }`)).toEqual(['INTERNAL']);

@@ -74,7 +74,7 @@ test('verify finds nothing in a sound system, running and stopped, and what was 
     { host: join(data, 'postgres', 'socket'), user: 'starling', database: 'postgres' },
     { logger: silentLogger },
   );
-  const deleteOne = 'delete from network4.posts where place = (select min(place) from network4.posts)';
+  const deleteOne = 'delete from network5.posts where place = (select min(place) from network5.posts)';
   await database.query({ text: deleteOne }).finally(() => database.close());
   await node.stop();
   // Nothing runs: it starts what it needs, and leaves nothing behind.
@@ -97,13 +97,13 @@ test('verify takes a replica, and a role that may only read, and leaves nothing 
   await writeFile(follows, '1 2\n2 3\n');
   await runStarling(['import', '--data', data, '--follows', follows], { env: { DATABASE_URL: url('starling', primary) } });
   const database = await openDatabase({ url: url('starling', primary) }, { logger: silentLogger });
-  const text = `update network4.users set bio = 'other' where handle = 'u1';
+  const text = `update network5.users set bio = 'other' where handle = 'u1';
     create role reader login in role pg_read_all_data; revoke temporary on database postgres from public`;
   await database.query({ text }).finally(() => database.close());
   const scratches = async () => (await readdir(TMPDIR)).filter((name) => name.startsWith('starling-node-'));
 
   const { output } = await runStarling(['verify', '--data', data], { env: { TMPDIR, DATABASE_URL: url('starling', replica) } });
-  expect(output.match(/^ {2}network4\..*/gm), output).toEqual([expect.stringMatching(/users \(handle u1, .*another bio/)]);
+  expect(output.match(/^ {2}network5\..*/gm), output).toEqual([expect.stringMatching(/users \(handle u1, .*another bio/)]);
   expect(await scratches()).toEqual([]);
 
   const { child } = launchStarling(['verify', '--data', data], { TMPDIR, DATABASE_URL: url('reader', primary) });

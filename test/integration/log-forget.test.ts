@@ -118,7 +118,7 @@ describe('a copy that forgets', () => {
         if (table === 'users') continue;
         expect(await digestTable(forgetful.database, schema, table)).toEqual(await digestTable(original.database, schema, table));
       }
-    const kept = { text: 'select * from network4.users where handle = $1', values: ['user_1'] };
+    const kept = { text: 'select * from network5.users where handle = $1', values: ['user_1'] };
     expect(await forgetful.database.query(kept)).toEqual(await original.database.query(kept));
   });
 });

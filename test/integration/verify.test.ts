@@ -42,7 +42,7 @@ const nobody = { users: 0, seed: 1 };
 
 const verify = (log: EventLog, database?: Database, options: object = {}) => verifySystem({ log, database }, { sample, ...options }, quiet);
 
-const hasLeftRows = (database: Database) => networkProjection.cleanUp!.isNeeded(database, 'network4');
+const hasLeftRows = (database: Database) => networkProjection.cleanUp!.isNeeded(database, 'network5');
 const examplesOf = ({ faults }: Report) => faults.flatMap(({ examples }) => examples);
 
 /** Statements of transactions go through `query`. */
@@ -195,7 +195,7 @@ test('all tables of a read model are looked at as of one moment', async () => {
   const { log, database } = await copyOfSmall();
   // In the middle of it everything goes.
   const meanwhile = intercepted(database, async (statement, session) => {
-    if (statement.text.includes('from network4.follows')) await database.query({ text: 'delete from network4.posts' });
+    if (statement.text.includes('from network5.follows')) await database.query({ text: 'delete from network5.posts' });
     return session.query(statement);
   });
   expect(faultsOf(await verify(log, meanwhile))).toEqual({});
@@ -204,39 +204,39 @@ test('all tables of a read model are looked at as of one moment', async () => {
 
 describe('read models', () => {
   const faults: readonly Damage[] = [
-    ['delete from network4.users where handle = $9', { users: 1, lists: 1, entriesMissing: 2, notifications: 1 }],
-    [`update network4.users set handle = 'somebody' where handle = $9`, { users: 1 }],
-    [`update network4.users set name = 'somebody' where handle = $9`, { users: 1 }],
-    ['update network4.users set created_at = created_at + 1 where handle = $9', { users: 1 }],
-    ['update network4.users set post_count = 5, follower_count = 5 where handle = $9', { counts: 2 }],
+    ['delete from network5.users where handle = $9', { users: 1, lists: 1, entriesMissing: 2, notifications: 1 }],
+    [`update network5.users set handle = 'somebody' where handle = $9`, { users: 1 }],
+    [`update network5.users set name = 'somebody' where handle = $9`, { users: 1 }],
+    ['update network5.users set created_at = created_at + 1 where handle = $9', { users: 1 }],
+    ['update network5.users set post_count = 5, follower_count = 5 where handle = $9', { counts: 2 }],
     [
-      `insert into network4.users select '00000000-0000-4000-8000-000000000001', 7, created_at, 0, 0, 0, 'nobody', 'Nobody', '', null, null, '', 0, null from network4.users where handle = $9`,
+      `insert into network5.users select '00000000-0000-4000-8000-000000000001', 7, created_at, 0, 0, 0, 'nobody', 'Nobody', '', null, null, '', 0, null from network5.users where handle = $9`,
       { users: 1 },
     ],
     [
-      'delete from network4.follows where follower = (select id from network4.users where handle = $9)',
+      'delete from network5.follows where follower = (select id from network5.users where handle = $9)',
       { follows: 1, lists: 2, entriesMissing: 2 },
     ],
     [
-      'insert into network4.follows select a.id, b.id, 7, 7 from network4.users a, network4.users b where a.handle = $9 and b.handle = $8',
+      'insert into network5.follows select a.id, b.id, 7, 7 from network5.users a, network5.users b where a.handle = $9 and b.handle = $8',
       { follows: 1, lists: 2, entriesForeign: 2 },
     ],
-    ['update network4.follows set followed_at = 7 where follower = (select id from network4.users where handle = $9)', { follows: 1 }],
+    ['update network5.follows set followed_at = 7 where follower = (select id from network5.users where handle = $9)', { follows: 1 }],
     // Of user 9 nobody but 9 has them.
-    [`delete from network4.posts where author_id = (select id from network4.users where handle = $9)`, { posts: 2, entriesMissing: 2 }],
-    [`update network4.posts set text = text || '!' where author_id = (select id from network4.users where handle = $9)`, { posts: 2 }],
-    ['update network4.posts set created_at = 7 where author_id = (select id from network4.users where handle = $9)', { posts: 2 }],
+    [`delete from network5.posts where author_id = (select id from network5.users where handle = $9)`, { posts: 2, entriesMissing: 2 }],
+    [`update network5.posts set text = text || '!' where author_id = (select id from network5.users where handle = $9)`, { posts: 2 }],
+    ['update network5.posts set created_at = 7 where author_id = (select id from network5.users where handle = $9)', { posts: 2 }],
     [
-      `insert into network4.posts select gen_random_uuid(), id, 7, 7, null, null, '', null, false, null, false, false, null, null, null, null, null, 0, 0, 0 from network4.users where handle = $9`,
+      `insert into network5.posts select gen_random_uuid(), id, 7, 7, null, null, '', null, false, null, false, false, null, null, null, null, null, 0, 0, 0 from network5.users where handle = $9`,
       { posts: 1, entriesForeign: 1 },
     ],
     [
-      `update network4.posts set author_id = (select id from network4.users where handle = $8) where author_id = (select id from network4.users where handle = $9)`,
+      `update network5.posts set author_id = (select id from network5.users where handle = $8) where author_id = (select id from network5.users where handle = $9)`,
       { posts: 2, entriesMissing: 2, entriesForeign: 2 },
     ],
     [
-      `alter table network4.posts drop constraint posts_pkey; drop index network4.posts_by_place;
-       insert into network4.posts select * from network4.posts where author_id = (select id from network4.users where handle = $9)`,
+      `alter table network5.posts drop constraint posts_pkey; drop index network5.posts_by_place;
+       insert into network5.posts select * from network5.posts where author_id = (select id from network5.users where handle = $9)`,
       { posts: 2, entriesDoubled: 2 * 4 - 2 },
     ],
     [`update statistics.types set amount = amount + 1 where type = 'PostCreated'`, { statistics: 1 }],
@@ -250,11 +250,11 @@ describe('read models', () => {
     ['update statistics.runs set last_event_at = last_event_at + 1', { statistics: 1 }],
     [`update statistics.runs set label = 'other'`, { statistics: 1 }],
     ['delete from statistics.runs', { statistics: 1 }],
-    [`update network4.users set bio = 'other' where handle = $9`, { users: 1 }],
-    ['delete from network4.post_words where post_id in (select post_id from network4.post_words limit 1)', { rows: 1, search: 3 }],
-    [`update network4.user_words set name_words = '{other}'`, { rows: 10, search: 2 }],
+    [`update network5.users set bio = 'other' where handle = $9`, { users: 1 }],
+    ['delete from network5.post_words where post_id in (select post_id from network5.post_words limit 1)', { rows: 1, search: 3 }],
+    [`update network5.user_words set name_words = '{other}'`, { rows: 10, search: 2 }],
     [
-      `insert into network4.posts select '00000000-0000-0000-0000-000000000000', id, 7, 7, null, null, '', null, false, null, false, false, null, null, null, null, null, 0, 0, 0 from network4.users where handle = $9`,
+      `insert into network5.posts select '00000000-0000-0000-0000-000000000000', id, 7, 7, null, null, '', null, false, null, false, false, null, null, null, null, null, 0, 0, 0 from network5.users where handle = $9`,
       { posts: 1, entriesForeign: 1 },
     ],
   ];
@@ -264,9 +264,9 @@ describe('read models', () => {
   });
 
   const checkpoints: readonly Damage[] = [
-    [`update starling.checkpoints set place = place + 1024 where projection = 'network4'`, { beyondLog: 1 }],
-    [`delete from starling.checkpoints where projection = 'network4'`, { noCheckpoint: 1 }],
-    [`delete from starling.checkpoints where projection = 'network4'; delete from statistics.runs`, { noCheckpoint: 1, statistics: 1 }],
+    [`update starling.checkpoints set place = place + 1024 where projection = 'network5'`, { beyondLog: 1 }],
+    [`delete from starling.checkpoints where projection = 'network5'`, { noCheckpoint: 1 }],
+    [`delete from starling.checkpoints where projection = 'network5'; delete from statistics.runs`, { noCheckpoint: 1, statistics: 1 }],
     ['delete from starling.checkpoints', { noCheckpoint: 2 }],
   ];
   test.each(checkpoints)('%s', async (sql, expected) => {
@@ -279,16 +279,16 @@ describe('read models', () => {
 
   const marks: readonly Damage[] = [
     ['select', {}],
-    ['delete from network4.likes', { marks: 1, lists: 1 }],
-    ['delete from network4.reposts', { marks: 1, lists: 1, entriesMissing: 1 }],
-    ['update network4.bookmarks set place = 7', { marks: 1 }],
-    ['delete from network4.hashtags', { marks: 1 }],
-    [`insert into network4.hashtags select 'other', post_id, place from network4.hashtags`, { marks: 1 }],
-    ['delete from network4.mutes', { marks: 1, lists: 1, entriesForeign: 1 }],
-    ['insert into network4.blocks select muter, muted, place from network4.mutes', { marks: 1, lists: 3 }],
-    [`delete from network4.notifications where kind = 'LIKE'`, { rows: 1, notifications: 1 }],
-    ['update network4.notifications set undone = true', { rows: 3, notifications: 3 }],
-    ['delete from network4.mentions', { rows: 1, notifications: 1, entriesForeign: 1, entriesInMemory: 2 }],
+    ['delete from network5.likes', { marks: 1, lists: 1 }],
+    ['delete from network5.reposts', { marks: 1, lists: 1, entriesMissing: 1 }],
+    ['update network5.bookmarks set place = 7', { marks: 1 }],
+    ['delete from network5.hashtags', { marks: 1 }],
+    [`insert into network5.hashtags select 'other', post_id, place from network5.hashtags`, { marks: 1 }],
+    ['delete from network5.mutes', { marks: 1, lists: 1, entriesForeign: 1 }],
+    ['insert into network5.blocks select muter, muted, place from network5.mutes', { marks: 1, lists: 3 }],
+    [`delete from network5.notifications where kind = 'LIKE'`, { rows: 1, notifications: 1 }],
+    ['update network5.notifications set undone = true', { rows: 3, notifications: 3 }],
+    ['delete from network5.mentions', { rows: 1, notifications: 1, entriesForeign: 1, entriesInMemory: 2 }],
   ];
   const copyOfMarked = postgres.copiesOf(async () => {
     const writer = createWriter();
@@ -335,10 +335,10 @@ describe('read models', () => {
   test('a fault names table, row and column, also of a table that verify does not know, and no text of users', async () => {
     const { log, database } = await projected();
     const post = postIdOf(50);
-    await database.query({ text: `delete from network4.hashtags; update network4.entries set reposted = true where post_id = '${post}'` });
+    await database.query({ text: `delete from network5.hashtags; update network5.entries set reposted = true where post_id = '${post}'` });
     expect(examplesOf(await verify(log, database, { sample: nobody }))).toEqual([
-      `network4.hashtags (post_id ${post}, tag …): missing`,
-      `network4.entries (post_id ${post}, place ${64 * 1024}): the log has another reposted`,
+      `network5.hashtags (post_id ${post}, tag …): missing`,
+      `network5.entries (post_id ${post}, place ${64 * 1024}): the log has another reposted`,
     ]);
   });
 

@@ -44,12 +44,12 @@ export async function readNetwork(connection: ClientConfig, people: readonly Per
   await client.connect();
   try {
     const rows = async <Row extends object>(text: string) => (await client.query<Row>(text)).rows;
-    const users = await rows<User>('select id, handle, name from network4.users order by place');
+    const users = await rows<User>('select id, handle, name from network5.users order by place');
     const idOf = new Map(users.map(({ id, handle }) => [handle, id]));
     return {
       users,
-      follows: await rows('select follower, followee from network4.follows order by place'),
-      posts: await rows('select id, author_id as author, text, created_at::float8 as "createdAt" from network4.posts order by place'),
+      follows: await rows('select follower, followee from network5.follows order by place'),
+      posts: await rows('select id, author_id as author, text, created_at::float8 as "createdAt" from network5.posts order by place'),
       sessions: people.map(({ handle, token }) => ({ token, user: idOf.get(handle)! })),
     };
   } finally {

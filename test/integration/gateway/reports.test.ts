@@ -217,7 +217,7 @@ test('reports are the same after a replay, and `verify` compares them with the l
   };
   expect(await faults()).toBe(0);
   const { reports } = await listReportsJob.run(node, { count: 3 }, job);
-  await database.query({ text: `update network4.reports set reason = 'other' where id = $1`, values: [reports[0]!.id] });
-  await database.query({ text: 'delete from network4.reports where id = $1', values: [reports[1]!.id] });
+  await database.query({ text: `update network5.reports set reason = 'other' where id = $1`, values: [reports[0]!.id] });
+  await database.query({ text: 'delete from network5.reports where id = $1', values: [reports[1]!.id] });
   expect(await faults()).toBe(2);
 });

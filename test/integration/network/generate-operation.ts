@@ -39,7 +39,7 @@ const hostile = [
   ' ',
   '%',
   "'",
-  `'; drop table network4.posts; --`,
+  `'; drop table network5.posts; --`,
   '\\',
   '"}{',
   '\0',

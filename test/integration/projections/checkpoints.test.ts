@@ -66,7 +66,7 @@ it('whoever loses the lease while it takes a projection over takes nothing over'
   const database = await postgres.createDatabase();
   const [projection] = bothProjections;
   await ensureLive(database, projection, log.id);
-  await database.query({ text: `insert into starling.leases values ('network4', 'late', clock_timestamp() + interval '1 hour', true)` });
+  await database.query({ text: `insert into starling.leases values ('network5', 'late', clock_timestamp() + interval '1 hour', true)` });
   const epoch = async () => (await database.query<{ epoch: string }>({ text: 'select epoch from starling.checkpoints' }))[0]?.epoch;
   const before = await epoch();
   let claimed: Promise<unknown> | undefined;
@@ -79,5 +79,5 @@ it('whoever loses the lease while it takes a projection over takes nothing over'
   });
   expect(await claimed).toBeUndefined();
   expect(await epoch()).toBe(before);
-  expect(await claim(database, projection, log.id, 'next')).toMatchObject({ projection: 'network4' });
+  expect(await claim(database, projection, log.id, 'next')).toMatchObject({ projection: 'network5' });
 });

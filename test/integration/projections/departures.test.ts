@@ -16,7 +16,7 @@ import { sized } from '../../support/soak.ts';
 
 const postgres = usePostgres();
 
-const isClean = async ({ database }: Projected) => !(await networkProjection.cleanUp!.isNeeded(database, 'network4'));
+const isClean = async ({ database }: Projected) => !(await networkProjection.cleanUp!.isNeeded(database, 'network5'));
 
 async function expectSound({ log }: Writer, projected: Projected) {
   await eventually(() => isClean(projected), 'the rows of deleted accounts are gone', 60_000);
@@ -104,17 +104,17 @@ test('what many did with one post goes in small steps', { timeout: 120_000 }, as
   await reach(await writer.register(count + 1));
   // The runner does not know of it, so that each step is taken here.
   await database.query({
-    text: `insert into network4.absences (user_id, place, state) values ($1, 1000000, 'leaving')`,
+    text: `insert into network5.absences (user_id, place, state) values ($1, 1000000, 'leaving')`,
     values: [writer.userId(famous)],
   });
   const rows = async () => {
-    const counts = ['posts', 'likes', 'reposts', 'bookmarks', 'notifications'].map((table) => `(select count(*) from network4.${table})`);
+    const counts = ['posts', 'likes', 'reposts', 'bookmarks', 'notifications'].map((table) => `(select count(*) from network5.${table})`);
     const [row] = await database.query<{ rows: string }>({ text: `select ${counts.join(' + ')} as rows` });
     return Number(row!.rows);
   };
   let before = await rows();
   expect(before).toBe(1 + 5 * count);
-  while (await database.transaction({}, (session) => networkProjection.cleanUp!.step(session, 'network4'))) {
+  while (await database.transaction({}, (session) => networkProjection.cleanUp!.step(session, 'network5'))) {
     const now = await rows();
     expect(before - now).toBeLessThanOrEqual(200);
     before = now;

@@ -52,10 +52,10 @@ test('a replay beside people rests, builds one index at a time in the background
 
 test('a swap that waits for a vacuum holds up nobody, and equal rows leave gateways their memory', async () => {
   const { writer, log, database, reach } = await startWithPosts(1);
-  const generation = async () => (await findCheckpoint(database, 'network4'))!.generation;
+  const generation = async () => (await findCheckpoint(database, 'network5'))!.generation;
   const before = await generation();
   const { replaying } = await database.transaction({}, async (vacuum) => {
-    await vacuum.query({ text: 'set local idle_in_transaction_session_timeout = 0; lock network4.follows in share update exclusive mode' });
+    await vacuum.query({ text: 'set local idle_in_transaction_session_timeout = 0; lock network5.follows in share update exclusive mode' });
     const begun = replay({ ...ports, log, database });
     const waits = async () => (await database.query({ text: `select from ${locksHere} and not granted` })).length > 0;
     await eventually(waits, 'the swap waits', 20_000);
@@ -66,7 +66,7 @@ test('a swap that waits for a vacuum holds up nobody, and equal rows leave gatew
   await reach(await writer.post(1, 3));
   expect(await generation()).toBe(before);
 
-  expect(await database.query({ text: 'delete from network4.posts returning 1' })).toHaveLength(3);
+  expect(await database.query({ text: 'delete from network5.posts returning 1' })).toHaveLength(3);
   await replay({ ...ports, log, database, force: true });
   expect(await generation()).not.toBe(before);
 });
@@ -105,7 +105,7 @@ test('events of others are applied while the removal of a deleted account rests'
   await eventually(async () => (await running.status()).position?.commit === commit, 'the post can be read');
   expect(steps()).toBe(2);
   await goOn();
-  await eventually(async () => !(await networkProjection.cleanUp!.isNeeded(database, 'network4')), 'the rows are gone');
+  await eventually(async () => !(await networkProjection.cleanUp!.isNeeded(database, 'network5')), 'the rows are gone');
 });
 
 describe('a replay while the rows of a deleted account are being removed', () => {
@@ -116,7 +116,7 @@ describe('a replay while the rows of a deleted account are being removed', () =>
 
   test('waits for that, and so swaps in nothing that differs', async () => {
     const { log, database, goOn } = await startWithRestingRemoval();
-    await database.query({ text: `update network4.users set name = 'not from the log'` });
+    await database.query({ text: `update network5.users set name = 'not from the log'` });
     const { projections } = await replay({ ...ports, log, database, onProgress: whenItWaits(goOn) });
     expect(projections).toMatchObject([{ outcome: 'different', swapped: false }]);
   });
@@ -126,7 +126,7 @@ describe('a replay while the rows of a deleted account are being removed', () =>
     const cancelling = new AbortController();
     const onProgress = whenItWaits(() => cancelling.abort(new Error('cancelled')));
     await expect(replay({ ...ports, log, database, onProgress, signal: cancelling.signal })).rejects.toThrow('cancelled');
-    expect(await findCheckpoint(database, 'network4_shadow')).toBeUndefined();
+    expect(await findCheckpoint(database, 'network5_shadow')).toBeUndefined();
   });
 
   test.each(['is forced', 'would wait for nobody'])('goes on without comparing, and says so, where it %s', async (reason) => {
@@ -142,15 +142,15 @@ test('a follow of somebody famous does not read her notifications, whatever the 
   const { writer, log, database, running } = await startWithPosts(1);
   await running[0]!.stop();
   const follow = (await log.commitAt(await writer.follow(2, 1)))!;
-  const fill = (recipient: string, count: number) => `insert into network4.notifications
+  const fill = (recipient: string, count: number) => `insert into network5.notifications
     select ${recipient}, 'FOLLOW', id, id, -n, 0, false from generate_series(1, ${count}) n, lateral (select md5((n % 1000)::text)::uuid as id) actor`;
   await database.transaction({}, async (session) => {
     await session.query({
-      text: `${fill('gen_random_uuid()', 10_000)}; analyze network4.notifications; ${fill(`'${writer.userId(1)}'`, 1_000)}`,
+      text: `${fill('gen_random_uuid()', 10_000)}; analyze network5.notifications; ${fill(`'${writer.userId(1)}'`, 1_000)}`,
     });
     await session.query({ text: 'set local plan_cache_mode = force_generic_plan' });
-    await networkProjection.write(session, 'network4', [follow]);
-    const text = `select idx_tup_fetch::int as rows from pg_stat_xact_user_tables where relid = 'network4.notifications'::regclass`;
+    await networkProjection.write(session, 'network5', [follow]);
+    const text = `select idx_tup_fetch::int as rows from pg_stat_xact_user_tables where relid = 'network5.notifications'::regclass`;
     expect((await session.query<{ rows: number }>({ text }))[0]!.rows).toBeLessThan(100);
   });
 });

@@ -166,7 +166,7 @@ test('a node that was stopped after it had taken the lease does not fence the on
   await writer.register(1);
   await eventually(async () => (await leading.status()).position?.commit === 1, 'it has applied all');
   const epoch = async () =>
-    (await database.query({ text: 'select epoch from starling.checkpoints where projection = $1', values: ['network4'] }))[0];
+    (await database.query({ text: 'select epoch from starling.checkpoints where projection = $1', values: ['network5'] }))[0];
   const before = await epoch();
   goOn();
   const stopped = await starting;
@@ -238,7 +238,7 @@ test('a stopped projection says stream and type, and goes on when sound rows are
   const database = await postgres.createDatabase();
   const running = await start(networkProjection, writer.log, database);
   await eventually(async () => (await running.status()).position?.commit === 1, 'it has applied what there is');
-  await database.query({ text: 'alter table network4.posts add constraint damage check (false)' });
+  await database.query({ text: 'alter table network5.posts add constraint damage check (false)' });
   const poison = await writer.post(1, 1);
   await eventually(async () => (await statusOf(database, writer.log)).stoppedBy !== null, 'the projection has stopped');
   expect((await statusOf(database, writer.log)).stoppedBy).toBe(

@@ -81,7 +81,7 @@ describe('a replay in trouble', () => {
     ]);
     for (let post = 11; post <= 20; post += 1) await after.post(1, post);
     await expect(rollback(options)).rejects.toThrow('there are no rows from before a replay');
-    expect(await schemas(database)).toEqual(['network4', 'statistics']);
+    expect(await schemas(database)).toEqual(['network5', 'statistics']);
   });
 
   it('builds anew a schema that somebody has dropped alone, by a replay as by a start', async () => {
@@ -91,9 +91,9 @@ describe('a replay in trouble', () => {
     const options = { projections: bothProjections, log, database, clock: systemClock, logger: silentLogger };
     const outcomes = async () => (await replay(options)).projections.map(({ outcome, swapped }) => `${outcome} ${swapped}`);
     await outcomes();
-    await database.query({ text: 'drop schema network4 cascade' });
+    await database.query({ text: 'drop schema network5 cascade' });
     expect(await outcomes()).toEqual(['built true', 'equal true']);
-    await database.query({ text: 'drop schema network4 cascade' });
+    await database.query({ text: 'drop schema network5 cascade' });
     const { reach } = await postgres.project(log, bothProjections, database);
     await reach(await writer.post(1, 1));
     expect(await outcomes()).toEqual(['equal true', 'equal true']);

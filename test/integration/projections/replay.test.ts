@@ -86,8 +86,8 @@ describe('replay', () => {
     const writer = createWriter();
     const { database, reach, readModel } = await postgres.project(writer.log);
     await reach(await writeHistory(writer));
-    await database.query({ text: `update network4.users set bio = 'altered' where handle = 'user_3'` });
-    await database.query({ text: `delete from network4.posts where place = (select max(place) from network4.posts)` });
+    await database.query({ text: `update network5.users set bio = 'altered' where handle = 'user_3'` });
+    await database.query({ text: `delete from network5.posts where place = (select max(place) from network5.posts)` });
     const refused = await rebuild(writer.log, database);
     expect(outcomes(refused)).toEqual(['different false', 'equal false']);
     expect(largeTables(refused)).toMatchObject([
@@ -97,11 +97,11 @@ describe('replay', () => {
     ]);
     const bio = async () => (await readModel.userByHandle('user_3' as never))!.bio;
     expect(await bio()).toBe('altered');
-    expect(await schemas(database)).toEqual(['network4', 'statistics']);
+    expect(await schemas(database)).toEqual(['network5', 'statistics']);
 
     expect(outcomes(await rebuild(writer.log, database, { force: true }))).toEqual(['different true', 'equal true']);
     expect(await bio()).toBe('');
-    expect(await schemas(database)).toEqual(['network4', 'network4_old', 'statistics', 'statistics_old']);
+    expect(await schemas(database)).toEqual(['network5', 'network5_old', 'statistics', 'statistics_old']);
     const after = await writer.post(3, 5_000);
     await reach(after);
     const back = { projections: [networkProjection], log: writer.log, database, clock: systemClock, logger: silentLogger };
@@ -130,7 +130,7 @@ describe('replay', () => {
     const writer = createWriter();
     const { database, reach, running } = await postgres.project(writer.log);
     await reach(await writeHistory(writer));
-    await database.query({ text: 'drop schema starling, network4, statistics cascade' });
+    await database.query({ text: 'drop schema starling, network5, statistics cascade' });
     await writer.post(1, 999_998);
     const stopped = async () => (await Promise.all(running.map((each) => each.status()))).every(({ stoppedBy }) => stoppedBy !== null);
     await eventually(stopped, 'the projections have stopped', 20_000);
@@ -216,14 +216,14 @@ describe('replay', () => {
     });
     await expect(cancelled).rejects.toThrow();
     await other;
-    expect(await schemas(database)).toEqual(['network4', 'statistics']);
+    expect(await schemas(database)).toEqual(['network5', 'statistics']);
     // As a process leaves it that is killed while it loads: its shadow stands, its lock is gone.
     await database.query({
-      text: `create schema network4_shadow; create table network4_shadow.users (x int);
-             insert into starling.checkpoints (projection, log_id, version, epoch) values ('network4_shadow', '${writer.log.id}', 1, 0)`,
+      text: `create schema network5_shadow; create table network5_shadow.users (x int);
+             insert into starling.checkpoints (projection, log_id, version, epoch) values ('network5_shadow', '${writer.log.id}', 1, 0)`,
     });
     expect(outcomes(await rebuild(writer.log, database))).toEqual(['equal true', 'equal true']);
-    expect(await schemas(database)).toEqual(['network4', 'network4_old', 'statistics', 'statistics_old']);
+    expect(await schemas(database)).toEqual(['network5', 'network5_old', 'statistics', 'statistics_old']);
   });
 
   it('names the commit that cannot become rows, and leaves nothing of what it began', async () => {

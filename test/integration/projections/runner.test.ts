@@ -172,16 +172,16 @@ describe('a projection', () => {
     const running = await startProjection({ ...common, projection: networkProjection });
     postgres.cleanUp(() => running.stop());
     const stoppedBy = async () => (await running.status()).stoppedBy;
-    await database.query({ text: 'alter table network4.users add constraint damage check (false)' });
+    await database.query({ text: 'alter table network5.users add constraint damage check (false)' });
     await writer.register(1);
     await eventually(async () => /^commit 1 of .*"damage"$/.test((await stoppedBy()) ?? ''), 'the event is blamed');
-    await database.query({ text: 'alter table network4.users drop constraint damage' });
+    await database.query({ text: 'alter table network5.users drop constraint damage' });
     await eventually(async () => (await running.status()).position?.commit === 1, 'it goes on');
     expect(await stoppedBy()).toBeNull();
-    await database.query({ text: 'alter table network4.posts rename to elsewhere' });
+    await database.query({ text: 'alter table network5.posts rename to elsewhere' });
     await writer.post(1, 1);
-    await eventually(async () => (await stoppedBy()) === 'relation "network4.posts" does not exist', 'the table is blamed');
-    await database.query({ text: 'alter table network4.elsewhere rename to posts' });
+    await eventually(async () => (await stoppedBy()) === 'relation "network5.posts" does not exist', 'the table is blamed');
+    await database.query({ text: 'alter table network5.elsewhere rename to posts' });
     await eventually(async () => (await running.status()).position?.commit === 2, 'it goes on again');
   });
 
@@ -228,7 +228,7 @@ describe('a projection', () => {
   it('does not touch a schema that is not its own', async () => {
     const writer = createWriter();
     const database = await postgres.createDatabase();
-    await database.query({ text: 'create schema network4' });
+    await database.query({ text: 'create schema network5' });
     await expect(start(networkProjection, writer.log, database)).rejects.toThrow('rename or drop it');
   });
 

@@ -72,7 +72,7 @@ it('tables that are only declared follow their events, in any batches, applied t
   const rows = () =>
     Promise.all(
       projection.tables.map(({ name }) =>
-        database.query<Record<string, string | null>>({ text: `select * from network4.${name} order by place, 1` }),
+        database.query<Record<string, string | null>>({ text: `select * from network5.${name} order by place, 1` }),
       ),
     );
   const once = await rows();
@@ -90,7 +90,7 @@ it('tables that are only declared follow their events, in any batches, applied t
     commits.push(...batch);
     if (commits.at(-1)!.commit === last.commit) break;
   }
-  const apply = (some: RecordedCommit[]) => database.transaction({}, (session) => projection.write(session, 'network4', some));
+  const apply = (some: RecordedCommit[]) => database.transaction({}, (session) => projection.write(session, 'network5', some));
   await apply(commits);
   expect(await rows()).toEqual(once);
   for (const commit of commits) await apply([commit]);

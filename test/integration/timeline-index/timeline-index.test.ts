@@ -187,7 +187,7 @@ it.each(sized([1], { soak: [1, 2, 3] }))('memory and SQL give the same pages, wh
   await compare();
   await does(3, { type: 'AccountDeleted' });
   await reach((await writer.log.tail())!.position);
-  const isGone = async () => (await database.query({ text: `select from network4.absences where state = 'gone'` })).length > 0;
+  const isGone = async () => (await database.query({ text: `select from network5.absences where state = 'gone'` })).length > 0;
   await eventually(isGone, 'the rows of the account are gone');
   await compare({ without: 3 });
 

@@ -125,7 +125,7 @@ export async function* rowsOf<Row extends Readonly<Record<Key, string>>, Key ext
   let after: readonly string[] = [];
   for (;;) {
     signal.throwIfAborted();
-    const text = `select ${columns} from network4.${table} ${after.length > 0 ? beyond : ''} order by ${order} limit $1`;
+    const text = `select ${columns} from network5.${table} ${after.length > 0 ? beyond : ''} order by ${order} limit $1`;
     const rows = await session.query<Row>({ text, values: [rowsPerStatement, ...after] });
     yield* rows;
     const last = rows.at(-1);

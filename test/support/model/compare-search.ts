@@ -28,8 +28,8 @@ export async function compareSearch({ session, findings, signal }: Comparing): P
       if (Number(row!.count) !== count) findings.found('search', `${what}: a word finds ${row!.count}, and ${count} have it`);
     }
   };
-  await compare('posts', ofPosts, 'network4.post_words where words @> $1::text[]');
-  await compare('people', ofPeople, `network4.user_words where ${wordsOfUser} @@ array_to_tsvector($1::text[])::text::tsquery`);
+  await compare('posts', ofPosts, 'network5.post_words where words @> $1::text[]');
+  await compare('people', ofPeople, `network5.user_words where ${wordsOfUser} @@ array_to_tsvector($1::text[])::text::tsquery`);
   findings.looked('read models', { 'words searched': ofPosts.counts.size + ofPeople.counts.size });
 }
 

@@ -37,7 +37,7 @@ export function applyReport(
 
 export async function compareReports(session: Session, reports: ReportModel, findings: Findings): Promise<void> {
   const unseen = new Set(reports.keys());
-  const text = 'select id, place, reported_at, reporter_id, user_id, post_id, reason, closed_at from network4.reports';
+  const text = 'select id, place, reported_at, reporter_id, user_id, post_id, reason, closed_at from network5.reports';
   for (const row of await session.query<ReportColumns>({ text })) {
     const report = reports.get(row.id);
     if (report === undefined) findings.found('reports', `${row.id}: too many, the log has no such report`);
