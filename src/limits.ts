@@ -3,10 +3,12 @@ export const limits = {
   // ---- what users write
   /** Characters of a handle: fits every client and a subject of NATS. */
   handleLengthMax: 30,
-  /** Graphemes of a post: what a reader counts as characters. */
+  /** Graphemes of a post: what a reader counts as characters. A link counts as at most 23. */
   postGraphemesMax: 500,
-  /** Bytes of a post as UTF-8: 500 graphemes of many combining marks must not become a megabyte. */
+  /** Bytes of a post as UTF-8, with its links in full: 500 graphemes of many combining marks must not become a megabyte. */
   postBytesMax: 8 * 1024,
+  /** Bytes of a post imported from a personal archive, which has no limit in graphemes: the longest tweets have 25,000 characters of up to four bytes. */
+  historyPostBytesMax: 128 * 1024,
   /** Words that a user may mute. */
   mutedWordsMax: 200,
   /** Characters of one. */

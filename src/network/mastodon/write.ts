@@ -43,7 +43,10 @@ function refusalFor({ code, message }: UserError): Refusal {
   if (code === 'not-the-author' || (code.endsWith('-not-found') && code !== 'media-not-found')) return notFound();
   if (code === 'post-empty') return invalid("Text can't be blank");
   // Apps count each link as 23 characters.
-  if (code === 'post-too-long') return invalid(`Text character limit of ${limits.postGraphemesMax} exceeded. Links count in full here.`);
+  if (code === 'post-too-long')
+    return invalid(
+      `Text character limit of ${limits.postGraphemesMax} exceeded. With links in full, the limit is ${limits.postBytesMax} bytes.`,
+    );
   return statuses[code] ? new Refusal(statuses[code], message) : invalid(message);
 }
 

@@ -4,10 +4,11 @@ import { IdSet } from '../../actors/id-set.ts';
 import { parseUserId } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
-import { hasMoreGraphemes, isVisible } from '../../visible-text.ts';
+import { isVisible } from '../../visible-text.ts';
 import { fitIntoPost, isPicture } from '../media/picture.ts';
 import { parseMessageId } from './events.ts';
 import type { MessageId, MessageSent } from './events.ts';
+import { isLongerThan } from '../../words/text-length.ts';
 
 export interface MessagesState {
   messages: IdSet | undefined;
@@ -46,8 +47,7 @@ const sendMessage: CommandEntry<SendMessage, MessagesState, Refusal> = {
   topic: ({ messageId }) => messageId,
   decide({ messageId, to, text, media, standing }, state) {
     if (standing === 'closed') return reject('conversation-closed');
-    if (Buffer.byteLength(text) > limits.postBytesMax || hasMoreGraphemes(text, limits.messageGraphemesMax))
-      return reject('message-too-long');
+    if (Buffer.byteLength(text) > limits.postBytesMax || isLongerThan(text, limits.messageGraphemesMax)) return reject('message-too-long');
     if (!media && !isVisible(text)) return reject('message-empty');
     return hasSent(state, messageId) ? accept() : accept({ type: 'MessageSent', messageId, to, text, ...(media && { media }) });
   },

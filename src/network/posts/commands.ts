@@ -1,10 +1,10 @@
-import { areDetails, isOpen, parsePostId } from './events.ts';
+import { areDetails, isOpen, isPostHistory, parsePostId } from './events.ts';
 import { parseUserId } from '../../events/ids.ts';
-import type { PostDetails, PostId } from './events.ts';
+import type { PostDetails, PostHistory, PostId } from './events.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { Operated } from '../operated.ts';
 import { limits } from '../../limits.ts';
-import { hasMoreGraphemes, isVisible } from '../../visible-text.ts';
+import { isVisible } from '../../visible-text.ts';
 import { accept, isStorable, parsed, reject, storableText } from '../../actors/decider.ts';
 import type { Changes, CommandEntry } from '../../actors/decider.ts';
 import { isRecord } from '../../json.ts';
@@ -13,6 +13,7 @@ import { isFitPoll, wishOfPoll } from '../polls/poll.ts';
 import type { LockState } from '../locks/commands.ts';
 import { IdSet } from '../../actors/id-set.ts';
 import { fitIntoPost } from '../media/picture.ts';
+import { isLongerThan } from '../../words/text-length.ts';
 
 /** Characters of a language tag, which are 35 in the longest that BCP 47 asks programs to take. */
 const languageLengthMax = 35;
@@ -36,6 +37,8 @@ export type CreatePost = {
   /** What it quotes is gone: only a command that is a repeated one is accepted. */
   readonly quotesNothing?: true;
 };
+/** Creates a post from a personal archive: see `PostHistory`. */
+export type ImportPost = Omit<CreatePost, 'type'> & { readonly type: 'ImportPost'; readonly history: PostHistory };
 export type DeletePost = { readonly type: 'DeletePost'; readonly postId: PostId; readonly authorId: UserId } & Operated;
 
 const rejections = ['post-not-found', 'not-the-author', 'post-empty', 'post-too-long'] as const;
@@ -78,20 +81,47 @@ const createPost: Entry<CreatePost> = {
     return [...plain, contentWarning, sensitive, language, visibility, ...pictures, ...more];
   },
   topic: ({ postId }) => postId,
-  decide({ postId, text, inReplyTo, details: given, closed, quotesNothing }, state) {
-    if (quotesNothing) return reject('post-not-found');
-    const details: PostDetails | undefined = (closed ?? state.locked) ? { visibility: 'followers', ...given } : given;
-    if (inReplyTo !== undefined && inReplyTo.authorId === undefined) return reject('post-not-found');
-    const rejection = rejectionOfPostText(text);
-    if (rejection !== undefined && !(rejection === 'post-empty' && details?.media)) return reject(rejection);
-    // An id that derives from content (an import begun again) comes twice, even when the command itself is forgotten.
-    if (state.posts?.has(postId) || state.deletedPosts?.has(postId)) return accept();
-    const parent = inReplyTo?.authorId && { postId: inReplyTo.postId, authorId: inReplyTo.authorId };
-    return accept({ type: 'PostCreated', postId, text, ...(parent && { inReplyTo: parent }), ...(details && { details }) });
-  },
+  decide: (command, state) => decidePost(command, state),
   // A post that was only noted had been there already under the id that the command brought.
   made: ({ postId }, recorded) => ({ postId: recorded.find((event) => event.type === 'PostCreated')?.postId ?? postId }),
 };
+
+const importPost: Entry<ImportPost> = {
+  type: 'ImportPost',
+  format: 7,
+  parse(body) {
+    const [post, history] = [createPost.parse(body), body['history']];
+    if (!post || !isPostHistory(history) || (history.parentUnavailable && post.inReplyTo)) return undefined;
+    return { ...post, type: 'ImportPost', history };
+  },
+  wish: ({ postId }) => [postId],
+  topic: ({ postId }) => postId,
+  decide: (command, state) => decidePost(command, state, command.history),
+  made: ({ postId }) => ({ postId }),
+};
+
+function decidePost(
+  { postId, text, inReplyTo, details: given, closed, quotesNothing }: CreatePost | ImportPost,
+  state: PostsState & LockState,
+  history?: PostHistory,
+): ReturnType<Entry<CreatePost>['decide']> {
+  if (quotesNothing) return reject('post-not-found');
+  const details: PostDetails | undefined = (closed ?? state.locked) ? { visibility: 'followers', ...given } : given;
+  if (inReplyTo !== undefined && inReplyTo.authorId === undefined) return reject('post-not-found');
+  const rejection = history ? rejectionOfHistoryText(text) : rejectionOfPostText(text);
+  if (rejection !== undefined && !(rejection === 'post-empty' && details?.media)) return reject(rejection);
+  // An id that derives from content (an import begun again) comes twice, even when the command itself is forgotten.
+  if (state.posts?.has(postId) || state.deletedPosts?.has(postId)) return accept();
+  const parent = inReplyTo?.authorId && { postId: inReplyTo.postId, authorId: inReplyTo.authorId };
+  return accept({
+    type: 'PostCreated',
+    postId,
+    text,
+    ...(parent && { inReplyTo: parent }),
+    ...(details && { details }),
+    ...(history && { history }),
+  });
+}
 
 const deletePost: Entry<DeletePost> = {
   type: 'DeletePost',
@@ -138,8 +168,15 @@ export function rejectionOfPostText(text: string): 'post-empty' | 'post-too-long
   if (text.length > limits.postBytesMax) return 'post-too-long';
   if (!isVisible(text)) return 'post-empty';
   if (text.length <= limits.postGraphemesMax && text.length * 3 <= limits.postBytesMax) return undefined;
-  if (Buffer.byteLength(text) > limits.postBytesMax || hasMoreGraphemes(text, limits.postGraphemesMax)) return 'post-too-long';
+  if (Buffer.byteLength(text) > limits.postBytesMax || isLongerThan(text, limits.postGraphemesMax)) return 'post-too-long';
   return undefined;
+}
+
+/** The same for history, which only had to fit where it was written. */
+export function rejectionOfHistoryText(text: string): 'post-empty' | 'post-too-long' | undefined {
+  // Commands travel as JSON, where a control character takes six bytes.
+  if (Buffer.byteLength(JSON.stringify(text).slice(1, -1)) > limits.historyPostBytesMax) return 'post-too-long';
+  return isVisible(text) ? undefined : 'post-empty';
 }
 
 const changes: Changes<PostsState> = {
@@ -155,6 +192,6 @@ const changes: Changes<PostsState> = {
 export const posts = {
   initial: { posts: undefined, deletedPosts: undefined } as PostsState,
   rejections,
-  commands: [createPost, deletePost],
+  commands: [createPost, importPost, deletePost],
   changes,
 } as const;

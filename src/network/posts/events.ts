@@ -19,7 +19,19 @@ export type PostCreated = {
   readonly inReplyTo?: { readonly postId: PostId; readonly authorId: UserId };
   /** Absent for a plain post. */
   readonly details?: PostDetails;
+  readonly history?: PostHistory;
 };
+
+/**
+ * Marks a post as history: it was imported from a personal archive, and its id carries the time it was written. History appears in profiles, threads
+ * and search. It is never new in a timeline and notifies nobody.
+ */
+export interface PostHistory {
+  /** When it was last edited before the import, in milliseconds since the epoch. */
+  readonly editedAt?: number;
+  /** It replies to a post that is not on this server. Never set together with `inReplyTo`. */
+  readonly parentUnavailable?: true;
+}
 
 /** What a new post and an edit both say. */
 export type PostContent = Pick<PostCreated, 'postId' | 'text' | 'details'>;
@@ -91,34 +103,44 @@ export function othersToldOf({ inReplyTo, details }: PostCreated, author: UserId
 
 export type PostDeleted = { readonly type: 'PostDeleted'; readonly postId: PostId } & Operated;
 
+type PostCreatedFields =
+  | [PostId, string, PostId?, UserId?]
+  | [PostId, string, PostId | null, UserId | null, PostDetails]
+  | [PostId, string, PostId | null, UserId | null, PostDetails | null, PostHistory];
+
 export const postEvents = {
-  PostCreated: defineEvent<PostCreated, [PostId, string, PostId?, UserId?] | [PostId, string, PostId | null, UserId | null, PostDetails]>({
-    version: 3,
-    generation: 4,
+  PostCreated: defineEvent<PostCreated, PostCreatedFields>({
+    version: 4,
+    generation: 5,
     personal: ['text', 'details'],
-    oldest({ details }) {
+    oldest({ details, history }) {
+      if (history !== undefined) return { version: 4, generation: 5 };
       if (details === undefined) return { version: 1, generation: 1 };
       const { media, quote, poll, to, answers } = details;
       return isOpen(details) && !(media ?? quote ?? poll ?? to ?? answers) ? { version: 2, generation: 2 } : { version: 3, generation: 4 };
     },
-    toFields({ postId, text, inReplyTo, details }) {
+    toFields({ postId, text, inReplyTo, details, history }) {
+      if (history !== undefined) return [postId, text, inReplyTo?.postId ?? null, inReplyTo?.authorId ?? null, details ?? null, history];
       if (details !== undefined) return [postId, text, inReplyTo?.postId ?? null, inReplyTo?.authorId ?? null, details];
       return inReplyTo ? [postId, text, inReplyTo.postId, inReplyTo.authorId] : [postId, text];
     },
     fits([postId, text, ...rest]) {
       if (!isId(postId) || !isText(text)) return false;
       if (rest.length === 0) return true;
-      const [parentId, parentAuthorId, details] = rest;
+      const [parentId, parentAuthorId, details, history] = rest;
       if (rest.length === 2) return isId(parentId) && isId(parentAuthorId);
-      return rest.length === 3 && isId(parentId) === isId(parentAuthorId) && areDetails(details);
+      if (isId(parentId) !== isId(parentAuthorId)) return false;
+      if (rest.length === 3) return areDetails(details);
+      return rest.length === 4 && (details === null || areDetails(details)) && isPostHistory(history);
     },
-    fromFields([postId, text, parentId, parentAuthorId, details]) {
+    fromFields([postId, text, parentId, parentAuthorId, details, history]) {
       const post: PostCreated = { type: 'PostCreated', postId, text };
       const reply = parentId && parentAuthorId ? { ...post, inReplyTo: { postId: parentId, authorId: parentAuthorId } } : post;
-      return details === undefined ? reply : { ...reply, details };
+      const detailed = details ? { ...reply, details } : reply;
+      return history ? { ...detailed, history } : detailed;
     },
-    // Version 1 had no details, and version 2 fewer. Both say the rest in the same way.
-    upcasters: { 1: (fields) => fields, 2: (fields) => fields },
+    // Version 1 had no details, version 2 had fewer, and version 3 had no history. The other fields are the same.
+    upcasters: { 1: (fields) => fields, 2: (fields) => fields, 3: (fields) => fields },
   }),
 
   PostDeleted: defineEvent<PostDeleted, [PostId, true?]>({
@@ -154,6 +176,13 @@ export function areDetails(details: unknown): details is PostDetails {
     isRecord(details) &&
     Object.entries(details).every(([name, value]) => Object.hasOwn(detailChecks, name) && detailChecks[name as keyof PostDetails](value))
   );
+}
+
+export function isPostHistory(history: unknown): history is PostHistory {
+  if (!isRecord(history)) return false;
+  const { editedAt = 0, parentUnavailable = true, ...unknown } = history;
+  const isTime = typeof editedAt === 'number' && new Date(editedAt).getTime() === editedAt;
+  return isTime && parentUnavailable === true && Object.keys(unknown).length === 0;
 }
 
 /** UUIDv7: carries the time it was made. */

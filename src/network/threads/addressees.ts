@@ -5,7 +5,6 @@ import { entitiesOf } from '../../words/entities.ts';
 import { isBlocked } from '../blocks/hidden.ts';
 import type { Context } from '../context.ts';
 import { live } from '../live-schema.ts';
-import { postEvents } from '../posts/events.ts';
 import { isInside } from '../posts/may-see.ts';
 import type { PostRow } from '../rows.ts';
 import { loaderOfPosts } from './standing.ts';
@@ -14,6 +13,9 @@ import { loaderOfPosts } from './standing.ts';
 
 /** Posts above an answer whose authors go first, where not all names fit. */
 const speakersMax = 40;
+
+/** The first generation of events in which a post can have `to`. */
+const addresseesGeneration = 4;
 
 const loadTold = loaderOfPosts<{ readonly ids: readonly UserId[] }>(
   'told-of-posts',
@@ -47,7 +49,7 @@ export async function addresseesOfAnswer(parent: PostRow, text: string, without:
   const others = await othersInTalk(parent, context);
   if (others.length === 0 || text.length > limits.postBytesMax) return [];
   // While a cluster is upgraded, answers go on as they did before.
-  if (cluster.nodes().some(({ understands }) => understands.events < postEvents.PostCreated.generation)) return [];
+  if (cluster.nodes().some(({ understands }) => understands.events < addresseesGeneration)) return [];
   const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
   return others.filter((user) => !mentioned.includes(user) && !without.includes(user));
 }

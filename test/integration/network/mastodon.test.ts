@@ -373,7 +373,7 @@ async function expectHidden(id: string, app: App): Promise<void> {
 describe("as another's app", () => {
   it.each<[string, object | string | undefined, RegExp]>([
     ['POST statuses', { status: ' ' }, /^422 Validation failed: Text can't be blank/],
-    ['POST statuses', { status: 'a'.repeat(501) }, /^422 .*limit of 500 exceeded. Links count in full/],
+    ['POST statuses', { status: 'a'.repeat(501) }, /^422 .*limit of 500 exceeded/],
     ['POST statuses', { status: 'a', spoiler_text: 'a'.repeat(501) }, /^422 .*content warning/],
     ['POST statuses', { status: 'a', visibility: 'mutuals' }, /^422 .*visibility/],
     ['POST statuses', { status: 'a', visibility: ['private'] }, /^400 .*one value/],

@@ -10,6 +10,7 @@ import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { readFacts } from './facts.ts';
 import type { Facts } from './facts.ts';
+import { linkLengthMax } from '../../../words/text-length.ts';
 
 /** From 4.3 on, and from version 2 of the API, apps would ask for grouped notifications. */
 const claimed = { version: '4.2.0', api: 1 };
@@ -87,7 +88,11 @@ function bothOf({ about, root, version, pushKey }: Facts) {
 const open = { local: 'public', remote: 'public' };
 
 const abilities = {
-  statuses: { max_characters: limits.postGraphemesMax, max_media_attachments: limits.mediaPerPostMax, characters_reserved_per_url: 23 },
+  statuses: {
+    max_characters: limits.postGraphemesMax,
+    max_media_attachments: limits.mediaPerPostMax,
+    characters_reserved_per_url: linkLengthMax,
+  },
   accounts: {
     max_display_name_length: limits.nameGraphemesMax,
     max_note_length: limits.bioGraphemesMax,

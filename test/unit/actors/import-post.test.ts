@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { formatOf } from '../../../src/actors/messages.ts';
+import { generationOf } from '../../../src/events/codec.ts';
+import { limits } from '../../../src/limits.ts';
+import { decider } from '../../../src/network/commands.ts';
+import { eventTypes } from '../../../src/network/events.ts';
+import type { ImportPost } from '../../../src/network/posts/commands.ts';
+import { postEvents } from '../../../src/network/posts/events.ts';
+import type { PostCreated } from '../../../src/network/posts/events.ts';
+import { annRegistered, bob, given, post1, post2 } from './given.ts';
+
+const command: ImportPost = { type: 'ImportPost', postId: post1, text: 'old', history: { editedAt: 5, parentUnavailable: true } };
+const event: PostCreated = { type: 'PostCreated', postId: post1, text: 'old', history: command.history };
+
+test('an imported post is recorded as history, once', () => {
+  given(annRegistered).when(command).isAcceptedWith(event);
+  given(annRegistered, event).when(command).isAcceptedWith();
+});
+
+test('history may be as long as the longest tweet, but is limited in bytes', () => {
+  const text = '😀'.repeat(25_000);
+  given(annRegistered)
+    .when({ ...command, text, history: {} })
+    .isAcceptedWith({ type: 'PostCreated', postId: post1, text, history: {} });
+  given(annRegistered)
+    .when({ ...command, text: 'x'.repeat(limits.historyPostBytesMax + 1) })
+    .isRejectedWith('post-too-long');
+});
+
+test('history waits until every node can read it', () => {
+  expect([generationOf(event, eventTypes), formatOf([{ command }], decider)]).toEqual([5, 7]);
+});
+
+test.each<PostCreated>([event, { ...event, history: {}, inReplyTo: { postId: post2, authorId: bob }, details: { language: 'de' } }])(
+  'history is read as it was stored: %#',
+  (stored) => {
+    const { toFields, fits, fromFields } = postEvents.PostCreated;
+    expect(fits(toFields(stored))).toBe(true);
+    expect(fromFields(toFields(stored))).toEqual(stored);
+  },
+);
