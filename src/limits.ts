@@ -95,8 +95,11 @@ export const limits = {
   /** Pictures that wait for the decoder of a gateway, and how long it may take for one. */
   mediaWaitingMax: 32,
   mediaDecodeMs: 90_000,
-  /** How long S3 may take to answer. */
+  /** How long S3 may be silent, before or during a response. */
   mediaStoreMs: 15_000,
+  /** How long a failed S3 request is retried while a user waits, and in a job such as a backup. */
+  mediaStoreRetryMs: 3_000,
+  mediaStoreJobRetryMs: 120_000,
   /** Bytes that pictures leave free on their disk: the log may be there too. */
   mediaFreeBytesMin: 256 * 1024 * 1024,
   /** How long a slow phone may take to send a picture. */

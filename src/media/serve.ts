@@ -5,7 +5,7 @@ import { buffer } from 'node:stream/consumers';
 import { LRUCache } from 'lru-cache';
 import { MediaRefused } from './picture.ts';
 import { diskFailure } from './store/in-files.ts';
-import type { MediaKey, MediaStore, StoredFile } from './store/media-store.ts';
+import type { MediaKey, MediaStore, OpenedFile, StoredFile } from './store/media-store.ts';
 
 /** Previews and faces stay in memory: many ask for the same few. */
 const rememberedBytes = 16 * 2 ** 20;
@@ -16,19 +16,19 @@ interface FileAnswer {
   readonly headers: Readonly<Record<string, string | number>>;
   readonly body?: Buffer | Readable;
 }
-type Found = StoredFile & { readonly content?: Buffer };
+type CachedFile = Omit<StoredFile, 'read'> & { readonly content: Buffer };
 
 /** Answers GET and HEAD for a file, to whoever may have it. Its function throws `MediaRefused` and `MediaStoreUnavailable`. */
-export function createFileServer(get: MediaStore['get']) {
-  const remembered = new LRUCache<MediaKey, Found>({ maxSize: rememberedBytes, sizeCalculation: ({ bytes }) => bytes + 1_024 });
+export function createFileServer(store: () => MediaStore) {
+  const remembered = new LRUCache<MediaKey, CachedFile>({ maxSize: rememberedBytes, sizeCalculation: ({ bytes }) => bytes + 1_024 });
 
-  async function find(key: MediaKey): Promise<Found> {
-    const file = await get(key);
+  async function find(key: MediaKey, wantsWholeFile: boolean): Promise<CachedFile | OpenedFile | StoredFile> {
+    const file = await (wantsWholeFile ? store().open(key) : store().get(key));
     if (file === undefined) throw new MediaRefused('media-not-found');
-    if (file.bytes > rememberedFileBytesMax) return file;
-    const found = { ...file, content: await buffer(file.read()).catch(unreadable) };
-    remembered.set(key, found);
-    return found;
+    if (!('body' in file) || file.bytes > rememberedFileBytesMax) return file;
+    const cached = { bytes: file.bytes, type: file.type, content: await buffer(file.body).catch(unreadable) };
+    remembered.set(key, cached);
+    return cached;
   }
 
   return async (key: MediaKey, { method, headers: asked }: IncomingMessage, caches: 'public' | 'private'): Promise<FileAnswer> => {
@@ -39,7 +39,7 @@ export function createFileServer(get: MediaStore['get']) {
       'content-security-policy': "default-src 'none'; sandbox",
     };
     if (asked['if-none-match']?.includes(etag)) return { status: 304, headers: always };
-    const file = remembered.get(key) ?? (await find(key));
+    const file = remembered.get(key) ?? (await find(key, method === 'GET' && asked.range === undefined));
     const range = (asked['if-range'] ?? etag) === etag ? parseRange(asked.range ?? '', file.bytes) : undefined;
     if (range && range.start > range.end) return { status: 416, headers: { 'content-range': `bytes */${file.bytes}` } };
 
@@ -53,8 +53,8 @@ export function createFileServer(get: MediaStore['get']) {
       ...(range && { 'content-range': `bytes ${start}-${end}/${file.bytes}` }),
     };
     if (method === 'HEAD') return { status, headers };
-    if (file.content) return { status, headers, body: file.content.subarray(start, end + 1) };
-    const body = file.read(range);
+    if ('content' in file) return { status, headers, body: file.content.subarray(start, end + 1) };
+    const body = 'body' in file ? file.body : file.read(range);
     // Until the first bytes are here, a failure can still have its own status.
     await once(body, 'readable').catch(unreadable);
     return { status, headers, body };

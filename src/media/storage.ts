@@ -9,7 +9,7 @@ import type { StoreAddress } from './store/address.ts';
 import { diskFailure, fileStoreAt, openFileStore } from './store/in-files.ts';
 import { openS3Store } from './store/in-s3.ts';
 import { MediaStoreUnavailable } from './store/media-store.ts';
-import type { MediaStore } from './store/media-store.ts';
+import type { MediaStore, StoreJob } from './store/media-store.ts';
 
 /** No upload takes so long. Younger folders may be those of another gateway. */
 const abandonedMs = 3_600_000;
@@ -25,13 +25,13 @@ export interface Storage {
   removeAbandoned(): Promise<void>;
 }
 
-export async function openStorage(address: StoreAddress, clock: Clock): Promise<Storage> {
+export async function openStorage(address: StoreAddress, clock: Clock, job?: StoreJob): Promise<Storage> {
   const inFiles = 'folder' in address;
   const incoming = inFiles ? join(address.folder, 'incoming') : tmpdir();
   await mkdir(incoming, { recursive: true, mode: 0o700 }).catch((cause: Error) => {
     throw new MediaStoreUnavailable(`pictures cannot be kept (${cause.message}): name a folder that can be written with STARLING_MEDIA`);
   });
-  const store = inFiles ? await openFileStore(filesOf(address)) : openS3Store(address, clock);
+  const store = inFiles ? await openFileStore(filesOf(address)) : openS3Store(address, clock, job);
 
   async function makeFolder(): Promise<string> {
     if (inFiles && (await freeBytes(incoming)) < limits.mediaFreeBytesMin)
@@ -56,8 +56,8 @@ export async function openStorage(address: StoreAddress, clock: Clock): Promise<
 }
 
 /** For those who only look: it makes no folder, which would hide that a disk is not mounted. */
-export function storeAt(address: StoreAddress, clock: Clock): MediaStore {
-  return 'folder' in address ? fileStoreAt(filesOf(address)) : openS3Store(address, clock);
+export function storeAt(address: StoreAddress, clock: Clock, job?: StoreJob): MediaStore {
+  return 'folder' in address ? fileStoreAt(filesOf(address)) : openS3Store(address, clock, job);
 }
 
 /** The pictures that have a file there. None in a folder that no gateway has made yet. @throws {MediaStoreUnavailable} */
@@ -70,7 +70,7 @@ export async function listPictures(address: StoreAddress, clock: Clock, signal: 
 /** The same one by one: a picture comes once for each of its files. */
 export async function* picturesOfFiles(address: StoreAddress, clock: Clock, signal: AbortSignal): AsyncGenerator<string> {
   if ('folder' in address && !(await exists(filesOf(address)))) return;
-  for await (const { key } of storeAt(address, clock).list()) {
+  for await (const { key } of storeAt(address, clock, { signal }).list()) {
     signal.throwIfAborted();
     yield key.slice(0, key.indexOf('.'));
   }

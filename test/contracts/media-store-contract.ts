@@ -47,6 +47,13 @@ export function mediaStoreContract(name: string, create: () => Promise<MediaStor
       await expect(access(draft)).rejects.toThrow('ENOENT');
     });
 
+    it('opens a whole file in one step', async () => {
+      expect(await store.open(key)).toBeUndefined();
+      await put(key, webp);
+      const { body, ...facts } = (await store.open(key))!;
+      expect([facts, await buffer(body)]).toEqual([{ bytes: webp.length, type: 'image/webp' }, webp]);
+    });
+
     it('reads a part, with its first and its last byte', async () => {
       await put(key, webp);
       const found = await store.get(key);

@@ -1,3 +1,5 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { systemClock } from '../../src/clock.ts';
 import { limits } from '../../src/limits.ts';
@@ -21,7 +23,16 @@ const newBucket = async () => parseStoreAddress(await server.createBucket()) as 
 
 mediaStoreContract('a bucket of S3', async () => {
   const folder = await makeTempDir('drafts');
-  return { store: openS3Store(await newBucket(), systemClock, 2), folder: folder.path, close: () => folder.remove() };
+  return { store: openS3Store(await newBucket(), systemClock, undefined, 2), folder: folder.path, close: () => folder.remove() };
+});
+
+mediaStoreContract('a prefix in an S3 bucket that another site also uses', async () => {
+  const [folder, address] = [await makeTempDir('drafts'), await server.createBucket()];
+  const storeBelow = (path: string) => openS3Store(parseStoreAddress(address + path) as Bucket, systemClock, undefined, 2);
+  const draft = join(folder.path, 'other');
+  await writeFile(draft, 'a picture of the other site');
+  await storeBelow('/sites/harbour-2').put('zz9.small', draft);
+  return { store: storeBelow('/sites/harbour'), folder: folder.path, close: () => folder.remove() };
 });
 
 test('with a wrong secret or without its bucket, the store is away and not empty', async () => {
@@ -37,5 +48,5 @@ test('a server that hangs is not waited for', async () => {
   onTestFinished(() => void server.signal('SIGCONT'));
   const outcome = store.get('x7.small').catch(String);
   await clock.advance(limits.mediaStoreMs);
-  expect(await outcome).toContain('no answer in time');
+  expect(await outcome).toContain('no response for 15 seconds');
 });

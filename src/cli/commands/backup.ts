@@ -126,7 +126,7 @@ async function gatherPictures(node: Node, media: Node['media'], folder: string, 
   const listed = media && (await listPictures(media, node.clock, context.signal));
   const { rows, unlisted } = await saveUploads(readSideOf(node).database, join(folder, savedSessionsName), listed);
   if (!media || !listed) return { rows, pictures: 0, lacking: 0, more: undefined };
-  const store = storeAt(media, node.clock);
+  const store = storeAt(media, node.clock, context);
   let lacking = 0;
   // Those that are there now were posted after the log was copied.
   for (const id of unlisted) {

@@ -66,7 +66,7 @@ export async function run(given: Arguments, { terminal, clock }: CommandContext)
     await Promise.all([logFileName, savedSessionsName].map((name) => syncPath(join(folder, name))));
     isUnpacked = true;
     try {
-      if (manifest.pictures) await restorePictures(folder, await openStorage(media, clock));
+      if (manifest.pictures) await restorePictures(folder, await openStorage(media, clock, {}));
     } catch (cause) {
       throw new JobFailed(
         'MEDIA_STORE_UNAVAILABLE',

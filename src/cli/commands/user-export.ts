@@ -42,7 +42,7 @@ export const exportJob = job(
     if (user === undefined) throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": "starling user list" shows who is there`);
     const { name: siteName, language } = await createAbout(node).read();
     const { archiveOf } = await import('../../network/export/archive.ts');
-    const store = node.media && storeAt(node.media, node.clock);
+    const store = node.media && storeAt(node.media, node.clock, context);
     const opened = await open(file, 'wx', 0o600).catch((cause: NodeJS.ErrnoException) => {
       const why = cause.code === 'EEXIST' ? 'exists already' : `cannot be written by Starling (${cause.code})`;
       throw new JobFailed('EXPORT_FILE', `${file} ${why}: name another file`, { cause });

@@ -104,7 +104,7 @@ async function compareStore(
   findings: Findings,
   signal: AbortSignal,
 ): Promise<void> {
-  const store = storeAt(address, systemClock);
+  const store = storeAt(address, systemClock, { signal });
   const batch = new Map<string, Known>();
   let [used, stored, compared] = [0, 0, 0];
 

@@ -7,6 +7,8 @@ export type StoreAddress = { readonly folder: string } | Bucket;
 export interface Bucket {
   /** Without the keys, and without a slash at its end. */
   readonly url: string;
+  /** The beginning of every object's name. It ends with a slash. */
+  readonly prefix?: string;
   readonly accessKeyId: string;
   readonly secretAccessKey: string;
   /** Undefined: the one in a host name of Amazon, otherwise `us-east-1`. */
@@ -17,15 +19,30 @@ export interface Bucket {
 export function parseStoreAddress(text: string): StoreAddress {
   if (!text.includes('://')) return { folder: resolve(text) };
   const url = parseUrl(text);
-  if (!url || !/^https?:$/.test(url.protocol) || !url.username || !url.password || !/^\/([\w.-]+\/?)?$/.test(url.pathname))
+  if (!url || !/^https?:$/.test(url.protocol) || !url.username || !url.password || !/^(\/[\w.-]+)*\/?$/.test(url.pathname))
     throw new TypeError('is a folder, or a bucket of S3 as https://KEY:SECRET@HOST/BUCKET?region=REGION; write a / in the secret as %2F');
+  const segments = url.pathname.split('/').filter((segment) => segment !== '');
+  const prefix = segments.splice(bucketDepth(url, segments));
   return {
-    url: `${url.origin}${url.pathname}`.replace(/\/$/, ''),
+    url: [url.origin, ...segments].join('/'),
+    ...(prefix.length > 0 && { prefix: `${prefix.join('/')}/` }),
     accessKeyId: decodeURIComponent(url.username),
     secretAccessKey: decodeURIComponent(url.password),
     region: url.searchParams.get('region') ?? undefined,
   };
 }
 
-/** For people to read: without the keys. */
-export const nameOfStore = (address: StoreAddress): string => ('folder' in address ? address.folder : address.url);
+/** How many segments of the path lead to the bucket. The rest are a prefix. */
+function bucketDepth({ hostname, searchParams }: URL, segments: readonly string[]): number {
+  const name = searchParams.get('bucket');
+  if (name === null) return /^[^.]+\.s3[.-]([\w.-]+\.)?amazonaws\.com$/.test(hostname) ? 0 : 1;
+  if (hostname.startsWith(`${name}.`)) return 0;
+  if (segments.includes(name)) return segments.lastIndexOf(name) + 1;
+  throw new TypeError('has a bucket=NAME that is neither a part of the path nor the beginning of the host name');
+}
+
+/** The address without its credentials, for messages. */
+export function nameOfStore(address: StoreAddress): string {
+  if ('folder' in address) return address.folder;
+  return address.prefix ? `${address.url}/${address.prefix}` : address.url;
+}

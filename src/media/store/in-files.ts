@@ -26,6 +26,16 @@ export function fileStoreAt(folder: string): MediaStore {
     });
   }
 
+  async function get(key: MediaKey): Promise<StoredFile | undefined> {
+    const path = pathOf(key);
+    try {
+      const [{ size: bytes }, type] = await Promise.all([stat(path), typeOf(path)]);
+      return { bytes, type, read: (range) => createReadStream(path, range) };
+    } catch (cause) {
+      return missing(cause);
+    }
+  }
+
   return {
     async put(key, path) {
       const target = pathOf(key);
@@ -41,14 +51,10 @@ export function fileStoreAt(folder: string): MediaStore {
         throw diskFailure(cause);
       }
     },
-    async get(key) {
-      const path = pathOf(key);
-      try {
-        const [{ size: bytes }, type] = await Promise.all([stat(path), typeOf(path)]);
-        return { bytes, type, read: (range) => createReadStream(path, range) };
-      } catch (cause) {
-        return missing(cause);
-      }
+    get,
+    async open(key) {
+      const file = await get(key);
+      return file && { bytes: file.bytes, type: file.type, body: file.read() };
     },
     async delete(key) {
       await rm(pathOf(key)).catch(missing);

@@ -1,85 +1,108 @@
 import { createHash } from 'node:crypto';
 import { readFile, rm } from 'node:fs/promises';
 import { Readable } from 'node:stream';
-import { AwsClient } from 'aws4fetch';
 import type { Clock } from '../../clock.ts';
-import { limits } from '../../limits.ts';
 import type { Bucket } from './address.ts';
-import { checkKey, isMediaKey, MediaStoreUnavailable, typeOfContent } from './media-store.ts';
-import type { MediaStore } from './media-store.ts';
+import { checkKey, isMediaKey, typeOfContent } from './media-store.ts';
+import type { ByteRange, MediaKey, MediaStore, StoredFile, StoreJob } from './media-store.ts';
+import { createS3Client, elementText, readText, S3Failure } from './s3-client.ts';
+import type { S3Request, S3Response } from './s3-client.ts';
 
-/** Objects in a bucket of S3, which stays private: gateways serve them. `keysPerPage`: of a list. */
-export function openS3Store({ url, ...keys }: Bucket, clock: Clock, keysPerPage = 1_000): MediaStore {
-  // Its ten retries could wait for most of a minute.
-  const client = new AwsClient({ ...keys, service: 's3', retries: 2 });
+/** Objects in an S3 bucket. The bucket stays private, because gateways serve its files. */
+export function openS3Store(bucket: Bucket, clock: Clock, job?: StoreJob, keysPerPage = 1_000): MediaStore {
+  const { prefix = '' } = bucket;
+  const client = createS3Client(bucket, clock, job);
+  const pathOf = (key: MediaKey): string => `/${prefix}${checkKey(key)}`;
+  const fetchText = (path: string, request?: S3Request) => client.retry(async () => readText(await client.send(path, request)));
 
-  /** The time-out ends with the headers: a body goes as fast as our client takes it. */
-  async function ask(path: string, request: RequestInit, mayLack = false): Promise<Response> {
-    const waiting = new AbortController();
-    const cancel = clock.after(limits.mediaStoreMs, () => waiting.abort(new Error('no answer in time')));
-    try {
-      const response = await client.fetch(`${url}${path}`, { ...request, redirect: 'manual', signal: waiting.signal });
-      if (response.ok || (mayLack && response.status === 404)) return response;
-      throw new Error(`status ${response.status} ${textOf('Code', await response.text()) ?? ''}`.trim());
-    } catch (cause) {
-      return fail(cause);
-    } finally {
-      cancel();
-    }
+  async function fetchRange(key: MediaKey, { start, end }: ByteRange): Promise<S3Response> {
+    const response = await client.send(pathOf(key), { headers: { range: `bytes=${start}-${end}` } });
+    if (response.status === 206 || (start === 0 && sizeOf(response) === end + 1)) return response;
+    response.cancel();
+    throw new S3Failure('the server ignored a Range header', { isTransient: false });
   }
-  const askForText = async (...request: Parameters<typeof ask>) => (await ask(...request)).text().catch(fail);
 
-  async function* read(path: string, headers: Record<string, string>) {
-    const { body } = await ask(path, { headers });
-    try {
-      yield* body!;
-    } catch (cause) {
-      fail(cause);
+  /** After a broken connection, the download resumes at the first missing byte. `response` is one that has already begun. */
+  function download(key: MediaKey, { start, end }: ByteRange, response?: S3Response): Readable {
+    async function nextChunk(): Promise<Uint8Array> {
+      try {
+        response ??= await fetchRange(key, { start, end });
+        const chunk = await response.nextChunk();
+        if (chunk === undefined) throw new S3Failure('the response ended early', { isTransient: true });
+        start += chunk.length;
+        return chunk;
+      } catch (error) {
+        response = undefined;
+        throw error;
+      }
     }
+    const isComplete = () => start > end;
+    async function* chunks(): AsyncGenerator<Uint8Array> {
+      while (!isComplete()) yield await client.retry(nextChunk);
+    }
+    return Readable.from(chunks(), { objectMode: false }).once('close', () => isComplete() || response?.cancel());
   }
 
   return {
     async put(key, path) {
       const body = await readFile(path);
       const headers = { 'content-type': typeOfContent(body), 'x-amz-content-sha256': createHash('sha256').update(body).digest('hex') };
-      await askForText(`/${checkKey(key)}`, { method: 'PUT', body, headers });
+      await fetchText(pathOf(key), { method: 'PUT', body, headers });
       await rm(path);
     },
     async get(key) {
-      const { ok, headers } = await ask(`/${checkKey(key)}`, { method: 'HEAD' }, true);
-      // A bucket that is missing says nothing about its files.
-      if (!ok) return void (await ask('', { method: 'HEAD' }));
-      return {
-        bytes: Number(headers.get('content-length')),
-        type: headers.get('content-type') === 'image/webp' ? 'image/webp' : 'image/jpeg',
-        read: (range) => Readable.from(read(`/${key}`, range ? { range: `bytes=${range.start}-${range.end}` } : {}), { objectMode: false }),
+      // A GET of one byte, because a response to HEAD cannot say why it failed, or whether the file or the bucket is missing.
+      const describe = async (): Promise<StoredFile> => {
+        const response = await client.send(pathOf(key), { headers: { range: 'bytes=0-0' } });
+        await readText(response);
+        const bytes = sizeOf(response);
+        return { bytes, type: typeOf(response), read: (range = { start: 0, end: bytes - 1 }) => download(key, range) };
       };
+      return client.retry(describe).catch(ignoreMissingKey);
+    },
+    async open(key) {
+      const response = await client.retry(() => client.send(pathOf(key))).catch(ignoreMissingKey);
+      if (response === undefined) return undefined;
+      const bytes = sizeOf(response);
+      if (!Number.isSafeInteger(bytes)) {
+        response.cancel();
+        throw new S3Failure('the response has no Content-Length', { isTransient: false });
+      }
+      return { bytes, type: typeOf(response), body: download(key, { start: 0, end: bytes - 1 }, response) };
     },
     async delete(key) {
-      const code = textOf('Code', await askForText(`/${checkKey(key)}`, { method: 'DELETE' }, true));
-      if (code === 'NoSuchBucket') fail(new Error(code));
+      await fetchText(pathOf(key), { method: 'DELETE' }).catch(ignoreMissingKey);
     },
     async *list() {
-      for (let from = ''; ;) {
-        const page = await askForText(`?list-type=2&max-keys=${keysPerPage}${from}`, {});
+      const query = new URLSearchParams({ 'list-type': '2', 'max-keys': String(keysPerPage), ...(prefix && { prefix }) });
+      for (;;) {
+        const page = await fetchText(`?${query.toString()}`);
+        // Any other page would pass for an empty bucket.
+        if (!page.includes('<ListBucketResult'))
+          throw new S3Failure(`${bucket.url} is not a bucket; add bucket=NAME to STARLING_MEDIA`, { isTransient: false });
         for (const entry of page.split('<Contents>').slice(1)) {
-          const key = textOf('Key', entry) ?? '';
-          if (isMediaKey(key)) yield { key, bytes: Number(textOf('Size', entry)) };
+          const key = elementText('Key', entry)?.slice(prefix.length) ?? '';
+          if (isMediaKey(key)) yield { key, bytes: Number(elementText('Size', entry)) };
         }
-        const next = textOf('NextContinuationToken', page);
+        const next = elementText('NextContinuationToken', page);
         if (!next) return;
-        from = `&continuation-token=${encodeURIComponent(next)}`;
+        query.set('continuation-token', next);
       }
     },
   };
 }
 
-/** Enough of XML for our keys, in which nothing is escaped. */
-function textOf(element: string, xml: string): string | undefined {
-  return new RegExp(`<${element}>([^<]*)<`).exec(xml)?.[1];
+/** The size of the whole object, or NaN if the response does not give it. */
+function sizeOf({ headers }: S3Response): number {
+  return Number(headers.get('content-range')?.split('/')[1] ?? headers.get('content-length') ?? Number.NaN);
 }
 
-function fail(cause: unknown): never {
-  const { message } = ((cause as Error).cause ?? cause) as Error;
-  throw new MediaStoreUnavailable(`S3: ${message}`, { cause });
+function typeOf({ headers }: S3Response): StoredFile['type'] {
+  return headers.get('content-type') === 'image/webp' ? 'image/webp' : 'image/jpeg';
+}
+
+/** A missing bucket remains an error, because it says nothing about its files. */
+function ignoreMissingKey(error: unknown): undefined {
+  if (error instanceof S3Failure && error.reason === 'NoSuchKey') return undefined;
+  throw error;
 }

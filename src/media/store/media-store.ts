@@ -6,6 +6,8 @@ export interface MediaStore {
   put(key: MediaKey, path: string): Promise<void>;
   /** Undefined where there is no such file. @throws {MediaStoreUnavailable} */
   get(key: MediaKey): Promise<StoredFile | undefined>;
+  /** Like `get` followed by `read`, in one request. You must consume or destroy the body. @throws {MediaStoreUnavailable} */
+  open(key: MediaKey): Promise<OpenedFile | undefined>;
   /** A file that is not there is deleted already. @throws {MediaStoreUnavailable} */
   delete(key: MediaKey): Promise<void>;
   /** All files, in any order. @throws {MediaStoreUnavailable} */
@@ -18,8 +20,22 @@ export type MediaKey = `${string}.${'original' | 'small'}`;
 export interface StoredFile {
   readonly bytes: number;
   readonly type: 'image/jpeg' | 'image/webp';
-  /** `range`: the first and the last byte, both included. */
-  read(range?: { readonly start: number; readonly end: number }): Readable;
+  read(range?: ByteRange): Readable;
+}
+
+export interface OpenedFile extends Omit<StoredFile, 'read'> {
+  readonly body: Readable;
+}
+
+/** Both ends are inclusive. */
+export interface ByteRange {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Marks a store as used by a long job such as a backup, which waits out an outage that an HTTP request would not. */
+export interface StoreJob {
+  readonly signal?: AbortSignal;
 }
 
 /** The store cannot be reached, or has no room. Callers may try again. */

@@ -19,11 +19,11 @@ interface ReadFile {
 /** The files of these pictures, in their order. Only a few are in memory at a time. @throws {MediaStoreUnavailable} */
 export function readFiles(store: MediaStore, ids: Iterable<string>, signal: AbortSignal): AsyncIterable<ReadFile> {
   async function read(key: MediaKey): Promise<ReadFile['found']> {
-    const file = await store.get(key);
+    const file = await store.open(key);
     if (file === undefined) return undefined;
     const [content, sum] = [[] as Buffer[], createHash('sha256')];
     try {
-      for await (const chunk of addAbortSignal(signal, file.read())) {
+      for await (const chunk of addAbortSignal(signal, file.body)) {
         content.push(chunk as Buffer);
         sum.update(chunk as Buffer);
       }

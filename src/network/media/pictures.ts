@@ -11,6 +11,7 @@ import { MediaRefused, variants } from '../../media/picture.ts';
 import type { Variant } from '../../media/picture.ts';
 import { openStorage } from '../../media/storage.ts';
 import type { StoreAddress } from '../../media/store/address.ts';
+import type { StoreJob } from '../../media/store/media-store.ts';
 import type { Metrics } from '../../metrics.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { Random } from '../../random.ts';
@@ -43,9 +44,9 @@ export interface Sender {
 export type Pictures = Awaited<ReturnType<typeof startPictures>>;
 
 /** All that a gateway needs for pictures. Close it after the gateway. */
-export async function startPictures(ports: PicturePorts, { media, mediaUrl }: PictureSettings) {
+export async function startPictures(ports: PicturePorts, { media, mediaUrl }: PictureSettings, job?: StoreJob) {
   const { log, database, clock, random, metrics, siblings } = ports;
-  const storage = media && (await openStorage(media, clock));
+  const storage = media && (await openStorage(media, clock, job));
   const uploads = createUploads(database);
   const decoder = new Decoder(clock);
   const stopMeasuring = metrics.beforePage(async () => metrics.mediaWaiting.set(decoder.waiting));

@@ -61,7 +61,7 @@ function parseFields(fields: ReadonlyMap<string, string>) {
 
 function addFiles(app: FastifyInstance, services: NetworkServices): void {
   const { pictures } = services;
-  const serve = createFileServer((key) => pictures.requireStorage().store.get(key));
+  const serve = createFileServer(() => pictures.requireStorage().store);
   // Nothing is remembered, so a deletion holds at once. Requests that come together share a statement.
   const accesses = new DataLoader((ids: readonly string[]) => pictures.uploads.accessTo(ids), {
     cache: false,

@@ -25,7 +25,7 @@ export async function openIntake(node: Node): Promise<Intake | undefined> {
   if (media === undefined || node.readSide === undefined) return undefined;
   const { database } = node.readSide;
   // The node's metrics tell of its gateway's decoder.
-  const pictures = await startPictures({ ...node, database, metrics: createMetrics() }, { media });
+  const pictures = await startPictures({ ...node, database, metrics: createMetrics() }, { media }, {});
   return {
     findWritten: (ids) =>
       database.query({

@@ -1,0 +1,126 @@
+import { AwsClient } from 'aws4fetch';
+import type { Clock } from '../../clock.ts';
+import { limits } from '../../limits.ts';
+import type { Bucket } from './address.ts';
+import { MediaStoreUnavailable } from './media-store.ts';
+import type { StoreJob } from './media-store.ts';
+
+const firstPauseMs = 100;
+const pauseMsMax = 5_000;
+
+export interface S3Request {
+  readonly method?: 'PUT' | 'DELETE';
+  readonly headers?: Record<string, string>;
+  readonly body?: Uint8Array<ArrayBuffer>;
+}
+
+/** A successful response. Read its body to the end, or cancel it. */
+export interface S3Response {
+  readonly status: number;
+  readonly headers: Headers;
+  /** Resolves with undefined at the end of the body. */
+  nextChunk(): Promise<Uint8Array | undefined>;
+  cancel(): void;
+}
+
+export interface S3Client {
+  /** Makes one attempt. @throws {S3Failure} */
+  send(path: string, request?: S3Request): Promise<S3Response>;
+  /** Repeats `attempt` after transient failures. That is safe for all our requests, because objects never change. */
+  retry<T>(attempt: () => Promise<T>): Promise<T>;
+}
+
+export class S3Failure extends MediaStoreUnavailable {
+  readonly isTransient: boolean;
+  /** The error code of S3 or of the network, such as `NoSuchKey` or `ECONNRESET`. */
+  readonly reason: string | undefined;
+
+  constructor(message: string, { isTransient, reason, cause }: { isTransient: boolean; reason?: string | undefined; cause?: unknown }) {
+    super(`S3: ${message}`, { cause });
+    this.isTransient = isTransient;
+    this.reason = reason;
+  }
+}
+
+/** Signs requests, limits how long the server may be silent, and retries. */
+export function createS3Client({ url, accessKeyId, secretAccessKey, region }: Bucket, clock: Clock, job?: StoreJob): S3Client {
+  const signer = new AwsClient({ accessKeyId, secretAccessKey, region, service: 's3' });
+  let wasReached = false;
+
+  /** Only time spent waiting for the server counts, so our own client may read as slowly as it likes. */
+  async function waitForServer<T>(connection: AbortController, step: () => Promise<T>): Promise<T> {
+    job?.signal?.throwIfAborted();
+    const abort = () => connection.abort(new Error(`no response for ${limits.mediaStoreMs / 1_000} seconds`));
+    const cancelTimeout = clock.after(limits.mediaStoreMs, abort);
+    job?.signal?.addEventListener('abort', abort);
+    try {
+      return await step();
+    } catch (cause) {
+      job?.signal?.throwIfAborted();
+      const { message, code } = ((cause as Error).cause ?? cause) as NodeJS.ErrnoException;
+      throw new S3Failure(message || String(code), { isTransient: true, reason: code, cause });
+    } finally {
+      cancelTimeout();
+      job?.signal?.removeEventListener('abort', abort);
+    }
+  }
+
+  /** A server that was never reached is probably misconfigured, and the operator should not wait minutes to learn that. */
+  const retryWindowMs = ({ reason }: S3Failure): number =>
+    job && (wasReached || !/ECONNREFUSED|ENOTFOUND|CERT/.test(reason ?? '')) ? limits.mediaStoreJobRetryMs : limits.mediaStoreRetryMs;
+
+  return {
+    async send(path, request) {
+      const connection = new AbortController();
+      // The signal goes to fetch itself: a Request stops following its signal once it has been garbage collected.
+      const { ok, status, headers, body } = await waitForServer(connection, async () =>
+        fetch(await signer.sign(`${url}${path}`, request), { redirect: 'manual', signal: connection.signal }),
+      );
+      wasReached = true;
+      const reader = body?.getReader();
+      const response: S3Response = {
+        status,
+        headers,
+        nextChunk: () => waitForServer(connection, async () => (await reader?.read())?.value as Uint8Array | undefined),
+        cancel: () => connection.abort(),
+      };
+      if (ok) return response;
+      throw failureOf(response, await readText(response));
+    },
+
+    async retry(attempt) {
+      const startedAt = clock.monotonicMs();
+      for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
+        try {
+          return await attempt();
+        } catch (error) {
+          if (!(error instanceof S3Failure) || !error.isTransient) throw error;
+          if (clock.monotonicMs() + pauseMs - startedAt > retryWindowMs(error)) throw error;
+          await clock.sleep(pauseMs, job?.signal);
+        }
+      }
+    },
+  };
+}
+
+export async function readText(response: S3Response): Promise<string> {
+  const chunks: Uint8Array[] = [];
+  for (let chunk = await response.nextChunk(); chunk; chunk = await response.nextChunk()) chunks.push(chunk);
+  return Buffer.concat(chunks).toString();
+}
+
+/** Enough of an XML parser for our keys, which contain nothing that needs escaping. */
+export function elementText(element: string, xml: string): string | undefined {
+  return new RegExp(`<${element}>([^<]*)<`).exec(xml)?.[1];
+}
+
+function failureOf({ status, headers }: S3Response, xml: string): S3Failure {
+  const reason = elementText('Code', xml);
+  const isMisdirected = status === 301 || status === 307 || reason === 'AuthorizationHeaderMalformed';
+  const region = isMisdirected && (headers.get('x-amz-bucket-region') ?? elementText('Region', xml));
+  const detail = region
+    ? `the bucket is in the region ${region}; use that region and its endpoint in STARLING_MEDIA`
+    : elementText('Message', xml)?.slice(0, 200);
+  const isTransient = (status >= 500 && status !== 501) || status === 429 || status === 408 || reason === 'RequestTimeout';
+  return new S3Failure(`status ${status}${reason ? ` ${reason}` : ''}${detail ? `: ${detail}` : ''}`, { isTransient, reason });
+}
