@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { commands } from '../src/cli/command-line.ts';
 import type { CommandSpec } from '../src/cli/terminal/arguments.ts';
 import { limits } from '../src/limits.ts';
+import { stateTables } from '../src/network/state-tables.ts';
 import { settings } from '../src/settings.ts';
 import type { Setting } from '../src/settings.ts';
 
@@ -15,6 +16,7 @@ export const referencePages: Readonly<Record<string, () => string | Promise<stri
   'docs/commands.md': commandsPage,
   'docs/settings.md': settingsPage,
   'docs/limits.md': limitsPage,
+  'docs/data.md': dataPage,
 };
 
 async function commandsPage(): Promise<string> {
@@ -173,6 +175,20 @@ function limitsPage(): string {
     '# Limits',
     'What is refused, and from where on? These are no settings. [`src/limits.ts`](../src/limits.ts) has their reasons, and the rest.',
     ...parts,
+  );
+}
+
+function dataPage(): string {
+  const rows = stateTables.map(({ name, description, backup }) => [
+    description,
+    code(name),
+    typeof backup === 'string' ? { all: 'yes', none: 'no' }[backup] : backup.description,
+  ]);
+  return page(
+    '# Data outside the log',
+    'This page tells you what you lose with the PostgreSQL database, and what a [backup](operating.md#back-up) restores. Starling rebuilds accounts, posts, follows, direct messages and all other read models from the event log. It cannot rebuild the tables below, or the files of [pictures](pictures.md). `starling replay` leaves both unchanged.',
+    table(['data', 'table', 'in a backup'], rows),
+    'Backups leave out short-lived rows, so that a restore neither sends old mail again nor revives a link that was already used.',
   );
 }
 

@@ -1,21 +1,10 @@
 import type { GatewayServices } from '../gateway/context.ts';
 import { repeat } from '../repeat.ts';
 import { live } from './live-schema.ts';
+import { mailsState, stateTables } from './state-tables.ts';
+import type { StateTable } from './state-tables.ts';
 
 // No event reaches the tables that are kept beside the log. So what has expired in them, or belongs to a deleted account, is deleted here.
-
-/** Each has a column `user_id`. */
-const ofUsers = ['addresses', 'links', 'mails', 'read_marks', 'conversation_marks', 'standing_marks', 'app_notes'];
-
-/** `$1`: milliseconds since the epoch. */
-const expired = `with
-  invitations as (delete from starling.invitations where expires_at <= $1),
-  applications as (delete from starling.applications where expires_at <= $1),
-  passes as (delete from starling.passes where until <= now()),
-  looks as (delete from starling.case_looks where until <= now()),
-  links as (delete from starling.links where expires_at <= now()),
-  counts as (delete from starling.mail_counts where expires_at <= now())
-  delete from starling.mails where expires_at <= now() returning 1`;
 
 type Ports = Pick<GatewayServices, 'database' | 'clock' | 'logger' | 'metrics'>;
 
@@ -25,15 +14,28 @@ export function sweepLeftovers(ports: Ports): () => Promise<void> {
   return repeat(ports, { firstMs: 1_000, everyMs: 60_000, failure }, () => deleteLeftovers(ports));
 }
 
-export async function deleteLeftovers({ database, clock, logger, metrics }: Ports): Promise<void> {
-  const { length: count } = await database.query({ text: expired, values: [Math.floor(clock.now())] });
-  metrics.mails.inc({ outcome: 'expired' }, count);
-  if (count > 0) logger.warn({ count }, 'mails were given up: the server of STARLING_MAIL did not take them in time');
+export async function deleteLeftovers(ports: Ports): Promise<void> {
+  const { database, logger, metrics } = ports;
+  for (const table of stateTables) {
+    const count = await deleteExpired(ports, table);
+    if (table !== mailsState) continue;
+    metrics.mails.inc({ outcome: 'expired' }, count);
+    if (count > 0) logger.warn({ count }, 'mails were given up: the server of STARLING_MAIL did not take them in time');
+  }
 
   // A backup may come before the read model is made.
   if ((await database.query({ text: `select where to_regclass('${live}.absences') is null` })).length > 0) return;
-  for (const table of ofUsers)
+  for (const { name, onAccountDeletion } of stateTables) {
+    if (typeof onAccountDeletion === 'string') continue;
     await database.query({
-      text: `delete from starling.${table} where user_id in (select user_id from ${live}.absences where state <> 'suspended')`,
+      text: `delete from ${name} where ${onAccountDeletion.deleteBy} in (select user_id from ${live}.absences where state <> 'suspended')`,
     });
+  }
+}
+
+/** Returns the number of deleted rows. */
+async function deleteExpired({ database, clock }: Ports, { name, expiry }: StateTable): Promise<number> {
+  if (typeof expiry === 'string') return 0;
+  const isExpired = 'timestamp' in expiry ? `${expiry.timestamp} <= now()` : `${expiry.epochMs} <= ${Math.floor(clock.now())}`;
+  return (await database.query({ text: `delete from ${name} where ${isExpired} returning 1` })).length;
 }

@@ -99,7 +99,7 @@ export const projectionNames = projections.map(({ name }) => name);
 
 /** What is kept beside the sessions, and not built from the log. */
 export const keptTables = [
-  // A backup has those that `saved-tables.ts` names, and `leftovers.ts` sweeps them.
+  // Declare each new table in `state-tables.ts` too.
   proofsOfSessions,
   challengesTable,
   oauthTables,

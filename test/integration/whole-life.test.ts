@@ -11,7 +11,6 @@ import { logFolder, postgresFolder } from '../../src/disk/data-directory.ts';
 import { hashPassword } from '../../src/gateway/sessions/passwords.ts';
 import { createAbout, undescribed } from '../../src/network/about/about.ts';
 import { eventTypes } from '../../src/network/events.ts';
-import { keptTables } from '../../src/network/tables.ts';
 import { freshData } from '../support/fresh-data.ts';
 import { gql } from '../support/graphql-client.ts';
 import { signUp } from '../support/people-online.ts';
@@ -27,15 +26,6 @@ const digestOf = (text: string) => hash('sha256', text, 'base64url');
 /** Each does everything. The first stays, the second leaves, and the third leaves while a report is open. */
 const people = ['june_moves', 'lukas_b', 'petes_chess'] as const;
 const friend = 'mabel_1948';
-
-/** Kept tables whose rows are short-lived, or must not act a second time. */
-const notInBackups = 'case_looks challenges links mail_counts mails passes push_checkpoints pushes sweeper_rests';
-
-test('a backup has every kept table that is not left out on purpose', async () => {
-  const saved = await readFile('src/cli/backup/saved-tables.ts', 'utf8');
-  const names = keptTables.flatMap(({ sql }) => [...sql.matchAll(/table if not exists starling\.(\w+)/g)].map(([, name]) => name!));
-  expect(names.filter((name) => !saved.includes(`'starling.${name}'`)).toSorted()).toEqual(notInBackups.split(' '));
-});
 
 test('a system that has used everything stays sound through a backup, a restore, and a copy that forgets', async () => {
   const folder = await tempDir('life');

@@ -7,12 +7,13 @@ import { isMediaKey } from '../../media/store/media-store.ts';
 import type { MediaKey, MediaStore } from '../../media/store/media-store.ts';
 import { readFiles } from '../../media/store/read-files.ts';
 import { readUploads } from '../../network/media/uploads.ts';
+import { uploadsState } from '../../network/state-tables.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { JobContext } from '../control/server.ts';
 import { entryOf } from './archive.ts';
 import type { Entry } from './archive.ts';
 import { damaged, digest } from './manifest.ts';
-import { lineOf, savedUploads } from './saved-tables.ts';
+import { lineOf } from './saved-tables.ts';
 
 // A picture gets its row, then its files, then its place in the log. A backup goes the other way: it copies the log, lists the files, and saves the rows.
 // So it has the files of each post and the row of each file, without a lock. The files of a post that is deleted meanwhile stay for a day.
@@ -40,7 +41,7 @@ export async function saveUploads(database: Database, file: string, listed: Read
   for await (const page of readUploads(database)) {
     // An upload that came too late for the list must not be posted after a restore.
     const saved = page.filter(({ id }) => listed?.has(id) ?? true);
-    await appendFile(file, saved.map(({ json }) => lineOf(savedUploads.name, json)).join(''));
+    await appendFile(file, saved.map(({ json }) => lineOf(uploadsState.name, json)).join(''));
     rows += saved.length;
     for (const { id, state } of page) if (state === 'claimed' && listed?.has(id) === false) unlisted.push(id);
   }

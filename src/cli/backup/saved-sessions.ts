@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import type { DataDirectory } from '../../disk/data-directory.ts';
 import type { Logger } from '../../logger.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import { isOfTable, loadTables, finishTables, saveTables } from './saved-tables.ts';
+import { insertRows, isOfTable, loadTables, finishTables, saveTables } from './saved-tables.ts';
 import { restSweeper } from '../../network/media/uploads.ts';
 
 // Users would miss their sessions, and these are not in the log. So a backup has them in a file, with a JSON object on each line.
@@ -41,10 +41,7 @@ export async function loadSavedSessions(directory: DataDirectory, database: Data
   let batch: string[] = [];
   const others: string[] = [];
   const flush = async (): Promise<void> => {
-    await database.query({
-      text: 'insert into starling.sessions select * from jsonb_populate_recordset(null::starling.sessions, $1::jsonb) on conflict do nothing',
-      values: [`[${batch.join(',')}]`],
-    });
+    await insertRows(database, 'starling.sessions', batch);
     batch = [];
   };
   try {

@@ -1,3 +1,4 @@
+import { describeState } from '../../network/state-tables.ts';
 import { projectionNames, projections } from '../../network/tables.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { UsageError, hint } from '../terminal/arguments.ts';
@@ -23,7 +24,7 @@ export const spec: CommandSpec = {
   notes: [
     'The live read models serve on meanwhile. Where rows differ, every table is named, nothing is swapped and the exit code is 1.',
     'While the rows of a deleted account are being removed it waits, unless it is forced.',
-    'A database or schema that was lost needs no replay: it is filled again by itself. Only sessions end.',
+    `You do not need a replay after losing the database: the next start rebuilds the read models. But only a backup restores the tables outside the log, which a replay never changes: ${describeState()}.`,
   ],
 };
 

@@ -30,7 +30,7 @@ export function spawnUnprivileged(binary: string, args: readonly string[], libra
 
 /** What becomes of a PostgreSQL whose files are moved away. */
 export const withoutFiles =
-  'read models are built again from the log, but sessions, trackers with what they kept, marks of read notifications and a closed registration stay behind in that folder';
+  'read models are built again from the log, but all tables outside the log stay behind in that folder ("starling replay --help" lists them), so restore a backup instead if you have a recent one';
 
 /** What to tell when a binary has failed: `output` is its standard error. */
 export function explainFailure(what: string, output: string, cause?: unknown): Error {

@@ -1,0 +1,68 @@
+import { open } from 'node:fs/promises';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { loadSavedSessions, saveSessions, savedSessionsName } from '../../src/cli/backup/saved-sessions.ts';
+import { openDataDirectory } from '../../src/disk/data-directory.ts';
+import { silentLogger } from '../../src/logger.ts';
+import { bookkeepingTables, stateTables } from '../../src/network/state-tables.ts';
+import { keptTables } from '../../src/network/tables.ts';
+import { migrate } from '../../src/projections/migrate.ts';
+import type { Database } from '../../src/projections/postgres/database.ts';
+import { startTestPostgres } from '../support/postgres.ts';
+import type { TestPostgres } from '../support/postgres.ts';
+import { tempDir } from '../support/temp-dir.ts';
+
+let postgres: TestPostgres;
+let database: Database;
+const sql = <Row extends object>(text: string) => database.query<Row>({ text });
+const declared = stateTables.map(({ name }) => name);
+
+beforeAll(async () => {
+  postgres = await startTestPostgres();
+  ({ database } = await postgres.createDatabase());
+  await migrate(database, keptTables);
+});
+afterAll(() => postgres.stop());
+
+test('every table outside the read models is declared in src/network/state-tables.ts', async () => {
+  const found = await sql<{ name: string }>(`select schemaname || '.' || relname as name from pg_stat_user_tables`);
+  expect(found.map(({ name }) => name).toSorted()).toEqual([...declared, ...bookkeepingTables].toSorted());
+});
+
+test('a table is restored after the tables that it references, and never without them', async () => {
+  const references = await sql<{ child: string; parent: string }>(
+    `select (pg_identify_object('pg_class'::regclass, conrelid, 0)).identity as child,
+      (pg_identify_object('pg_class'::regclass, confrelid, 0)).identity as parent from pg_constraint where contype = 'f'`,
+  );
+  const wrong = references.filter((names) => {
+    const [childIndex, parentIndex] = [declared.indexOf(names.child), declared.indexOf(names.parent)];
+    const [child, parent] = [stateTables[childIndex]!, stateTables[parentIndex]!];
+    return (
+      childIndex < parentIndex ||
+      (child.backup !== 'none' && parent.backup !== 'all') ||
+      (parent.dependsOnPositions && !child.dependsOnPositions)
+    );
+  });
+  expect(references).not.toEqual([]);
+  expect(wrong).toEqual([]);
+});
+
+test('the cleanup policies name columns of the right type', async () => {
+  for (const { name, onAccountDeletion, expiry } of stateTables) {
+    const conditions = ['false'];
+    if (typeof onAccountDeletion === 'object') conditions.push(`${onAccountDeletion.deleteBy} = gen_random_uuid()`);
+    if (typeof expiry === 'object') conditions.push('timestamp' in expiry ? `${expiry.timestamp} = now()` : `${expiry.epochMs} = 0`);
+    expect(await sql(`select from ${name} where ${conditions.join(' and ')}`)).toEqual([]);
+  }
+});
+
+test('a restore fills columns that were added since the backup with their defaults', async () => {
+  const directory = await openDataDirectory(await tempDir('state'));
+  onTestFinished(() => directory.release());
+  await sql('insert into starling.read_marks select gen_random_uuid(), n from generate_series(1, 5001) n');
+  const file = await open(directory.inside(savedSessionsName), 'wx');
+  await saveSessions(database, file).finally(() => file.close());
+  await sql('truncate starling.read_marks; alter table starling.read_marks add column added integer not null default 7');
+
+  await loadSavedSessions(directory, database, silentLogger);
+  expect(await sql('select added, count(*)::int from starling.read_marks group by added')).toEqual([{ added: 7, count: 5001 }]);
+});
