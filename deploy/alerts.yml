@@ -36,6 +36,15 @@ groups:
         expr: max(starling_media_spared) > 0
         annotations:
           summary: 'Many pictures are for posts that the read model lacks: see docs/pictures.md'
+      - alert: StarlingDependencyFailing
+        expr: max by (dependency) (starling_dependency_failing) > 0
+        for: 5m
+        annotations:
+          summary: 'The dependency "{{ $labels.dependency }}" is failing: `starling status` shows the reason'
+      - alert: StarlingMailLost
+        expr: sum(increase(starling_mails_total{outcome="expired"}[1h])) > 0
+        annotations:
+          summary: 'Emails expired before the mail server accepted them: see docs/mail.md'
       - alert: StarlingBug
         expr: sum by (instance) (increase(starling_graphql_errors_total{code="INTERNAL"}[10m])) > 0
         annotations:

@@ -1,5 +1,6 @@
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
+import type { SiteKeySource } from './disk/site-key-file.ts';
 import type { Handle } from './events/ids.ts';
 import { limits } from './limits.ts';
 import type { LogLevel } from './logger.ts';
@@ -10,6 +11,7 @@ import type { ProviderAddress } from './outside/provider-address.ts';
 import { parseRates } from './rate-settings.ts';
 import type { RateSettings } from './rate-settings.ts';
 import { roles, settings } from './settings.ts';
+import { parseSiteKey } from './site-key.ts';
 import { parseOutsideSources } from './outside/sources.ts';
 import type { OutsideSource } from './outside/sources.ts';
 import type { LogEngine, Role, Setting, SettingName } from './settings.ts';
@@ -87,6 +89,8 @@ export interface Config {
   /** The address where people reach the gateway, without a slash at its end. Undefined: the one that it listens on. */
   readonly publicUrl: string | undefined;
   readonly mail: MailServer | undefined;
+  /** Undefined in a cluster without STARLING_SITE_KEY. It is secret, so it is never shown. */
+  readonly siteKey: SiteKeySource | undefined;
   /** How long an idle HTTP connection stays open. */
   readonly keepAliveMs: number;
   /** How long a gateway that stops goes on while it already counts as not ready. */
@@ -187,6 +191,7 @@ export function readConfig(
     origins: read('origins', parseOrigins) ?? [],
     publicUrl: read('publicUrl', parsePublicUrl),
     mail: read('mail', parseMailServer),
+    siteKey: read('siteKey', (text) => ({ hex: parseSiteKey(text) })),
     keepAliveMs: read('keepAlive', parseSeconds) ?? limits.keepAliveTimeoutMs,
     stopDelayMs: read('stopDelay', parseSeconds) ?? 0,
     sources: read('sources', parseOutsideSources) ?? [],
@@ -212,7 +217,9 @@ export function readConfig(
     refuse('natsCert', 'a certificate and its key belong together: NATS_KEY_FILE');
   // Where log and database are on servers there may be other gateways, which would not find the files of this one.
   const isOnlyGateway = config.logEngine === 'lmdb' || config.databaseUrl === undefined;
-  return isOnlyGateway && !config.media ? { ...config, media: { folder: resolve(config.dataDirectory, 'media') } } : config;
+  if (!isOnlyGateway) return config;
+  const { dataDirectory: directory, media = { folder: resolve(directory, 'media') }, siteKey = { directory } } = config;
+  return { ...config, media, siteKey };
 }
 
 function fromEnvironment(environment: NodeJS.ProcessEnv, name: SettingName): string | undefined {

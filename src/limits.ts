@@ -259,6 +259,15 @@ export const limits = {
   connectionInitMs: 5_000,
   socketPingMs: 15_000,
 
+  // ---- external systems
+  /** How long a dependency's failure counts as a problem unless it recurs: longer than the pauses between delivery attempts. */
+  dependencyProblemMs: 15 * 60_000,
+  /** How long it then remains a warning, so that an operator who looks once a day sees it. */
+  dependencyWarningMs: 24 * 3_600_000,
+  /** Failures that `status` lists, and characters of each reason: users choose their push services, which can send any text. */
+  dependencyFailuresShownMax: 20,
+  dependencyReasonLengthMax: 400,
+
   // ---- the process
   /** Commits that a read model may be behind while the node is still ready: a moment at full load. */
   readyLagCommitsMax: 5_000,

@@ -65,6 +65,10 @@ export function createMetrics(options: { process?: boolean } = {}) {
     logInAttempts: counter('starling_log_in_attempts_total', 'Log-ins by outcome', ['outcome']),
     mails: counter('starling_mails_total', 'Attempts to send a mail by outcome, and mails that expired unsent', ['outcome']),
     mailsWaiting: gauge('starling_mails_waiting', 'Mails in the queue that all gateways share'),
+    dependencyFailing: gauge('starling_dependency_failing', '1 while "starling status" reports DEGRADED because of this external system', [
+      'dependency',
+    ]),
+    dependencyFailures: counter('starling_dependency_failures_total', 'Failed attempts to use an external system', ['dependency']),
     mediaUploads: counter('starling_media_uploads_total', 'Uploads of pictures by outcome', ['outcome']),
     mediaSeconds: histogram('starling_media_seconds', 'Time from the last byte of an upload until its files are stored'),
     mediaWaiting: gauge('starling_media_waiting', 'Pictures that wait for the decoder or are in it'),
@@ -95,8 +99,8 @@ export function createMetrics(options: { process?: boolean } = {}) {
 function aggregatorOf(name: string): 'first' | 'min' | 'max' | 'sum' {
   if (/_info$|^process_start_time/.test(name)) return 'first';
   if (name === 'nodejs_eventloop_lag_min_seconds') return 'min';
-  // The process that is worst off counts. And all gateways see the same queue of mails.
-  return /^nodejs_eventloop_lag|_fds$|^starling_mails_waiting$/.test(name) ? 'max' : 'sum';
+  // The process that is worst off counts. And all gateways see the same delivery queues and dependency health.
+  return /^nodejs_eventloop_lag|_fds$|^starling_(?:mails_waiting|dependency_failing)$/.test(name) ? 'max' : 'sum';
 }
 
 /** Older events than this were missed while something was away. Their delay says nothing about the system at work. */

@@ -110,6 +110,11 @@ export const settings = {
     placeholder: 'URL',
     says: 'the server that sends mails: smtp://USER:PASSWORD@HOST:587?from=ADDRESS; needs --public-url (default: no mail)',
   },
+  siteKey: {
+    environment: 'STARLING_SITE_KEY',
+    placeholder: 'KEY',
+    says: 'encrypts stored secrets: 64 hexadecimal digits, the same on every gateway (default: site.key in the data directory; none for gateways of a cluster)',
+  },
   keepAlive: {
     environment: 'STARLING_KEEP_ALIVE',
     flag: 'keep-alive',

@@ -27,6 +27,7 @@ import type { ProjectionName } from '../projections/projection.ts';
 import { apiError } from '../gateway/errors.ts';
 import type { LiveFeed } from './timelines/pushes/live-feed.ts';
 import type { IdentityProvider } from './identities/provider.ts';
+import type { SiteKey } from '../site-key.ts';
 import type { WebPush } from './web-push/web-push.ts';
 import type { TrackerStore } from './trackers/store.ts';
 import type { GatewayContext, GatewayServices } from '../gateway/context.ts';
@@ -54,6 +55,8 @@ export interface NetworkServices extends GatewayServices {
   /** Has what was reported, also after it was changed or deleted. */
   readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt'>;
   readonly webPush: WebPush;
+  /** Undefined in a cluster without STARLING_SITE_KEY. */
+  readonly siteKey?: SiteKey | undefined;
   readonly trackers: TrackerStore;
   readonly provider?: IdentityProvider | undefined;
   /** Undefined for a source that the operator has not allowed. */

@@ -37,6 +37,7 @@ import { joiningTables } from './joining/tables.ts';
 import { webPushTables } from './web-push/tables.ts';
 import { trackerTables } from './trackers/tables.ts';
 import { addressesTable } from './addresses/table.ts';
+import { dependencyHealthTable } from './health/table.ts';
 import { mailTables } from './mail/tables.ts';
 import { uploadsTable } from './media/uploads.ts';
 import { pins } from './pins/table.ts';
@@ -112,5 +113,6 @@ export const keptTables = [
   addressesTable,
   mailTables,
   webPushTables,
+  dependencyHealthTable,
   uploadsTable,
 ];

@@ -2,6 +2,8 @@ import { systemClock } from '../clock.ts';
 import type { Config } from '../config.ts';
 import type { Role } from '../settings.ts';
 import { openDataDirectory } from '../disk/data-directory.ts';
+import { ensureSiteKey } from '../disk/site-key-file.ts';
+import { systemRandom } from '../random.ts';
 import { assertCanListen } from '../gateway/http/listening.ts';
 import { planProcesses } from './cores/plan.ts';
 import { launchDatabase, needsDatabase } from './launch-database.ts';
@@ -43,6 +45,7 @@ export async function launchNode(
   try {
     if (keepsFiles(config, roles)) await warnOfNetwork(directory.path, logger);
     if (roles.includes('gateway')) await assertCanListen(config);
+    if (config.siteKey && roles.includes('gateway')) await ensureSiteKey(config.siteKey, systemRandom);
     const database = needsDatabase(config, roles)
       ? await launchDatabase(config, directory, { logger, clock: systemClock }, stack)
       : undefined;

@@ -1,5 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import type { Config } from '../config.ts';
+import { readSiteKey } from '../disk/site-key-file.ts';
+import { createSiteKey } from '../site-key.ts';
+import { startDependencyHealth } from '../network/health/health.ts';
 import type { GatewayServices } from '../gateway/context.ts';
 import { alone } from '../gateway/siblings.ts';
 import { createAbout } from '../network/about/about.ts';
@@ -40,6 +43,10 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   const { database, logId, metrics, sessions, throughput, siblings = alone } = machine;
   const readModel = createReadModel(database, logId);
   const about = createAbout(ports);
+  const siteKeyHex = await readSiteKey(config.siteKey);
+  const siteKey = siteKeyHex === undefined ? undefined : createSiteKey(siteKeyHex, ports.random);
+  const health = startDependencyHealth(ports);
+  stack.push('dependency health', () => health.close());
   const machineRoom = startMachineRoom(ports, stack);
   const mutedWords = new MutedWords(database);
   const rates = startRates(ports, config);
@@ -63,7 +70,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   const readMarks = createReadMarks(database);
   const webPush = startWebPush({ ...ports, about, readModel, readMarks }, config.pushServices);
   stack.push('Web Push', () => webPush.close());
-  const pictures = await startPictures(ports, config);
+  const pictures = await startPictures({ ...ports, health }, config);
   stack.push('pictures', () => pictures.close());
   const services: NetworkServices = {
     ...machine,
@@ -82,6 +89,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     machineRoom,
     evidenceLog: ports.log,
     readMarks,
+    siteKey,
     webPush,
     trackers: createTrackerStore(database),
     provider: config.oidc && createProvider(config.oidc, config.origins, ports.logger),

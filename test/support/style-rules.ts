@@ -48,6 +48,7 @@ export const leaves = [
   'rate-settings',
   'registered',
   'semaphore',
+  'site-key',
   'texts',
   'under-way',
   'version',

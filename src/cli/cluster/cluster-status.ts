@@ -9,12 +9,21 @@ import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import { connectNats } from '../../transport/nats-transport.ts';
 import { configuredLog, openLogToRead } from '../copy/log-address.ts';
 import { network } from '../../node/network.ts';
-import { logStatusOf, nodeStatusOf, problemsOf, problemsOfPictures, projectionStatusOf, warningsOf } from '../control/status-report.ts';
+import { describeFailure } from '../../network/health/describe.ts';
+import {
+  dependencyFailuresOf,
+  logStatusOf,
+  nodeStatusOf,
+  problemsOf,
+  problemsOfPictures,
+  projectionStatusOf,
+  warningsOf,
+} from '../control/status-report.ts';
 import type { NodeStatus, ReadModelStatus, StatusReport } from '../control/status-report.ts';
 import { readPictureStatus } from '../../network/machine-room/picture-status.ts';
 
 /** A cluster, seen from outside. */
-export interface ClusterReport extends Pick<StatusReport, 'pictures'> {
+export interface ClusterReport extends Pick<StatusReport, 'pictures' | 'dependencyFailures'> {
   /** There is no problem. */
   readonly healthy: boolean;
   /** What is wrong, in sentences. */
@@ -51,6 +60,7 @@ export async function readClusterStatus(
       database ? readProjectionStatuses(database, log, network.projections) : null,
       database ? readPictureStatus(database, config.media, ports.clock) : null,
     ]);
+    const dependencyFailures = await dependencyFailuresOf(database, pictures);
     signal.throwIfAborted();
     const nodes = members.map(nodeStatusOf);
     const projections = statuses?.map(projectionStatusOf) ?? null;
@@ -58,11 +68,12 @@ export async function readClusterStatus(
     return {
       healthy: problems.length === 0,
       problems,
-      warnings: warningsOf(logStatus),
+      warnings: [...warningsOf(logStatus), ...dependencyFailures.map(describeFailure)],
       log: logStatus,
       nodes,
       projections,
       pictures,
+      dependencyFailures,
     };
   } finally {
     await stack.stop();

@@ -39,7 +39,7 @@ export const spec: CommandSpec = {
     'space',
     'databaseConnections',
   ],
-  environment: [...serverSettings, 'oidc', 'sources', 'mail', 'media'],
+  environment: [...serverSettings, 'oidc', 'sources', 'mail', 'media', 'siteKey'],
   notes: [
     'Ctrl-C or SIGTERM: finish what runs, then stop. A second one, a second later, does not wait.',
     'npm start does the same, with a larger young generation for Node. One data directory belongs to one process at a time.',

@@ -28,6 +28,7 @@ export const spec: CommandSpec = {
   notes: [
     'Where nothing runs on ./data, NATS_URL says which cluster to look at, and DATABASE_URL where its read models are. Its event log is jetstream unless --log or STARLING_LOG says otherwise. With --data or STARLING_DATA, only what runs there is shown.',
     'Exit code: 0 all is well, 1 nothing runs, or there is a problem, which it names. A copy of the event log that does not answer is a warning.',
+    'Failures of mail, Web Push, picture uploads and the identity provider are listed with their reason, under DEGRADED if they are current. They do not change the exit code.',
   ],
 };
 
@@ -162,8 +163,13 @@ function table(rows: readonly (readonly [string, string])[], report: Omit<Cluste
   ].slice(1);
 }
 
-function verdict({ problems, warnings }: Pick<ClusterReport, 'problems' | 'warnings'>): string[] {
+function verdict({
+  problems,
+  warnings,
+  dependencyFailures = [],
+}: Pick<ClusterReport, 'problems' | 'warnings' | 'dependencyFailures'>): string[] {
   const sentences = [...problems, ...warnings].map((sentence) => `  ${sentence}`);
   if (sentences.length === 0) return ['all is well'];
-  return [problems.length > 0 ? 'NOT WELL' : 'everything works, but', ...sentences];
+  if (problems.length > 0) return ['NOT WELL', ...sentences];
+  return [dependencyFailures.some(({ severity }) => severity === 'problem') ? 'DEGRADED' : 'everything works, but', ...sentences];
 }

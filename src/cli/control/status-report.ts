@@ -2,6 +2,10 @@ import type { Member } from '../../actors/cluster/members.ts';
 import type { EventLog, LogCopies } from '../../events/event-log.ts';
 import { formatPosition } from '../../events/position.ts';
 import { limits } from '../../limits.ts';
+import { describeFailure } from '../../network/health/describe.ts';
+import { readDependencyFailures } from '../../network/health/table.ts';
+import type { DependencyFailure } from '../../network/health/table.ts';
+import type { Session } from '../../projections/postgres/database.ts';
 import type { Node } from '../../node/node.ts';
 import { readStatuses } from '../../node/read-side.ts';
 import type { ProjectionStatus } from '../../projections/runner/statuses.ts';
@@ -19,7 +23,7 @@ export interface StatusReport {
   readonly healthy: boolean;
   /** What is wrong, in sentences. */
   readonly problems: readonly string[];
-  /** What does no harm yet, but would with the next failure. */
+  /** Lost redundancy and failing external systems. Container health checks use `healthy`, and a restart would fix neither. */
   readonly warnings: readonly string[];
   readonly node: {
     readonly id: string;
@@ -37,6 +41,8 @@ export interface StatusReport {
   readonly projections: readonly ReadModelStatus[];
   /** Null without a database; nodes of older versions say nothing. */
   readonly pictures?: PictureStatus | null;
+  /** External systems whose most recent use failed, on any gateway. Older nodes omit this field. */
+  readonly dependencyFailures?: readonly DependencyFailure[];
 }
 
 export interface LogStatus {
@@ -87,6 +93,7 @@ async function statusOf(node: Node, context: JobContext): Promise<StatusReport> 
   // Only gateways use the store.
   const media = node.roles.includes('gateway') ? node.media : undefined;
   const pictures = node.readSide ? await readPictureStatus(node.readSide.database, media, clock) : null;
+  const dependencyFailures = await dependencyFailuresOf(node.readSide?.database, pictures);
   const { problems: known = [] } = (await node.ready()).details;
   const problems = [
     ...known,
@@ -99,7 +106,7 @@ async function statusOf(node: Node, context: JobContext): Promise<StatusReport> 
   return {
     healthy: problems.length === 0,
     problems,
-    warnings: warningsOf(log),
+    warnings: [...warningsOf(log), ...dependencyFailures.map(describeFailure)],
     node: {
       id: node.id,
       pid: process.pid,
@@ -114,6 +121,7 @@ async function statusOf(node: Node, context: JobContext): Promise<StatusReport> 
     nodes,
     projections,
     pictures,
+    dependencyFailures,
   };
 }
 
@@ -140,6 +148,15 @@ export function problemsOf(nodes: readonly NodeStatus[], projections: readonly R
 
 export function problemsOfPictures(pictures: PictureStatus | null): string[] {
   return pictures?.away ? [`the store of pictures is away (${pictures.away}): text goes on, pictures answer 503 until it is back`] : [];
+}
+
+export async function dependencyFailuresOf(database: Session | undefined, pictures: PictureStatus | null): Promise<DependencyFailure[]> {
+  // An unavailable database is reported separately, and that of an older release lacks the table.
+  const failures = database ? await readDependencyFailures(database).catch(() => []) : [];
+  // If the store was probed just now, that result replaces older downloads, and an outage explains every other storage failure.
+  const isSuperseded = ({ dependency, part }: DependencyFailure) =>
+    dependency === 'storage' && pictures?.store && (part === 'downloads' || pictures.away !== null);
+  return failures.filter((failure) => !isSuperseded(failure));
 }
 
 function problemOf({ name, stoppedBy, waitsFor, heldBy, lagEvents }: ReadModelStatus): string | undefined {

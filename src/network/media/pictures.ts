@@ -15,6 +15,8 @@ import type { StoreJob } from '../../media/store/media-store.ts';
 import type { Metrics } from '../../metrics.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { Random } from '../../random.ts';
+import type { DependencyHealth } from '../health/health.ts';
+import { monitorStorage } from '../health/storage.ts';
 import { crops } from './picture.ts';
 import type { Caption, Picture, Purpose } from './picture.ts';
 import { createUploads } from './uploads.ts';
@@ -26,6 +28,8 @@ interface PicturePorts {
   readonly random: Random;
   readonly metrics: Metrics;
   readonly siblings?: Siblings;
+  /** Commands leave it out: they report failures to their caller. */
+  readonly health?: DependencyHealth;
 }
 
 interface PictureSettings {
@@ -46,7 +50,8 @@ export type Pictures = Awaited<ReturnType<typeof startPictures>>;
 /** All that a gateway needs for pictures. Close it after the gateway. */
 export async function startPictures(ports: PicturePorts, { media, mediaUrl }: PictureSettings, job?: StoreJob) {
   const { log, database, clock, random, metrics, siblings } = ports;
-  const storage = media && (await openStorage(media, clock, job));
+  const opened = media && (await openStorage(media, clock, job));
+  const storage = opened && ports.health ? monitorStorage(opened, ports.health) : opened;
   const uploads = createUploads(database);
   const decoder = new Decoder(clock);
   const stopMeasuring = metrics.beforePage(async () => metrics.mediaWaiting.set(decoder.waiting));
