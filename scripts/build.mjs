@@ -25,13 +25,7 @@ cpSync(join(root, 'src'), dist, { recursive: true, filter: (path) => copied.has(
 
 writeFileSync(join(dist, 'build.json'), JSON.stringify({ commit: commitOfSource() }));
 
-const pages = buildPages({ configFile: join(root, 'web', 'vite.config.js'), logLevel: 'warn' }).then(
-  () => {
-    compressPages(join(dist, 'web'));
-    return true;
-  },
-  (error) => console.error(String(error)),
-);
+const pages = buildPages({ configFile: join(root, 'web', 'vite.config.js'), logLevel: 'warn' }).then(() => compressPages(join(dist, 'web')));
 
 const main = join(dist, 'main.js');
 const programs = {
@@ -41,8 +35,8 @@ const programs = {
   background: join(dist, 'cli', 'control', 'background-process.js'),
   decoder: join(dist, 'media', 'decoder-process.js'),
 };
-const [inputs] = await Promise.all([bundleModules(programs, bundle), bundleScript(main, bundle)]);
+const [inputs] = await Promise.all([bundleModules(programs, bundle), bundleScript(main, bundle), pages]);
 const ofGraphiql = copyGraphiql(join(root, 'node_modules'), join(dist, 'graphiql'));
 const bundled = packagesOf(inputs.map((path) => resolve(path)));
 writeFileSync(join(dist, 'licenses.md'), licensesOf([...bundled, ...ofGraphiql]));
-if (await pages) noteBuilt(source);
+noteBuilt(source);

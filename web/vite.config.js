@@ -37,7 +37,7 @@ export default defineConfig({
     // Each page is an entry of its own.
     rolldownOptions: {
       checks: { bundlerTimings: false },
-      input: ['index.html', 'machine-room.html'].map((page) => new URL(page, import.meta.url).pathname),
+      input: ['index.html', 'machine-room.html'].map((page) => join(import.meta.dirname, page)),
       // What a page needs at once stays together. Each view that is loaded later would else cut a file out of it.
       output: {
         codeSplitting: {

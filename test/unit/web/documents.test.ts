@@ -1,4 +1,5 @@
 import { readdirSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { buildSchema, parse, validate } from 'graphql';
 import { expect, test } from 'vitest';
 import { readSchemaText } from '../../../src/network/schema.ts';
@@ -8,7 +9,7 @@ const site = new URL('../../../web/site/', import.meta.url);
 const files = readdirSync(site, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('documents.ts'));
 
 test.for(files)('the API understands what the site asks in %s', async (file) => {
-  const operations = operationsIn(await import(new URL(file, site).pathname), file);
+  const operations = operationsIn(await import(fileURLToPath(new URL(file, site))), file);
   expect(operations).not.toEqual([]);
   expect(operations.flatMap(([name, text]) => validate(schema, parse(text)).map(({ message }) => `${name}: ${message}`))).toEqual([]);
 });
