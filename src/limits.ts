@@ -85,11 +85,12 @@ export const limits = {
   /** Bytes of a file that is sent. */
   mediaBytesMax: 16 * 1024 * 1024,
   /** Its pixels; fewer for AVIF and progressive files, which are in memory as a whole. */
-  mediaPixelsMax: 64_000_000,
-  mediaProgressivePixelsMax: 25_000_000,
+  mediaPixelsMax: 70_000_000,
+  mediaProgressivePixelsMax: 34_000_000,
+  mediaAvifPixelsMax: 25_000_000,
   /** Frames of an animation, and the pixels of all of them. */
   mediaFramesMax: 500,
-  mediaFramePixelsMax: 32_000_000,
+  mediaFramePixelsMax: 48_000_000,
   /** Pixels that are kept: an area, so that tall screenshots stay readable. */
   mediaPixelsKept: 3_840 * 2_160,
   /** Pictures that wait for the decoder of a gateway, and how long it may take for one. */

@@ -15,14 +15,14 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => undefined);
 process.on('disconnect', () => process.kill(process.pid, 'SIGKILL'));
 process.on('message', (job: Job) => {
   void work(job)
-    .catch((error: unknown): Outcome => (error instanceof MediaRefused ? { refused: error.code } : { failed: String(error) }))
+    .catch((error: unknown): Outcome =>
+      error instanceof MediaRefused ? { refused: error.code, message: error.message } : { failed: String(error) },
+    )
     .then((outcome) => process.send!(outcome));
 });
 
 async function work({ path, folder, crop }: Job): Promise<Outcome> {
-  const { original, small, ...facts } = await encode(path, crop).catch((error: unknown) => {
-    throw error instanceof MediaRefused ? error : new MediaRefused('media-unreadable');
-  });
+  const { original, small, ...facts } = await encode(path, crop);
   const files = { original: await write(join(folder, 'original'), original), small: await write(join(folder, 'small'), small) };
   return { encoded: { ...facts, files } };
 }

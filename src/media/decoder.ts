@@ -20,7 +20,10 @@ export interface Job {
   /** For a still picture of exactly this size. */
   readonly crop?: Size | undefined;
 }
-export type Outcome = { readonly encoded: Encoded } | { readonly refused: RefusalCode } | { readonly failed: string };
+export type Outcome =
+  | { readonly encoded: Encoded }
+  | { readonly refused: RefusalCode; readonly message?: string }
+  | { readonly failed: string };
 
 /** Reads files of strangers in a process of its own, one at a time: a crash there costs one picture. */
 export class Decoder {
@@ -47,7 +50,7 @@ export class Decoder {
       isWanted() && !this.#closed ? this.#ask(job) : { refused: 'media-unavailable' },
     );
     if ('encoded' in outcome) return outcome.encoded;
-    if ('refused' in outcome) throw new MediaRefused(outcome.refused);
+    if ('refused' in outcome) throw new MediaRefused(outcome.refused, outcome.message);
     throw new MediaRefused('media-unavailable', 'This picture could not be finished. Try again.', { cause: outcome.failed });
   }
 

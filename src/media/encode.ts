@@ -1,13 +1,26 @@
+import { readFile } from 'node:fs/promises';
 import { encode as blurhashOf } from 'blurhash';
 import sharp from 'sharp';
-import type { Metadata } from 'sharp';
+import type { Metadata, Sharp, WebpOptions } from 'sharp';
 import { limits } from '../limits.ts';
+import { composeApng, parseApng } from './apng.ts';
+import type { Apng } from './apng.ts';
 import { MediaRefused } from './picture.ts';
-import type { Size } from './picture.ts';
+import type { Encoded, Size } from './picture.ts';
+import { refusalOfUnreadable } from './unreadable.ts';
 
 /** Pixels of the longer side: of a preview, and the most that WebP can hold. */
 const smallSide = 640;
 const sideMax = 16_383;
+
+/** A lossless file is kept if it is this small, or at most this many times as large as the lossy one. */
+const smallFileBytes = 64 * 1024;
+const losslessGrowthMax = 2;
+
+interface EncodedFiles extends Omit<Encoded, 'files'> {
+  readonly original: Buffer;
+  readonly small: Buffer;
+}
 
 // By itself libvips reads SVG, TIFF and more.
 sharp.block({ operation: ['VipsForeignLoad'] });
@@ -17,34 +30,70 @@ sharp.concurrency(1);
 
 /**
  * Makes new files of the pixels alone: upright, in sRGB, without metadata. `crop`: a still picture of exactly this size.
- * @throws {MediaRefused}, and whatever libvips says of a file that it cannot read.
+ * @throws {MediaRefused}
  */
-export async function encode(path: string, crop: Size | undefined) {
-  const header = await sharp(path, { limitInputPixels: false, failOn: 'error' }).metadata();
-  const animated = crop === undefined && header.format !== 'heif' && (header.pages ?? 1) > 1;
-  checkHeader(header, animated);
+export async function encode(path: string, crop: Size | undefined): Promise<EncodedFiles> {
+  const file = await readFile(path);
+  return reencode(file, crop).catch((error: unknown) => {
+    throw error instanceof MediaRefused ? error : refusalOfUnreadable(file);
+  });
+}
+
+async function reencode(file: Buffer, crop: Size | undefined): Promise<EncodedFiles> {
+  const header = await sharp(file, { limitInputPixels: false, failOn: 'error' }).metadata();
+  const apng = crop === undefined && header.format === 'png' ? parseApng(file, limits.mediaFramesMax) : undefined;
+  const frames = crop || header.format === 'heif' ? 1 : (apng?.frames.length ?? header.pages ?? 1);
+  const animated = frames > 1;
+  checkHeader(header, frames);
   const { width, height } = crop ?? sizeWithinLimits(animated ? header : header.autoOrient);
 
   // Not on warnings, which good photos of some phones cause. Frames cannot be turned.
-  const pixels = sharp(path, { animated, autoOrient: !animated, failOn: 'error', limitInputPixels: limits.mediaPixelsMax });
+  const pixels = apng
+    ? await pixelsOfApng(apng)
+    : sharp(file, { animated, autoOrient: !animated, failOn: 'error', limitInputPixels: limits.mediaPixelsMax });
   pixels.resize(width, height, { fit: crop ? 'cover' : 'fill' });
-  const original = await (animated || header.hasAlpha ? pixels.webp({ quality: 85, effort: 2 }) : pixels.jpeg({ quality: 82 })).toBuffer();
-  const preview = scaled({ width, height }, smallSide / Math.max(width, height));
-  const small = await sharp(original)
-    .resize({ ...preview, fit: 'fill' })
-    .webp({ effort: 2 })
-    .toBuffer();
+  const isGraphic = !animated && looksLikeGraphic(file, header);
+  if (animated || header.hasAlpha) pixels.webp({ quality: 85, effort: 2, smartSubsample: isGraphic, ...(apng && timingOf(apng)) });
+  else pixels.jpeg({ quality: 82, chromaSubsampling: isGraphic ? '4:4:4' : '4:2:0' });
+  const original = await compress(pixels, isGraphic);
+
+  const preview = sharp(original).resize({ ...scaled({ width, height }, smallSide / Math.max(width, height)), fit: 'fill' });
+  const small = await compress(preview.webp({ effort: 2, smartSubsample: isGraphic }), isGraphic);
   const tiny = await sharp(small).resize(32, 32, { fit: 'fill' }).flatten({ background: 'white' }).ensureAlpha().raw().toBuffer();
   return { width, height, animated, blurhash: blurhashOf(new Uint8ClampedArray(tiny), 32, 32, 4, 4), original, small };
 }
 
+/** Screenshots and drawings come in lossless formats and compress well there. Lossy compression would smear their coloured text. */
+function looksLikeGraphic(file: Buffer, { format, width, height }: Metadata): boolean {
+  const isLossless = format === 'png' || format === 'gif' || (format === 'webp' && file.toString('latin1', 12, 16) === 'VP8L');
+  return isLossless && file.length <= Math.max(smallFileBytes, width * height);
+}
+
+async function compress(pixels: Sharp, triesLossless: boolean): Promise<Buffer> {
+  const lossy = await pixels.toBuffer();
+  if (!triesLossless) return lossy;
+  const lossless = await pixels.webp({ lossless: true, quality: 25, effort: 1 }).toBuffer();
+  return lossless.length <= Math.max(smallFileBytes, losslessGrowthMax * lossy.length) ? lossless : lossy;
+}
+
+async function pixelsOfApng(apng: Apng): Promise<Sharp> {
+  const { width, height, frames } = apng;
+  const pages = await composeApng(apng, (png) => sharp(png, { failOn: 'error' }).toColourspace('srgb').ensureAlpha().raw().toBuffer());
+  return sharp(pages, { animated: true, raw: { width, height: height * frames.length, channels: 4, pageHeight: height } });
+}
+
+/** The encoder takes 16 bits for each number. */
+function timingOf({ plays, frames }: Apng): WebpOptions {
+  return { loop: Math.min(plays, 0xffff), delay: frames.map(({ delayMs }) => Math.min(delayMs, 0xffff)) };
+}
+
 /** Before any pixel is read: a file of some kilobytes can unfold to gigabytes. */
-function checkHeader({ format, compression, width, height, isProgressive, pages = 1 }: Metadata, animated: boolean): void {
+function checkHeader({ format, compression, width, height, isProgressive }: Metadata, frames: number): void {
   // The header of HEIC can be read, its pixels cannot.
   if (format === 'heif' && compression !== 'av1') throw new MediaRefused('media-type-unsupported');
-  const pixelsMax = isProgressive || format === 'heif' ? limits.mediaProgressivePixelsMax : limits.mediaPixelsMax;
-  if (width * height > pixelsMax) throw new MediaRefused('media-too-large');
-  if (animated && (pages > limits.mediaFramesMax || pages * width * height > limits.mediaFramePixelsMax))
+  const pixelsMax = isProgressive ? limits.mediaProgressivePixelsMax : limits.mediaPixelsMax;
+  if (width * height > (format === 'heif' ? limits.mediaAvifPixelsMax : pixelsMax)) throw new MediaRefused('media-too-large');
+  if (frames > 1 && (frames > limits.mediaFramesMax || frames * width * height > limits.mediaFramePixelsMax))
     throw new MediaRefused('media-too-long');
 }
 

@@ -34,7 +34,7 @@ const refusals = {
   ],
   'media-too-large': [
     422,
-    `A picture has at most ${megapixels(limits.mediaPixelsMax)}; AVIF and progressive ones ${megapixels(limits.mediaProgressivePixelsMax)}. Scale it down.`,
+    `A picture can have up to ${megapixels(limits.mediaPixelsMax)} (progressive: ${limits.mediaProgressivePixelsMax / 1e6}, AVIF: ${limits.mediaAvifPixelsMax / 1e6}). Scale it down.`,
   ],
   'media-too-long': [
     422,

@@ -163,12 +163,26 @@ export const refusalsTexts = {
       ja: 'HEIC は読み込めません。JPEG で送ってください。iPhone では「設定」「カメラ」「フォーマット」「互換性優先」です。',
       ar: 'لا تُقرأ صيغة HEIC هنا: أرسلها بصيغة JPEG. في iPhone: الإعدادات، الكاميرا، التنسيقات، الأكثر توافقًا.',
     },
-  'A picture has at most {max} megapixels; AVIF and progressive ones {less} megapixels. Scale it down.': {
-    de: 'Ein Bild hat höchstens {max} Megapixel, AVIF und progressive {less}. Verkleinere es.',
-    es: 'Una imagen tiene como máximo {max} megapíxeles; las AVIF y progresivas, {less}. Redúcela.',
-    fr: 'Une image fait au plus {max} mégapixels, {less} en AVIF ou en progressif. Réduis-la.',
-    ja: '画像は{max}メガピクセル（AVIF とプログレッシブは{less}）までです。縮小してください。',
-    ar: 'حد الصورة {max} ميغابكسل، و{less} لصور AVIF والتدريجية. صغّرها.',
+  'A picture can have up to {max} megapixels (progressive: {progressive}, AVIF: {avif}). Scale it down.': {
+    de: 'Ein Bild darf bis zu {max} Megapixel haben (progressiv: {progressive}, AVIF: {avif}). Verkleinere es.',
+    es: 'Una imagen puede tener hasta {max} megapíxeles (progresiva: {progressive}, AVIF: {avif}). Redúcela.',
+    fr: 'Une image peut faire jusqu’à {max} mégapixels ({progressive} en progressif, {avif} en AVIF). Réduis-la.',
+    ja: '画像は{max}メガピクセル（プログレッシブは{progressive}、AVIF は{avif}）までです。縮小してください。',
+    ar: 'حد الصورة {max} ميغابكسل (التدريجية: {progressive}، وAVIF: {avif}). صغّرها.',
+  },
+  '{format} files are not supported. Send JPEG, PNG, WebP, GIF or AVIF.': {
+    de: '{format}-Dateien werden nicht unterstützt. Sende JPEG, PNG, WebP, GIF oder AVIF.',
+    es: 'No se admiten archivos {format}. Envía JPEG, PNG, WebP, GIF o AVIF.',
+    fr: 'Les fichiers {format} ne sont pas pris en charge. Envoie du JPEG, PNG, WebP, GIF ou AVIF.',
+    ja: '{format} ファイルには対応していません。JPEG、PNG、WebP、GIF、AVIF を送ってください。',
+    ar: 'ملفات {format} غير مدعومة. أرسل JPEG أو PNG أو WebP أو GIF أو AVIF.',
+  },
+  'Animated AVIF files are not supported. Send the animation as GIF, WebP or PNG.': {
+    de: 'Animierte AVIF-Dateien werden nicht unterstützt. Sende die Animation als GIF, WebP oder PNG.',
+    es: 'No se admiten archivos AVIF animados. Envía la animación como GIF, WebP o PNG.',
+    fr: 'Les fichiers AVIF animés ne sont pas pris en charge. Envoie l’animation en GIF, WebP ou PNG.',
+    ja: 'アニメーション AVIF には対応していません。GIF、WebP、PNG で送ってください。',
+    ar: 'ملفات AVIF المتحركة غير مدعومة. أرسلها بصيغة GIF أو WebP أو PNG.',
   },
   'An animation has at most {frames} frames, and {max} megapixels in all of them. Shorten it, or scale it down.': {
     de: 'Eine Animation hat höchstens {frames} Bilder mit zusammen {max} Megapixeln. Kürze oder verkleinere sie.',

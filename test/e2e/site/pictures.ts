@@ -43,6 +43,18 @@ export function picturesOnSite(stage: () => { site: string; gateway: string; win
     return (await gql(gateway, create, { input: { text: '', media, ...rest } }, token)).createPost.post.url;
   }
 
+  test('a photo beyond the limits of the server is scaled down in the browser, and stays upright', async () => {
+    const photographer = await arrive('photographer', '/');
+    const photo = sharp({ create: { width: 10_000, height: 7_500, channels: 3, background: 'teal' } }).withMetadata({ orientation: 6 });
+    const buffer = Buffer.concat([await photo.jpeg({ optimiseCoding: false }).toBuffer(), Buffer.alloc(16 * 1024 * 1024)]);
+    const [chooser] = await Promise.all([photographer.waitForEvent('filechooser'), button(photographer, 'Add pictures').click()]);
+    const [response] = await Promise.all([
+      photographer.waitForResponse('**/media', { timeout: 60_000 }),
+      chooser.setFiles({ name: 'photo.jpg', mimeType: 'image/jpeg', buffer }, { timeout: 60_000 }),
+    ]);
+    expect(await response.json()).toMatchObject({ width: 2_494, height: 3_325 });
+  });
+
   test('pictures are chosen, pasted, dropped and taken, described and put in order, and somebody else sees them', async () => {
     const [alba, boris] = await Promise.all([arrive('alba', '/'), arrive('boris', '/everyone', phone)]);
     await choose(alba, 'Add pictures', 'orientation-6.jpg', 'photo.heic');

@@ -91,13 +91,13 @@ describe('what is refused', () => {
     ['HEIC', 422, 'type-unsupported', 'send it as JPEG', file('photo.heic')],
     ['half a file', 422, 'unreadable', 'missing', file('cut-off.jpg')],
     ['text', 422, 'unreadable', 'no picture', file('not-a-picture.jpg')],
-    ['SVG', 422, 'unreadable', 'PNG', file('drawing.svg')],
-    ['TIFF', 422, 'unreadable', 'PNG', async () => formOf(await plain(8, 8).tiff().toBuffer())],
+    ['SVG', 422, 'type-unsupported', 'SVG files', file('drawing.svg')],
+    ['TIFF', 422, 'type-unsupported', 'TIFF files', async () => formOf(await plain(8, 8).tiff().toBuffer())],
     ['an empty file', 422, 'unreadable', 'no picture', () => formOf(Buffer.alloc(0))],
-    ['128 megapixels', 422, 'too-large', '64', file('too-many-pixels.png')],
-    ['26 progressive ones', 422, 'too-large', '25', async () => formOf(await plain(5_100, 5_100).jpeg({ progressive: true }).toBuffer())],
+    ['128 megapixels', 422, 'too-large', '70', file('too-many-pixels.png')],
+    ['36 progressive ones', 422, 'too-large', '34', async () => formOf(await plain(6_000, 6_000).jpeg({ progressive: true }).toBuffer())],
     ['600 frames', 422, 'too-long', '500', file('many-frames.gif')],
-    ['12 frames of 4 megapixels', 422, 'too-long', '32', () => formOf(sample('animated.gif').fill(Buffer.from([0xd0, 7]), 6, 10))],
+    ['12 frames of 4.2 megapixels', 422, 'too-long', '48', () => formOf(sample('animated.gif').fill(Buffer.from([0, 8]), 6, 10))],
     ['a byte too many', 413, 'file-too-large', '16 MiB', () => formOf(Buffer.alloc(limits.mediaBytesMax + 1))],
     ['far too many', 413, 'file-too-large', '16 MiB', () => formOf(Buffer.alloc(2 * limits.mediaBytesMax))],
     ['two files', 413, 'too-many-files', 'one', fields({ file: new Blob(['x']) })],
@@ -140,7 +140,7 @@ describe('what is refused', () => {
   test('a picture for which too many wait, and one that takes too long', async () => {
     const decoder = new Decoder(system.clock);
     onTestFinished(() => decoder.close());
-    const job = { path: `${system.folder}/none`, folder: system.folder };
+    const job = { path: import.meta.filename, folder: system.folder };
     const outcomes = Array.from({ length: limits.mediaWaitingMax + 1 }, () => decoder.encode(job).catch(String));
     expect(await outcomes.at(-1)).toContain('Too many pictures are waiting');
     await system.clock.advance(limits.mediaDecodeMs);

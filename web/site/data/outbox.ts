@@ -9,7 +9,8 @@ import { mutations } from './documents.ts';
 import { keepFile } from './files.ts';
 import { newCommandId, send } from './mutate.ts';
 import { keepPost, pathOfPost, takeAnswer } from './posts.ts';
-import { pictureBytesMax, tooLarge } from './send-picture.ts';
+import { isScalable, pictureBytesMax } from './scale-picture.ts';
+import { tooLarge } from './send-picture.ts';
 import type { PollInput, Post } from './types.ts';
 import { keepOnlyUploads, upload, uploadAgain, uploadOf } from './uploads.ts';
 import { viewer } from './viewer.ts';
@@ -89,7 +90,7 @@ export function keepDraft(about: string, draft: Partial<Draft>): void {
 /** Adds pictures to a draft, and begins to send them. Says why if some were left out. */
 export function attach(about: string, files: readonly File[], picturesElsewhere = 0): string | undefined {
   const { pictures = [] } = draftOf(about);
-  const fitting = files.filter(({ size }) => size <= pictureBytesMax);
+  const fitting = files.filter((file) => file.size <= pictureBytesMax || isScalable(file));
   const added = fitting.slice(0, picturesMax - picturesElsewhere - pictures.length).map((file) => {
     const key = newCommandId();
     keepFile(key, file);

@@ -1,12 +1,11 @@
 import { to } from '../../base/address.ts';
 import { ApiError, sessionEnded, token, unreachable } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
+import { pictureBytesMax, scalePicture } from './scale-picture.ts';
 
 /** Asked for these and no others, an iPhone hands its photos over as JPEG. */
 export const pictureTypes = ['image/jpeg', 'image/png', 'image/webp', 'image/gif', 'image/avif'];
 
-/** The server's limit. Known here, so that nobody waits for minutes to hear it. */
-export const pictureBytesMax = 16 * 1024 * 1024;
 export const tooLarge = t("A picture may have up to 16 MiB. Choose a smaller one.");
 
 /** A connection may die without a word. The server may take a while too, when many pictures wait. */
@@ -20,7 +19,10 @@ interface Sending {
 }
 
 /** Uploads it a single time, and gives its id. @throws {ApiError} */
-export async function sendPicture(file: Blob, { purpose = 'post', onProgress, signal }: Sending): Promise<string> {
+export async function sendPicture(chosen: Blob, { purpose = 'post', onProgress, signal }: Sending): Promise<string> {
+  const file = await scalePicture(chosen);
+  // Checked here, so that nobody uploads for minutes only to be refused.
+  if (file.size > pictureBytesMax) throw new ApiError(tooLarge, 'TOO_LARGE');
   if (signal.aborted) throw unreachable();
   const asking = token.peek();
   const form = new FormData();

@@ -6,7 +6,7 @@ import { Form } from '../../parts/form.tsx';
 import { Icon } from '../../parts/icon.tsx';
 import { mutations } from '../data/documents.ts';
 import { mutate } from '../data/mutate.ts';
-import { pictureBytesMax, sendPicture, tooLarge } from '../data/send-picture.ts';
+import { sendPicture } from '../data/send-picture.ts';
 import type { Profile } from '../data/types.ts';
 import { changeViewer } from '../data/viewer.ts';
 import { Choose, useAddressOf } from '../pictures/choosing.tsx';
@@ -56,7 +56,6 @@ export function EditProfile({ profile, onClose }: { readonly profile: Profile; r
     if (!chosen) return chosen;
     try {
       const part = await partOf(chosen, purpose);
-      if (part.size > pictureBytesMax) throw new Error(tooLarge);
       return await sendPicture(part, { purpose, onProgress: setSent, signal: closing.signal });
     } catch (cause) {
       throw new Error(`${words[purpose].refused} ${(cause as Error).message}`, { cause });

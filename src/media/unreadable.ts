@@ -1,0 +1,23 @@
+import { MediaRefused } from './picture.ts';
+
+/** Formats that people try to post, by their first bytes read as Latin-1. */
+const signatures: Readonly<Record<string, RegExp>> = {
+  TIFF: /^(II[*+]\0|MM\0[*+])/,
+  BMP: /^BM.{4}\0{4}/s,
+  'JPEG XL': /^(\xff\n|.{4}JXL )/s,
+  SVG: /<svg[\s>]/,
+  PDF: /^%PDF-/,
+  MP4: /^.{4}ftyp(iso.|mp4.|avc1|M4V )/s,
+  QuickTime: /^.{4}ftypqt/s,
+  WebM: /^.E\xdf\xa3/s,
+};
+
+/** Explains why a file could not be decoded. */
+export function refusalOfUnreadable(file: Buffer): MediaRefused {
+  const start = file.toString('latin1', 0, 512);
+  if (start.startsWith('ftypavis', 4))
+    return new MediaRefused('media-type-unsupported', 'Animated AVIF files are not supported. Send the animation as GIF, WebP or PNG.');
+  const format = Object.keys(signatures).find((name) => signatures[name]!.test(start));
+  if (format === undefined) return new MediaRefused('media-unreadable');
+  return new MediaRefused('media-type-unsupported', `${format} files are not supported. Send JPEG, PNG, WebP, GIF or AVIF.`);
+}
