@@ -12,12 +12,15 @@ import type { MediaInput } from '../media/api.ts';
 import type { Evidence } from '../moderation/evidence.ts';
 import { checkStorable, payloadOf, refused } from '../payloads.ts';
 import type { Payload } from '../payloads.ts';
+import { editPoll } from '../polls/edit.ts';
+import type { PollEditInput } from '../polls/edit.ts';
 import { detailsOf } from '../posts/api.ts';
 import { parsePostId } from '../posts/events.ts';
 import type { PostId } from '../posts/events.ts';
 import type { PostRow } from '../rows.ts';
 import { rowAfterEdit } from './events.ts';
-import { readReportedVersions, readVersions } from './versions.ts';
+import { readHistory, withPolls } from './history.ts';
+import { readReportedVersions } from './versions.ts';
 import type { Version } from './versions.ts';
 
 interface EditInput {
@@ -27,6 +30,7 @@ interface EditInput {
   readonly sensitive?: boolean | null;
   readonly language?: string | null;
   readonly media?: readonly MediaInput[] | null;
+  readonly poll?: PollEditInput | null;
   readonly commandId?: string | null;
 }
 
@@ -63,22 +67,28 @@ export const edits = {
 
   Post: {
     editedAt: ({ edited }: PostRow) => edited?.at,
-    async edits(post: PostRow, { first }: { first: number | null }, { services }: Context) {
-      const { count } = pageRange({ first }, 'edits', services.logId);
-      return post.edited ? (await readVersions(services, post.id, count)).map((version) => shown(version, post)) : [];
+    async edits(post: PostRow, { first }: { first: number | null }, context: Context) {
+      const { count } = pageRange({ first }, 'edits', context.services.logId);
+      return (await readHistory(post, count, context)).map((version) => shown(version, post));
     },
   },
 
   Evidence: {
     edits: async (post: Evidence, _: unknown, { services }: Context) =>
-      (await readReportedVersions(services, post)).map((version) => shown(version, {})),
+      withPolls(await readReportedVersions(services, post)).map((version) => shown(version, {})),
   },
 };
 
 /** A picture that was taken out is served no more. */
 function shown({ media = [], sensitive, ...version }: Version, now: Pick<PostRow, 'media' | 'closed'>) {
   const kept = media.filter(({ id }) => now.media?.some((each) => each.id === id)).map((picture) => ({ ...picture, signed: now.closed }));
-  return { ...version, sensitive: sensitive ?? false, media: kept, removedMediaCount: media.length - kept.length };
+  return {
+    ...version,
+    sensitive: sensitive ?? false,
+    pollOptions: version.poll?.options ?? [],
+    media: kept,
+    removedMediaCount: media.length - kept.length,
+  };
 }
 
 async function tryEdit(postId: PostId, input: EditInput, context: Context): Promise<Payload> {
@@ -93,6 +103,7 @@ async function tryEdit(postId: PostId, input: EditInput, context: Context): Prom
     ...content,
     number: post ? (post.edited?.count ?? 0) + 1 : 0,
     formerHandles: entitiesOf(post?.text ?? '').handles,
+    ...(post?.poll && post.poll.endsAt <= context.services.clock.now() && { isPollOver: true as const }),
   };
   const after = post && rowAfterEdit(post, { type: 'PostEdited', ...edit }, 0);
   const changesNothing = isDeepStrictEqual({ ...post, edited: null }, { ...after, edited: null });
@@ -106,23 +117,29 @@ async function contentOf(input: EditInput, post: PostRow, context: Context) {
   const { sensitive = post.sensitive && post.contentWarning === null } = input;
   const visibility = post.closed ? 'FOLLOWERS' : post.unlisted ? 'UNLISTED' : 'PUBLIC';
   const details = detailsOf({ text: '', contentWarning, sensitive, language, visibility });
-  const media = input.media === undefined ? (post.media ?? []) : await claimForPost(context, withCaptions(input.media ?? [], post));
+  const media = input.media === undefined ? (post.media ?? []) : await claimForPost(context, input.media ?? [], post.media);
   if (!media.every((picture) => picture !== undefined))
     return refused('media-not-found', 'input', 'media', String(media.findIndex((picture) => !picture)));
-  return { text: text ?? '', details: { ...details, ...(media.length > 0 && { media }) } };
-}
-
-/** A picture that stays keeps what the post says of it, not what its upload did. */
-function withCaptions(inputs: readonly MediaInput[], { media = [] }: PostRow): MediaInput[] {
-  return inputs.map((input) => {
-    const kept = media.find(({ id }) => id === input.id);
-    if (kept === undefined) return input;
-    const { description = kept.description ?? null, focus = kept.focus ?? null } = input;
-    return { id: kept.id, description, focus };
-  });
+  if (input.poll && !post.poll) return refused('no-poll', 'input', 'poll');
+  const poll = input.poll && post.poll && editPoll(post.poll, input.poll, context.services);
+  return { text: text ?? '', details: { ...details, ...(poll && { poll }), ...(media.length > 0 && { media }) } };
 }
 
 function hashOf(input: EditInput): string {
-  const inOrder = ['text', 'contentWarning', 'sensitive', 'language', 'media', 'id', 'description', 'focus', 'x', 'y'];
+  const inOrder = [
+    'text',
+    'contentWarning',
+    'sensitive',
+    'language',
+    'media',
+    'id',
+    'description',
+    'focus',
+    'x',
+    'y',
+    'poll',
+    'options',
+    'seconds',
+  ];
   return hash('sha256', JSON.stringify(input, inOrder), 'base64url');
 }

@@ -1,6 +1,7 @@
 import { accept, parsed, reject, storableText } from '../../actors/decider.ts';
 import type { Changes, CommandEntry } from '../../actors/decider.ts';
 import { limits } from '../../limits.ts';
+import type { PollsState } from '../polls/commands.ts';
 import { parseDetails, rejectionOfPostText } from '../posts/commands.ts';
 import type { PostsState } from '../posts/commands.ts';
 import { parsePostId } from '../posts/events.ts';
@@ -18,13 +19,16 @@ export type EditPost = Omit<Required<PostEdited>, 'type'> & {
   /** A hash of what the author asked for. The rest depends on the version before. */
   readonly asked: string;
   readonly changesNothing: boolean;
+  /** The poll's time is up by the gateway's clock, even if its end has not been recorded yet. */
+  readonly isPollOver?: true;
 };
 
-const rejections = ['post-not-found', 'post-empty', 'post-too-long', 'too-many-edits', 'edited-meanwhile'] as const;
+const rejections = ['post-not-found', 'post-empty', 'post-too-long', 'too-many-edits', 'edited-meanwhile', 'poll-ended'] as const;
 
-const editPost: CommandEntry<EditPost, EditsState & PostsState, (typeof rejections)[number]> = {
+const editPost: CommandEntry<EditPost, EditsState & PostsState & PollsState, (typeof rejections)[number]> = {
   type: 'EditPost',
   format: 6,
+  newerFormat: ({ details }) => details.poll && 7,
   parse(body) {
     const { number, asked, formerHandles } = body;
     const postId = parsed(body['postId'], parsePostId);
@@ -32,14 +36,25 @@ const editPost: CommandEntry<EditPost, EditsState & PostsState, (typeof rejectio
     const details = parseDetails(body['details']);
     if (!postId || text === undefined || !details || typeof number !== 'number' || typeof asked !== 'string') return undefined;
     if (!Array.isArray(formerHandles) || !formerHandles.every((handle) => parsed(handle, storableText))) return undefined;
-    return { type: 'EditPost', postId, number, text, details, formerHandles, asked, changesNothing: body['changesNothing'] === true };
+    return {
+      type: 'EditPost',
+      postId,
+      number,
+      text,
+      details,
+      formerHandles,
+      asked,
+      changesNothing: body['changesNothing'] === true,
+      ...(body['isPollOver'] === true && { isPollOver: true }),
+    };
   },
   wish: ({ postId, asked }) => [postId, asked],
   topic: ({ postId }) => postId,
-  decide({ postId, number, text, details, formerHandles, changesNothing }, state) {
+  decide({ postId, number, text, details, formerHandles, changesNothing, isPollOver }, state) {
     if (!state.posts?.has(postId)) return reject('post-not-found');
     if (number !== (state.editCounts?.[postId] ?? 0) + 1) return reject('edited-meanwhile');
     if (changesNothing) return accept();
+    if (details.poll && (isPollOver || !state.openPolls?.has(postId))) return reject('poll-ended');
     const rejection = rejectionOfPostText(text);
     if (rejection !== undefined && !(rejection === 'post-empty' && details.media)) return reject(rejection);
     return number > limits.editsMax

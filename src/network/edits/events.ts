@@ -14,16 +14,19 @@ export type PostEdited = {
   /** 1 for the first edit of a post. */
   readonly number: number;
   readonly text: string;
-  /** `visibility` never changes. It is said again, so that no reader has to look it up. */
-  readonly details?: Pick<PostDetails, 'contentWarning' | 'sensitive' | 'language' | 'media' | 'visibility'>;
+  /** `visibility` never changes. It is said again, so that no reader has to look it up. `poll` is present only if this edit changes it. */
+  readonly details?: Pick<PostDetails, 'contentWarning' | 'sensitive' | 'language' | 'media' | 'visibility' | 'poll'>;
   /** Whom the text before it mentioned: they are not told again. */
   readonly formerHandles?: readonly string[];
 };
 
 export const editEvents = {
   PostEdited: defineEvent<PostEdited, [PostId, number, string, PostDetails | null, readonly string[] | null]>({
-    version: 1,
-    generation: 4,
+    version: 2,
+    generation: 5,
+    // Version 1 could not change a poll.
+    oldest: ({ details }) => (details?.poll ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
+    upcasters: { 1: (fields) => fields },
     personal: ['text', 'details', 'formerHandles'],
     toFields: ({ postId, number, text, details = null, formerHandles = null }) => [postId, number, text, details, formerHandles],
     fits: ([postId, number, text, details, handles, ...rest]) =>
@@ -59,8 +62,17 @@ export function newlyMentioned({ text, formerHandles = [] }: Texts, namespace: s
 /** As the read model has it. */
 export function rowAfterEdit(before: PostRow, { text, details, number }: PostEdited, time: number): PostRow {
   const { media: _, ...row } = before;
-  const { contentWarning = null, sensitive = false, language = null, media } = details ?? {};
-  return { ...row, text, contentWarning, sensitive, language, ...(media && { media }), edited: { at: time, count: number } };
+  const { contentWarning = null, sensitive = false, language = null, media, poll } = details ?? {};
+  return {
+    ...row,
+    text,
+    contentWarning,
+    sensitive,
+    language,
+    ...(media && { media }),
+    ...(poll && { poll }),
+    edited: { at: time, count: number },
+  };
 }
 
 /** After these, clients read a post again. */

@@ -27,11 +27,20 @@ function linkTo(variant: 'original' | 'small') {
     pictures.urlOf(id, variant, asker.publicUrl) + (signed ? `?signature=${pictures.signatures.sign(id)}` : '');
 }
 
-/** The pictures of a new post; undefined for each that the viewer does not have. @throws BAD_USER_INPUT */
-export function claimForPost(context: Context, inputs: readonly MediaInput[]): Promise<(Picture | undefined)[]> {
+/** The pictures of a post; undefined for each that the viewer does not have. Those in `attached` are part of the post already, and need no upload. @throws BAD_USER_INPUT */
+export function claimForPost(
+  context: Context,
+  inputs: readonly MediaInput[],
+  attached: readonly Picture[] = [],
+): Promise<(Picture | undefined)[]> {
   if (inputs.length > limits.mediaPerPostMax) throw badUserInput(`A post has at most ${limits.mediaPerPostMax} pictures.`);
   if (new Set(inputs.map(({ id }) => id)).size < inputs.length) throw badUserInput('A post has each picture once.');
-  return Promise.all(inputs.map((input) => claimPicture(context, 'post', input)));
+  return Promise.all(
+    inputs.map(async (input) => {
+      const kept = attached.find(({ id }) => id === input.id);
+      return kept ? withCaption(kept, input) : claimPicture(context, 'post', input);
+    }),
+  );
 }
 
 /** An upload of the viewer, ready for a command. @throws BAD_USER_INPUT */
@@ -40,7 +49,10 @@ export async function claimPicture(context: Context, purpose: Purpose, input: Me
   if (found === undefined) return undefined;
   if (found.purpose !== purpose)
     throw badUserInput(`This picture was uploaded with the purpose "${found.purpose}". Upload it with "${purpose}".`);
-  const { description: described, focus: focused, ...facts } = found.picture;
+  return withCaption(found.picture, input);
+}
+
+function withCaption({ description: described, focus: focused, ...facts }: Picture, input: MediaInput): Picture {
   const { description = described, focus = focused } = input;
   return { ...facts, ...parseCaption({ description, focus }) };
 }

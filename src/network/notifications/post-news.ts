@@ -5,6 +5,7 @@ import type { Session } from '../../projections/postgres/database.ts';
 import { table } from '../../projections/tables/table.ts';
 import type { EventAbout } from '../../projections/tables/table.ts';
 import { live } from '../live-schema.ts';
+import { rewordingsOf } from '../polls/versions.ts';
 import type { PostId } from '../posts/events.ts';
 
 /** An event does not name whom it tells. So it gives one row, of which `completedBy` makes one for each of them. */
@@ -26,6 +27,7 @@ export const postNews = table({
     post_id: 'uuid not null',
     recipient: 'uuid not null',
     // `repost`, `poll`, or the id of the post that quotes.
+    // Voters are notified of every edit that rewords the poll. That cause is `#` and the edit's place, which sorts before the others.
     cause: 'text collate "C" not null',
     kind: 'text collate "C" not null',
     actor: 'uuid not null',
@@ -41,6 +43,8 @@ export const postNews = table({
       select user_id as id, 'repost' as cause, place from schema.reposts where kind = 'EDIT' and post_id = batch.post_id and user_id <> actor
       union all select author_id, post_id::text, place from schema.quotes where kind = 'EDIT' and quoted_id = batch.post_id and author_id <> actor
       union all select user_id, 'poll', place from schema.votes where kind = 'POLL' and post_id = batch.post_id
+      union all select user_id, '#' || batch.place, place from schema.votes where kind = 'EDIT' and post_id = batch.post_id and user_id <> actor
+        and batch.place in (${rewordingsOf('schema', 'batch.post_id')})
       union all select actor, 'poll', 0 where kind = 'POLL') told
     where told.place < batch.place and not exists (select from schema.absences where user_id = told.id and state <> 'suspended')
     order by 1, 2, 3, batch.place`,
@@ -58,7 +62,7 @@ export const postNews = table({
 export async function findToldOfPost(session: Session, post: PostId, position: Position): Promise<UserId[]> {
   const found = await session.query<{ recipient: UserId }>({
     name: 'told-of-post',
-    text: `select recipient from ${live}.post_news where post_id = $1 and place = $2`,
+    text: `select distinct recipient from ${live}.post_news where post_id = $1 and place = $2`,
     values: [post, placeText(position)],
   });
   return found.map(({ recipient }) => recipient);

@@ -100,13 +100,13 @@ const events = (
     ${list === 'ALL' ? `union all (${newsFor(recipient, hides)} and ${condition})` : ''}
   ) events where ${condition}`;
 
-/** The recipient took part, so it is never a stranger's. Once for each post, and an edit that mentions the recipient is a mention. */
+/** The recipient took part, so it is never a stranger's. Once for each post (or rewording of a poll), and an edit that mentions the recipient is a mention. */
 const newsFor = (recipient: UserSql, hides: (other: UserSql) => string): string => `
   select place, kind, actor, post_id, notified_at from ${live}.post_news news
   where news.recipient = ${recipient} and not ${hides('news.actor')} and not ${hasMutedWord(recipient, 'news.post_id')}
     and (select ${isMeantFor(recipient)} from ${live}.posts where posts.id = news.post_id)
     and not exists (select from ${live}.post_news first where (first.post_id, first.recipient, first.kind) = (news.post_id, news.recipient, news.kind)
-      and (first.place, first.cause) < (news.place, news.cause) offset 0)
+      and (first.place, first.cause) < (news.place, news.cause) and news.cause not like '#%' offset 0)
     and not exists (select from ${live}.mentions join ${live}.users using (handle)
       where (mentions.post_id, mentions.place, users.id) = (news.post_id, news.place, news.recipient) offset 0)`;
 

@@ -2,14 +2,13 @@ import DataLoader from 'dataloader';
 import type { Clock } from '../../clock.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import { badUserInput } from '../../gateway/errors.ts';
-import { limits } from '../../limits.ts';
 import { findPost } from '../accounts/names.ts';
 import { waitForAtLeast } from '../context.ts';
 import type { Context } from '../context.ts';
 import { payloadOf, refused } from '../payloads.ts';
 import type { PostId } from '../posts/events.ts';
 import type { PostRow } from '../rows.ts';
-import { isFitPoll, pollSecondsMax, pollSecondsMin } from './poll.ts';
+import { parseDuration, parseOptions } from './input.ts';
 import type { Poll } from './poll.ts';
 import { findTallies, resultOf } from './queries.ts';
 
@@ -63,17 +62,6 @@ function parseChoices(typed: readonly number[], { options, multiple }: Poll): nu
 
 /** Of a new post. @throws BAD_USER_INPUT */
 export function parsePoll({ options, seconds, multiple, hidesTotals }: PollInput, clock: Clock): Poll {
-  if (seconds < pollSecondsMin || seconds > pollSecondsMax)
-    throw badUserInput(`"seconds" is ${pollSecondsMin} to ${pollSecondsMax}, 31 days.`);
-  const poll = {
-    options: options.map((text) => text.trim().replace(/\s+/g, ' ').normalize()),
-    endsAt: Math.round(clock.now()) + seconds * 1_000,
-    seconds,
-    ...(multiple && { multiple }),
-    ...(hidesTotals && { hidesTotals }),
-  };
-  if (isFitPoll(poll)) return poll;
-  throw badUserInput(
-    `A poll has 2 to ${limits.pollOptionsMax} different options, each of 1 to ${limits.pollOptionGraphemesMax} characters.`,
-  );
+  const end = parseDuration(seconds, clock.now());
+  return { options: parseOptions(options), ...end, ...(multiple && { multiple }), ...(hidesTotals && { hidesTotals }) };
 }

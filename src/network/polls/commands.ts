@@ -5,7 +5,7 @@ import { limits } from '../../limits.ts';
 import { changeIfPostHas, parsePostId } from '../posts/events.ts';
 import type { PostId } from '../posts/events.ts';
 
-interface PollsState {
+export interface PollsState {
   openPolls: IdSet | undefined;
   votedIn: IdSet | undefined;
 }

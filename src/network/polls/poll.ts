@@ -2,7 +2,7 @@ import { isStorable } from '../../actors/decider.ts';
 import { limits } from '../../limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../visible-text.ts';
 
-/** A poll as commands, events and rows have it. It never changes. */
+/** A poll as commands, events and rows have it. An edit can change the wording of its options and its end. */
 export interface Poll {
   readonly options: readonly string[];
   /** Milliseconds since the epoch. */
@@ -22,7 +22,7 @@ const optionLengthMax = 1_000;
 const importedVotesMax = 1e9;
 
 /** Limits hold for commands alone: stored events stay readable when a limit changes. */
-export function isFitPoll({ options, imported }: Poll): boolean {
+export function isFitPoll({ options, imported }: Pick<Poll, 'options' | 'imported'>): boolean {
   const isOption = (text: string) =>
     text.length <= optionLengthMax && isStorable(text) && isVisible(text) && !hasMoreGraphemes(text, limits.pollOptionGraphemesMax);
   const counts = imported ? [imported.voters, imported.votes].flat() : [];

@@ -1,6 +1,7 @@
 import { table } from '../../projections/tables/table.ts';
 import { rowsIfPostHas } from '../posts/events.ts';
 import { wasDeleted } from '../accounts/absences.ts';
+import { pollBefore, pollVersions } from './versions.ts';
 
 /** When polls end. What they ask stands in the row of their post. */
 const polls = table({
@@ -25,7 +26,10 @@ const polls = table({
       ended: endsAt <= time ? place : null,
     })),
   },
-  changedBy: { PollEnded: ({ postId }, { place }) => ({ post_id: postId, ended: place }) },
+  changedBy: {
+    PollEnded: ({ postId }, { place }) => ({ post_id: postId, ended: place }),
+    PostEdited: ({ postId, details }) => (details?.poll ? { post_id: postId, ends_at: details.poll.endsAt } : []),
+  },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
 });
 
@@ -51,8 +55,9 @@ const votes = table({
     }),
   },
   unless: `not exists (select from schema.polls where polls.post_id = new.post_id
-    and new.voted_at < ends_at and (ended is null or new.place < ended) and not ${wasDeleted('polls.author_id')})`,
+    and new.voted_at < (${pollBefore('schema', 'new')} -> 'endsAt')::bigint
+    and (ended is null or new.place < ended) and not ${wasDeleted('polls.author_id')})`,
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }), AccountDeleted: (_, { user }) => ({ user_id: user }) },
 });
 
-export const pollTables = [polls, votes];
+export const pollTables = [polls, pollVersions, votes];

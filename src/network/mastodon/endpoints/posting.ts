@@ -51,8 +51,9 @@ async function edit(call: Call) {
   const before = await originalOf(post, context);
   if ((params.text('visibility') ?? before.visibility) !== before.visibility)
     throw lacking('way to change who sees a post: delete and redraft');
-  const [wanted, poll] = [pollIn(params), post.poll].map((each) => JSON.stringify([each?.options, each?.multiple ?? false]));
-  if (wanted !== poll) throw lacking('way to add, change or remove a poll: delete and redraft');
+  const poll = pollIn(params);
+  if (Boolean(poll) !== Boolean(post.poll) || Boolean(poll?.multiple) !== Boolean(post.poll?.multiple))
+    throw lacking('way to add or remove a poll, or to change its type: delete and redraft');
   const { language, ...content } = contentIn(params);
   const { isLate } = await write(context, edits.Mutation.editPost, {
     ...content,
@@ -60,6 +61,7 @@ async function edit(call: Call) {
     ...(language && language !== before.language && { language }),
     id: post.id,
     media: await mediaIn(call, post.media),
+    ...(poll && { poll: { options: poll.options, seconds: poll.seconds, repeatsDuration: true } }),
     commandId: commandIdOf(call),
   });
   const { text, contentWarning } = content;

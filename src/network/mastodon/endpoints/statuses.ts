@@ -81,6 +81,7 @@ async function history(call: Call) {
     content: htmlOf(version.text, context.asker.publicUrl),
     spoiler_text: version.contentWarning ?? '',
     sensitive: version.sensitive,
+    ...(poll && { poll: { ...poll, options: version.pollOptions.map((title, at) => ({ ...poll.options[at], title })) } }),
     created_at: timeOf(version.createdAt),
     media_attachments: version.media.map(({ signed, ...picture }) => attachmentOf({ ...picture, ...(signed && { signed }) }, context)),
   }));

@@ -1,0 +1,20 @@
+import { badUserInput } from '../../gateway/errors.ts';
+import { limits } from '../../limits.ts';
+import { isFitPoll, pollSecondsMax, pollSecondsMin } from './poll.ts';
+import type { Poll } from './poll.ts';
+
+/** @throws BAD_USER_INPUT */
+export function parseOptions(typed: readonly string[]): string[] {
+  const options = typed.map((text) => text.trim().replace(/\s+/g, ' ').normalize());
+  if (isFitPoll({ options })) return options;
+  throw badUserInput(
+    `A poll has 2 to ${limits.pollOptionsMax} different options, each of 1 to ${limits.pollOptionGraphemesMax} characters.`,
+  );
+}
+
+/** `now` is in milliseconds since the epoch. @throws BAD_USER_INPUT */
+export function parseDuration(seconds: number, now: number): Pick<Poll, 'endsAt' | 'seconds'> {
+  if (seconds < pollSecondsMin || seconds > pollSecondsMax)
+    throw badUserInput(`"seconds" is ${pollSecondsMin} to ${pollSecondsMax}, 31 days.`);
+  return { endsAt: Math.round(now) + seconds * 1_000, seconds };
+}
