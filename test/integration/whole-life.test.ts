@@ -134,6 +134,7 @@ async function doEverything({ node }: WholeSystem, person: (typeof people)[numbe
   });
   const messageIds = [newId(), newId()];
   for (const messageId of messageIds) await does('SendMessage', { messageId, to: [other], text: secret, standing: 'answered' });
+  for (const type of ['LikeMessage', 'UnlikeMessage', 'LikeMessage'] as const) await does(type, { messageId: messageIds[1], senderId: me });
   await does('DeleteMessage', { messageId: messageIds[0] });
 
   await does('ChangeLock', { locked: true });

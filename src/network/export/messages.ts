@@ -19,10 +19,14 @@ interface Message {
   readonly to: readonly string[];
   readonly text: string;
   readonly media: readonly Picture[];
+  readonly contentWarning: string | null;
+  readonly sensitive: boolean;
+  readonly liked: boolean;
 }
 
 const select = `
-  select got.place, messages.id, got.conversation, sent_at::float8 as at, text, media::json,
+  select got.place, messages.id, got.conversation, sent_at::float8 as at, text, media::json, content_warning as "contentWarning", sensitive,
+    exists (select from ${live}.message_likes liked where (liked.message_id, liked.user_id) = (messages.id, $1)) as liked,
     (select handle from ${live}.users where users.id = got.sender) as "from",
     array(select handle from ${live}.users
       where users.id = any(mine.people::uuid[]) and users.id <> got.sender and not ${isAway('users.id')} order by handle) as "to"
@@ -37,18 +41,22 @@ export async function* messages(source: Source): AsyncGenerator<ExportedFile> {
   }
   if ((await all().next()).done) return;
   const times = new Intl.DateTimeFormat(source.language, { dateStyle: 'medium', timeStyle: 'long', timeZone: 'UTC' });
-  const show = ({ from, to, at, text, media }: Message) =>
+  const show = ({ from, to, at, text, media, contentWarning }: Message) =>
     html`<p><bdi dir="ltr">@${from} → ${to.map((handle) => `@${handle}`).join(', ')}</bdi> · ${times.format(at)}</p>
+      ${contentWarning ? html`<p dir="auto"><b>${contentWarning}</b></p>` : []}
       <p dir="auto">${linkedText(text, source.publicUrl)}</p>
       ${media.map((picture) => imageTagOf(source, picture))}`;
   yield* pagesOf(source, 'messages', source.t('Messages'), all(), show);
-  const lineOf = ({ conversation, at, from, to, text, media }: Message) =>
+  const lineOf = ({ conversation, at, from, to, text, media, contentWarning, sensitive, liked }: Message) =>
     JSON.stringify({
       conversation,
       at: new Date(at),
       from,
       to,
       text,
+      ...(contentWarning && { contentWarning }),
+      ...(sensitive && { sensitive }),
+      ...(liked && { liked }),
       pictures: media.flatMap((picture) => imageOf(source, picture) ?? []),
     });
   yield { name: 'messages.ndjson', content: linesOf(all(), lineOf) };

@@ -11,6 +11,7 @@ import type { ConversationRow } from './conversations.ts';
 import { parseMessageId } from './events.ts';
 import type { ConversationId } from './events.ts';
 import { findNamed } from './find.ts';
+import { loadMembers } from './members.ts';
 import { findMessage, readMessages } from './messages.ts';
 import type { MessageRow } from './messages.ts';
 import { messageMutations } from './mutations.ts';
@@ -53,14 +54,13 @@ export const messages = {
   },
 
   Conversation: {
-    async others({ otherIds }: ConversationRow, args: PageArguments, { loaders, services }: Context) {
-      const { count } = pageRange(args, 'others', services.logId);
-      const users = await Promise.all(otherIds.map((id) => loaders.users.load(id)));
-      return users
-        .filter((user) => user !== null)
-        .toSorted((a, b) => (a.handle < b.handle ? -1 : 1))
-        .slice(0, count);
+    async others({ otherIds }: ConversationRow, args: PageArguments, context: Context) {
+      const { count } = pageRange(args, 'others', context.services.logId);
+      const { available } = await loadMembers(otherIds, context);
+      return available.toSorted((a, b) => (a.handle < b.handle ? -1 : 1)).slice(0, count);
     },
+    unavailableCount: async ({ otherIds }: ConversationRow, _: unknown, context: Context) =>
+      (await loadMembers(otherIds, context)).unavailableIds.length,
     async messages({ id }: ConversationRow, args: PageArguments, context: Context) {
       const [kind, { logId }] = [`messages/${id}`, context.services];
       const page = await loadMessages(id, pageRange(args, kind, logId), context);
@@ -80,11 +80,18 @@ export const messages = {
   Message: {
     number: ({ position }: MessageRow) => numberOf(position),
     media: ({ media }: MessageRow) => media.map((picture) => ({ ...picture, signed: true })),
+    likeCount: ({ likerIds }: MessageRow) => likerIds.length,
+    viewerLikes: ({ likerIds }: MessageRow, _: unknown, context: Context) => likerIds.includes(viewerOf(context)),
     conversation: (row: MessageRow, _: unknown, context: Context) =>
       context.loaders.once(`conversation ${row.conversationId}`, () => conversationOf(row, _, context)),
   },
 
-  MessageChange: { conversation: conversationOf, message: messageOf },
+  MessageChange: {
+    conversation: conversationOf,
+    message: messageOf,
+    updated: ({ updatedId }: MessageChange, _: unknown, context: Context) =>
+      updatedId && findMessage(context.services, viewerOf(context), updatedId),
+  },
   MessagePayload: { message: messageOf },
   ConversationPayload: { conversation: conversationOf },
 };

@@ -1,18 +1,19 @@
-import { accept, parsed, reject, storableText } from '../../actors/decider.ts';
+import { accept, isStorable, parsed, reject, storableText } from '../../actors/decider.ts';
 import type { Changes, CommandEntry } from '../../actors/decider.ts';
 import { IdSet } from '../../actors/id-set.ts';
-import { parseUserId } from '../../events/ids.ts';
+import { isTimedId, parseUserId } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
 import { isVisible } from '../../visible-text.ts';
 import { fitIntoPost, isPicture } from '../media/picture.ts';
-import { parseMessageId } from './events.ts';
-import type { MessageId, MessageSent } from './events.ts';
 import { isLongerThan } from '../../words/text-length.ts';
+import { areMessageDetails, detailsOfMessage, parseMessageId } from './events.ts';
+import type { MessageDetails, MessageId, MessageSent } from './events.ts';
 
 export interface MessagesState {
   messages: IdSet | undefined;
   deletedMessages: IdSet | undefined;
+  likedMessages: IdSet | undefined;
 }
 
 /**
@@ -23,6 +24,8 @@ const standings = ['answered', 'unanswered', 'closed'] as const;
 
 type SendMessage = Omit<MessageSent, 'type'> & { readonly type: 'SendMessage'; readonly standing: (typeof standings)[number] };
 type DeleteMessage = { readonly type: 'DeleteMessage'; readonly messageId: MessageId };
+type LikeMessage = { readonly type: 'LikeMessage'; readonly messageId: MessageId; readonly senderId: UserId };
+type UnlikeMessage = { readonly type: 'UnlikeMessage'; readonly messageId: MessageId };
 
 export const messageRefusals = {
   'message-empty': 'A message needs some text or a picture.',
@@ -35,21 +38,31 @@ type Refusal = keyof typeof messageRefusals;
 const sendMessage: CommandEntry<SendMessage, MessagesState, Refusal> = {
   type: 'SendMessage',
   format: 6,
-  parse({ to, media = [], ...body }) {
+  newerFormat: (command) => detailsOfMessage(command) && 7,
+  parse({ to, media = [], contentWarning, sensitive, inReplyTo, ...body }) {
     const messageId = parsed(body['messageId'], parseMessageId);
     const text = parsed(body['text'], storableText);
     const standing = standings.find((each) => each === body['standing']);
     if (!messageId || text === undefined || !standing || !areOthers(to)) return undefined;
     if (!Array.isArray(media) || !media.every(isPicture) || !fitIntoPost(media)) return undefined;
-    return { type: 'SendMessage', messageId, to, text, standing, ...(media.length > 0 && { media }) };
+    const details: unknown = { contentWarning, sensitive, inReplyTo };
+    if (!areMessageDetails(details) || !areStorable(details)) return undefined;
+    return { type: 'SendMessage', messageId, to, text, standing, ...(media.length > 0 && { media }), ...detailsOfMessage(details) };
   },
-  wish: ({ to, text, media = [] }) => [to.toSorted(), text, ...media.map(({ id, description = null }) => [id, description])],
+  // `inReplyTo` is left out because gateways omit it during an upgrade, so a retry may differ in it.
+  wish: ({ to, text, media = [], contentWarning = '', sensitive = false }) => [
+    to.toSorted(),
+    text,
+    ...media.map(({ id, description = null }) => [id, description]),
+    ...(contentWarning || sensitive ? [contentWarning, sensitive] : []),
+  ],
   topic: ({ messageId }) => messageId,
-  decide({ messageId, to, text, media, standing }, state) {
+  decide({ messageId, to, text, media, standing, ...details }, state) {
     if (standing === 'closed') return reject('conversation-closed');
     if (Buffer.byteLength(text) > limits.postBytesMax || isLongerThan(text, limits.messageGraphemesMax)) return reject('message-too-long');
     if (!media && !isVisible(text)) return reject('message-empty');
-    return hasSent(state, messageId) ? accept() : accept({ type: 'MessageSent', messageId, to, text, ...(media && { media }) });
+    if (hasSent(state, messageId)) return accept();
+    return accept({ type: 'MessageSent', messageId, to, text, ...(media && { media }), ...detailsOfMessage(details) });
   },
   made: ({ messageId }, recorded) => ({ messageId: recorded.find((event) => event.type === 'MessageSent')?.messageId ?? messageId }),
 };
@@ -69,8 +82,38 @@ const deleteMessage: CommandEntry<DeleteMessage, MessagesState, Refusal> = {
   },
 };
 
+const likeMessage: CommandEntry<LikeMessage, MessagesState, never> = {
+  type: 'LikeMessage',
+  format: 7,
+  parse(body) {
+    const messageId = parsed(body['messageId'], parseMessageId);
+    const senderId = parsed(body['senderId'], parseUserId);
+    return messageId && senderId && { type: 'LikeMessage', messageId, senderId };
+  },
+  wish: ({ messageId }) => [messageId],
+  topic: ({ messageId }) => messageId,
+  decide: ({ messageId, senderId }, state) =>
+    state.likedMessages?.has(messageId) ? accept() : accept({ type: 'MessageLiked', messageId, senderId }),
+};
+
+const unlikeMessage: CommandEntry<UnlikeMessage, MessagesState, never> = {
+  type: 'UnlikeMessage',
+  format: 7,
+  parse(body) {
+    const messageId = parsed(body['messageId'], parseMessageId);
+    return messageId && { type: 'UnlikeMessage', messageId };
+  },
+  wish: ({ messageId }) => [messageId],
+  topic: ({ messageId }) => messageId,
+  decide: ({ messageId }, state) => (state.likedMessages?.has(messageId) ? accept({ type: 'MessageUnliked', messageId }) : accept()),
+};
+
 export function hasSent(state: MessagesState, id: string): boolean {
   return Boolean(state.messages?.has(id) || state.deletedMessages?.has(id));
+}
+
+function areStorable({ contentWarning = '', inReplyTo }: MessageDetails): boolean {
+  return contentWarning.length <= limits.postBytesMax && isStorable(contentWarning) && (inReplyTo === undefined || isTimedId(inReplyTo));
 }
 
 function areOthers(to: unknown): to is UserId[] {
@@ -83,11 +126,13 @@ const changes: Changes<MessagesState> = {
     state.messages?.delete(messageId);
     (state.deletedMessages ??= new IdSet()).add(messageId);
   },
+  MessageLiked: (state, { messageId }) => (state.likedMessages ??= new IdSet()).add(messageId),
+  MessageUnliked: (state, { messageId }) => state.likedMessages?.delete(messageId),
 };
 
 export const messages = {
-  initial: { messages: undefined, deletedMessages: undefined } as MessagesState,
+  initial: { messages: undefined, deletedMessages: undefined, likedMessages: undefined } as MessagesState,
   rejections: Object.keys(messageRefusals) as Refusal[],
-  commands: [sendMessage, deleteMessage],
+  commands: [sendMessage, deleteMessage, likeMessage, unlikeMessage],
   changes,
 } as const;

@@ -2,12 +2,21 @@ import { hash } from 'node:crypto';
 import { defineEvent, eventAbout, isId, isText } from '../../events/event-types.ts';
 import { isTimedId } from '../../events/ids.ts';
 import type { Branded, UserId } from '../../events/ids.ts';
+import { isRecord } from '../../json.ts';
 import { isPicture } from '../media/picture.ts';
 import type { Picture } from '../media/picture.ts';
 import { timeOfPost } from '../posts/events.ts';
 import type { PostId } from '../posts/events.ts';
 
 // Messages have events and tables of their own, so that no timeline, search or count can show one by mistake.
+
+export type MessageDetails = {
+  readonly contentWarning?: string;
+  /** Clients hide the pictures until the reader asks for them. */
+  readonly sensitive?: true;
+  /** The message or post that the sender replied to. */
+  readonly inReplyTo?: MessageId | PostId;
+};
 
 /** `to`: all others of the conversation, also those who will not get it. */
 export type MessageSent = {
@@ -16,22 +25,60 @@ export type MessageSent = {
   readonly to: readonly UserId[];
   readonly text: string;
   readonly media?: readonly Picture[];
-};
+} & MessageDetails;
 export type MessageDeleted = { readonly type: 'MessageDeleted'; readonly messageId: MessageId };
+export type MessageLiked = { readonly type: 'MessageLiked'; readonly messageId: MessageId; readonly senderId: UserId };
+export type MessageUnliked = { readonly type: 'MessageUnliked'; readonly messageId: MessageId };
 
 export const messageEvents = {
-  MessageSent: defineEvent<MessageSent, [MessageId, readonly UserId[], string, ...Picture[]]>({
-    version: 1,
-    generation: 4,
-    personal: ['text', 'media'],
-    toFields: ({ messageId, to, text, media = [] }) => [messageId, to, text, ...media],
-    fits: ([messageId, to, text, ...media]) =>
-      isId(messageId) && Array.isArray(to) && to.every(isId) && isText(text) && media.every(isPicture),
-    fromFields: ([messageId, to, text, ...media]) => ({ type: 'MessageSent', messageId, to, text, ...(media.length > 0 && { media }) }),
+  // Version 2 may have details after the pictures.
+  MessageSent: defineEvent<MessageSent, [MessageId, readonly UserId[], string, ...(Picture | MessageDetails)[]]>({
+    version: 2,
+    generation: 5,
+    personal: ['text', 'media', 'contentWarning'],
+    oldest: (event) => (detailsOfMessage(event) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
+    toFields(event) {
+      const details = detailsOfMessage(event);
+      return [event.messageId, event.to, event.text, ...(event.media ?? []), ...(details ? [details] : [])];
+    },
+    fits: ([messageId, to, text, ...rest]) =>
+      isId(messageId) &&
+      Array.isArray(to) &&
+      to.every(isId) &&
+      isText(text) &&
+      (areMessageDetails(rest.at(-1)) ? rest.slice(0, -1) : rest).every(isPicture),
+    fromFields([messageId, to, text, ...rest]) {
+      const media = rest.filter(isPicture);
+      return { type: 'MessageSent', messageId, to, text, ...(media.length > 0 && { media }), ...rest.find(areMessageDetails) };
+    },
+    upcasters: { 1: (fields) => fields },
   }),
 
   MessageDeleted: eventAbout<MessageDeleted>('MessageDeleted', 'messageId', 4),
+
+  MessageLiked: defineEvent<MessageLiked, [MessageId, UserId]>({
+    version: 1,
+    generation: 5,
+    personal: [],
+    toFields: ({ messageId, senderId }) => [messageId, senderId],
+    fits: (fields) => fields.length === 2 && fields.every(isId),
+    fromFields: ([messageId, senderId]) => ({ type: 'MessageLiked', messageId, senderId }),
+  }),
+
+  MessageUnliked: eventAbout<MessageUnliked>('MessageUnliked', 'messageId', 5),
 };
+
+/** Picks the details out of an event or command. Returns undefined if it has none. */
+export function detailsOfMessage({ contentWarning, sensitive, inReplyTo }: MessageDetails): MessageDetails | undefined {
+  if (!contentWarning && !sensitive && !inReplyTo) return undefined;
+  return { ...(contentWarning && { contentWarning }), ...(sensitive && { sensitive }), ...(inReplyTo && { inReplyTo }) };
+}
+
+export function areMessageDetails(value: unknown): value is MessageDetails {
+  if (!isRecord(value)) return false;
+  const { contentWarning = '', sensitive = true, inReplyTo, ...unknown } = value;
+  return isText(contentWarning) && sensitive === true && (inReplyTo === undefined || isId(inReplyTo)) && Object.keys(unknown).length === 0;
+}
 
 /** UUIDv7. */
 export type MessageId = Branded<string, 'MessageId'>;

@@ -4,8 +4,10 @@ import type { Position } from '../../events/position.ts';
 import { readPages } from '../../projections/pages.ts';
 import type { List, Page, PageRange, Rows } from '../../projections/pages.ts';
 import type { Session } from '../../projections/postgres/database.ts';
+import { isBlocked } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';
 import type { Picture } from '../media/picture.ts';
+import type { PostId } from '../posts/events.ts';
 import { userColumns, userRow } from '../rows.ts';
 import type { UserColumns, UserRow } from '../rows.ts';
 import { timeOfMessage } from './events.ts';
@@ -25,13 +27,21 @@ export interface MessageRow {
   readonly createdAt: number;
   readonly text: string;
   readonly media: readonly Picture[];
+  readonly contentWarning: string | null;
+  readonly sensitive: boolean;
+  readonly inReplyTo: MessageId | PostId | null;
+  /** The members who liked it, except those whom the viewer cannot see. */
+  readonly likerIds: readonly UserId[];
 }
 
 type Columns = UserColumns & { readonly place: string; readonly message: Omit<MessageRow, 'position' | 'sender'> };
 
 export const rows: Rows<Columns, MessageRow> = {
   columns: `got.place, ${userColumns}, json_build_object(
-    'id', messages.id, 'conversationId', got.conversation, 'createdAt', sent_at, 'text', messages.text, 'media', messages.media::json) as message`,
+    'id', messages.id, 'conversationId', got.conversation, 'createdAt', sent_at, 'text', messages.text, 'media', messages.media::json,
+    'contentWarning', messages.content_warning, 'sensitive', messages.sensitive, 'inReplyTo', messages.in_reply_to,
+    'likerIds', array(select liked.user_id from ${live}.message_likes liked
+      where liked.message_id = messages.id and not ${isBlocked('got.user_id', 'liked.user_id')} order by liked.place)) as message`,
   from: `got join ${live}.messages on messages.id = got.message_id join ${live}.users on users.id = got.sender`,
   toRow: (logId, found) => ({
     ...found.message,

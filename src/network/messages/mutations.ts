@@ -9,15 +9,26 @@ import type { Context } from '../context.ts';
 import { claimForPost } from '../media/api.ts';
 import type { MediaInput } from '../media/api.ts';
 import { checkStorable, payloadOf, refused } from '../payloads.ts';
+import { detailsOf } from '../posts/api.ts';
 import { mayWrite } from './conversations.ts';
 import type { ConversationRow } from './conversations.ts';
-import { parseMessageId } from './events.ts';
-import type { MessageId } from './events.ts';
+import { messageEvents, parseMessageId } from './events.ts';
+import type { MessageDetails, MessageId } from './events.ts';
 import { findById, findNamed } from './find.ts';
+import { setMessageLiked } from './likes.ts';
 import { archive, markRead, setMuted } from './marks.ts';
 
 type Input<Fields> = { readonly input: Readonly<Fields> & { readonly commandId?: string | null } };
-type SendInput = Input<{ to?: string[] | null; conversationId?: string | null; text: string; media?: MediaInput[] | null }>;
+type SendInput = Input<{
+  to?: string[] | null;
+  conversationId?: string | null;
+  text: string;
+  media?: MediaInput[] | null;
+  contentWarning?: string | null;
+  sensitive?: boolean | null;
+  /** Only the Mastodon API names a parent, after checking that the viewer may read it. */
+  inReplyTo?: MessageDetails['inReplyTo'];
+}>;
 type MarkInput = Input<{ id: string; upTo?: string | null }>;
 
 export const messageMutations = {
@@ -44,6 +55,7 @@ export const messageMutations = {
       text,
       standing,
       ...(media.length > 0 && { media }),
+      ...parseDetails(input, context),
     } as const;
     const result = await sendCommand(context, command, input.commandId);
     return { ...payloadOf(result, standing === 'closed' ? named : 'text'), ...(result.accepted && { messageId: result.messageId }) };
@@ -57,6 +69,9 @@ export const messageMutations = {
     return { ...payloadOf(result, 'id'), deletedId: result.accepted ? messageId : null };
   },
 
+  likeMessage: (_: unknown, { input }: Input<{ id: string }>, context: Context) => setMessageLiked(true, input, context),
+  unlikeMessage: (_: unknown, { input }: Input<{ id: string }>, context: Context) => setMessageLiked(false, input, context),
+
   markConversationRead: (_: unknown, { input }: MarkInput, context: Context) =>
     mark(input.id, context, (viewerId, found) => markRead(context.services.database, viewerId, found, placeIn(input, context))),
 
@@ -66,6 +81,16 @@ export const messageMutations = {
   muteConversation: (_: unknown, { id, muted }: { id: string; muted: boolean }, context: Context) =>
     mark(id, context, (viewerId, found) => setMuted(context.services.database, viewerId, found, muted)),
 };
+
+/** Content warnings follow the rules for posts. @throws BAD_USER_INPUT */
+function parseDetails(
+  { text, contentWarning = null, sensitive = null, inReplyTo }: SendInput['input'],
+  { services }: Context,
+): MessageDetails {
+  // Older nodes cannot store the parent. That must not hold up a reply during an upgrade.
+  const canStoreParent = services.cluster.understands?.(messageEvents.MessageSent.generation);
+  return { ...detailsOf({ text, contentWarning, sensitive }), ...(inReplyTo && canStoreParent && { inReplyTo }) };
+}
 
 function standingOf(conversation: ConversationRow, viewerId: UserId) {
   if (!mayWrite(conversation)) return 'closed';

@@ -1,18 +1,22 @@
-import { doesFollow, isBlocked, isHidden } from '../blocks/hidden.ts';
+import { doesFollow, isAway } from '../blocks/hidden.ts';
 import type { UserSql } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';
 import { isLimited } from '../moderation/limited.ts';
 
 // Who gets what, as SQL. `got` is a row of `deliveries`, and `mine` one of `conversations`.
 //
-// - A block hides the messages of the two from each other, while it lasts.
+// - Blocking someone hides their messages from you. They keep the messages you already sent, so that they can report them.
 // - Who is muted, or limited and not followed, is not heard: the messages stand in their conversation, and neither list it, count nor notify.
 // - A conversation is a request until oneself or somebody whom one follows has written in it. Requests stand apart, and do not notify.
 
-export const isReadable = `not ${isBlocked('got.user_id', 'got.sender')}`;
+const mayReadFrom = (user: UserSql, sender: UserSql): string =>
+  `not (${isAway(sender)} or exists (select from ${live}.blocks where (blocker, blocked) = (${user}, ${sender})))`;
+
+export const isReadable = mayReadFrom('got.user_id', 'got.sender');
 
 export function hears(user: UserSql, sender: UserSql): string {
-  return `(${user} = ${sender} or not ${isHidden(user, sender)} and (not ${isLimited(sender)} or ${doesFollow(user, sender)}))`;
+  const isMuted = `exists (select from ${live}.mutes where (muter, muted) = (${user}, ${sender}))`;
+  return `(${user} = ${sender} or ${mayReadFrom(user, sender)} and not ${isMuted} and (not ${isLimited(sender)} or ${doesFollow(user, sender)}))`;
 }
 
 export const deliveriesOfMine = `${live}.deliveries got where got.user_id = mine.user_id and got.conversation = mine.id`;

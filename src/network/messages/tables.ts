@@ -14,6 +14,16 @@ const blockSpans = table({
   keepsRemovedIn: 'ended',
 });
 
+/** When each account was suspended. The other members of a conversation cannot see it during that time, so it receives no messages. */
+const suspensionSpans = table({
+  name: 'suspension_spans',
+  columns: { user_id: 'uuid not null', place: 'bigint not null', ended: 'bigint' },
+  key: ['user_id', 'place'],
+  addedBy: { AccountSuspended: (_, { user }) => ({ user_id: user, ended: null }) },
+  removedBy: { AccountRestored: (_, { user }) => ({ user_id: user }) },
+  keepsRemovedIn: 'ended',
+});
+
 /** A row for each person in each. */
 const conversations = table({
   name: 'conversations',
@@ -37,17 +47,24 @@ const messages = table({
     text: 'text not null',
     // As JSON.
     media: 'text not null',
+    content_warning: 'text',
+    sensitive: 'boolean not null',
+    // A message or a post.
+    in_reply_to: 'uuid',
   },
   key: ['id'],
   uniqueIndexes: { messages_by_place: '(place)' },
   indexes: { messages_by_sender: '(sender, place)' },
   addedBy: {
-    MessageSent: ({ messageId: id, text, media = [] }, { user, time }) => ({
+    MessageSent: ({ messageId: id, text, media = [], contentWarning = null, sensitive = false, inReplyTo = null }, { user, time }) => ({
       id,
       sender: user,
       sent_at: time,
       text,
       media: JSON.stringify(media),
+      content_warning: contentWarning,
+      sensitive,
+      in_reply_to: inReplyTo,
     }),
   },
   removedBy: {
@@ -57,7 +74,7 @@ const messages = table({
   appendedByReplay: true,
 });
 
-/** Who got which message: its sender, and those of the others with whom there was no block at its place in the log. */
+/** The readers of each message: its sender, and the members who were neither suspended nor separated from the sender by a block when it was sent. */
 const deliveries = table({
   name: 'deliveries',
   columns: {
@@ -75,6 +92,8 @@ const deliveries = table({
   },
   unless: [
     wasDeleted('new.user_id'),
+    `exists (select from schema.suspension_spans span
+      where span.user_id = new.user_id and span.place < new.place and (ended is null or ended > new.place))`,
     ...['new.user_id, new.sender', 'new.sender, new.user_id'].map(
       (pair) => `exists (select from schema.block_spans span
         where (blocker, blocked) = (${pair}) and span.place < new.place and (ended is null or ended > new.place))`,
@@ -97,7 +116,21 @@ const sentMessages = table({
   appendedByReplay: true,
 });
 
-export const messageTables = [blockSpans, conversations, messages, deliveries, sentMessages];
+const messageLikes = table({
+  name: 'message_likes',
+  columns: { message_id: 'uuid not null', user_id: 'uuid not null', place: 'bigint not null', sender: 'uuid not null' },
+  key: ['message_id', 'user_id'],
+  indexes: { message_likes_by_user: '(user_id)', message_likes_by_sender: '(sender)' },
+  addedBy: { MessageLiked: ({ messageId, senderId }, { user }) => ({ message_id: messageId, user_id: user, sender: senderId }) },
+  unless: 'not exists (select from schema.messages where messages.id = new.message_id)',
+  removedBy: {
+    MessageUnliked: ({ messageId }, { user }) => ({ message_id: messageId, user_id: user }),
+    MessageDeleted: ({ messageId }) => ({ message_id: messageId }),
+    AccountDeleted: (_, { user }) => [{ user_id: user }, { sender: user }],
+  },
+});
+
+export const messageTables = [blockSpans, suspensionSpans, conversations, messages, deliveries, sentMessages, messageLikes];
 
 function forEach<Row>(people: readonly UserId[], rowOf: (id: ConversationId) => Row) {
   const row = rowOf(conversationIdOf(people));

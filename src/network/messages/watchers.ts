@@ -1,3 +1,4 @@
+import type { DomainEvent } from '../../events/event-types.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import type { LiveStream } from '../../gateway/live/live-stream.ts';
@@ -24,6 +25,7 @@ export interface MessageChange {
   readonly conversationId?: ConversationId;
   readonly messageId?: MessageId;
   readonly deletedId?: MessageId;
+  readonly updatedId?: MessageId;
 }
 
 interface Ports {
@@ -35,6 +37,10 @@ interface Ports {
 
 type Stream = LiveStream<FeedItem>;
 const kind = { type: 'ConversationMarked', format: 1 };
+
+/** The field of a `MessageChange` that names the message of each event. */
+const fieldOf = { MessageSent: 'messageId', MessageDeleted: 'deletedId', MessageLiked: 'updatedId', MessageUnliked: 'updatedId' } as const;
+const changesMessage = (event: DomainEvent): event is Extract<DomainEvent, { type: keyof typeof fieldOf }> => event.type in fieldOf;
 
 /** The subscriptions to messages of one gateway. */
 export class MessageWatchers {
@@ -71,7 +77,7 @@ export class MessageWatchers {
   /** Takes events that the read model has applied. */
   async hear(events: readonly FeedEvent[]): Promise<void> {
     const { database } = this.#ports;
-    const written = events.flatMap(({ event }) => (event.type === 'MessageSent' || event.type === 'MessageDeleted' ? event.messageId : []));
+    const written = events.flatMap(({ event }) => (changesMessage(event) ? event.messageId : []));
     const changed = events.flatMap(({ event, user }) => (changesAccount(event) ? user : []));
     const [readers, partners] = await Promise.all([findReaders(database, written), findPartners(database, changed)]);
     const askAgain = new Set(partners);
@@ -79,10 +85,9 @@ export class MessageWatchers {
       this.#position = position;
       if (otherUserOf(event) !== undefined) askAgain.add(user);
       if (event.type === 'UserBlocked' || event.type === 'UserUnblocked') askAgain.add(event.blockedId);
-      if (event.type !== 'MessageSent' && event.type !== 'MessageDeleted') continue;
+      if (!changesMessage(event)) continue;
       const found = readers.get(event.messageId);
-      const which = event.type === 'MessageSent' ? { messageId: event.messageId } : { deletedId: event.messageId };
-      if (found) this.#push(found.users, { conversationId: found.conversation, ...which });
+      if (found) this.#push(found.users, { conversationId: found.conversation, [fieldOf[event.type]]: event.messageId });
     }
     this.#push(askAgain, {});
   }
@@ -121,12 +126,15 @@ async function findReaders(database: Session, ids: readonly MessageId[]): Promis
   return new Map(found.map((row) => [row.id, row]));
 }
 
-/** To whom these have ever written. */
-async function findPartners(database: Session, senders: readonly UserId[]): Promise<UserId[]> {
-  if (senders.length === 0) return [];
+/** Everyone who shares a conversation with these users, even if they never wrote in it. */
+async function findPartners(database: Session, users: readonly UserId[]): Promise<UserId[]> {
+  if (users.length === 0) return [];
   const found = await database.query<{ user_id: UserId }>({
-    text: `select user_id from ${live}.conversations where id in (select conversation from ${live}.sent_messages where sender = any($1::uuid[]))`,
-    values: [plainArray(senders)],
+    // A deleted account has no rows in `conversations`.
+    text: `select user_id from ${live}.conversations where id in (
+      select id from ${live}.conversations where user_id = any($1::uuid[])
+      union select conversation from ${live}.sent_messages where sender = any($1::uuid[]))`,
+    values: [plainArray(users)],
   });
   return found.map((row) => row.user_id);
 }

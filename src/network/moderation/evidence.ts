@@ -80,7 +80,7 @@ async function findReportedMessage(sources: Sources, id: PostId): Promise<Eviden
     createdAt,
     text,
     pictures,
-    contentWarning: undefined,
+    contentWarning: event.contentWarning,
     inReplyTo: undefined,
   };
 }

@@ -289,7 +289,7 @@ const changesNoFact: ReadonlySet<EventType> = new Set([
   ...(['CommandNoted', 'UserUnblocked', 'UserMuted', 'UserUnmuted', 'MuteTimed', 'WordMuted', 'WordUnmuted'] as const),
   ...(['TagFollowed', 'TagUnfollowed', 'ListCreated', 'ListRenamed', 'ListDeleted', 'ListMemberAdded', 'ListMemberRemoved'] as const),
   ...(['PollVoted', 'PollEnded', 'PostPinned', 'PostUnpinned', 'AnswerRuleChanged', 'ThreadLeft', 'ThreadRejoined'] as const),
-  ...(['MessageSent', 'MessageDeleted', 'ReportMade', 'PrivacyChosen'] as const),
+  ...(['MessageSent', 'MessageDeleted', 'MessageLiked', 'MessageUnliked', 'ReportMade', 'PrivacyChosen'] as const),
   ...(['PasswordChanged', 'SessionsEnded', 'RecoveryCodeMade', 'PasskeyAdded', 'IdentityLinked'] as const),
 ]);
 

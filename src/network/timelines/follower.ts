@@ -108,6 +108,8 @@ const matters: ReadonlySet<EventType> = new Set([
   'PostUnliked',
   'MessageSent',
   'MessageDeleted',
+  'MessageLiked',
+  'MessageUnliked',
 ]);
 
 /** With so many commits waiting for the live feed, the log is read no further. */

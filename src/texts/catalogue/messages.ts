@@ -181,4 +181,11 @@ export const messagesTexts = {
     ja: 'メッセージは1時間に{max}件までです。{minutes}分後にもう一度お試しください。',
     ar: 'حد الرسائل لحسابك في الساعة هو {max}. حاول مجددًا بعد {minutes} د.',
   },
+  'Unavailable account': {
+    de: 'Nicht verfügbares Konto',
+    es: 'Cuenta no disponible',
+    fr: 'Compte indisponible',
+    ja: '利用できないアカウント',
+    ar: 'حساب غير متاح',
+  },
 } satisfies Texts;

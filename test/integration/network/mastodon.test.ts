@@ -380,7 +380,7 @@ describe("as another's app", () => {
     ['POST statuses', { status: 'a', scheduled_at: '2031-01-01' }, /^422 This server has no scheduled posts/],
     ['POST statuses', { status: 'a', ...direct }, /^422 .*Mention who/],
     ['POST statuses', { status: '@amy @nobody', ...direct }, /^422 .*no @nobody/],
-    ['POST statuses', { status: '@amy', spoiler_text: 'a', ...direct }, /^422 This server has no content warnings/],
+    ['POST statuses', { status: '@amy', poll: { options: ['a', 'b'] }, ...direct }, /^422 This server has no polls/],
     ['POST lists', { title: 'a', exclusive: true }, /^422 This server has no lists that/],
     ['POST statuses', { status: 'a\0' }, /^400 .*NUL/],
     ['POST statuses', '{"status": "a", "in_reply_to_id": 100000000000001025}', /^400 .*as a string/],

@@ -184,6 +184,14 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["MessageSent",1,"${postId}",["you"],"hi"]]]`,
     recordedOf({ type: 'MessageSent', messageId: postId as never, to: ['you' as never], text: 'hi' }),
   ],
+  MessageLiked: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["MessageLiked",1,"${postId}","you"]]]`,
+    recordedOf({ type: 'MessageLiked', messageId: postId as never, senderId: 'you' as never }),
+  ],
+  MessageUnliked: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["MessageUnliked",1,"${postId}"]]]`,
+    recordedOf({ type: 'MessageUnliked', messageId: postId as never }),
+  ],
   MessageDeleted: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["MessageDeleted",1,"${postId}"]]]`,
     recordedOf({ type: 'MessageDeleted', messageId: postId as never }),
@@ -537,7 +545,9 @@ describe('the codec', () => {
       PostPinned: [],
       PostUnpinned: [],
       CommandNoted: [],
-      MessageSent: ['text', 'media'],
+      MessageSent: ['text', 'media', 'contentWarning'],
+      MessageLiked: [],
+      MessageUnliked: [],
       MessageDeleted: [],
       SiteDescribed: [],
       RunStarted: [],

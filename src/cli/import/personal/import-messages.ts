@@ -34,7 +34,7 @@ export async function importMessages(messages: readonly ArchivedMessage[], tally
       continue;
     }
     const media = await takePictures(message, from, intake, tally);
-    const content = { messageId, to, text, ...(media.length > 0 && { media }) };
+    const content = { messageId, to, text, ...message.details, ...(media.length > 0 && { media }) };
     await tally.send('message', from, messageId, { type: 'SendMessage', ...content, standing: 'answered' });
   }
   tell(messages.length);

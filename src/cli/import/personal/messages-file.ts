@@ -4,7 +4,7 @@ import { basename, dirname, join } from 'node:path';
 import { isStorable } from '../../../actors/decider.ts';
 import { type Handle, parseHandle } from '../../../events/ids.ts';
 import { limits } from '../../../limits.ts';
-import type { MessageId } from '../../../network/messages/events.ts';
+import type { MessageDetails, MessageId } from '../../../network/messages/events.ts';
 import { mediaOf } from '../archive/outbox.ts';
 import { createFingerprints, importedPostId } from '../authors.ts';
 import type { NamedPicture } from '../pictures/files.ts';
@@ -26,6 +26,7 @@ export interface ArchivedMessage {
   readonly from: Handle;
   readonly to: readonly Handle[];
   readonly text: string;
+  readonly details: MessageDetails;
   readonly pictures: readonly NamedPicture[];
 }
 
@@ -103,7 +104,15 @@ async function findExports(folder: string, writer: FileUser | undefined) {
 }
 
 /** The message, or what is wrong with it. */
-function parseMessage({ at, text, pictures, from: sender, to: others }: JsonRecord): Omit<ArchivedMessage, 'id' | 'path'> | string {
+function parseMessage({
+  at,
+  text,
+  pictures,
+  contentWarning = '',
+  sensitive,
+  from: sender,
+  to: others,
+}: JsonRecord): Omit<ArchivedMessage, 'id' | 'path'> | string {
   const time = typeof at === 'string' && /^\d{4}-.+(?:Z|[+-]\d\d:\d\d)$/.test(at) ? Date.parse(at) : NaN;
   if (!(time >= 0)) return '"at" is no time, such as "2026-01-31T12:00:00Z"';
   const from = handleIn(sender);
@@ -112,7 +121,10 @@ function parseMessage({ at, text, pictures, from: sender, to: others }: JsonReco
   if (!to.every((handle) => handle !== undefined) || to.length >= limits.conversationPeopleMax)
     return `"to" is no list of at most ${limits.conversationPeopleMax - 1} handles`;
   if (typeof text !== 'string' || !isStorable(text) || text.length > limits.postBytesMax) return '"text" is missing, damaged or too long';
-  return { time, from, to, text, pictures: mediaOf({ attachment: pictures }, []).pictures ?? [] };
+  if (typeof contentWarning !== 'string' || !isStorable(contentWarning) || contentWarning.length > limits.postBytesMax)
+    return '"contentWarning" is damaged or too long';
+  const details: MessageDetails = { ...(contentWarning && { contentWarning }), ...(sensitive === true && { sensitive }) };
+  return { time, from, to, text, details, pictures: mediaOf({ attachment: pictures }, []).pictures ?? [] };
 }
 
 const handleIn = (value: unknown): Handle | undefined => (typeof value === 'string' ? parseHandle(value) : undefined);

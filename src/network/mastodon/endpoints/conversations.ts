@@ -7,9 +7,11 @@ import { live } from '../../live-schema.ts';
 import { findConversation, readConversations } from '../../messages/conversations.ts';
 import type { ConversationRow } from '../../messages/conversations.ts';
 import type { ConversationId } from '../../messages/events.ts';
+import { loadMembers } from '../../messages/members.ts';
 import { readMessages } from '../../messages/messages.ts';
 import type { MessageRow } from '../../messages/messages.ts';
 import { messageMutations } from '../../messages/mutations.ts';
+import { accountOf } from '../entities/account.ts';
 import { conversationOf, directStatusOf } from '../entities/direct.ts';
 import { hexOfNumber } from '../ids.ts';
 import { heardMessages, messageAt } from '../messages.ts';
@@ -41,11 +43,17 @@ export const conversationRoutes = [
 /** What the routes below `statuses/:id` do where that is a message. */
 const onMessage: Readonly<Record<string, (message: MessageRow, context: Context) => unknown>> = {
   'GET /context': thread,
-  'GET /source': async (message, context) => ({ id: (await directStatusOf(message, context)).id, text: message.text, spoiler_text: '' }),
+  'GET /source': async (message, context) => ({
+    id: (await directStatusOf(message, context)).id,
+    text: message.text,
+    spoiler_text: message.contentWarning ?? '',
+  }),
   'GET /history': async (message, context) => [await directStatusOf(message, context)],
-  'GET /favourited_by': () => [],
+  'GET /favourited_by': likers,
   'GET /reblogged_by': () => [],
   'GET /quotes': () => [],
+  'POST /favourite': (message, context) => favourite(true, message, context),
+  'POST /unfavourite': (message, context) => favourite(false, message, context),
   'POST /mute': (message, context) => mute(true, message, context),
   'POST /unmute': (message, context) => mute(false, message, context),
   'DELETE ': remove,
@@ -62,7 +70,7 @@ export function alsoForMessages(declared: Route): Route {
       const message = (error as { status?: number }).status === 404 && (await messageAt(call.params.required('id'), call.context));
       if (!message || !mayRead(call.context)) throw error;
       const answer = onMessage[`${declared.method} ${below}`];
-      if (answer === undefined) throw lacking('favourites, boosts, bookmarks, pins or edits of direct messages');
+      if (answer === undefined) throw lacking('boosts, bookmarks, pins or edits of direct messages');
       return answer(message, call.context);
     }
   }
@@ -93,7 +101,7 @@ async function conversationIn({ params, context }: Call): Promise<ConversationId
   return found(row).id;
 }
 
-/** Here each message answers the one before it. */
+/** Apps build a tree from the context and may drop what does not attach to it. So here each message replies to the one before it. */
 async function thread(message: MessageRow, context: Context) {
   async function read(range: Omit<PageRange, 'count'>) {
     const [page] = await readMessages(context.services, viewerOf(context), [message.conversationId], {
@@ -109,10 +117,21 @@ async function thread(message: MessageRow, context: Context) {
   const all = await Promise.all([...older, message, ...newer].map((each) => directStatusOf(each, context)));
   const chain = all.map((status, at) => ({
     ...status,
-    in_reply_to_id: all[at - 1]?.id ?? null,
-    in_reply_to_account_id: all[at - 1]?.account.id ?? null,
+    in_reply_to_id: all[at - 1]?.id ?? status.in_reply_to_id,
+    in_reply_to_account_id: all[at - 1]?.account.id ?? status.in_reply_to_account_id,
   }));
   return { ancestors: chain.slice(0, older.length), descendants: chain.slice(older.length + 1) };
+}
+
+async function likers({ likerIds }: MessageRow, context: Context) {
+  const { available } = await loadMembers(likerIds, context);
+  return Promise.all(available.map((user) => accountOf(user, context)));
+}
+
+async function favourite(liked: boolean, message: MessageRow, context: Context) {
+  await write(context, liked ? messageMutations.likeMessage : messageMutations.unlikeMessage, { id: message.id });
+  const others = message.likerIds.filter((id) => id !== context.viewerId);
+  return directStatusOf({ ...message, likerIds: liked ? [...others, viewerOf(context)] : others }, context);
 }
 
 async function mute(muted: boolean, message: MessageRow, context: Context) {

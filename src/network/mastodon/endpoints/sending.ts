@@ -23,8 +23,7 @@ export async function sendDirect(call: Call, typed: string, parent: PostRow | Me
   const { params, context } = call;
   if ((params.text('visibility') ?? 'direct') !== 'direct') throw invalid('An answer to a direct message is direct too.');
   const media = await mediaIn(call);
-  if (['spoiler_text', 'poll', 'quoted_status_id'].some((name) => params.has(name)) || (media.length > 0 && params.flag('sensitive')))
-    throw lacking('content warnings, sensitive pictures, polls or quotes in direct messages');
+  if (params.has('poll') || params.has('quoted_status_id')) throw lacking('polls or quotes in direct messages');
   const { handles } = entitiesOf(typed);
   const receivers = await (parent && 'sender' in parent ? receiversOfAnswer(handles, parent, context) : mentioned(handles, context));
   // A message stands in no thread, so it says what it is about.
@@ -33,6 +32,9 @@ export async function sendDirect(call: Call, typed: string, parent: PostRow | Me
     ...receivers,
     text,
     media,
+    contentWarning: params.text('spoiler_text')?.trim() || null,
+    sensitive: media.length > 0 && params.flag('sensitive') === true,
+    inReplyTo: parent?.id,
     commandId: commandIdOf(call),
   });
   return isLate
@@ -61,6 +63,7 @@ async function statusInLog(position: Position, context: Context) {
   if (sent?.type !== 'MessageSent') throw notFound();
   const sender = await loadOwnUser(context);
   const conversation = await conversationWith(context.services.database, sender.id, sent.to);
-  const { messageId: id, text, media = [] } = sent;
-  return directStatusOf({ id, conversationId: conversation.id, position, sender, createdAt: time, text, media }, context, conversation);
+  const { messageId: id, text, media = [], contentWarning = null, sensitive = false, inReplyTo = null } = sent;
+  const content = { text, media, contentWarning, sensitive, inReplyTo, likerIds: [] };
+  return directStatusOf({ id, conversationId: conversation.id, position, sender, createdAt: time, ...content }, context, conversation);
 }

@@ -1,11 +1,12 @@
 import DataLoader from 'dataloader';
-import type { UserId } from '../../../events/ids.ts';
+import type { Handle, UserId } from '../../../events/ids.ts';
+import { translatorOf } from '../../../texts/catalogue.ts';
 import { blocks } from '../../blocks/api.ts';
 import type { Context } from '../../context.ts';
 import { live } from '../../live-schema.ts';
 import { media } from '../../media/api.ts';
 import type { UserRow } from '../../rows.ts';
-import { numberOfPlace } from '../ids.ts';
+import { numberOfHex, numberOfPlace } from '../ids.ts';
 import { htmlOf } from './html.ts';
 import { dayOf, timeOrNull } from './time.ts';
 import { sharedStatement } from '../../shared-statement.ts';
@@ -40,6 +41,14 @@ export function accountOf(user: UserRow, context: Context): Promise<Account> {
     return users.map((each, at) => shape(each, facts[at]!, context));
   }
   return context.loaders.once('accounts', () => new DataLoader<UserRow, Account, UserId>(read, { cacheKeyFn: ({ id }) => id })).load(user);
+}
+
+/** A placeholder that reveals nothing about a suspended or deleted account. Nobody can register its handle. */
+export async function unavailableAccountOf(id: UserId, context: Context): Promise<Account> {
+  const t = translatorOf((await context.services.about.read()).language);
+  const counts = { followerCount: 0, followingCount: 0, postCount: 0 };
+  const user: UserRow = { id, handle: '-' as Handle, name: t('Unavailable account'), bio: '', createdAt: 0, ...counts };
+  return { ...shape(user, { place: '0', locked: false, posted_at: null }, context), id: numberOfHex(id) };
 }
 
 function shape(user: UserRow, facts: Facts, context: Context) {
