@@ -1,4 +1,5 @@
-// Opens an account, posts, reads the home timeline, and is then pushed what comes. It needs the packages graphql-ws and ws.
+// Registers, posts, reads the home timeline, and then prints new posts as they arrive. It needs the packages graphql-ws and ws.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createClient } from 'graphql-ws';
 import { WebSocket } from 'ws';
 
@@ -8,16 +9,31 @@ let token;
 async function ask(query, variables) {
   const headers = { 'content-type': 'application/json', accept: 'application/graphql-response+json' };
   if (token) headers.authorization = `Bearer ${token}`;
-  const answer = await fetch(url, { method: 'POST', headers, body: JSON.stringify({ query, variables }) });
-  const { data, errors } = await answer.json();
-  if (errors) throw new Error(`${errors[0].extensions.code}: ${errors[0].message}`);
+  const response = await fetch(url, { method: 'POST', headers, body: JSON.stringify({ query, variables }) });
+  const { data, errors } = await response.json();
+  if (errors) throw Object.assign(new Error(errors[0].message), errors[0].extensions);
   return data;
+}
+
+// Every attempt carries the same commandId, so the mutation takes effect once even if a response was lost.
+async function mutate(query, fields) {
+  const input = { ...fields, commandId: crypto.randomUUID() };
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await ask(query, { input });
+    } catch (error) {
+      // A network error has no code.
+      if (attempt === 5 || ![undefined, 'TIMEOUT', 'OVERLOADED'].includes(error.code)) throw error;
+      await sleep(error.retryAfterMs ?? 1_000);
+    }
+  }
 }
 
 const account = { handle: `reader${Date.now()}`, password: 'correct horse' };
 const register = 'mutation ($input: RegisterInput!) { register(input: $input) { token userErrors { message } } }';
-({ token } = (await ask(register, { input: account })).register);
-const { createPost } = await ask('mutation { createPost(input: { text: "Hello from a client" }) { position userErrors { message } } }');
+({ token } = (await mutate(register, account)).register);
+const post = 'mutation ($input: CreatePostInput!) { createPost(input: $input) { position userErrors { message } } }';
+const { createPost } = await mutate(post, { text: 'Hello from a client' });
 
 const page = `query ($after: String, $atLeast: Position) {
   homeTimeline(first: 20, after: $after, atLeast: $atLeast) { edges { cursor node { text } } pageInfo { hasNextPage endCursor } }
@@ -31,7 +47,19 @@ for (let after = null, more = true; more;) {
 for (const { node } of posts) console.log('read:', node.text);
 
 const connectionParams = { authorization: `Bearer ${token}` };
-const live = createClient({ url: url.replace('http', 'ws'), webSocketImpl: WebSocket, connectionParams });
+const live = createClient({ url: url.replace('http', 'ws'), webSocketImpl: WebSocket, connectionParams, shouldRetry: () => true });
 const query = 'subscription ($after: String) { homeTimeline(after: $after) { cursor node { text } } }';
-for await (const { data } of live.iterate({ query, variables: { after: posts[0].cursor } }))
-  console.log('pushed:', data.homeTimeline.node.text);
+// After reconnecting, graphql-ws subscribes again with this object. Keep its cursor current, or posts arrive twice.
+const variables = { after: posts[0].cursor };
+live.subscribe(
+  { query, variables },
+  {
+    next({ data, errors }) {
+      if (errors) return console.error(errors);
+      variables.after = data.homeTimeline.cursor;
+      console.log('pushed:', data.homeTimeline.node.text);
+    },
+    error: console.error,
+    complete: () => live.dispose(),
+  },
+);

@@ -1,8 +1,9 @@
 import { execFile, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { readSchemaText } from '../../src/network/schema.ts';
+import { startCuttableProxy } from '../support/cuttable-proxy.ts';
 import { endWithRunner } from '../support/end-with-runner.ts';
 import { gql } from '../support/graphql-client.ts';
 import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
@@ -27,10 +28,12 @@ afterAll(async () => {
   await directory.remove();
 });
 
-test('the example of a client runs as it stands: it posts, reads, and is pushed what comes', async () => {
+test('the example client posts, reads and subscribes, and receives no duplicates after reconnecting', async () => {
+  const proxy = await startCuttableProxy({ host: '127.0.0.1', port: Number(new URL(starling.url).port) });
+  onTestFinished(() => proxy.close());
   const client = spawn(process.execPath, ['examples/client.mjs'], {
     cwd: fileURLToPath(new URL('../..', import.meta.url)),
-    env: { ...process.env, STARLING_URL: starling.graphqlUrl },
+    env: { ...process.env, STARLING_URL: `http://127.0.0.1:${proxy.port}/graphql` },
   });
   endWithRunner(client);
   const ended = new Promise((resolve) => client.once('close', resolve));
@@ -43,9 +46,12 @@ test('the example of a client runs as it stands: it posts, reads, and is pushed 
   const { login } = await gql(starling.url, 'mutation ($input: LoginInput!) { login(input: $input) { token } }', { input: account });
   await gql(starling.url, 'mutation { createPost(input: { text: "News" }) { position } }', {}, login.token);
   await eventually(() => output.includes('pushed: News'), 'it is pushed the next one', 30_000);
+  proxy.disconnect();
+  await gql(starling.url, 'mutation { createPost(input: { text: "Missed" }) { position } }', {}, login.token);
+  await eventually(() => output.includes('pushed: Missed'), 'it has reconnected', 30_000);
   client.kill();
   await ended;
-  expect(output).toBe('read: Hello from a client\npushed: News\n');
+  expect(output).toBe('read: Hello from a client\npushed: News\npushed: Missed\n');
 });
 
 test('the example of a REST client runs as it stands', async () => {

@@ -8,6 +8,8 @@ export interface CuttableProxy {
   heal(): void;
   /** What is connected now stays silent for ever; new connections are sound. */
   abandon(): void;
+  /** Closes the current connections. New ones work. */
+  disconnect(): void;
   close(): Promise<void>;
 }
 
@@ -62,6 +64,9 @@ export async function startCuttableProxy(
       for (const pair of pairs) abandoned.add(pair);
       pairs.clear();
       set(false, false);
+    },
+    disconnect() {
+      for (const { client } of pairs) client.destroy();
     },
     async close() {
       for (const { client, server } of [...pairs, ...abandoned]) {
