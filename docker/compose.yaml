@@ -31,7 +31,10 @@ x-settings: &settings
   STARLING_SPACE: starling
   STARLING_LOG: jetstream
   STARLING_LOG_REPLICAS: '3'
-  STARLING_LOG_LEVEL: info
+  # A setting without a value is passed on from docker/.env if it is set there.
+  STARLING_LOG_LEVEL:
+  STARLING_LABEL:
+  STARLING_METRICS_PORT:
   NATS_URL: >-
     nats://starling:${NATS_PASSWORD:?copy docker/.env.example to docker/.env}@nats-1:4222,nats://starling:${NATS_PASSWORD}@nats-2:4222,nats://starling:${NATS_PASSWORD}@nats-3:4222
   NODE_OPTIONS: --max-old-space-size=640
@@ -39,6 +42,9 @@ x-settings: &settings
 x-reading: &reading
   <<: *settings
   DATABASE_URL: postgresql://starling:${POSTGRES_PASSWORD:?copy docker/.env.example to docker/.env}@postgres:5432/starling
+  STARLING_DATABASE_CONNECTIONS:
+  STARLING_SOURCES:
+  STARLING_KEEP_DAYS:
 
 x-nats: &nats
   <<: *every
@@ -96,13 +102,22 @@ services:
       <<: *reading
       STARLING_HOST: 0.0.0.0
       STARLING_PORT: '8080'
-      STARLING_TRUST_PROXY: ${TRUST_PROXY:-172.31.243.2}
-      STARLING_MEDIA: ${MEDIA:-/pictures}
-      STARLING_PUBLIC_URL: ${PUBLIC_URL:-}
-      STARLING_OPERATORS: ${OPERATORS:-}
-      STARLING_MAIL: ${SMTP:-}
-      STARLING_OIDC: ${OIDC:-}
-      STARLING_RATES: ${RATES:-}
+      STARLING_TRUST_PROXY: ${STARLING_TRUST_PROXY:-${TRUST_PROXY:-172.31.243.2}}
+      STARLING_MEDIA: ${STARLING_MEDIA:-${MEDIA:-/pictures}}
+      STARLING_PUBLIC_URL: ${STARLING_PUBLIC_URL:-${PUBLIC_URL:-}}
+      STARLING_OPERATORS: ${STARLING_OPERATORS:-${OPERATORS:-}}
+      STARLING_MAIL: ${STARLING_MAIL:-${SMTP:-}}
+      STARLING_OIDC: ${STARLING_OIDC:-${OIDC:-}}
+      STARLING_RATES: ${STARLING_RATES:-${RATES:-}}
+      STARLING_SITE_KEY:
+      STARLING_ORIGINS:
+      STARLING_MEDIA_URL:
+      STARLING_PUSH_SERVICES:
+      STARLING_SUGGEST:
+      STARLING_TIMELINE_MEMORY:
+      STARLING_SWEEP_MAX:
+      STARLING_KEEP_ALIVE:
+      STARLING_STOP_DELAY:
     volumes: ['media:/pictures']
     # Uploads wait here on their way to S3.
     tmpfs: ['/tmp:size=256m,mode=1777']

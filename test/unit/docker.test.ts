@@ -28,7 +28,7 @@ interface Service {
   readonly read_only?: boolean;
   readonly cap_drop?: readonly string[];
   readonly restart?: string;
-  readonly environment?: Readonly<Record<string, string>>;
+  readonly environment?: Readonly<Record<string, string | null>>;
   readonly ports?: readonly string[];
   readonly volumes?: readonly string[];
   readonly networks?: unknown;
@@ -67,24 +67,29 @@ const engines = [
 const ours = ({ services }: Compose): [string, Service][] => Object.entries(services).filter(([, { build }]) => build !== undefined);
 
 const example = Object.fromEntries([...text('.env.example').matchAll(/^([A-Z_]+)=(.*)$/gm)].map((match) => [match[1]!, match[2]!]));
-const variable = /\$\{([A-Z_]+)(?::([-?])([^}]*))?\}/g;
+const variable = /\$\{([A-Z_]+)(?::([-?])([^{}]*))?\}/g;
 
 /** `${NAME}`, `${NAME:-otherwise}` and `${NAME:?what to do}` of Compose. @throws where a value is wanted and there is none. */
 function filled(value: string, values: Readonly<Record<string, string>>): string {
-  return value.replace(variable, (_, name: string, sign?: string, rest?: string) => {
+  const result = value.replace(variable, (_, name: string, sign?: string, rest?: string) => {
     if (values[name]) return values[name];
     if (sign === '-') return rest!;
     throw new Error(`${name}: ${rest ?? 'has no value'}`);
   });
+  return result === value ? result : filled(result, values);
 }
 
 const passwords = { ...example, POSTGRES_PASSWORD: '0123abc', NATS_PASSWORD: '12e45678' };
+
+function environmentOf({ environment = {} }: Service, values: Readonly<Record<string, string>>): NodeJS.ProcessEnv {
+  return Object.fromEntries(Object.entries(environment).map(([key, value]) => [key, value === null ? values[key] : filled(value, values)]));
+}
 
 function configOf(service: Service): Config {
   const [name = '', ...rest] = service.command ?? [];
   const command = { start, actors }[name];
   if (command === undefined) throw new Error(`there is no command ${name}`);
-  const environment = Object.fromEntries(Object.entries(service.environment ?? {}).map(([key, value]) => [key, filled(value, passwords)]));
+  const environment = environmentOf(service, passwords);
   return readConfig(parseArguments(command.spec, rest).flags, environment, false);
 }
 
@@ -209,8 +214,19 @@ describe.each(engines)('the cluster with %s', (engine, compose) => {
 
 it('explains every variable in .env.example, with the default that holds without it', () => {
   const used = [...`${text('compose.yaml')}\n${text('compose.eventstoredb.yaml')}`.matchAll(variable)];
-  expect([...new Set(used.map((match) => match[1]!))].toSorted()).toEqual(Object.keys(example).toSorted());
+  expect([...new Set(used.map((match) => match[1]!))].toSorted()).toEqual(
+    Object.keys(example)
+      .filter((name) => !name.startsWith('STARLING_'))
+      .toSorted(),
+  );
   for (const [, name, sign, rest] of used) if (sign === '-') expect(rest, name).toBe(example[name!]);
+});
+
+it('passes every setting in docker/.env on to the gateways, except those that connect the containers', () => {
+  const fixed = /^STARLING_(DATA|HOST|PORT|NAME|SPACE|ROLES|CORES|LOG|LOG_REPLICAS)$|^(NATS|DATABASE|EVENTSTOREDB)_/;
+  const names = Object.values(settings).map(({ environment }) => environment);
+  const chosen = Object.fromEntries(names.filter((name) => !fixed.test(name)).map((name) => [name, 'chosen']));
+  expect(environmentOf(base.services['gateway']!, { ...passwords, ...chosen })).toMatchObject(chosen);
 });
 
 it('believes the balancer, at its fixed address, and nobody else about where a request comes from', () => {
