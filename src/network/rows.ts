@@ -1,5 +1,5 @@
 import type { Handle, LogId, UserId } from '../events/ids.ts';
-import type { PostId } from './posts/events.ts';
+import type { PostHistory, PostId } from './posts/events.ts';
 import { positionOf } from '../events/position.ts';
 import type { Rows } from '../projections/pages.ts';
 import type { Picture } from './media/picture.ts';
@@ -33,6 +33,8 @@ export interface PostRow extends PostCounts {
   readonly unlisted: boolean;
   /** For followers. It is `unlisted` too. */
   readonly closed?: true;
+  /** It was imported from a personal archive. */
+  readonly history?: Pick<PostHistory, 'parentUnavailable'>;
   readonly media?: readonly Picture[];
   readonly edited?: { readonly at: number; readonly count: number };
   /** Also when the quote is revoked. */
@@ -42,6 +44,11 @@ export interface PostRow extends PostCounts {
   readonly limited?: true;
   /** Where it stands in the list that was read, if that is not the place of the post itself: it was reposted, liked or bookmarked there. */
   readonly entry?: { readonly position: Position; readonly repostedBy: UserId | null };
+}
+
+/** Also if the parent was deleted, or never was on this server. */
+export function isReply({ inReplyTo, history }: PostRow): boolean {
+  return inReplyTo !== null || history?.parentUnavailable === true;
 }
 
 // Counts and times come as text, like every 64-bit integer.
@@ -112,6 +119,8 @@ export interface PostColumns extends UserColumns, PostCountColumns {
   readonly language: string | null;
   readonly unlisted: boolean;
   readonly closed: boolean;
+  readonly history: boolean;
+  readonly parent_unavailable: boolean;
   readonly media: string | null;
   readonly edited_at: string | null;
   readonly edit_count: number | null;
@@ -122,7 +131,7 @@ export interface PostColumns extends UserColumns, PostCountColumns {
 /** Of a post from `post`, an alias, and its author from `users`. */
 export const postColumns = `post.id as post_id, post.text, post.created_at as post_created_at, post.place as post_place,
   post.in_reply_to, post.parent_author_id, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media,
-  post.edited_at, post.edit_count, post.quoted_id, post.poll, ${postCountColumns}, ${userColumns}`;
+  post.edited_at, post.edit_count, post.quoted_id, post.poll, post.history, post.parent_unavailable, ${postCountColumns}, ${userColumns}`;
 
 export function postRow(logId: LogId, found: PostColumns): PostRow {
   return {
@@ -138,6 +147,7 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     language: found.language,
     unlisted: found.unlisted,
     ...(found.closed && { closed: true }),
+    ...(found.history && { history: found.parent_unavailable ? { parentUnavailable: true } : {} }),
     ...postCounts(found),
     ...(found.edit_count !== null && { edited: { at: Number(found.edited_at), count: found.edit_count } }),
     ...(found.quoted_id !== null && { quotedId: found.quoted_id }),
@@ -183,6 +193,7 @@ export function countedRow(row: PostRow, { replyCount, repostCount, likeCount }:
     language: row.language,
     unlisted: row.unlisted,
     closed: row.closed,
+    history: row.history,
     media: row.media,
     edited: row.edited,
     quotedId: row.quotedId,

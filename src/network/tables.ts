@@ -7,7 +7,7 @@ import { listTables } from './lists/tables.ts';
 import { privacy } from './privacy/table.ts';
 import { accountChanges, endedRelations, entries } from './timelines/changes-tables.ts';
 import { departuresOf } from './accounts/departures.ts';
-import { hashtags, mentions, pictureUses, posts } from './posts/tables.ts';
+import { hashtags, historyDates, mentions, pictureUses, posts } from './posts/tables.ts';
 import { lockTables, movingOfFollows } from './locks/tables.ts';
 import { follows } from './follows/table.ts';
 import { notifications } from './notifications/table.ts';
@@ -22,7 +22,7 @@ import { replies, threadTables } from './threads/table.ts';
 import { conversationMarksTable } from './messages/marks.ts';
 import { messageTables } from './messages/tables.ts';
 import { reports } from './reports/table.ts';
-import { postWords, userWords } from './search/tables.ts';
+import { historyWords, postWords, userWords } from './search/tables.ts';
 import { challengesTable } from './accounts/challenges.ts';
 import { passkeys } from './passkeys/table.ts';
 import { oauthTables } from './oauth/tables.ts';
@@ -59,6 +59,7 @@ const tables = [
   follows,
   ...lockTables,
   posts,
+  historyDates,
   pictureUses,
   replies,
   ...threadTables,
@@ -80,6 +81,7 @@ const tables = [
   endedRelations,
   accountChanges,
   postWords,
+  historyWords,
   userWords,
 ];
 

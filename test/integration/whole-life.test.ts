@@ -132,6 +132,7 @@ async function doEverything({ node }: WholeSystem, person: (typeof people)[numbe
     changesNothing: false,
     formerHandles: [],
   });
+  await does('ImportPost', { postId: newId(), text: said, history: { parentUnavailable: true } });
   const messageIds = [newId(), newId()];
   for (const messageId of messageIds) await does('SendMessage', { messageId, to: [other], text: secret, standing: 'answered' });
   for (const type of ['LikeMessage', 'UnlikeMessage', 'LikeMessage'] as const) await does(type, { messageId: messageIds[1], senderId: me });

@@ -122,6 +122,7 @@ async function compareLists({ live, rebuilt, log, findings }: Comparing, viewer:
 async function compareSearch({ live, rebuilt, findings }: Comparing): Promise<void> {
   const indexes = [
     ['posts', `${networkProjection.schema}.post_words`, 'words', 'words @> $1::text[]'],
+    ['imported posts', `${networkProjection.schema}.history_words`, 'words', 'words @> $1::text[]'],
     [
       'people',
       `${networkProjection.schema}.user_words`,

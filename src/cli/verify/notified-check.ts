@@ -133,7 +133,7 @@ function listensAt({ since, until, notified }: Subscriber, position: Position): 
 function recipientsOf(event: DomainEvent, namespace: string): UserId[] {
   if (event.type === 'UserFollowed') return [event.followeeId];
   if (event.type === 'PostLiked' || event.type === 'PostReposted') return [event.authorId];
-  if (event.type !== 'PostCreated') return [];
+  if (event.type !== 'PostCreated' || event.history) return [];
   const mentioned = entitiesOf(event.text).handles.map((handle) => userIdOf(handle as Handle, namespace));
   return [event.inReplyTo?.authorId, event.details?.quote?.authorId, ...(event.details?.to ?? []), ...mentioned].filter(
     (id) => id !== undefined,

@@ -81,7 +81,8 @@ export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber
         if ((event.type !== 'PostCreated' && event.type !== 'PostReposted') || !pushed.has(event.postId)) continue;
         // Whether an answer or a repost shows depends on more than the follow: they are not judged.
         if (event.type === 'PostReposted' || event.inReplyTo) unjudged.add(event.postId);
-        else entries.set(event.postId, { id: event.postId, author, position: { logId, commit, index }, deleted: undefined });
+        else if (!event.history)
+          entries.set(event.postId, { id: event.postId, author, position: { logId, commit, index }, deleted: undefined });
       }
     },
     visit(commit) {
@@ -96,7 +97,7 @@ export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber
           relations.end(user, event.blockedId, position);
           relations.end(event.blockedId, user, position);
         } else if (event.type === 'UserMuted') relations.mute(user, event.mutedId);
-        else if (event.type === 'PostCreated' && !event.inReplyTo) create(event.postId, user, position);
+        else if (event.type === 'PostCreated' && !event.inReplyTo && !event.history) create(event.postId, user, position);
         else if (event.type === 'WordMuted' && subscribed.has(user)) filtering.add(user);
         else if (event.type === 'PostDeleted') {
           const entry = entries.get(event.postId);

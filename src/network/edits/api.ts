@@ -22,6 +22,7 @@ import { rowAfterEdit } from './events.ts';
 import { readHistory, withPolls } from './history.ts';
 import { readReportedVersions } from './versions.ts';
 import type { Version } from './versions.ts';
+import { normalizeText } from '../posts/typed-text.ts';
 
 interface EditInput {
   readonly id: string;
@@ -104,6 +105,7 @@ async function tryEdit(postId: PostId, input: EditInput, context: Context): Prom
     number: post ? (post.edited?.count ?? 0) + 1 : 0,
     formerHandles: entitiesOf(post?.text ?? '').handles,
     ...(post?.poll && post.poll.endsAt <= context.services.clock.now() && { isPollOver: true as const }),
+    ...(content.text === post?.text && { keepsText: true as const }),
   };
   const after = post && rowAfterEdit(post, { type: 'PostEdited', ...edit }, 0);
   const changesNothing = isDeepStrictEqual({ ...post, edited: null }, { ...after, edited: null });
@@ -122,7 +124,10 @@ async function contentOf(input: EditInput, post: PostRow, context: Context) {
     return refused('media-not-found', 'input', 'media', String(media.findIndex((picture) => !picture)));
   if (input.poll && !post.poll) return refused('no-poll', 'input', 'poll');
   const poll = input.poll && post.poll && editPoll(post.poll, input.poll, context.services);
-  return { text: text ?? '', details: { ...details, ...(poll && { poll }), ...(media.length > 0 && { media }) } };
+  return {
+    text: text === post.text ? text : normalizeText(text ?? '', context),
+    details: { ...details, ...(poll && { poll }), ...(media.length > 0 && { media }) },
+  };
 }
 
 function hashOf(input: EditInput): string {

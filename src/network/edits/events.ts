@@ -3,8 +3,8 @@ import type { EventType } from '../../events/event-types.ts';
 import { userIdOf } from '../../events/ids.ts';
 import type { Handle, UserId } from '../../events/ids.ts';
 import { entitiesOf } from '../../words/entities.ts';
-import { areDetails } from '../posts/events.ts';
-import type { PostDetails, PostId } from '../posts/events.ts';
+import { areDetails, isPostHistory } from '../posts/events.ts';
+import type { PostDetails, PostHistory, PostId } from '../posts/events.ts';
 import type { PostRow } from '../rows.ts';
 
 /** The whole new content. */
@@ -18,36 +18,41 @@ export type PostEdited = {
   readonly details?: Pick<PostDetails, 'contentWarning' | 'sensitive' | 'language' | 'media' | 'visibility' | 'poll'>;
   /** Whom the text before it mentioned: they are not told again. */
   readonly formerHandles?: readonly string[];
+  /** The edit was imported from a personal archive, and notifies nobody. */
+  readonly history?: Pick<PostHistory, 'editedAt'>;
 };
 
 export const editEvents = {
-  PostEdited: defineEvent<PostEdited, [PostId, number, string, PostDetails | null, readonly string[] | null]>({
+  PostEdited: defineEvent<PostEdited, [PostId, number, string, PostDetails | null, readonly string[] | null, PostHistory?]>({
     version: 2,
     generation: 5,
-    // Version 1 could not change a poll.
-    oldest: ({ details }) => (details?.poll ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
+    // Version 1 could not change a poll, and had no history.
+    oldest: ({ details, history }) => ((details?.poll ?? history) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
     upcasters: { 1: (fields) => fields },
     personal: ['text', 'details', 'formerHandles'],
-    toFields: ({ postId, number, text, details = null, formerHandles = null }) => [postId, number, text, details, formerHandles],
+    toFields: ({ postId, number, text, details = null, formerHandles = null, history }) =>
+      history ? [postId, number, text, details, formerHandles, history] : [postId, number, text, details, formerHandles],
     fits: ([postId, number, text, details, handles, ...rest]) =>
       isId(postId) &&
       Number.isInteger(number) &&
       isText(text) &&
       (details === null || areDetails(details)) &&
       (handles === null || (Array.isArray(handles) && handles.every(isText))) &&
-      rest.length === 0,
-    fromFields: ([postId, number, text, details, formerHandles]) => ({
+      rest.length <= 1 &&
+      rest.every(isPostHistory),
+    fromFields: ([postId, number, text, details, formerHandles, history]) => ({
       type: 'PostEdited',
       postId,
       number,
       text,
       ...(details && { details }),
       ...(formerHandles && { formerHandles }),
+      ...(history && { history }),
     }),
   }),
 };
 
-type Texts = Pick<PostEdited, 'text' | 'formerHandles'>;
+type Texts = Pick<PostEdited, 'text' | 'formerHandles' | 'history'>;
 
 /** Those that come into the text, and those that leave it. */
 export function changedHandles({ text, formerHandles = [] }: Texts): string[] {
@@ -55,12 +60,13 @@ export function changedHandles({ text, formerHandles = [] }: Texts): string[] {
   return [...handles.filter((each) => !formerHandles.includes(each)), ...formerHandles.filter((each) => !handles.includes(each))];
 }
 
-export function newlyMentioned({ text, formerHandles = [] }: Texts, namespace: string): UserId[] {
+export function newlyMentioned({ text, formerHandles = [], history }: Texts, namespace: string): UserId[] {
+  if (history) return [];
   return entitiesOf(text).handles.flatMap((handle) => (formerHandles.includes(handle) ? [] : userIdOf(handle as Handle, namespace)));
 }
 
 /** As the read model has it. */
-export function rowAfterEdit(before: PostRow, { text, details, number }: PostEdited, time: number): PostRow {
+export function rowAfterEdit(before: PostRow, { text, details, number, history }: PostEdited, time: number): PostRow {
   const { media: _, ...row } = before;
   const { contentWarning = null, sensitive = false, language = null, media, poll } = details ?? {};
   return {
@@ -71,7 +77,7 @@ export function rowAfterEdit(before: PostRow, { text, details, number }: PostEdi
     language,
     ...(media && { media }),
     ...(poll && { poll }),
-    edited: { at: time, count: number },
+    edited: { at: history?.editedAt ?? time, count: number },
   };
 }
 

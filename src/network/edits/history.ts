@@ -8,9 +8,23 @@ import type { Version } from './versions.ts';
 /** Returns up to `count` of the versions that the viewer may read, newest first. The viewer must be allowed to see the post. */
 export async function readHistory(post: PostRow, count: number, context: Context): Promise<Version[]> {
   if (!post.edited) return [];
+  if (post.edited.count === 0) return count > 0 ? [importedVersion(post, post.edited.at)] : [];
   const readable = Math.min(count, await countReadableVersions(post, context));
   // A version's poll may come from any earlier one.
   return withPolls(await readVersions(context.services, post.id, post.poll ? null : readable)).slice(0, readable);
+}
+
+/** Of a post that was edited before its import, only the last version is known. */
+function importedVersion({ text, contentWarning, sensitive, language, poll, media = [] }: PostRow, createdAt: number): Version {
+  return {
+    text,
+    createdAt,
+    media,
+    ...(poll && { poll }),
+    ...(contentWarning && { contentWarning }),
+    ...(sensitive && { sensitive }),
+    ...(language && { language }),
+  };
 }
 
 /** Fills in the poll of the edits that left it unchanged. `versions` are ordered newest first. */

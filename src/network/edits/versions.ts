@@ -67,6 +67,6 @@ async function versionAt({ evidenceLog: log }: Sources, place: string): Promise<
   return {
     ...event.details,
     text: event.text,
-    createdAt: event.type === 'PostEdited' ? commit.time : timeOfPost(event.postId, commit.time),
+    createdAt: event.type === 'PostEdited' ? (event.history?.editedAt ?? commit.time) : timeOfPost(event.postId, commit.time),
   };
 }

@@ -24,7 +24,8 @@ export class PostTraces {
   add(commits: readonly RecordedCommit[], times: Omit<PostTrace, 'postId' | 'createdAt'>): void {
     for (const { events, time } of commits.slice(-keptMax)) {
       for (const event of events)
-        if (event.type === 'PostCreated' && isOpen(event.details)) this.latest.unshift({ postId: event.postId, createdAt: time, ...times });
+        if (event.type === 'PostCreated' && !event.history && isOpen(event.details))
+          this.latest.unshift({ postId: event.postId, createdAt: time, ...times });
     }
     this.latest.splice(keptMax);
   }

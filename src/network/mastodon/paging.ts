@@ -103,13 +103,16 @@ export function fromConnection<Row>(
 /** For wishes that no index serves. */
 export function sieved<Row extends Placed>(read: Reader<Row>, isWanted: (row: Row) => boolean): Reader<Row> {
   return async (range) => {
+    // The reader's order is kept, since imported history is not ordered by position.
+    const inReadingOrder = (rows: Row[]) => (range.take === 'first' ? rows : rows.toReversed());
     let part = await read(range);
-    const rows = part.rows.filter(isWanted);
+    const rows = inReadingOrder(part.rows.filter(isWanted));
     for (let reads = 1; rows.length < range.count && part.goesOnAt && reads < readsMax; reads += 1) {
       part = await read({ ...range, count: limits.pageSizeMax, [range.take === 'first' ? 'after' : 'before']: part.goesOnAt });
-      rows.push(...part.rows.filter(isWanted));
+      rows.push(...inReadingOrder(part.rows.filter(isWanted)));
     }
-    return cut([{ rows, goesOnAt: part.goesOnAt }], range);
+    const kept = rows.slice(0, range.count);
+    return { rows: inReadingOrder(kept), goesOnAt: rows.length > kept.length ? positionIn(kept.at(-1)!) : part.goesOnAt };
   };
 }
 

@@ -17,6 +17,7 @@ import type { MessageDetails, MessageId } from './events.ts';
 import { findById, findNamed } from './find.ts';
 import { setMessageLiked } from './likes.ts';
 import { archive, markRead, setMuted } from './marks.ts';
+import { normalizeText } from '../posts/typed-text.ts';
 
 type Input<Fields> = { readonly input: Readonly<Fields> & { readonly commandId?: string | null } };
 type SendInput = Input<{
@@ -52,7 +53,7 @@ export const messageMutations = {
       type: 'SendMessage',
       messageId,
       to: conversation.otherIds,
-      text,
+      text: normalizeText(text, context),
       standing,
       ...(media.length > 0 && { media }),
       ...parseDetails(input, context),

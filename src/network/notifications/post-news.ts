@@ -37,7 +37,7 @@ export const postNews = table({
   },
   key: ['post_id', 'recipient', 'cause'],
   indexes: { post_news_by_place: '(recipient, place)', post_news_by_cause: '(cause, post_id, recipient)' },
-  addedBy: { PostEdited: toAll('EDIT'), PollEnded: toAll('POLL') },
+  addedBy: { PostEdited: (edit, about) => (edit.history ? [] : toAll('EDIT')(edit, about)), PollEnded: toAll('POLL') },
   completedBy: `
     select distinct on (1, 2, 3) batch.post_id, told.id, told.cause, kind, actor, batch.place, notified_at from batch cross join lateral (
       select user_id as id, 'repost' as cause, place from schema.reposts where kind = 'EDIT' and post_id = batch.post_id and user_id <> actor

@@ -88,7 +88,7 @@ const events = (
     (select mentions.place, 'MENTION', posts.author_id, posts.id,
         coalesce((select edited_at from ${live}.post_edits where post_edits.place = mentions.place), posts.created_at)
       from (select place, post_id from ${live}.mentions
-        where handle = (select handle from ${live}.users where id = ${recipient})
+        where handle = (select handle from ${live}.users where id = ${recipient}) and not silent
           and not exists (select from ${live}.notifications quoted where (quoted.recipient, quoted.place) = (${recipient}, mentions.place) offset 0)
           -- Not in one's own post; and an answer that also mentions its receiver is an answer.
           and exists (select from ${live}.posts where posts.id = post_id and author_id <> ${recipient}

@@ -32,6 +32,7 @@ export const notifications = table({
     PostReposted: ({ postId, authorId }, { user, time }) =>
       authorId === user ? [] : { notified_at: time, undone: false, ...notified(authorId, 'REPOST', user, postId) },
     PostCreated: rowsIfPostHas(['parent', 'quote'], (event, { user, time }) => {
+      if (event.history) return [];
       const { postId, inReplyTo, details } = event;
       // One event tells one user one thing: the last of these.
       const kinds = new Map(othersToldOf(event, user).map((other) => [other, 'CONVERSATION']));

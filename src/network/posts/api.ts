@@ -21,6 +21,7 @@ import type { AnswerRule } from '../threads/events.ts';
 import { loadStanding } from '../threads/standing.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { CreatePost } from './commands.ts';
+import { normalizeText } from './typed-text.ts';
 
 interface CreatePostInput {
   readonly text: string;
@@ -80,8 +81,9 @@ export const posts = {
     async createPost(_: unknown, { input }: { input: CreatePostInput }, context: Context): Promise<PostPayload> {
       viewerOf(context);
       checkStorable(input.text, 'text');
+      const text = normalizeText(input.text, context);
       let details = detailsOf(input);
-      const { inReplyTo, to, closed, refusal } = await findTalk(input, context);
+      const { inReplyTo, to, closed, refusal } = await findTalk({ ...input, text }, context);
       if (refusal && !inReplyTo) return refused(refusal, 'input', 'inReplyTo');
       if (to?.length) details = { ...details, to };
       if (input.poll) details = { ...details, poll: parsePoll(input.poll, context.services.clock) };
@@ -98,7 +100,7 @@ export const posts = {
       const command = {
         type: 'CreatePost',
         postId,
-        text: input.text,
+        text,
         ...(inReplyTo && { inReplyTo }),
         ...(details && { details }),
         ...(input.visibility === 'PUBLIC' ? { closed: false } : closed && { closed }),

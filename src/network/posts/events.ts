@@ -34,7 +34,7 @@ export interface PostHistory {
 }
 
 /** What a new post and an edit both say. */
-export type PostContent = Pick<PostCreated, 'postId' | 'text' | 'details'>;
+export type PostContent = Pick<PostCreated, 'postId' | 'text' | 'details' | 'history'>;
 
 /** What an author may add to a post. Each is there only if it says something. */
 export interface PostDetails {
@@ -206,6 +206,11 @@ const clockErrorMaxMs = 24 * 3_600_000;
 export function timeOfPost(id: PostId, recorded: number): number {
   const written = timeIn(id);
   return written === timeOfUndatedPosts || recorded - written < clockErrorMaxMs ? recorded : written;
+}
+
+/** The time that read models keep for a new post: when it was recorded, or for history when it was written. */
+export function createdAtOf(postId: PostId, history: PostHistory | undefined, recorded: number): number {
+  return history && timeIn(postId) !== timeOfUndatedPosts ? Math.min(timeIn(postId), recorded) : recorded;
 }
 
 /** Longer than a command usually takes, and too short for an import to bring a post and an answer. */

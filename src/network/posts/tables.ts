@@ -1,6 +1,6 @@
 import { table } from '../../projections/tables/table.ts';
 import { faces } from '../accounts/events.ts';
-import { isOpen, isPublic } from './events.ts';
+import { createdAtOf, isOpen, isPublic } from './events.ts';
 import type { PostContent } from './events.ts';
 import type { EventAbout } from '../../projections/tables/table.ts';
 import { changedHandles } from '../edits/events.ts';
@@ -26,11 +26,15 @@ export const posts = table({
     unlisted: 'boolean not null',
     // Not everybody may see it: ask `maySee`.
     closed: 'boolean not null',
+    // Imported from a personal archive: see `PostHistory`.
+    history: 'boolean not null',
+    parent_unavailable: 'boolean not null',
     // As JSON.
     media: 'text',
     poll: 'text',
     quoted_id: 'uuid',
     edited_at: 'bigint',
+    // 0 for history that was only edited before its import.
     edit_count: 'int',
     reply_count: 'count',
     repost_count: 'count',
@@ -38,12 +42,18 @@ export const posts = table({
   },
   key: ['id'],
   uniqueIndexes: { posts_by_place: '(place)' },
-  indexes: { posts_by_author: '(author_id, place)' },
+  indexes: {
+    posts_by_author: '(author_id, place)',
+    // Without these two, a page of a timeline would skip a whole archive row by row.
+    regular_posts_by_place: '(place) where not history',
+    regular_posts_by_author: '(author_id, place) where not history',
+    history_by_author: '(author_id, created_at, place) where history',
+  },
   addedBy: {
-    PostCreated: ({ postId, text, inReplyTo, details }, { user, time }) => ({
+    PostCreated: ({ postId, text, inReplyTo, details, history }, { user, time }) => ({
       id: postId,
       author_id: user,
-      created_at: time,
+      created_at: createdAtOf(postId, history, time),
       in_reply_to: inReplyTo?.postId ?? null,
       parent_author_id: inReplyTo?.authorId ?? null,
       text,
@@ -52,22 +62,24 @@ export const posts = table({
       language: details?.language ?? null,
       unlisted: !isPublic(details),
       closed: !isOpen(details),
+      history: history !== undefined,
+      parent_unavailable: history?.parentUnavailable ?? false,
       media: details?.media ? JSON.stringify(details.media) : null,
       poll: details?.poll ? JSON.stringify(details.poll) : null,
       quoted_id: details?.quote?.postId ?? null,
-      edited_at: null,
-      edit_count: null,
+      edited_at: history?.editedAt ?? null,
+      edit_count: history?.editedAt === undefined ? null : 0,
     }),
   },
   changedBy: {
-    PostEdited: ({ postId, number, text, details }, { time }) => ({
+    PostEdited: ({ postId, number, text, details, history }, { time }) => ({
       id: postId,
       text,
       content_warning: details?.contentWarning ?? null,
       sensitive: details?.sensitive ?? false,
       language: details?.language ?? null,
       media: details?.media ? JSON.stringify(details.media) : null,
-      edited_at: time,
+      edited_at: history?.editedAt ?? time,
       edit_count: number,
     }),
   },
@@ -75,6 +87,15 @@ export const posts = table({
     PostDeleted: ({ postId }, { user }) => ({ id: postId, author_id: user }),
   },
   countedIn: { 'users.post_count': 'author_id' },
+  appendedByReplay: true,
+});
+
+/** When the history post at a place was written. A row outlives its post, so that a cursor stays valid. */
+export const historyDates = table({
+  name: 'history_dates',
+  columns: { place: 'bigint not null', created_at: 'bigint not null' },
+  key: ['place'],
+  addedBy: { PostCreated: ({ postId, history }, { time }) => (history ? { created_at: createdAtOf(postId, history, time) } : []) },
   appendedByReplay: true,
 });
 
@@ -119,7 +140,7 @@ export const pictureUses = table({
 const hashtagsOf = ({ postId, text, details }: PostContent) =>
   isPublic(details) ? entitiesOf(text).hashtags.map(({ key }) => ({ tag: key, post_id: postId })) : [];
 
-/** Hashtags of public posts: an unlisted one stands in no timeline of a hashtag. */
+/** Hashtags of public posts. Unlisted posts and history appear in no hashtag timeline. */
 export const hashtags = table({
   name: 'hashtags',
   columns: {
@@ -129,9 +150,9 @@ export const hashtags = table({
   },
   key: ['post_id', 'tag'],
   indexes: { hashtags_by_tag: '(tag, place) include (post_id)' },
-  addedBy: { PostCreated: hashtagsOf, PostEdited: hashtagsOf },
+  addedBy: { PostCreated: (post) => (post.history ? [] : hashtagsOf(post)), PostEdited: hashtagsOf },
   // Those of an edit stand where their post does.
-  completedBy: 'select tag, post_id, posts.place from batch join schema.posts on posts.id = post_id',
+  completedBy: 'select tag, post_id, posts.place from batch join schema.posts on posts.id = post_id where not posts.history',
   completedAfterLoad: 'place in (select place from schema.post_edits)',
   removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
@@ -139,6 +160,8 @@ export const hashtags = table({
 
 const mentionsOf = ({ postId, text }: PostContent) =>
   entitiesOf(text).handles.map((handle, number) => ({ post_id: postId, handle, number }));
+
+const newMentionsOf = (post: PostContent) => mentionsOf(post).map((mention) => ({ silent: post.history !== undefined, ...mention }));
 
 /** Who is mentioned in which post, by handle, if the user existed by then. */
 export const mentions = table({
@@ -149,13 +172,15 @@ export const mentions = table({
     place: 'bigint not null',
     // Where the mention stands among those of the post.
     number: 'int not null',
+    // It came with an import, so it is no notification.
+    silent: 'boolean not null',
   },
   key: ['post_id', 'handle'],
   indexes: { mentions_by_handle: '(handle, place)' },
   addedBy: {
-    PostCreated: mentionsOf,
+    PostCreated: newMentionsOf,
     // One that stays keeps its place, so nobody is told twice.
-    PostEdited: (edit) => mentionsOf(edit).filter(({ handle }) => !edit.formerHandles?.includes(handle)),
+    PostEdited: (edit) => newMentionsOf(edit).filter(({ handle }) => !edit.formerHandles?.includes(handle)),
   },
   changedBy: { PostEdited: mentionsOf },
   unless: 'not exists (select from schema.users where users.handle = new.handle and users.place < new.place)',

@@ -4,13 +4,15 @@ import type { List, Page, PageRange } from '../../projections/pages.ts';
 import { positionOrNull } from '../../events/position.ts';
 import { textArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { PostRow } from '../rows.ts';
+import type { PostColumns, PostRow } from '../rows.ts';
 import { authorWord, spanBits, spansOfPost } from './tables.ts';
 import { hiddenFrom, showsNobodyHidden } from '../blocks/hidden.ts';
-import { entryRows } from '../rows.ts';
+import { entryRows, postColumns, postRow } from '../rows.ts';
 import { live } from '../live-schema.ts';
 import type { Position } from '../../events/position.ts';
 import { isLimited } from '../moderation/limited.ts';
+import { readPagesWithHistory } from '../timelines/history-pages.ts';
+import type { HistoryRange } from '../timelines/history-pages.ts';
 
 /** What is best among all that was found, the best first. */
 export interface Best<Row> {
@@ -79,7 +81,7 @@ const foundPosts: List = {
   page: ({ limit }) => `
     with newest as materialized (
       select place, id as post_id, null::uuid as reposted_by
-      from (select * from ${live}.posts where place < $1 and place > $2 order by place desc limit ${limit * newestPerEntry}) posts
+      from (select * from ${live}.posts where not history and place < $1 and place > $2 order by place desc limit ${limit * newestPerEntry}) posts
       where (select ${has} from ${live}.post_words where post_id = posts.id) and ${shows}
       order by place desc limit ${limit})
     select * from newest where (select count(*) from newest) = ${limit}
@@ -88,8 +90,28 @@ const foundPosts: List = {
       where (select count(*) from newest) < ${limit} and (select ${shows} from ${live}.posts where posts.id = found.post_id) limit ${limit})`,
 };
 
+/** Like `foundPosts`: a common word fills the page from the newest rows, and any other is found by the index. */
+function foundHistory({ within, orderBy, limit }: HistoryRange): string {
+  const isShown = `(select ${shows} from ${live}.posts where posts.id = found.post_id)`;
+  return `
+    with ${hiddenFrom('$3::uuid')},
+    newest as materialized (
+      select post_id from (select * from ${live}.history_words where ${within} order by ${orderBy} limit ${limit} * ${newestPerEntry}) found
+      where ${has} and ${isShown} order by ${orderBy} limit ${limit}),
+    matches as materialized (select post_id, created_at, place from ${live}.history_words where ${has} and ${byAuthorsWhoShow}),
+    page as materialized (
+      select * from newest where (select count(*) from newest) = ${limit}
+      union all (
+        select post_id from (select * from matches where ${within} order by ${orderBy} offset 0) found
+        where (select count(*) from newest) < ${limit} and ${isShown} limit ${limit}))
+    select found.* from page, lateral (
+      select ${postColumns}, post.created_at, post.place from ${live}.posts post join ${live}.users on users.id = post.author_id
+      where post.id = page.post_id offset 0) found
+    order by ${orderBy}`;
+}
+
 /** Public posts with all the words, by all the authors. */
-export function searchPosts(
+export async function searchPosts(
   session: Session,
   logId: LogId,
   viewer: UserId | null,
@@ -98,7 +120,20 @@ export function searchPosts(
 ): Promise<Page<PostRow>> {
   const all = [...words, ...authors.map(authorWord)];
   // Every post has all of no words. No post has an empty one.
-  return readPage(session, logId, foundPosts, entryRows, range, [viewer, textArray(all.length === 0 ? [''] : all)]);
+  const values = [viewer, textArray(all.length === 0 ? [''] : all)];
+  const [page] = await readPagesWithHistory(session, logId, range, {
+    listCount: 1,
+    regular: async (part) => [await readPage(session, logId, foundPosts, entryRows, part, values)],
+    async history(part) {
+      const found = await session.query<PostColumns>({
+        name: `found-history ${part.variant}`,
+        text: foundHistory(part),
+        values: [...part.values, ...values],
+      });
+      return [found.map((columns) => postRow(logId, columns))];
+    },
+  });
+  return page!;
 }
 
 /** A row also where nothing is found. */

@@ -1,6 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
 import { table } from '../../projections/tables/table.ts';
-import { isPublic } from '../posts/events.ts';
+import { createdAtOf, isPublic } from '../posts/events.ts';
 import type { PostContent } from '../posts/events.ts';
 import { wordsOf } from '../../words/search-words.ts';
 
@@ -26,7 +26,24 @@ export const postWords = table({
   },
   key: ['post_id'],
   indexes: { post_words_by_word: `using gin (words, ${spansOfPost}) ${pendingWords}` },
-  addedBy: { PostCreated: wordsOfPost },
+  addedBy: { PostCreated: (post, about) => (post.history ? [] : wordsOfPost(post, about)) },
+  changedBy: { PostEdited: wordsOfPost },
+  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  appendedByReplay: true,
+});
+
+/** The same for imported history, which is found after all other posts and ordered by the time it was written. */
+export const historyWords = table({
+  name: 'history_words',
+  columns: { post_id: 'uuid not null', place: 'bigint not null', created_at: 'bigint not null', words: 'text[] collate "C" not null' },
+  key: ['post_id'],
+  indexes: { history_words_by_word: `using gin (words) ${pendingWords}`, history_words_by_date: '(created_at, place)' },
+  addedBy: {
+    PostCreated(post, about) {
+      const rows = post.history ? [wordsOfPost(post, about)].flat() : [];
+      return rows.map((row) => ({ created_at: createdAtOf(post.postId, post.history, about.time), ...row }));
+    },
+  },
   changedBy: { PostEdited: wordsOfPost },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,

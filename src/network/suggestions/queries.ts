@@ -48,7 +48,7 @@ const sources = {
   // People count, not posts: to write much, or to answer oneself, brings nothing. Nor does an answer or a mention that nobody likes: it may be an insult.
   POPULAR: `
     with newest as materialized (
-      select id as post_id, author_id, parent_author_id, like_count + repost_count as marks from ${live}.posts where not unlisted order by place desc limit ${postsMax})
+      select id as post_id, author_id, parent_author_id, like_count + repost_count as marks from ${live}.posts where not unlisted and not history order by place desc limit ${postsMax})
       select id, points + ln(1 + ${followersOf('found.id')}) as score, '{}'::text[] as through from (
         select id, sum(points) as points from (
           select author_id as id, max(marks) as points from newest

@@ -1,4 +1,5 @@
 import { entitiesOf } from '../../words/entities.ts';
+import { isReply } from '../rows.ts';
 import type { PostRow } from '../rows.ts';
 import { connectionOf, pageRange } from '../../gateway/connections.ts';
 import { postEdge } from '../timelines/entry.ts';
@@ -24,7 +25,7 @@ const linesMax = 500;
 /** What a post answers, what answers it, and what its text names. */
 export const threads = {
   Post: {
-    isReply: ({ inReplyTo }: PostRow) => inReplyTo !== null,
+    isReply,
     inReplyTo: ({ inReplyTo }: PostRow, _: unknown, { loaders }: Context) => (inReplyTo === null ? null : loaders.shownPost(inReplyTo)),
 
     async replies({ id }: PostRow, args: PageArguments, { services, loaders }: Context) {

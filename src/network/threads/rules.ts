@@ -20,13 +20,13 @@ export const ruleAdmits = (user: UserSql, isFollowed: string): string => `(said.
 
 /**
  * Did a gateway let the answer through a moment before it knew that the thread had closed? No table says who was followed at that time, so there the
- * gateway's word stands.
+ * gateway's word stands. An imported reply was allowed where it was written.
  */
 const cameTooLate = (post: string): string => `(
   select not ${ruleAdmits(`(select late.author_id from ${live}.posts late where late.id = answer.post_id)`, 'true')}
   from ${live}.thread_links answer cross join lateral (
     select * from ${live}.answer_rules where thread_id = answer.thread_id and place < answer.place order by place desc limit 1) said
-  where answer.post_id = ${post})`;
+  where answer.post_id = ${post} and not exists (select from ${live}.history_dates dated where dated.place = answer.place))`;
 
 /** Is the answer folded for everybody? One that came too late is, until somebody unhides it. */
 export const isHiddenAnswer = (post: string): string =>

@@ -16,7 +16,7 @@ import { isOpen, isPublic } from '../posts/events.ts';
 // An entry of timelines, for pages from memory and for pushes alike: its row, who sees it, and its edges.
 // `home.ts` and `queries.ts` have the same rules in SQL, and a test holds the two against each other.
 
-/** The row of a new post, as the read model has it but for the counts. */
+/** The row of a new post, as the read model has it but for the counts. Not for history, which is only read from PostgreSQL. */
 export function rowOfNewPost(
   { postId, text, inReplyTo, details }: PostCreated,
   author: UserRow,
@@ -154,7 +154,8 @@ export function showsInPublic(post: Entry, tag: string | null, view: Viewpoint, 
 }
 
 function postShows(post: Entry, view: Viewpoint, namespace: string): boolean {
-  const { author, parentAuthorId } = post.row;
+  const { author, parentAuthorId, history } = post.row;
+  if (history) return false;
   if (author.id === view.viewerId) return true;
   const answersStranger = parentAuthorId !== null && parentAuthorId !== author.id && !view.owners.has(parentAuthorId);
   return !answersStranger && hidesNobodyOf(post, view, namespace);

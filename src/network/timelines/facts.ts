@@ -112,7 +112,7 @@ export class Facts {
     const { postId, text, details } = post;
     const [author, place] = [this.#people.peek(user), placeOf(position)];
     // An import may bring a post after its answers.
-    if (!author || author.upTo >= place || !isJustWritten(postId, time)) {
+    if (!author || author.upTo >= place || post.history || !isJustWritten(postId, time)) {
       this.#counts.forget(postId);
       this.#posts.forget(postId);
       return this.#people.forget(user);

@@ -411,8 +411,8 @@ export class FollowedIndex {
     // The tables may have been ahead of the follower.
     if (index.hasReached(end)) return;
     const events = all.filter(({ event, position }) => changesTimelines.has(event.type) && !index.hasReached(position));
-    const made = events.map(({ event, user, position, time }) => {
-      const author = index.author(user);
+    const made = events.map(({ event, user, position, time, posted }) => {
+      const author = posted && index.author(user);
       return author && event.type === 'PostCreated' ? rowOfNewPost(event, author, position, time) : undefined;
     });
     // Reposts, and posts of new authors. Also of those who are away: they may come back.
@@ -456,7 +456,7 @@ function eventsOf(logId: LogId, commits: readonly RecordedCommit[]): Happened[] 
       if (!matters.has(event.type)) continue;
       const position = { logId, commit, index };
       const repost = event.type === 'PostReposted' ? { by: user, at: time } : null;
-      const isEntry = event.type === 'PostCreated' || event.type === 'PostReposted';
+      const isEntry = (event.type === 'PostCreated' && !event.history) || event.type === 'PostReposted';
       const posted = isEntry ? { postId: event.postId, ownerId: user, position, repost } : undefined;
       found.push({ event, user, position, time, posted, entry: undefined });
     }

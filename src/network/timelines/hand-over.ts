@@ -90,7 +90,7 @@ const ofUser: Timeline = {
   entries: `
     select * from (
       (select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-        where author_id = $4 and ${isMeantFor('$1::uuid')} and ${afterCursor})
+        where author_id = $4 and not history and ${isMeantFor('$1::uuid')} and ${afterCursor})
       union all
       (select place, post_id, user_id from ${live}.reposts
         where user_id = $4 and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$1::uuid')})
@@ -101,7 +101,7 @@ const ofUser: Timeline = {
 const everybody: Timeline = {
   name: 'public-hand-over',
   with: hiddenFrom('$1::uuid'),
-  entries: `select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and ${isListedFor('$1::uuid')} and ${afterCursor}`,
+  entries: `select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and not history and ${isListedFor('$1::uuid')} and ${afterCursor}`,
 };
 
 /** `$4` is the tag. */

@@ -29,9 +29,9 @@ export function homeWith(
     ${hiddenFrom(viewer)}`;
 }
 
-/** One's own posts always show. Those of others show if they answer nobody, their own author, the viewer, or somebody whom the viewer follows. */
+/** History never shows. Otherwise one's own posts always do. Those of others show if they answer nobody, their own author, the viewer, or somebody whom the viewer follows. */
 const postShows = (viewer: string): string => `
-  (posts.author_id = ${viewer} or (
+  not posts.history and (posts.author_id = ${viewer} or (
     (posts.parent_author_id is null or posts.parent_author_id = posts.author_id or posts.parent_author_id in (select id from known))
     and ${showsNobodyUnwanted(viewer)}))`;
 

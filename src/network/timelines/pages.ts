@@ -61,7 +61,8 @@ export function profileIn(
   range: IndexedRange,
 ): IndexedPage | undefined {
   const view = viewOf(index, viewer);
-  const isWanted = ({ row, repost }: Entry) => (repost === null ? replies || row.inReplyTo === null : reposts);
+  const isWanted = ({ row, repost }: Entry) =>
+    repost === null ? replies === true || row.inReplyTo === null || (replies === 'to-self' && row.parentAuthorId === user) : reposts;
   const shows = (entry: Entry) =>
     isThere(index, entry, view) &&
     isWanted(entry) &&
@@ -75,7 +76,9 @@ export function profileIn(
     return true;
   };
   const page = mergePage(index.entries, Int32Array.of(index.relations.numberOf(user)), showsSurely, range);
-  return isUnsure ? undefined : page;
+  const mayReachHistory =
+    index.authorsWithHistory.has(user) && (range.after !== undefined || range.before !== undefined || !page?.hasNextPage);
+  return isUnsure || mayReachHistory ? undefined : page;
 }
 
 export function publicIn(index: TimelineIndex, viewer: UserId | null, range: IndexedRange): IndexedPage | undefined {

@@ -3,18 +3,21 @@ import type { PostId } from '../posts/events.ts';
 import { readPage, readPages } from '../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../projections/pages.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import type { PostRow } from '../rows.ts';
+import type { PostColumns, PostRow } from '../rows.ts';
 import { hiddenFrom, isBlocked, showsNobodyHidden } from '../blocks/hidden.ts';
-import { entryRows } from '../rows.ts';
+import { entryRows, postColumns, postRow } from '../rows.ts';
 import { live } from '../live-schema.ts';
 import { isLimited } from '../moderation/limited.ts';
 import { isMeantFor, maySee } from '../posts/may-see.ts';
+import { plainArray } from '../../projections/postgres/database.ts';
+import { readPagesWithHistory } from './history-pages.ts';
 
 // Lists of entries: (place, post_id, reposted_by). A post stands at its own place, a repost, like or bookmark at that of its event.
 
 /** What of a profile to read besides its plain posts. */
 export interface ProfileFilter {
-  readonly replies: boolean;
+  /** `to-self`: only replies to the user's own posts. */
+  readonly replies: boolean | 'to-self';
   readonly reposts: boolean;
 }
 
@@ -27,7 +30,7 @@ const everybody: List = {
   schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
   entries: (condition) => `
-    select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and ${isListedFor('$3::uuid')} and ${condition}`,
+    select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and not history and ${isListedFor('$3::uuid')} and ${condition}`,
 };
 
 export function readPublicTimeline(session: Session, logId: LogId, viewer: UserId | null, range: PageRange): Promise<Page<PostRow>> {
@@ -75,13 +78,20 @@ export function readMarkedPosts(
   return readPage(session, logId, markedLists[table], entryRows, range, [user]);
 }
 
+/** SQL of a boolean over a row of `posts`: does `$4` see it on the profile of `owner`? */
+function isOnProfile(replies: ProfileFilter['replies']): string {
+  const isTopLevel = 'in_reply_to is null and not parent_unavailable';
+  const isWanted = replies === 'to-self' ? `(${isTopLevel} or parent_author_id = author_id)` : replies ? 'true' : isTopLevel;
+  return `author_id = owner.id and ${isMeantFor('$4::uuid')} and ${isWanted}`;
+}
+
 /** What `owner` posts and reposts, as `$4` sees it. */
 const profile = ({ replies, reposts }: ProfileFilter): List => ({
-  name: `user-timelines${replies ? ' replies' : ''}${reposts ? ' reposts' : ''}`,
+  name: `user-timelines ${replies}${reposts ? ' reposts' : ''}`,
   schema: live,
   entries(condition) {
     const own = `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
-      where author_id = owner.id and ${isMeantFor('$4::uuid')} ${replies ? '' : 'and in_reply_to is null'} and ${condition}`;
+      where not history and ${isOnProfile(replies)} and ${condition}`;
     const reposted = `select place, post_id, user_id from ${live}.reposts
       where user_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$4::uuid')})
         and ${condition}`;
@@ -99,7 +109,22 @@ export function readUserTimelines(
   filter: ProfileFilter,
   range: PageRange,
 ): Promise<Page<PostRow>[]> {
-  return readPages(session, logId, profile(filter), entryRows, range, users, [viewer]);
+  return readPagesWithHistory(session, logId, range, {
+    listCount: users.length,
+    regular: (part) => readPages(session, logId, profile(filter), entryRows, part, users, [viewer]),
+    async history({ variant, within, orderBy, limit, values }) {
+      const found = await session.query<PostColumns>({
+        name: `user-history ${filter.replies} ${variant}`,
+        text: `
+          select ${postColumns}, post.created_at, post.place from (select distinct unnest($3::uuid[]) as id) owner cross join lateral (
+            select * from ${live}.posts where history and ${isOnProfile(filter.replies)} and ${within} order by ${orderBy} limit ${limit}
+          ) post join ${live}.users on users.id = post.author_id
+          where not ${isBlocked('$4::uuid', 'owner.id')} order by ${orderBy}`,
+        values: [...values, plainArray(users), viewer],
+      });
+      return users.map((user) => found.filter(({ user_id }) => user_id === user).map((columns) => postRow(logId, columns)));
+    },
+  });
 }
 
 /** Direct answers to the post `owner`, as `$4` sees them. */

@@ -17,6 +17,7 @@ import { found, invalid, lacking, notFound } from '../transport/refusal.ts';
 import { commandIdOf, write } from '../write.ts';
 import { mediaIn } from './media.ts';
 import { loadOwnUser } from './profile.ts';
+import { normalizeText } from '../../posts/typed-text.ts';
 
 /** A status with the visibility `direct`. */
 export async function sendDirect(call: Call, typed: string, parent: PostRow | MessageRow | undefined) {
@@ -24,7 +25,7 @@ export async function sendDirect(call: Call, typed: string, parent: PostRow | Me
   if ((params.text('visibility') ?? 'direct') !== 'direct') throw invalid('An answer to a direct message is direct too.');
   const media = await mediaIn(call);
   if (params.has('poll') || params.has('quoted_status_id')) throw lacking('polls or quotes in direct messages');
-  const { handles } = entitiesOf(typed);
+  const { handles } = entitiesOf(normalizeText(typed, context));
   const receivers = await (parent && 'sender' in parent ? receiversOfAnswer(handles, parent, context) : mentioned(handles, context));
   // A message stands in no thread, so it says what it is about.
   const text = parent && 'author' in parent ? `${typed}\n\n${posts.Post.url(parent, null, context)}` : typed;

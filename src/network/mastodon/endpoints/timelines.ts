@@ -69,7 +69,7 @@ async function profile(call: Call) {
     return present(pinned.filter(isWanted).map((post) => statusOf(post, context)));
   }
   const isOwnOnly = params.flag('exclude_reblogs') || params.flag('only_media') || tags.length > 0;
-  const pages = context.loaders.profiles({ replies: !params.flag('exclude_replies'), reposts: !isOwnOnly }, true);
+  const pages = context.loaders.profiles({ replies: params.flag('exclude_replies') ? 'to-self' : true, reposts: !isOwnOnly }, true);
   const read = fromConnection(`user/${user.id}`, (_, range) => pages.load(user.id, range));
   return answerStatuses(call, sieved(read, isWanted));
 }

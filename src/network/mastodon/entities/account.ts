@@ -28,9 +28,11 @@ const readFacts = sharedStatement<Facts, 'ids'>(
   ['ids'],
   `select coalesce((select place from ${live}.users where id = wanted.id), 0) as place,
     exists (select from ${live}.locks where user_id = wanted.id and ended is null) as locked,
-    (select created_at::float8 from (
-      select place, created_at, closed from ${live}.posts where author_id = wanted.id order by place desc limit ${lastPostsMax}) recent
-      where not closed order by place desc limit 1) as posted_at
+    (select max(created_at)::float8 from (
+      (select created_at, closed from ${live}.posts where author_id = wanted.id and not history order by place desc limit ${lastPostsMax})
+      union all
+      (select created_at, closed from ${live}.posts where author_id = wanted.id and history order by created_at desc limit ${lastPostsMax})
+    ) recent where not closed) as posted_at
   from unnest(asked.ids::uuid[]) with ordinality as wanted (id, number) order by number`,
 );
 

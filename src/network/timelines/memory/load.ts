@@ -25,6 +25,8 @@ export async function loadTimelineIndex(
   const checkpoint = await findCheckpoint(session, live);
   const index = new TimelineIndex(log.namespace, positionOrNull(log.id, checkpoint?.place ?? null), checkpoint?.generation);
   await loadRelations(session, index, rowsOf);
+  for await (const rows of batches<{ author_id: UserId }>(session, `select distinct author_id from ${rowsOf('posts')} where history`))
+    for (const row of rows) index.authorsWithHistory.add(row.author_id);
   await loadEntries(session, log.id, index, index.roomWithin(bytesMax, postsBytesMax), rowsOf);
   return index;
 }
@@ -71,14 +73,14 @@ async function loadEntries(session: Session, logId: LogId, index: TimelineIndex,
 /** `offset 0` keeps the plan that gives its first rows at once. */
 const newestOfAll = (rowsOf: RowsOf) => `
     select found.* from (
-      select place, id as post_id, null::uuid as reposted_by, null::bigint as reacted_at from ${rowsOf('posts')}
+      select place, id as post_id, null::uuid as reposted_by, null::bigint as reacted_at from ${rowsOf('posts')} where not history
       union all select place, post_id, user_id, reacted_at from ${rowsOf('reposts')} order by place desc
     ) newest, lateral (select entry.reacted_at, ${entryRows.columns} from (select newest.*) ${entryRows.from} offset 0) found
     order by newest.place desc`;
 
 const newestPublic = (count: number) => `
     select null::bigint as reacted_at, ${entryRows.columns} from (
-      select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted order by place desc limit ${count}
+      select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and not history order by place desc limit ${count}
     ) ${entryRows.from} order by entry.place`;
 
 async function* batches<Row extends object>(session: Session, query: string): AsyncGenerator<readonly Row[]> {

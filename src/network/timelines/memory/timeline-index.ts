@@ -24,6 +24,8 @@ export class TimelineIndex {
   readonly entries = new EntryLists(this.#kept, (owner) => this.relations.isAwayByNumber(owner));
   /** The newest of all, without reposts. They are few, so their room is not counted. */
   readonly publicEntries = new EntryLists(this.#kept);
+  /** History is not kept in memory, so PostgreSQL serves the ends of these users' profiles. */
+  readonly authorsWithHistory = new Set<UserId>();
   readonly namespace: string;
   /** Of the tables that it was loaded from. It changes when other rows take their place. */
   readonly generation: string | undefined;
@@ -79,6 +81,8 @@ export class TimelineIndex {
       this.entries.removeRepost(event.postId, this.relations.numberOf(user));
     } else if (event.type === 'ProfileChanged') {
       this.#authors.change(this.relations.numberOf(user), changesOfProfile(event));
+    } else if (event.type === 'PostCreated' && event.history) {
+      this.authorsWithHistory.add(user);
     } else this.relations.apply(event, user);
   }
 

@@ -51,8 +51,9 @@ function notificationsOf(event: DomainEvent, userId: UserId, position: Position,
   }
 }
 
-/** Who is answered, quoted, mentioned or in the talk, each once. */
-export function addresseesOf({ text, inReplyTo, details }: PostCreated, namespace: string): UserId[] {
+/** Who is answered, quoted, mentioned or in the talk, each once. History notifies nobody. */
+export function addresseesOf({ text, inReplyTo, details, history }: PostCreated, namespace: string): UserId[] {
+  if (history) return [];
   const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
   return [
     ...new Set([
