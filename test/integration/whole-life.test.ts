@@ -105,6 +105,7 @@ async function doEverything({ node }: WholeSystem, person: (typeof people)[numbe
   await does('ChangePrivacy', { strangersApart: true });
   const list = { listId: newId(), memberId: other };
   await does('CreateList', { ...list, title: 'first' });
+  await does('SetListReplyPolicy', { ...list, replyPolicy: 'none' });
   for (const type of ['RenameList', 'AddToList', 'RemoveFromList', 'DeleteList'] as const) await does(type, { ...list, title: secret });
   await does('CreateList', { listId: newId(), title: secret });
 

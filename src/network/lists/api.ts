@@ -14,7 +14,7 @@ import { checkStorable, payloadOf, refused, userErrorMessages } from '../payload
 import type { Payload } from '../payloads.ts';
 import { postEdge } from '../timelines/entry.ts';
 import { parseListId, parseListTitle } from './events.ts';
-import type { ListId } from './events.ts';
+import type { ListId, ReplyPolicy } from './events.ts';
 import { findLists, readMembers } from './queries.ts';
 import type { ListRow } from './queries.ts';
 import { readListTimeline } from './timeline.ts';
@@ -25,6 +25,11 @@ type Input<Field extends string> = { readonly input: Readonly<Record<Field, stri
 interface ListPayload extends Payload {
   readonly listId?: ListId;
 }
+
+/** A value of the GraphQL enum. */
+type ReplyPolicyName = Uppercase<ReplyPolicy>;
+export const nameOfReplyPolicy = (policy: ReplyPolicy) => policy.toUpperCase() as ReplyPolicyName;
+const replyPolicyOf = (name: ReplyPolicyName) => name.toLowerCase() as ReplyPolicy;
 
 export const lists = {
   Query: {
@@ -51,9 +56,15 @@ export const lists = {
   },
 
   Mutation: {
-    createList: (_: unknown, { input }: Input<'title'>, context: Context) =>
-      setTitle('CreateList', { input: { ...input, id: newTimedId(context.services.clock, context.services.random) } }, context),
-    renameList: (_: unknown, args: Input<'id' | 'title'>, context: Context) => setTitle('RenameList', args, context),
+    createList(_: unknown, { input }: Input<'title'> & { input: { replyPolicy?: ReplyPolicyName | null } }, context: Context) {
+      const id = newTimedId(context.services.clock, context.services.random);
+      const policy = input.replyPolicy && { replyPolicy: replyPolicyOf(input.replyPolicy) };
+      return sendTitled((listId, title) => ({ type: 'CreateList', listId, title, ...policy }), { input: { ...input, id } }, context);
+    },
+    renameList: (_: unknown, args: Input<'id' | 'title'>, context: Context) =>
+      sendTitled((listId, title) => ({ type: 'RenameList', listId, title }), args, context),
+    setListReplyPolicy: (_: unknown, args: Input<'id'> & { input: { replyPolicy: ReplyPolicyName } }, context: Context) =>
+      send((listId) => ({ type: 'SetListReplyPolicy', listId, replyPolicy: replyPolicyOf(args.input.replyPolicy) }), args, 'id', context),
     deleteList: (_: unknown, args: Input<'id'>, context: Context) =>
       send((listId) => ({ type: 'DeleteList', listId }), args, 'id', context),
 
@@ -84,6 +95,8 @@ export const lists = {
   },
 
   List: {
+    replyPolicy: ({ replyPolicy }: ListRow) => nameOfReplyPolicy(replyPolicy),
+
     async members({ id }: ListRow, args: PageArguments, context: Context) {
       const { database, logId } = context.services;
       const kind = `members/${id}`;
@@ -119,12 +132,12 @@ async function isFollowed(other: UserId, { loaders, services }: Context): Promis
   return (await loaders.relations.clear(other).load(other)).follows;
 }
 
-function setTitle(type: 'CreateList' | 'RenameList', args: Input<'id' | 'title'>, context: Context) {
+function sendTitled(commandFor: (id: ListId, title: string) => Command, args: Input<'id' | 'title'>, context: Context) {
   viewerOf(context);
   checkStorable(args.input.title, 'title');
   const title = parseListTitle(args.input.title);
   if (title === undefined) return refused('title-invalid', 'input', 'title');
-  return send((listId) => ({ type, listId, title }), args, 'title', context);
+  return send((listId) => commandFor(listId, title), args, 'title', context);
 }
 
 async function send(commandFor: (id: ListId) => Command, { input }: Input<'id'>, field: string, context: Context): Promise<ListPayload> {

@@ -15,6 +15,16 @@ export function parseListTitle(text: string): string | undefined {
   return title.length <= limits.listTitleLengthMax && isVisible(title) ? title : undefined;
 }
 
+/** Whom a member's reply must address to appear in a list, in Mastodon's terms: someone the owner follows, a member, or nobody else. */
+export const replyPolicies = ['followed', 'list', 'none'] as const;
+export type ReplyPolicy = (typeof replyPolicies)[number];
+export const defaultReplyPolicy: ReplyPolicy = 'list';
+
+export function parseReplyPolicy(value: unknown): ReplyPolicy | undefined {
+  return replyPolicies.find((policy) => policy === value);
+}
+
+export type WithReplyPolicy<Type> = { readonly type: Type; readonly listId: ListId; readonly replyPolicy: ReplyPolicy };
 export type WithTitle<Type> = { readonly type: Type; readonly listId: ListId; readonly title: string };
 export type WithMember<Type> = { readonly type: Type; readonly listId: ListId; readonly memberId: UserId };
 type ListDeleted = { readonly type: 'ListDeleted'; readonly listId: ListId };
@@ -22,12 +32,20 @@ type ListDeleted = { readonly type: 'ListDeleted'; readonly listId: ListId };
 export const listEvents = {
   ListCreated: withTitle('ListCreated'),
   ListRenamed: withTitle('ListRenamed'),
+  ListReplyPolicyChanged: defineEvent<WithReplyPolicy<'ListReplyPolicyChanged'>, [ListId, ReplyPolicy]>({
+    version: 1,
+    generation: 5,
+    personal: [],
+    toFields: ({ listId, replyPolicy }) => [listId, replyPolicy],
+    fits: ([listId, replyPolicy, ...rest]) => isId(listId) && parseReplyPolicy(replyPolicy) !== undefined && rest.length === 0,
+    fromFields: ([listId, replyPolicy]) => ({ type: 'ListReplyPolicyChanged', listId, replyPolicy }),
+  }),
   ListDeleted: eventAbout<ListDeleted>('ListDeleted', 'listId', 4),
   ListMemberAdded: withMember('ListMemberAdded'),
   ListMemberRemoved: withMember('ListMemberRemoved'),
 };
 
-export const changesMembers = ['ListMemberAdded', 'ListMemberRemoved', 'ListDeleted'] as const;
+export const changesListTimeline = ['ListReplyPolicyChanged', 'ListMemberAdded', 'ListMemberRemoved', 'ListDeleted'] as const;
 
 function withTitle<const Type extends string>(type: Type) {
   return defineEvent<WithTitle<Type>, [ListId, string]>({

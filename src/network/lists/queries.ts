@@ -6,11 +6,12 @@ import { doesFollow, isAway } from '../blocks/hidden.ts';
 import type { UserSql } from '../blocks/hidden.ts';
 import { relatedRows } from '../follows/queries.ts';
 import { live } from '../live-schema.ts';
-import type { ListId } from './events.ts';
+import type { ListId, ReplyPolicy } from './events.ts';
 
 export interface ListRow {
   readonly id: ListId;
   readonly title: string;
+  readonly replyPolicy: ReplyPolicy;
   readonly memberCount: number;
 }
 
@@ -26,7 +27,8 @@ export const presentMembersOf = (owner: UserSql, list: string): string => `${mem
 export function findLists(session: Session, owner: UserId, only: { readonly id?: ListId; readonly member?: UserId } = {}) {
   return session.query<ListRow>({
     name: 'lists',
-    text: `select id, title, (select count(*)::int ${presentMembersOf('$1', 'lists.id')}) as "memberCount" from ${live}.lists
+    text: `select id, title, reply_policy as "replyPolicy",
+        (select count(*)::int ${presentMembersOf('$1', 'lists.id')}) as "memberCount" from ${live}.lists
       where owner_id = $1 and ($2::uuid is null or id = $2)
         and ($3::uuid is null or exists (select ${presentMembersOf('$1', 'lists.id')} and member_id = $3))
       order by place`,

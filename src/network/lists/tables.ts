@@ -1,12 +1,22 @@
 import { table } from '../../projections/tables/table.ts';
 import { wasDeleted } from '../accounts/absences.ts';
+import { defaultReplyPolicy } from './events.ts';
 
 const lists = table({
   name: 'lists',
-  columns: { owner_id: 'uuid not null', id: 'uuid not null', place: 'bigint not null', title: 'text not null' },
+  columns: {
+    owner_id: 'uuid not null',
+    id: 'uuid not null',
+    place: 'bigint not null',
+    title: 'text not null',
+    reply_policy: 'text not null',
+  },
   key: ['owner_id', 'id'],
-  addedBy: { ListCreated: ({ listId, title }, { user }) => ({ owner_id: user, id: listId, title }) },
-  changedBy: { ListRenamed: ({ listId, title }, { user }) => ({ owner_id: user, id: listId, title }) },
+  addedBy: { ListCreated: ({ listId, title }, { user }) => ({ owner_id: user, id: listId, title, reply_policy: defaultReplyPolicy }) },
+  changedBy: {
+    ListRenamed: ({ listId, title }, { user }) => ({ owner_id: user, id: listId, title }),
+    ListReplyPolicyChanged: ({ listId, replyPolicy }, { user }) => ({ owner_id: user, id: listId, reply_policy: replyPolicy }),
+  },
   removedBy: {
     ListDeleted: ({ listId }, { user }) => ({ owner_id: user, id: listId }),
     AccountDeleted: (_, { user }) => ({ owner_id: user }),

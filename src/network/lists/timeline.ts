@@ -8,13 +8,21 @@ import type { UserSql } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';
 import { entryRows } from '../rows.ts';
 import { afterCursor, idsOf, readHandOver } from '../timelines/hand-over.ts';
-import { entriesOfOwners, homeWith } from '../timelines/home.ts';
-import type { ListId } from './events.ts';
+import { entriesOfOwners, homeWith, viewerAndFollowees } from '../timelines/home.ts';
+import { defaultReplyPolicy } from './events.ts';
+import type { ListId, ReplyPolicy } from './events.ts';
 import { membersOf } from './queries.ts';
 
-// A list has the rules of a home whose viewer knows the members alone. `$4` is the list.
+// A list has the rules of a home whose viewer knows the members alone, except that its reply policy decides which replies show. `$4` is the list.
 
-const listWith = (viewer: UserSql) => homeWith(viewer, `select member_id as id ${membersOf(viewer, '$4')}`);
+const replyPolicyOf = (viewer: UserSql): string => `(select reply_policy from ${live}.lists where owner_id = ${viewer} and id = $4)`;
+
+/** `isReplyTarget` in `timelines/entry.ts` says the same for subscriptions. */
+const replyTargets = (viewer: UserSql): string => `
+  select id from known where ${replyPolicyOf(viewer)} = 'list'
+  union all select id from (${viewerAndFollowees(viewer)}) followed where ${replyPolicyOf(viewer)} = 'followed'`;
+
+const listWith = (viewer: UserSql) => homeWith(viewer, `select member_id as id ${membersOf(viewer, '$4')}`, replyTargets(viewer));
 
 const timeline: List = {
   name: 'list-timeline',
@@ -32,11 +40,16 @@ const missed = {
   name: 'list-hand-over',
   with: listWith('$1'),
   entries: `${entriesOfOwners('$1', afterCursor)} order by place limit $3`,
-  more: `, (select string_agg(id::text, ',') from known) as members`,
+  more: `, (select string_agg(id::text, ',') from known) as members, ${replyPolicyOf('$1')} as reply_policy`,
 };
 
 export async function readListHandOver(session: Session, logId: LogId, viewer: UserId, list: ListId, after: Position, limit: number) {
   const values = [viewer, placeText(after), limit + 1, list];
-  const { handOver, more } = await readHandOver<{ members: string | null }>(session, logId, missed, values);
-  return { ...handOver, members: idsOf(more?.members) };
+  const { handOver, more } = await readHandOver<{ members: string | null; reply_policy: ReplyPolicy | null }>(
+    session,
+    logId,
+    missed,
+    values,
+  );
+  return { ...handOver, members: idsOf(more?.members), replyPolicy: more?.reply_policy ?? defaultReplyPolicy };
 }

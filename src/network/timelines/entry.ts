@@ -12,6 +12,7 @@ import { freshMs } from './home.ts';
 import { entitiesOf, parseHashtag } from '../../words/entities.ts';
 import type { Hashtag, TextEntities } from '../../words/entities.ts';
 import { isOpen, isPublic } from '../posts/events.ts';
+import type { ReplyPolicy } from '../lists/events.ts';
 
 // An entry of timelines, for pages from memory and for pushes alike: its row, who sees it, and its edges.
 // `home.ts` and `queries.ts` have the same rules in SQL, and a test holds the two against each other.
@@ -118,6 +119,10 @@ export interface Viewpoint {
   readonly viewerId: UserId | null;
   /** Whose entries the timeline shows. For a home: the viewer, and whom the viewer follows. */
   readonly owners: Pick<ReadonlySet<UserId>, 'has'>;
+  /** Of the viewer of a profile or a list. In a home they are the owners. */
+  readonly followees?: ReadonlySet<UserId>;
+  /** Of a list. */
+  readonly replyPolicy?: ReplyPolicy;
   readonly blocked: ReadonlySet<UserId>;
   readonly blockedBy: ReadonlySet<UserId>;
   readonly muted: ReadonlySet<UserId>;
@@ -157,8 +162,13 @@ function postShows(post: Entry, view: Viewpoint, namespace: string): boolean {
   const { author, parentAuthorId, history } = post.row;
   if (history) return false;
   if (author.id === view.viewerId) return true;
-  const answersStranger = parentAuthorId !== null && parentAuthorId !== author.id && !view.owners.has(parentAuthorId);
+  const answersStranger = parentAuthorId !== null && parentAuthorId !== author.id && !isReplyTarget(parentAuthorId, view);
   return !answersStranger && hidesNobodyOf(post, view, namespace);
+}
+
+function isReplyTarget(user: UserId, { replyPolicy, viewerId, followees, owners }: Viewpoint): boolean {
+  if (replyPolicy === 'followed') return user === viewerId || followees?.has(user) === true;
+  return replyPolicy !== 'none' && owners.has(user);
 }
 
 function hidesNobodyOf(post: Entry, view: Viewpoint, namespace: string): boolean {

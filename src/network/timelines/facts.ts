@@ -287,6 +287,7 @@ export class Departures {
 /** Only frequent ones need to stand here. Who blocks and mutes whom is no fact: the index knows it. */
 const changesNoFact: ReadonlySet<EventType> = new Set([
   ...(['CommandNoted', 'UserUnblocked', 'UserMuted', 'UserUnmuted', 'MuteTimed', 'WordMuted', 'WordUnmuted'] as const),
+  'ListReplyPolicyChanged',
   ...(['TagFollowed', 'TagUnfollowed', 'ListCreated', 'ListRenamed', 'ListDeleted', 'ListMemberAdded', 'ListMemberRemoved'] as const),
   ...(['PollVoted', 'PollEnded', 'PostPinned', 'PostUnpinned', 'AnswerRuleChanged', 'ThreadLeft', 'ThreadRejoined'] as const),
   ...(['MessageSent', 'MessageDeleted', 'MessageLiked', 'MessageUnliked', 'ReportMade', 'PrivacyChosen'] as const),

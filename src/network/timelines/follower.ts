@@ -27,7 +27,7 @@ import type { TimelineIndex } from './memory/timeline-index.ts';
 import type { Database, Session } from '../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../projections/runner/caught-up.ts';
 import type { UserFollowed } from '../follows/events.ts';
-import { changesMembers } from '../lists/events.ts';
+import { changesListTimeline } from '../lists/events.ts';
 import { asFollowsInForce, changesFollowers, mayBeginFollows } from '../locks/in-force.ts';
 
 // Each gateway follows the log once, from where it ended at the start. Batch by batch:
@@ -101,7 +101,7 @@ const matters: ReadonlySet<EventType> = new Set([
   ...changesTimelines,
   ...changesThreads,
   ...changesFollowers,
-  ...changesMembers,
+  ...changesListTimeline,
   ...endsSessions,
   ...changesPost,
   'PostLiked',

@@ -19,20 +19,24 @@ import { isListedFor } from './queries.ts';
 /** A post that was older than this when it was reposted shows once more. A newer one was seen a moment ago. */
 export const freshMs = 24 * 3_600_000;
 
-/** Common table expressions for `homeEntries`. `viewer`: SQL of a user's id. `known`: SQL of the ids of all whose entries count. */
-export function homeWith(
-  viewer: string,
-  known = `select ${viewer}::uuid as id union all select followee from ${live}.follows where follower = ${viewer}`,
-): string {
+export const viewerAndFollowees = (viewer: string): string =>
+  `select ${viewer}::uuid as id union all select followee from ${live}.follows where follower = ${viewer}`;
+
+/**
+ * Common table expressions for `homeEntries`. `viewer`: SQL of a user's id. `known`: SQL of the ids of all whose entries count.
+ * `replyTargets`: SQL of the ids of the users whom a reply may address.
+ */
+export function homeWith(viewer: string, known = viewerAndFollowees(viewer), replyTargets = 'select id from known'): string {
   return `known as materialized (${known}),
+    reply_targets as not materialized (${replyTargets}),
     present as materialized (select id from known where not ${isAway('known.id')}),
     ${hiddenFrom(viewer)}`;
 }
 
-/** History never shows. Otherwise one's own posts always do. Those of others show if they answer nobody, their own author, the viewer, or somebody whom the viewer follows. */
+/** History never shows. Otherwise one's own posts always do. Those of others show if they reply to nobody, to their own author, or to a reply target. */
 const postShows = (viewer: string): string => `
   not posts.history and (posts.author_id = ${viewer} or (
-    (posts.parent_author_id is null or posts.parent_author_id = posts.author_id or posts.parent_author_id in (select id from known))
+    (posts.parent_author_id is null or posts.parent_author_id = posts.author_id or posts.parent_author_id in (select id from reply_targets))
     and ${showsNobodyUnwanted(viewer)}))`;
 
 /**

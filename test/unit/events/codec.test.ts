@@ -140,6 +140,10 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ListRenamed",1,"019a8c5e-3333-7333-8333-333333333333","Quay"]]]`,
     recordedOf({ type: 'ListRenamed', listId, title: 'Quay' }),
   ],
+  ListReplyPolicyChanged: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ListReplyPolicyChanged",1,"019a8c5e-3333-7333-8333-333333333333","none"]]]`,
+    recordedOf({ type: 'ListReplyPolicyChanged', listId, replyPolicy: 'none' }),
+  ],
   ListDeleted: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ListDeleted",1,"019a8c5e-3333-7333-8333-333333333333"]]]`,
     recordedOf({ type: 'ListDeleted', listId }),
@@ -538,6 +542,7 @@ describe('the codec', () => {
       TagUnfollowed: ['tag'],
       ListCreated: ['title'],
       ListRenamed: ['title'],
+      ListReplyPolicyChanged: [],
       ListDeleted: [],
       ListMemberAdded: [],
       ListMemberRemoved: [],

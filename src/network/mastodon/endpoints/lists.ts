@@ -1,7 +1,9 @@
 import { viewerOf } from '../../../gateway/context.ts';
 import { limits } from '../../../limits.ts';
 import type { Context } from '../../context.ts';
-import { lists } from '../../lists/api.ts';
+import { lists, nameOfReplyPolicy } from '../../lists/api.ts';
+import { defaultReplyPolicy, parseReplyPolicy, replyPolicies } from '../../lists/events.ts';
+import type { ReplyPolicy } from '../../lists/events.ts';
 import { readMembers } from '../../lists/queries.ts';
 import type { ListRow } from '../../lists/queries.ts';
 import { accountOf } from '../entities/account.ts';
@@ -9,7 +11,7 @@ import { numberOfHex, userAt, userIn } from '../ids.ts';
 import { answerPage, fromConnection, fromPages } from '../paging.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
-import { found, lacking } from '../transport/refusal.ts';
+import { found, invalid, lacking } from '../transport/refusal.ts';
 import { write } from '../write.ts';
 import type { Mutation } from '../write.ts';
 import { idsIn } from './accounts.ts';
@@ -22,15 +24,18 @@ export const listRoutes = [
   ),
   route('GET lists/:id', 'read:lists', async (call) => listOf(await listIn(call))),
   route('POST lists', 'write:lists', async (call) => {
-    const title = titleIn(call) ?? '';
-    const made = await write(call.context, lists.Mutation.createList, { title });
-    return listOf({ id: (made as { listId?: ListRow['id'] }).listId!, title });
+    const { title = '', replyPolicy = defaultReplyPolicy } = settingsIn(call);
+    const made = await write(call.context, lists.Mutation.createList, { title, replyPolicy: nameOfReplyPolicy(replyPolicy) });
+    return listOf({ id: (made as { listId?: ListRow['id'] }).listId!, title, replyPolicy });
   }),
   route('PUT lists/:id', 'write:lists', async (call) => {
-    const { id, title: before } = await listIn(call);
-    const renamed = { id, title: titleIn(call) ?? before };
-    await write(call.context, lists.Mutation.renameList, renamed);
-    return listOf(renamed);
+    const { id, ...before } = await listIn(call);
+    const { title = before.title, replyPolicy = before.replyPolicy } = settingsIn(call);
+    await write(call.context, lists.Mutation.renameList, { id, title });
+    // Apps send the unchanged policy with every rename, which must also work beside nodes that do not know this command.
+    if (replyPolicy !== before.replyPolicy)
+      await write(call.context, lists.Mutation.setListReplyPolicy, { id, replyPolicy: nameOfReplyPolicy(replyPolicy) });
+    return listOf({ id, title, replyPolicy });
   }),
   route('DELETE lists/:id', 'write:lists', async (call) => {
     await write(call.context, lists.Mutation.deleteList, await listIn(call));
@@ -53,14 +58,16 @@ export async function listAt(number: string, context: Context): Promise<ListRow 
 const listIn = async ({ params, context }: Call) => found(await listAt(params.required('id'), context));
 
 /** The random part of its id is the end. */
-function listOf({ id, title }: Pick<ListRow, 'id' | 'title'>) {
-  return { id: numberOfHex(id.slice(-15)), title, replies_policy: 'list', exclusive: false };
+function listOf({ id, title, replyPolicy }: Omit<ListRow, 'memberCount'>) {
+  return { id: numberOfHex(id.slice(-15)), title, replies_policy: replyPolicy, exclusive: false };
 }
 
-function titleIn({ params }: Call): string | undefined {
+function settingsIn({ params }: Call): { title: string | undefined; replyPolicy: ReplyPolicy | undefined } {
   if (params.flag('exclusive')) throw lacking('lists that take their members out of home');
-  if ((params.text('replies_policy') ?? 'list') !== 'list') throw lacking('choice of replies in lists: choose "members of the list"');
-  return params.raw('title')?.trim();
+  const named = params.text('replies_policy');
+  const replyPolicy = parseReplyPolicy(named);
+  if (named !== undefined && !replyPolicy) throw invalid(`"replies_policy" must be one of ${replyPolicies.join(', ')}.`);
+  return { title: params.raw('title')?.trim(), replyPolicy };
 }
 
 /** `limit=0` asks for all. */

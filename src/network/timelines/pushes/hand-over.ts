@@ -202,7 +202,8 @@ async function readSnapshot(
     }
     case 'list': {
       const found = await readModel.listHandOver(timeline.viewerId, timeline.listId, after, limit);
-      return snapshotOf(found, found.members);
+      const snapshot = snapshotOf(found, found.members);
+      return { ...snapshot, view: { ...snapshot.view, replyPolicy: found.replyPolicy } };
     }
     case 'user':
       return snapshotOf(await readModel.userHandOver(viewerId, timeline.ownerId, after, limit), [timeline.ownerId]);

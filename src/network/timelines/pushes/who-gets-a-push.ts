@@ -11,7 +11,7 @@ import { changedHandles } from '../../edits/events.ts';
 import { changesMutedWords } from '../../filters/events.ts';
 import { changesTags, keyOfTag } from '../../followed-tags/events.ts';
 import { publicTagsOf } from '../../posts/events.ts';
-import type { ListId } from '../../lists/events.ts';
+import type { ListId, ReplyPolicy } from '../../lists/events.ts';
 import type { Happened } from '../follower.ts';
 import { SetsByKey } from '../../large-collections.ts';
 import { NotificationEntry, Removal, Reset } from './items.ts';
@@ -81,8 +81,6 @@ type FeedStream = LiveStream<FeedItem>;
 /** All owners are known, so that each finds its subscriptions. */
 export interface AudienceView extends Viewpoint {
   readonly owners: ReadonlySet<UserId>;
-  /** Of the viewer of a profile or a list. In a home they are the owners. */
-  readonly followees?: ReadonlySet<UserId>;
   /** Keys of the hashtags that the viewer of a home follows. */
   readonly tags?: ReadonlySet<string>;
 }
@@ -104,6 +102,7 @@ interface OpenView extends AudienceView {
   readonly owners: Set<UserId>;
   readonly followees?: Set<UserId>;
   tags?: Set<string>;
+  replyPolicy?: ReplyPolicy;
   readonly blocked: Set<UserId>;
   readonly blockedBy: Set<UserId>;
   readonly muted: Set<UserId>;
@@ -201,14 +200,14 @@ export class Audiences {
     const key = keyOf(timeline);
     let audience = this.#byTimeline.get(key);
     if (audience === undefined) {
-      const { viewerId, blocked, blockedBy, muted, followees } = view;
+      const { viewerId, blocked, blockedBy, muted, followees, replyPolicy } = view;
       const sets = {
         blocked: new Set(blocked),
         blockedBy: new Set(blockedBy),
         muted: new Set(muted),
         ...(followees && { followees: new Set(followees) }),
       };
-      audience = { timeline, view: { viewerId, owners: new Set(), ...sets }, streams: new Map() };
+      audience = { timeline, view: { viewerId, owners: new Set(), ...sets, ...(replyPolicy && { replyPolicy }) }, streams: new Map() };
       this.#byTimeline.set(key, audience);
       if (viewerId !== null) this.#byViewer.add(viewerId, audience);
       for (const ownerId of view.owners) this.#addOwner(audience, ownerId);
@@ -281,6 +280,7 @@ export class Audiences {
     if (event.type === 'ListMemberAdded' && (event.memberId === view.viewerId || view.followees?.has(event.memberId)))
       this.#addOwner(audience, event.memberId);
     if (event.type === 'ListMemberRemoved') this.#removeOwner(audience, event.memberId);
+    if (event.type === 'ListReplyPolicyChanged') view.replyPolicy = event.replyPolicy;
     if (event.type === 'ListDeleted') for (const ownerId of view.owners) this.#removeOwner(audience, ownerId);
   }
 
