@@ -2,6 +2,7 @@ import { ConfigError } from '../config.ts';
 import type { Config } from '../config.ts';
 import type { Role } from '../settings.ts';
 import type { Logger } from '../logger.ts';
+import { detectStateLoss } from '../network/state-loss.ts';
 import type { Node } from '../node/node.ts';
 import { loadSavedSessions } from './backup/saved-sessions.ts';
 import { serveControl } from './control/server.ts';
@@ -30,7 +31,10 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
     logger,
     // A node that only runs a job has no gateway.
     workerProgram: roles.includes('gateway') ? workerProgram : undefined,
-    beforeServing: (...opened) => loadSavedSessions(...opened, logger),
+    async beforeServing(opened, database, log) {
+      await loadSavedSessions(opened, database, logger);
+      await detectStateLoss(database, log, logger);
+    },
   });
   try {
     const runJob = createJobs(node);

@@ -13,6 +13,7 @@ import { sharedByRequests } from './shared-statement.ts';
 import type { Marks } from './reactions/queries.ts';
 import type { PostRow, UserRow } from './rows.ts';
 import type { ProfileFilter } from './timelines/queries.ts';
+import type { RegistrationMode } from './joining/registration-mode.ts';
 import type { AboutSite } from './about/about.ts';
 import type { ReadModel } from './read-model.ts';
 import type { RelatedUserRow, Relation, UserList } from './follows/queries.ts';
@@ -41,6 +42,7 @@ import type { Pictures } from './media/pictures.ts';
 /** What the resolvers of the network use, as long as the gateway lives. */
 export interface NetworkServices extends GatewayServices {
   readonly about: AboutSite;
+  readonly registrationMode: RegistrationMode;
   readonly readModel: ReadModel;
   readonly timelinePages: Pick<TimelinePages, 'home' | 'public' | 'profiles' | 'giveFacts'>;
   readonly mutedWords: MutedWords;

@@ -1,4 +1,5 @@
 import { aboutEvents } from './about/events.ts';
+import { registrationEvents } from './joining/events.ts';
 import { accountEvents } from './accounts/events.ts';
 import { passkeyEvents } from './passkeys/events.ts';
 import { identityEvents } from './identities/events.ts';
@@ -47,10 +48,10 @@ const userEvents = {
   ...pinEvents,
 };
 
-export const eventTypes: EventTypes = { ...userEvents, ...aboutEvents, ...machineEvents };
+export const eventTypes: EventTypes = { ...userEvents, ...aboutEvents, ...registrationEvents, ...machineEvents };
 
 declare module '../registered.ts' {
   interface Registered {
-    event: EventOf<typeof userEvents> | EventOf<typeof aboutEvents>;
+    event: EventOf<typeof userEvents> | EventOf<typeof aboutEvents> | EventOf<typeof registrationEvents>;
   }
 }

@@ -230,6 +230,7 @@ export const bookkeepingTables: readonly string[] = [
   'starling.checkpoints',
   'starling.leases',
   'starling.migrations',
+  'starling.state_origin',
 ];
 
 /** Lists the contents of tables for a message. By default, these are the tables that are worth restoring from a backup. */

@@ -4,7 +4,8 @@ import { blocks, muteEnds, mutes } from './blocks/tables.ts';
 import { filterTables } from './filters/tables.ts';
 import { followedTags } from './followed-tags/table.ts';
 import { listTables } from './lists/tables.ts';
-import { privacy } from './privacy/table.ts';
+import { defaultVisibilities, privacy } from './privacy/table.ts';
+import { stateOriginTable } from './state-loss.ts';
 import { accountChanges, endedRelations, entries } from './timelines/changes-tables.ts';
 import { departuresOf } from './accounts/departures.ts';
 import { hashtags, historyDates, mentions, pictureUses, posts } from './posts/tables.ts';
@@ -56,6 +57,7 @@ const tables = [
   followedTags,
   ...listTables,
   privacy,
+  defaultVisibilities,
   follows,
   ...lockTables,
   posts,
@@ -107,6 +109,7 @@ export const keptTables = [
   proofsOfSessions,
   challengesTable,
   oauthTables,
+  stateOriginTable,
   readMarksTable,
   conversationMarksTable,
   joiningTables,

@@ -4,6 +4,7 @@ import type { Role } from '../settings.ts';
 import { openDataDirectory } from '../disk/data-directory.ts';
 import { ensureSiteKey } from '../disk/site-key-file.ts';
 import { systemRandom } from '../random.ts';
+import type { EventLog } from '../events/event-log.ts';
 import { assertCanListen } from '../gateway/http/listening.ts';
 import { planProcesses } from './cores/plan.ts';
 import { launchDatabase, needsDatabase } from './launch-database.ts';
@@ -28,7 +29,7 @@ export interface LaunchOptions {
   /** A program that calls `runWorker` with the same application. Without it, all stays in this process. */
   readonly workerProgram?: URL | undefined;
   /** Called when the tables are up to date, before anybody is served. */
-  readonly beforeServing?: (directory: DataDirectory, database: Database) => Promise<void>;
+  readonly beforeServing?: (directory: DataDirectory, database: Database, log: EventLog) => Promise<void>;
 }
 
 /** Starts a node in this process, with its data directory and PostgreSQL. To stop `stack` ends them all. */
@@ -59,7 +60,7 @@ export async function launchNode(
       workers,
       stack,
       logger,
-      beforeServing: async (opened) => beforeServing?.(directory, opened),
+      beforeServing: async (...opened) => beforeServing?.(directory, ...opened),
     });
     return { node, directory, stack };
   } catch (error) {

@@ -6,6 +6,9 @@ import { startDependencyHealth } from '../network/health/health.ts';
 import type { GatewayServices } from '../gateway/context.ts';
 import { alone } from '../gateway/siblings.ts';
 import { createAbout } from '../network/about/about.ts';
+import { createRegistrationMode, startRegistrationSync } from '../network/joining/registration-mode.ts';
+import { startRebuildingUploads } from '../network/media/rebuild-uploads.ts';
+import { startVisibilityMigration } from '../network/privacy/default-visibility.ts';
 import { MachineRoom } from '../network/machine-room/machine-room.ts';
 import { startEndingPolls } from '../network/polls/ends.ts';
 import { startEnds } from '../network/moderation/ends.ts';
@@ -75,6 +78,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   const services: NetworkServices = {
     ...machine,
     about,
+    registrationMode: createRegistrationMode(ports),
     Loaders,
     readModel: shareReads(readModel),
     liveFeed,
@@ -100,6 +104,9 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   if (siblings.isFirst) {
     const sweeper = startSweeper({ ...ports, pictures }, config);
     stack.push('sweeper of pictures', () => sweeper.stop());
+    if (pictures.storage) stack.push('rebuild of uploads', startRebuildingUploads(ports, pictures.storage.store));
+    stack.push('registration mode', await startRegistrationSync(services.registrationMode, ports));
+    stack.push('migration of default visibilities', startVisibilityMigration(services));
     stack.push('ends of mutes', startEndingMutes(ports));
     stack.push('ends of polls', startEndingPolls(services));
     stack.push('ends of measures', startEnds(services));

@@ -95,7 +95,7 @@ export interface NodeOptions {
   /** Has what runs already. Each part is pushed when it has started, and they stop in reverse order. */
   readonly stack: ShutdownStack;
   /** Called when the tables are up to date, before anybody is served. */
-  readonly beforeServing?: (database: Database) => Promise<void>;
+  readonly beforeServing?: (database: Database, log: EventLog) => Promise<void>;
 }
 
 /** Starts each part after those that it needs. When one fails, stop `stack`. */

@@ -72,7 +72,7 @@ export interface ReadSidePorts {
   /** Every node reads the tables of this version, or later ones. */
   readonly isClusterUpToDate: () => boolean;
   /** Called when the database is up to date and before anybody is served. */
-  readonly beforeServing?: (database: Database) => Promise<void>;
+  readonly beforeServing?: (database: Database, log: EventLog) => Promise<void>;
 }
 
 /** Opens the database, brings it up to date, and runs the projections where that is this node's role. @throws {DatabaseUnavailable} with the cure. */
@@ -90,7 +90,7 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   // A gateway may be there before whoever fills the tables. A replay is the cure of rows of another version too.
   if (roles.length > 0) for (const projection of projections) await ensureLive(database, projection, log.id);
   if (roles.includes('projections') && ports.isClusterUpToDate()) await dropOutdated(database, projections);
-  await ports.beforeServing?.(database);
+  await ports.beforeServing?.(database, log);
   const positions = positionsOf(database, log.id, projections);
   const caughtUp = createCaughtUp({ readModel: positions, clock });
   stack.push('waiting for read models', () => caughtUp.close());

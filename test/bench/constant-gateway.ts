@@ -46,6 +46,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     readModel: {} as ReadModel,
     mail: {} as NetworkServices['mail'],
     about: {} as NetworkServices['about'],
+    registrationMode: {} as NetworkServices['registrationMode'],
     Loaders,
     logId: log.id,
     namespace: log.namespace,

@@ -37,6 +37,7 @@ test('a system that has used everything stays sound through a backup, a restore,
 
   const [{ token }] = await signUp(system.urls[0], ...people, friend);
   for (const person of people) await doEverything(system, person);
+  await system.setRegistration('INVITED');
   const used = new Set<string>((await readAll(system.node.log)).flatMap(({ events }) => events.map(({ type }) => type)));
   expect(Object.entries(eventTypes).flatMap(([type, { generation }]) => (generation >= 4 && !used.has(type) ? type : []))).toEqual([]);
   const before = await look(system, token);
@@ -102,6 +103,7 @@ async function doEverything({ node }: WholeSystem, person: (typeof people)[numbe
   for (const type of ['FollowTag', 'UnfollowTag', 'FollowTag'] as const) await does(type, { tag: secret });
   await does('MuteUser', { otherId: me, term }, friend);
   await does('UpdateProfile', { bio: said });
+  for (const visibility of ['unlisted', 'followers']) await does('ChooseDefaultVisibility', { visibility, whileLocked: false });
   await does('ChangePrivacy', { strangersApart: true });
   const list = { listId: newId(), memberId: other };
   await does('CreateList', { ...list, title: 'first' });

@@ -3,6 +3,7 @@ import { runNode } from '../../src/cli/run-node.ts';
 import { readConfig } from '../../src/config.ts';
 import { silentLogger } from '../../src/logger.ts';
 import type { Logger } from '../../src/logger.ts';
+import type { Way } from '../../src/network/joining/ways.ts';
 import type { Node } from '../../src/node/node.ts';
 import { createShutdownStack } from '../../src/node/shutdown-stack.ts';
 import { startGateway } from '../../src/node/start-gateway.ts';
@@ -19,6 +20,7 @@ export interface WholeSystem {
   readonly urls: readonly [string, string];
   /** Runs a job of the command line, such as `replay`. */
   readonly runJob: Awaited<ReturnType<typeof runNode>>['runJob'];
+  setRegistration(way: Way): Promise<unknown>;
   /** Waits until the read models show all that is in the log. */
   caughtUp(): Promise<void>;
   stop(): Promise<void>;
@@ -55,6 +57,8 @@ export async function startWholeSystem({
     node,
     urls: [node.url!, second.url],
     runJob,
+    setRegistration: (way) =>
+      runJob({ job: 'registration', arguments: { way } }, { signal: new AbortController().signal, report: () => undefined }),
     async caughtUp() {
       const tail = await node.log.tail();
       if (tail && !(await readSide.caughtUp.waitFor(['network', 'statistics'], tail.position, 30_000)))

@@ -5,6 +5,7 @@ import type { DataDirectory } from '../../disk/data-directory.ts';
 import type { Logger } from '../../logger.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import { insertRows, isOfTable, loadTables, finishTables, saveTables } from './saved-tables.ts';
+import { markStateRestored } from '../../network/state-loss.ts';
 import { restSweeper } from '../../network/media/uploads.ts';
 
 // Users would miss their sessions, and these are not in the log. So a backup has them in a file, with a JSON object on each line.
@@ -60,6 +61,7 @@ export async function loadSavedSessions(directory: DataDirectory, database: Data
   await loadTables(database, others);
   await finishTables(database);
   await restSweeper(database);
+  await markStateRestored(database);
   await rm(path);
   logger.info({}, 'sessions of the backup are back');
 }

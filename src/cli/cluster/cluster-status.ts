@@ -2,6 +2,7 @@ import { watchMembers } from '../../actors/cluster/watch-members.ts';
 import type { Clock } from '../../clock.ts';
 import type { Config } from '../../config.ts';
 import type { Logger } from '../../logger.ts';
+import { stateLossWarnings } from '../../network/state-loss.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { readProjectionStatuses } from '../../projections/runner/statuses.ts';
 import { systemRandom } from '../../random.ts';
@@ -68,7 +69,11 @@ export async function readClusterStatus(
     return {
       healthy: problems.length === 0,
       problems,
-      warnings: [...warningsOf(logStatus), ...dependencyFailures.map(describeFailure)],
+      warnings: [
+        ...warningsOf(logStatus),
+        ...dependencyFailures.map(describeFailure),
+        ...(database ? await stateLossWarnings(database) : []),
+      ],
       log: logStatus,
       nodes,
       projections,

@@ -1,4 +1,5 @@
-import { setWay, ways } from '../../network/joining/ways.ts';
+import { createRegistrationMode } from '../../network/joining/registration-mode.ts';
+import { ways } from '../../network/joining/ways.ts';
 import { existingSystem, systemSettings } from '../command.ts';
 import type { CommandContext } from '../command.ts';
 import { aSwitch, job, oneOf, optional, readSideOf } from '../control/job.ts';
@@ -10,9 +11,7 @@ export const spec: CommandSpec = {
   summary: 'Say who may open an account, for all gateways: everybody, the invited, also those whom moderators approve, or nobody.',
   positionals: [{ name: 'STATE', says: 'open, invited, approval or close' }],
   ...systemSettings,
-  notes: [
-    'People who have an account can still log in. It is kept in PostgreSQL and in backups: with a new database, registration is open.',
-  ],
+  notes: ['People who have an account can still log in. The mode is recorded in the event log, so it survives the loss of the database.'],
 };
 
 /** A running Starling of an older version knows only the argument `open`. */
@@ -33,6 +32,7 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
 }
 
 export const registrationJob = job('registration', { open: aSwitch, way: optional(oneOf(ways)) }, async (node, { open, way }) => {
-  await setWay(readSideOf(node).database, way ?? (open ? 'OPEN' : 'CLOSED'));
+  const cluster = { understands: (generation: number) => generation <= node.membership.understood().events };
+  await createRegistrationMode({ ...node, database: readSideOf(node).database, cluster }).set(way ?? (open ? 'OPEN' : 'CLOSED'));
   return {};
 });

@@ -6,6 +6,7 @@ import { describeFailure } from '../../network/health/describe.ts';
 import { readDependencyFailures } from '../../network/health/table.ts';
 import type { DependencyFailure } from '../../network/health/table.ts';
 import type { Session } from '../../projections/postgres/database.ts';
+import { stateLossWarnings } from '../../network/state-loss.ts';
 import type { Node } from '../../node/node.ts';
 import { readStatuses } from '../../node/read-side.ts';
 import type { ProjectionStatus } from '../../projections/runner/statuses.ts';
@@ -106,7 +107,11 @@ async function statusOf(node: Node, context: JobContext): Promise<StatusReport> 
   return {
     healthy: problems.length === 0,
     problems,
-    warnings: [...warningsOf(log), ...dependencyFailures.map(describeFailure)],
+    warnings: [
+      ...warningsOf(log),
+      ...dependencyFailures.map(describeFailure),
+      ...(node.readSide ? await stateLossWarnings(node.readSide.database) : []),
+    ],
     node: {
       id: node.id,
       pid: process.pid,

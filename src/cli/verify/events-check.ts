@@ -1,5 +1,6 @@
 import { runsStream, userIdOf, userOfStream, userStreamOf } from '../../events/ids.ts';
 import { siteStream } from '../../network/about/events.ts';
+import { registrationStream } from '../../network/joining/events.ts';
 import type { Handle, RunId, StreamName, UserId } from '../../events/ids.ts';
 import type { DomainEvent, UserEvent } from '../../events/event-types.ts';
 import { commitOfPlace, placeOfEvent } from '../../events/position.ts';
@@ -38,6 +39,7 @@ export function createEventsCheck(namespace: string, findings: Findings, sorting
       return before !== event.runId && 'ends a run that is not open';
     }
     if (event.type === 'SiteDescribed') return stream !== siteStream && 'stands outside of the stream of the site';
+    if (event.type === 'RegistrationModeChanged') return stream !== registrationStream && 'is outside the registration stream';
     const id = userOfStream(stream);
     if (id === undefined) return 'stands outside of the stream of a user';
     const about = aboutOf(event);

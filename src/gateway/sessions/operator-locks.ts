@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { limits } from '../../limits.ts';
-import type { Database } from '../../projections/postgres/database.ts';
+import type { Database, Session } from '../../projections/postgres/database.ts';
 
 // What operators decide about log-ins and registration, for all gateways of a system.
 //
@@ -19,13 +19,13 @@ export async function isRegistrationOpen(database: Database): Promise<boolean> {
 }
 
 /** `kind`: what the application makes of it. To older gateways all kinds are closed. */
-export async function closeRegistration(database: Database, kind = 0): Promise<void> {
+export async function closeRegistration(database: Session, kind = 0): Promise<void> {
   const text =
     'insert into starling.log_in_attempts (key, window_start, count) values ($1, $2, $3) on conflict (key) do update set count = $3';
   await database.query({ text, values: [closedKey, Number.MAX_SAFE_INTEGER, kind] });
 }
 
-export async function openRegistration(database: Database): Promise<void> {
+export async function openRegistration(database: Session): Promise<void> {
   await database.query({ text: 'delete from starling.log_in_attempts where key = $1', values: [closedKey] });
 }
 

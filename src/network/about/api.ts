@@ -25,7 +25,7 @@ export const about = {
       const description = parseDescription(input);
       if (!services.cluster.understands?.(aboutEvents.SiteDescribed.generation))
         throw apiError('OVERLOADED', 'A node of an older version could not read this. Upgrade all nodes first.', { retryAfterMs });
-      const isSaved = await services.about.describe(description, input.version, operator).catch(explain);
+      const isSaved = await services.about.describe(description, input.version, operator).catch(explainAppendFailure);
       return { about: await services.about.read(), userErrors: isSaved ? [] : [userError('site-changed', 'input', 'version')] };
     },
   },
@@ -47,7 +47,7 @@ function parseDescription(input: DescribeSiteInput): Description {
   };
 }
 
-function explain(error: unknown): never {
+export function explainAppendFailure(error: unknown): never {
   if (error instanceof AppendOutcomeUnknown) throw apiError('TIMEOUT', 'No answer came in time. Send it again, which does no harm.');
   if (error instanceof LogUnavailable)
     throw apiError('OVERLOADED', 'Nothing can be written at the moment, and nothing was. Try again.', { retryAfterMs });

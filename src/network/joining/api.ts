@@ -3,6 +3,7 @@ import { pageRange } from '../../gateway/connections.ts';
 import { badUserInput } from '../../gateway/errors.ts';
 import { limits } from '../../limits.ts';
 import { parseLine } from '../about/typed-text.ts';
+import { explainAppendFailure } from '../about/api.ts';
 import type { Context } from '../context.ts';
 import { admitModerator, admitOperator } from '../moderation/roles.ts';
 import { checkStorable, refused } from '../payloads.ts';
@@ -13,7 +14,7 @@ import type { Invitation, WantedInvitation } from './invitations.ts';
 import { openAccount } from './join.ts';
 import { tellOfApproval } from './mails.ts';
 import { register } from './register.ts';
-import { readWay, setWay } from './ways.ts';
+import { readWay } from './ways.ts';
 import type { Way } from './ways.ts';
 
 const done: Payload = { userErrors: [] };
@@ -39,7 +40,7 @@ export const joining = {
 
     async setJoining(_: unknown, { way }: { way: Way }, context: Context): Promise<Payload> {
       admitOperator(context);
-      await setWay(context.services.database, way);
+      await context.services.registrationMode.set(way).catch(explainAppendFailure);
       return done;
     },
 

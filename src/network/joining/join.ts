@@ -16,7 +16,6 @@ import { apply, findApplication, removeApplication } from './applications.ts';
 import type { Applicant, Application } from './applications.ts';
 import { isInvited, takePlace } from './invitations.ts';
 import { tellOfApplication } from './mails.ts';
-import { readWay } from './ways.ts';
 
 export interface Newcomer {
   readonly handle: Handle;
@@ -50,7 +49,7 @@ export async function join(context: Context, newcomer: Newcomer): Promise<Joined
   parseChosenId(commandId);
   const userId = userIdOf(handle, services.namespace);
   const [way, application] = await Promise.all([
-    newcomer.admitted ? 'OPEN' : readWay(services.database),
+    newcomer.admitted ? 'OPEN' : services.registrationMode.read(),
     findApplication(services, handle),
   ]);
   const code = invitation && way !== 'CLOSED' && (await isInvited(services, invitation, userId)) ? invitation : undefined;

@@ -10,7 +10,7 @@ import type { Database, Session } from '../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../projections/runner/caught-up.ts';
 import { repeat } from '../../repeat.ts';
 import type { Pictures } from './pictures.ts';
-import { newLease, wasUsed } from './uploads.ts';
+import { insertMissingUploads, newLease, wasUsed } from './uploads.ts';
 import { live } from '../live-schema.ts';
 
 // Deletes the files that nothing shows. A post may be on its way to the log, or from there to the read model. So:
@@ -79,9 +79,7 @@ const isInUse = `exists (select from ${live}.picture_uses where picture_uses.id 
 async function followUses(session: Session): Promise<void> {
   const statements = [
     // After PostgreSQL was lost, the log still knows these.
-    `insert into starling.uploads (id, owner, purpose, state)
-      select id, owner, purpose, 'claimed' from ${live}.picture_uses
-      where ${holds} and not exists (select from starling.uploads where uploads.id = picture_uses.id) on conflict do nothing`,
+    insertMissingUploads(holds),
     `update starling.uploads set lease_ends = null, state = 'claimed' where lease_ends is not null and state <> 'going' and ${isInUse}`,
     `update starling.uploads set lease_ends = ${newLease} where lease_ends is null and not ${isInUse}`,
   ];

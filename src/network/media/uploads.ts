@@ -24,7 +24,7 @@ export const uploadsTable: KeptTables = {
     state text not null,
     -- Null while the sweeper knows it to be in use.
     lease_ends timestamptz,
-    -- As JSON; null in rows that were made again after the table was lost.
+    -- As JSON; null in recreated rows until rebuild-uploads.ts completes them.
     picture text,
     files text,
     -- Of both files.
@@ -39,6 +39,11 @@ export const uploadsTable: KeptTables = {
 export const newLease = `now() + interval '${limits.uploadLeaseMs} milliseconds'`;
 /** SQL over a row of `uploads`: has a post or a profile ever shown it? */
 export const wasUsed = `exists (select from ${live}.picture_uses where picture_uses.id = uploads.id)`;
+
+/** SQL that recreates lost rows for the pictures whose row in `picture_uses` meets the condition. */
+export const insertMissingUploads = (condition: string): string => `insert into starling.uploads (id, owner, purpose, state)
+  select id, owner, case purpose when 'message' then 'post' else purpose end, 'claimed' from ${live}.picture_uses
+  where ${condition} and not exists (select from starling.uploads where uploads.id = picture_uses.id) order by id on conflict do nothing`;
 
 /** Who gets the files: everybody, or who has a signed link. `claimed`: the same, but a post with it may be on its way to the read model. */
 export type Access = 'public' | 'signed' | 'claimed' | 'none';

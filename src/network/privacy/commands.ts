@@ -1,7 +1,9 @@
 import { accept } from '../../actors/decider.ts';
 import type { CommandEntry } from '../../actors/decider.ts';
-import { privacyChoices } from './events.ts';
-import type { PrivacyChoice } from './events.ts';
+import { parseOperated } from '../operated.ts';
+import type { Operated } from '../operated.ts';
+import { isDefaultVisibility, privacyChoices } from './events.ts';
+import type { PrivacyChoice, VisibilityChoice } from './events.ts';
 
 /** What is left out stays as it is. */
 type ChangePrivacy = { readonly type: 'ChangePrivacy' } & { readonly [Choice in PrivacyChoice]?: boolean };
@@ -24,4 +26,19 @@ const changePrivacy: CommandEntry<ChangePrivacy, object, never> = {
   decide: (command) => accept(...chosenIn(command).map((chosen) => ({ type: 'PrivacyChosen', ...chosen }) as const)),
 };
 
-export const privacy = { initial: {}, rejections: [], commands: [changePrivacy], changes: {} } as const;
+type ChooseDefaultVisibility = { readonly type: 'ChooseDefaultVisibility' } & VisibilityChoice & Operated;
+
+const chooseDefaultVisibility: CommandEntry<ChooseDefaultVisibility, object, never> = {
+  type: 'ChooseDefaultVisibility',
+  format: 7,
+  parse(body) {
+    const { visibility, whileLocked } = body;
+    if (!isDefaultVisibility(visibility) || typeof whileLocked !== 'boolean') return undefined;
+    return { type: 'ChooseDefaultVisibility', visibility, whileLocked, ...parseOperated(body) };
+  },
+  wish: ({ visibility, whileLocked }) => [visibility, whileLocked],
+  topic: () => 'privacy',
+  decide: ({ visibility, whileLocked }) => accept({ type: 'DefaultVisibilityChosen', visibility, whileLocked }),
+};
+
+export const privacy = { initial: {}, rejections: [], commands: [changePrivacy, chooseDefaultVisibility], changes: {} } as const;

@@ -15,6 +15,19 @@ export const privacy = table({
   },
 });
 
+export const defaultVisibilities = table({
+  name: 'default_visibilities',
+  columns: { user_id: 'uuid not null', while_locked: 'boolean not null', visibility: 'text not null', place: 'bigint not null' },
+  key: ['user_id', 'while_locked'],
+  addedBy: {
+    DefaultVisibilityChosen: ({ visibility, whileLocked }, { user }) => ({ user_id: user, while_locked: whileLocked, visibility }),
+  },
+  removedBy: {
+    DefaultVisibilityChosen: ({ whileLocked }, { user }) => ({ user_id: user, while_locked: whileLocked }),
+    AccountDeleted: (_, { user }) => ({ user_id: user }),
+  },
+});
+
 /** SQL of a boolean. */
 export function hasChosen(user: UserSql, choice: PrivacyChoice): string {
   return `exists (select from ${live}.privacy where privacy.user_id = ${user} and choice = '${choice}')`;

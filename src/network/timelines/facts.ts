@@ -290,7 +290,15 @@ const changesNoFact: ReadonlySet<EventType> = new Set([
   'ListReplyPolicyChanged',
   ...(['TagFollowed', 'TagUnfollowed', 'ListCreated', 'ListRenamed', 'ListDeleted', 'ListMemberAdded', 'ListMemberRemoved'] as const),
   ...(['PollVoted', 'PollEnded', 'PostPinned', 'PostUnpinned', 'AnswerRuleChanged', 'ThreadLeft', 'ThreadRejoined'] as const),
-  ...(['MessageSent', 'MessageDeleted', 'MessageLiked', 'MessageUnliked', 'ReportMade', 'PrivacyChosen'] as const),
+  ...([
+    'MessageSent',
+    'MessageDeleted',
+    'MessageLiked',
+    'MessageUnliked',
+    'ReportMade',
+    'PrivacyChosen',
+    'DefaultVisibilityChosen',
+  ] as const),
   ...(['PasswordChanged', 'SessionsEnded', 'RecoveryCodeMade', 'PasskeyAdded', 'IdentityLinked'] as const),
 ]);
 

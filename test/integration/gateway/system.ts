@@ -14,6 +14,7 @@ import type { LiveFeed } from '../../../src/network/timelines/pushes/live-feed.t
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import { MachineRoom } from '../../../src/network/machine-room/machine-room.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
+import { createRegistrationMode } from '../../../src/network/joining/registration-mode.ts';
 import { createAbout } from '../../../src/network/about/about.ts';
 import { Popular } from '../../../src/network/search/popular.ts';
 import { MutedWords } from '../../../src/network/filters/muted-words.ts';
@@ -106,6 +107,7 @@ export async function startSystem(
     ...ports,
     database: counted,
     mail: { on: false, toUsers: async () => undefined } as unknown as NetworkServices['mail'],
+    registrationMode: createRegistrationMode({ log, database, clock: systemClock, cluster: { understands: () => true } }),
     about: createAbout({ log, clock: systemClock }),
     Loaders,
     logId: log.id,

@@ -2,7 +2,6 @@ import { once } from 'node:events';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { limits } from '../../../src/limits.ts';
-import { setWay } from '../../../src/network/joining/ways.ts';
 import { register } from '../../support/graphql-client.ts';
 import { askAsApp, newApp, untilSubscribed } from '../../support/oauth-app.ts';
 import { startPushService } from '../../support/push-service.ts';
@@ -94,9 +93,9 @@ describe('discovery', () => {
 
   test('the documents tell where streams are, who may join and who lives here', async () => {
     const { host } = new URL(url);
-    await setWay(system.node.readSide!.database, 'INVITED');
+    await system.setRegistration('INVITED');
     const { body } = await askAsApp(url, 'GET /api/v1/instance', 'an ended token');
-    await setWay(system.node.readSide!.database, 'OPEN');
+    await system.setRegistration('OPEN');
     expect(body).toMatchObject({ uri: host, registrations: false, urls: { streaming_api: `ws://${host}` } });
     expect(body.version).toMatch(/^4\.2\.0 \(compatible; Starling \d/);
     expect(body.stats.user_count).toBeGreaterThan(50);

@@ -13,7 +13,6 @@ import { startSmtpServer } from '../../support/smtp-server.ts';
 import type { SmtpServer } from '../../support/smtp-server.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
-import { setWay } from '../../../src/network/joining/ways.ts';
 
 const origin = 'https://social.test';
 const password = 'correct horse';
@@ -260,10 +259,10 @@ describe('the provider', () => {
   test('obeys the way of joining', async () => {
     const refusals = { CLOSED: 'registration-closed', INVITED: 'invitation-needed', APPROVAL: 'application-pending' } as const;
     for (const way of ['CLOSED', 'INVITED', 'APPROVAL'] as const) {
-      await setWay(database(), way);
+      await system.setRegistration(way);
       expect((await joinAs('pupil', 'pupil', { reason: 'Class 7' })).no).toBe(refusals[way]);
     }
-    await setWay(database(), 'OPEN');
+    await system.setRegistration('OPEN');
     expect((await arrive('pupil')).newcomer.application).toBe('waiting');
     expect((await joinAs('another', 'pupil')).no).toBe('handle-taken');
   });

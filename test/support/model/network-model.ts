@@ -30,7 +30,7 @@ export function createNetworkModel(namespace: string, findings: Findings): Netwo
     apply(commit) {
       const id = userOfStream(commit.stream);
       for (const [index, event] of commit.events.entries()) {
-        if (event.type === 'SiteDescribed') continue;
+        if (event.type === 'SiteDescribed' || event.type === 'RegistrationModeChanged') continue;
         // The statistics check these.
         if (event.type === 'RunStarted' || event.type === 'RunEnded') continue;
         const place = placeOf({ logId: '' as never, commit: commit.commit, index }).toString();

@@ -4,6 +4,7 @@ import { decodeCommit, encodeCommit } from '../../../src/events/codec.ts';
 import { LogCorrupt } from '../../../src/events/event-log.ts';
 import type { ListId } from '../../../src/network/lists/events.ts';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
+import { registrationStream } from '../../../src/network/joining/events.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import type { DomainEvent, EventType } from '../../../src/events/event-types.ts';
 import type { CommandId, Handle, RunId, StreamName, UserId } from '../../../src/events/ids.ts';
@@ -75,6 +76,14 @@ const version1: Record<
   WordUnmuted: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["WordUnmuted",1,"moth"]]]`,
     recordedOf({ type: 'WordUnmuted', word: 'moth' }),
+  ],
+  DefaultVisibilityChosen: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["DefaultVisibilityChosen",1,"followers",false]]]`,
+    recordedOf({ type: 'DefaultVisibilityChosen', visibility: 'followers', whileLocked: false }),
+  ],
+  RegistrationModeChanged: [
+    `[1,"registration",3,8,1763700000123,null,[["RegistrationModeChanged",1,"APPROVAL"]]]`,
+    { ...recordedOf({ type: 'RegistrationModeChanged', mode: 'APPROVAL' }), stream: registrationStream },
   ],
   PrivacyChosen: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["PrivacyChosen",1,"strangersApart",true]]]`,
@@ -521,6 +530,8 @@ describe('the codec', () => {
       MuteTimed: [],
       WordMuted: ['word'],
       WordUnmuted: ['word'],
+      DefaultVisibilityChosen: [],
+      RegistrationModeChanged: [],
       PrivacyChosen: [],
       PostCreated: ['text', 'details'],
       PostDeleted: [],

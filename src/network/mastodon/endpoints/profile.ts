@@ -4,6 +4,8 @@ import { users } from '../../accounts/users-api.ts';
 import type { Context } from '../../context.ts';
 import { locks } from '../../locks/api.ts';
 import { privacy } from '../../privacy/api.ts';
+import { chooseDefaultVisibility, readDefaultVisibility } from '../../privacy/default-visibility.ts';
+import type { DefaultVisibility } from '../../privacy/events.ts';
 import { accountOf } from '../entities/account.ts';
 import { notesOf } from '../notes.ts';
 import { route } from '../route.ts';
@@ -15,9 +17,6 @@ import { takePictures } from './media.ts';
 
 /** What apps fill their composer with. */
 const postingDefaults = notesOf<string | boolean | null>('posting');
-
-/** Kept apart, so that a lock closes posts whatever was chosen before it. */
-const nameOfPrivacy = (locked: boolean) => (locked ? 'privacy when locked' : 'privacy');
 
 export const profileRoutes = [
   route('GET accounts/verify_credentials', 'profile', ({ context }) => credentialsOf(context)),
@@ -78,8 +77,9 @@ async function credentialsOf(context: Context) {
 
 export async function defaultsOf(context: Context) {
   const [chosen, { locked }] = await Promise.all([postingDefaults.read(context), context.loaders.relations.load(context.viewerId!)]);
+  const visibility = await readDefaultVisibility(context, locked);
   return {
-    privacy: chosen.get(nameOfPrivacy(locked)) ?? (locked ? 'private' : 'public'),
+    privacy: visibility === 'followers' ? 'private' : visibility,
     sensitive: chosen.get('sensitive') ?? false,
     language: chosen.get('language') ?? null,
   };
@@ -97,10 +97,13 @@ async function update({ params, context }: Call) {
   if (locked !== before.locked) await write(context, locked ? locks.Mutation.lockAccount : locks.Mutation.unlockAccount, {});
   const choices = { commandId: null, notSuggested: !discoverable };
   if (discoverable !== before.discoverable) await write(context, privacy.Mutation.changePrivacy, choices);
-  for (const name of ['privacy', 'sensitive', 'language'] as const) {
+  if (defaults.privacy && defaults.privacy !== before.source.privacy) {
+    const visibility = defaults.privacy === 'private' ? 'followers' : (defaults.privacy as DefaultVisibility);
+    await write(context, () => chooseDefaultVisibility(context, { visibility, whileLocked: locked }), {});
+  }
+  for (const name of ['sensitive', 'language'] as const) {
     const value = defaults[name];
-    if (value !== undefined && value !== before.source[name])
-      await postingDefaults.set(context, name === 'privacy' ? nameOfPrivacy(locked) : name, value === '' ? null : value);
+    if (value !== undefined && value !== before.source[name]) await postingDefaults.set(context, name, value === '' ? null : value);
   }
   return credentialsOf(context);
 }

@@ -1,0 +1,79 @@
+import { LogCorrupt } from '../events/event-log.ts';
+import type { EventLog } from '../events/event-log.ts';
+import { runsStream } from '../events/ids.ts';
+import type { Logger } from '../logger.ts';
+import type { KeptTables } from '../projections/migrate.ts';
+import type { Session } from '../projections/postgres/database.ts';
+import { describeState } from './state-tables.ts';
+
+// A new database beside an old log looks healthy once its read models are rebuilt, although the tables outside the log are empty. One row records
+// whether that has happened.
+
+/** After this time, restoring a backup would probably lose more than it brings back. */
+const warningDays = 7;
+
+export const stateOriginTable: KeptTables = {
+  name: 'origin of the state tables',
+  schema: 'starling',
+  sql: `
+  create table if not exists starling.state_origin (
+    single boolean primary key default true check (single),
+    -- When the tables were found empty beside a log with content.
+    lost_at timestamptz,
+    -- Whether the picture store has been searched for files that lack a row in uploads.
+    store_scanned boolean not null default false);
+  -- A database with checkpoints is being upgraded, and is not new.
+  insert into starling.state_origin (single) select true where exists (select from starling.checkpoints) on conflict do nothing`,
+};
+
+/** Records that the tables were filled from a backup or a copy. */
+export async function markStateRestored(session: Session): Promise<void> {
+  await session.query({
+    text: 'insert into starling.state_origin default values on conflict (single) do update set lost_at = null, store_scanned = false',
+  });
+}
+
+/** Call this at every start, after loading saved tables and before serving. */
+export async function detectStateLoss(session: Session, log: EventLog, logger: Logger): Promise<void> {
+  if ((await session.query({ text: 'select from starling.state_origin' })).length === 0)
+    await session.query({
+      text: 'insert into starling.state_origin (lost_at) values (case when $1 then now() end) on conflict do nothing',
+      values: [await hasContent(log)],
+    });
+  for (const warning of await stateLossWarnings(session)) logger.warn({}, warning);
+}
+
+export async function stateLossWarnings(session: Session): Promise<string[]> {
+  // `status` may look at the database of an earlier version.
+  if ((await session.query({ text: `select where to_regclass('starling.state_origin') is null` })).length > 0) return [];
+  const [origin] = await session.query<{ day: string | null; isRecent: boolean | null }>({
+    text: `select to_char(lost_at, 'YYYY-MM-DD') as day, lost_at > now() - interval '${warningDays} days' as "isRecent" from starling.state_origin`,
+  });
+  if (origin && !origin.isRecent) return [];
+  // The row is missing if a running node has recreated the tables.
+  const when = origin ? `on ${origin.day}` : 'while Starling was running';
+  return [
+    `the tables outside the event log were lost: the database was found empty ${when}. This affects ${describeState()}. ` +
+      `To get them back, restore a backup or use the previous database. This warning ends ${warningDays} days after ${origin ? 'that date' : 'the next start'}`,
+  ];
+}
+
+/** Runs do not count: in a new cluster, an actor node may start one before any node has opened the database. */
+async function hasContent(log: EventLog): Promise<boolean> {
+  const end = (await log.tail())?.position.commit;
+  if (end === undefined) return false;
+  const reading = new AbortController();
+  try {
+    for await (const batch of log.subscribe('start', reading.signal)) {
+      if (batch.some(({ stream }) => stream !== runsStream)) return true;
+      if (batch.at(-1)!.commit >= end) break;
+    }
+    return false;
+  } catch (cause) {
+    // The read models report the damage, and the node must be able to start for that.
+    if (cause instanceof LogCorrupt) return true;
+    throw cause;
+  } finally {
+    reading.abort();
+  }
+}
