@@ -4,6 +4,7 @@ import type { Picture } from '../media/picture.ts';
 import { timeOfMessage } from '../messages/events.ts';
 import type { MessageId } from '../messages/events.ts';
 import { isReadable } from '../messages/rules.ts';
+import { wasSuspended } from '../messages/tables.ts';
 import { html } from '../site/html.ts';
 import { linkedText } from '../site/linked-text.ts';
 import { pagesOf } from './pages.ts';
@@ -24,12 +25,14 @@ interface Message {
   readonly liked: boolean;
 }
 
+/** An import delivers a message to everyone in `to`, so that leaves out the members who were suspended when it was sent. */
 const select = `
   select got.place, messages.id, got.conversation, sent_at::float8 as at, text, media::json, content_warning as "contentWarning", sensitive,
     exists (select from ${live}.message_likes liked where (liked.message_id, liked.user_id) = (messages.id, $1)) as liked,
     (select handle from ${live}.users where users.id = got.sender) as "from",
     array(select handle from ${live}.users
-      where users.id = any(mine.people::uuid[]) and users.id <> got.sender and not ${isAway('users.id')} order by handle) as "to"
+      where users.id = any(mine.people::uuid[]) and users.id <> got.sender and not ${isAway('users.id')}
+        and not ${wasSuspended(live, 'users.id', 'got.place')} order by handle) as "to"
   from ${live}.deliveries got join ${live}.messages on messages.id = got.message_id
     join ${live}.conversations mine on (mine.user_id, mine.id) = (got.user_id, got.conversation)
   where got.user_id = $1 and (got.sender = $1 or ${isReadable})`;

@@ -24,6 +24,10 @@ const suspensionSpans = table({
   keepsRemovedIn: 'ended',
 });
 
+/** SQL of a boolean: whether a user was suspended at a place in the log. */
+export const wasSuspended = (schema: string, user: string, place: string): string => `exists (select from ${schema}.suspension_spans span
+  where span.user_id = ${user} and span.place < ${place} and (span.ended is null or span.ended > ${place}))`;
+
 /** A row for each person in each. */
 const conversations = table({
   name: 'conversations',
@@ -92,8 +96,7 @@ const deliveries = table({
   },
   unless: [
     wasDeleted('new.user_id'),
-    `exists (select from schema.suspension_spans span
-      where span.user_id = new.user_id and span.place < new.place and (ended is null or ended > new.place))`,
+    wasSuspended('schema', 'new.user_id', 'new.place'),
     ...['new.user_id, new.sender', 'new.sender, new.user_id'].map(
       (pair) => `exists (select from schema.block_spans span
         where (blocker, blocked) = (${pair}) and span.place < new.place and (ended is null or ended > new.place))`,
