@@ -10,6 +10,7 @@ import { parsePostId } from '../posts/events.ts';
 import type { PostDetails, PostId } from '../posts/events.ts';
 import { postEdge } from '../timelines/entry.ts';
 import type { PostRow } from '../rows.ts';
+import { loadQuoteCount } from './count.ts';
 import { findQuoteStates, readQuotes } from './queries.ts';
 
 export const quotes = {
@@ -25,6 +26,8 @@ export const quotes = {
 
   Post: {
     quote: ({ id, quotedId }: PostRow, _: unknown, context: Context) => (quotedId ? loadQuote(id, quotedId, context) : null),
+
+    quoteCount: async ({ id }: PostRow, _: unknown, context: Context) => (await loadQuoteCount(id, context)).count,
 
     async quotes({ id }: PostRow, args: PageArguments, { services: { database, logId }, loaders, viewerId }: Context) {
       const kind = `quotes/${id}`;
