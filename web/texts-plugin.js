@@ -38,11 +38,19 @@ export const textsByLanguage = {
   },
   /** For `public/load-again.js`. */
   transformIndexHtml(page) {
-    const notices = languages.map((each) => [each, translatorOf(each)('Starling is being upgraded. This page goes on in a moment.')]);
-    const content = JSON.stringify(Object.fromEntries(notices)).replaceAll("'", '&#39;');
-    return page.replace('<title>', `<meta name="upgrading" content='${content}' />\n    <title>`);
+    const notices = [
+      metaOf('upgrading', 'Starling is being upgraded. This page goes on in a moment.'),
+      metaOf('outdated', 'Your browser is too old for this site. Please update it.'),
+    ];
+    return page.replace('<title>', [...notices, '<title>'].join('\n    '));
   },
 };
+
+/** A `meta` element with a text in all languages. */
+function metaOf(name, text) {
+  const translations = Object.fromEntries(languages.map((each) => [each, translatorOf(each)(text)]));
+  return `<meta name="${name}" content='${JSON.stringify(translations).replaceAll("'", '&#39;')}' />`;
+}
 
 function loadersOf(language) {
   return `${language}: { first: () => import('${prefix}/${language}-first'), rest: () => import('${prefix}/${language}-rest') }`;

@@ -29,7 +29,8 @@ export default defineConfig({
   build: {
     outDir: '../dist/web',
     emptyOutDir: true,
-    target: 'es2022',
+    // Also applies to CSS. Keep README.md and `isSupported` in public/load-again.js in step with it.
+    target: ['chrome111', 'edge111', 'firefox125', 'safari16.4', 'ios16.4'],
     // The content security policy allows no `data:` for scripts and fonts.
     assetsInlineLimit: 0,
     license: { fileName: 'licenses.md' },

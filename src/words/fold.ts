@@ -24,14 +24,15 @@ export const cyrillicApostrophe = String.raw`['\u2019](?<=\p{Script=Cyrillic}.)(
  */
 const leftOut = new RegExp(
   [
-    String.raw`[[[\p{Script=Inherited}\p{Script=Hebrew}\p{Script=Arabic}\p{Script=Syriac}]&&\p{M}]--[\u0306\u3099\u309a]]`,
+    String.raw`[^\P{M}\u0306\u3099\u309a](?<=[\p{Script=Inherited}\p{Script=Hebrew}\p{Script=Arabic}\p{Script=Syriac}])`,
     String.raw`(?<![Ии])\u0306`,
     String.raw`(?<=[Ll])\u00b7(?=[Ll])`,
     String.raw`[\u00ad\u02b9-\u02df\u0640\u093c\u0a3c\u200c\u200d\u2060]`,
     cyrillicApostrophe,
-    String.raw`[\p{L}&&\p{Default_Ignorable_Code_Point}]`,
+    String.raw`\p{Default_Ignorable_Code_Point}(?<=\p{L})`,
   ].join('|'),
-  'gv',
+  // The site uses this too, and Safari 16 lacks the `v` flag with its set operations.
+  'gu',
 );
 
 /** Japanese keyboards give hiragana first. Unicode has both in the same order. */

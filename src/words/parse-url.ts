@@ -3,7 +3,8 @@
  * every text whose only letters beyond ASCII are such as ü.
  */
 export function parseUrl(text: string): URL | undefined {
-  if (!URL.canParse(text) && !/[\u0080-\u00ff]/.test(text)) return undefined;
+  // Safari 16 lacks `canParse`.
+  if (typeof URL.canParse === 'function' && !URL.canParse(text) && !/[\u0080-\u00ff]/.test(text)) return undefined;
   try {
     return new URL(text);
   } catch {

@@ -19,6 +19,24 @@ addEventListener(
   true,
 );
 setTimeout(showPlain, patienceMs);
+if (!isSupported()) addEventListener('DOMContentLoaded', showOutdated);
+
+/** Tests the newest features that the site needs: lookbehind (Safari 16.4), `color-mix` (Chrome 111) and `Intl.Segmenter` (Firefox 125). */
+function isSupported() {
+  try {
+    return new RegExp('(?<=a)b').test('ab') && CSS.supports('color', 'color-mix(in oklab, red, red)') && 'Segmenter' in Intl;
+  } catch {
+    return false;
+  }
+}
+
+function showOutdated() {
+  const { lang, text } = noticeOf('outdated');
+  const textContent = `${text} (Safari 16.4+, Chrome 111+, Firefox 125+)`;
+  const notice = Object.assign(document.createElement('p'), { className: 'outdated-browser', dir: 'auto', lang, textContent });
+  notice.setAttribute('role', 'alert');
+  document.body.prepend(notice);
+}
 
 /** When this page was loaded again, which is now. Without storage it counts as just now, so that it is not loaded again and again. */
 function remembered() {
@@ -31,13 +49,19 @@ function remembered() {
   }
 }
 
-/** No catalogue can be loaded now, so the build has put it into the page in all languages. */
 function showNotice() {
-  const notices = JSON.parse(document.querySelector('meta[name=upgrading]').content);
-  const page = document.documentElement;
-  page.lang = [chosenLanguage(), ...navigator.languages, page.lang].map((tag) => tag?.split('-')[0]).find((name) => notices[name]);
+  const { lang, text } = noticeOf('upgrading');
+  document.documentElement.lang = lang;
   document.body.dir = 'auto';
-  document.body.textContent = notices[page.lang];
+  document.body.textContent = text;
+}
+
+/** No catalogue can be loaded now, so the build has put each notice into the page in all languages. */
+function noticeOf(name) {
+  const texts = JSON.parse(document.querySelector(`meta[name=${name}]`).content);
+  const wanted = [chosenLanguage(), ...navigator.languages, document.documentElement.lang];
+  const lang = wanted.map((tag) => tag?.split('-')[0]).find((each) => texts[each]);
+  return { lang, text: texts[lang] };
 }
 
 function chosenLanguage() {

@@ -216,4 +216,18 @@ export const shellTexts = {
     ja: '夕暮れのムクドリの群れ',
     ar: 'سرب من الزرازير عند الغسق',
   },
+  'The site cannot be reached. Check your connection.': {
+    de: 'Die Seite ist nicht erreichbar. Prüfe deine Verbindung.',
+    es: 'No se puede acceder al sitio. Comprueba tu conexión.',
+    fr: 'Le site est injoignable. Vérifiez votre connexion.',
+    ja: 'サイトに接続できません。接続を確認してください。',
+    ar: 'تعذّر الوصول إلى الموقع. تحقق من اتصالك.',
+  },
+  'Your browser is too old for this site. Please update it.': {
+    de: 'Dein Browser ist zu alt für diese Seite. Bitte aktualisiere ihn.',
+    es: 'Tu navegador es demasiado antiguo para este sitio. Actualízalo.',
+    fr: 'Votre navigateur est trop ancien pour ce site. Mettez-le à jour.',
+    ja: 'ブラウザーが古すぎます。更新してください。',
+    ar: 'متصفحك قديم جدًا لهذا الموقع. يُرجى تحديثه.',
+  },
 } satisfies Texts;
