@@ -19,7 +19,7 @@ export function Dialog({ title, onClose, children }: DialogProps) {
     const opened = dialog.current!;
     opened.showModal();
     // Not the button that closes it.
-    opened.querySelector<HTMLElement>('input:not([readonly], [hidden]), textarea')?.focus();
+    opened.querySelector<HTMLElement>('input:not([readonly], [hidden], [data-secondary]), textarea')?.focus();
     return () => opened.close();
   }, []);
   const latest = useRef(onClose);

@@ -3,6 +3,7 @@ import { languageNames } from '../../src/texts/text.ts';
 import { chosenLanguage, t } from '../base/texts.ts';
 import { Dialog } from './dialog.tsx';
 import { Icon } from './icon.tsx';
+import { reloadIfReachable } from './reload.ts';
 import './language-picker.css';
 
 export function LanguagePicker() {
@@ -46,5 +47,5 @@ export function LanguageButton() {
 
 function choose(tag: string): void {
   chosenLanguage.value = tag;
-  location.reload();
+  void reloadIfReachable();
 }

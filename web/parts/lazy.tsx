@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { t } from '../base/texts.ts';
 import { Flying } from './flying.tsx';
+import { reloadIfReachable } from './reload.ts';
 
 type View<Props> = (props: Props) => ComponentChildren;
 
@@ -39,7 +40,7 @@ function NotLoaded() {
   return (
     <div class="list-end" role="alert">
       <p>{t('It cannot be shown here at the moment.')}</p>
-      <button class="button" type="button" onClick={() => location.reload()}>
+      <button class="button" type="button" onClick={() => void reloadIfReachable()}>
         {t('Try again')}
       </button>
     </div>

@@ -1,6 +1,8 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import type { ComponentChildren } from 'preact';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Icon } from './icon.tsx';
 import type { IconName } from './icon.tsx';
+import { placeMenu } from './place-menu.ts';
 import './menu.css';
 
 export interface MenuItem {
@@ -10,8 +12,16 @@ export interface MenuItem {
   readonly isDanger?: boolean;
 }
 
+interface MenuProps {
+  readonly label: string;
+  readonly items: () => readonly MenuItem[];
+  /** The class and content of the button. By default, it is round and shows three dots. */
+  readonly buttonClass?: string;
+  readonly children?: ComponentChildren;
+}
+
 /** A button that opens a list of actions. Arrows move in it, Escape closes it. */
-export function Menu({ label, items }: { readonly label: string; readonly items: () => readonly MenuItem[] }) {
+export function Menu({ label, items, buttonClass = 'round-button', children }: MenuProps) {
   const [isOpen, setOpen] = useState(false);
   const whole = useRef<HTMLDivElement>(null);
   const buttons = () => [...whole.current!.querySelectorAll<HTMLElement>('[role=menuitem]')];
@@ -20,9 +30,13 @@ export function Menu({ label, items }: { readonly label: string; readonly items:
     whole.current?.querySelector('button')?.focus();
   };
 
+  useLayoutEffect(() => {
+    if (isOpen) placeMenu(whole.current!.querySelector('[role=menu]')!, whole.current!);
+  }, [isOpen]);
+
   useEffect(() => {
     if (!isOpen) return;
-    buttons()[0]?.focus();
+    buttons()[0]?.focus({ preventScroll: true });
     const leave = (event: Event) => {
       if (!whole.current?.contains(event.target as Element)) setOpen(false);
     };
@@ -45,14 +59,14 @@ export function Menu({ label, items }: { readonly label: string; readonly items:
   return (
     <div class="menu" ref={whole} onKeyDown={onKeyDown}>
       <button
-        class="round-button"
+        class={buttonClass}
         type="button"
         aria-label={label}
         aria-haspopup="menu"
         aria-expanded={isOpen}
         onClick={() => setOpen(!isOpen)}
       >
-        <Icon name="more" />
+        {children ?? <Icon name="more" />}
       </button>
       {isOpen && (
         <div role="menu" aria-label={label}>

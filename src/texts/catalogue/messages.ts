@@ -27,13 +27,6 @@ export const messagesTexts = {
     ja: 'フォローしていない人からのメッセージは、返信するまで通知されません。既読も相手に表示されません。',
     ar: 'رسائل من لا تتابعهم تنتظر بصمت حتى ترد. ولا يرون أنك قرأتها.',
   },
-  'Nobody else is here': {
-    de: 'Sonst ist niemand hier',
-    es: 'No hay nadie más aquí',
-    fr: 'Il n’y a personne d’autre ici',
-    ja: 'ほかに誰もいません',
-    ar: 'لا أحد غيرك هنا',
-  },
   You: { de: 'Du', es: 'Tú', fr: 'Toi', ja: 'あなた', ar: 'أنت' },
   Send: { de: 'Senden', es: 'Enviar', fr: 'Envoyer', ja: '送信', ar: 'إرسال' },
   'Read::message': { de: 'Gelesen', es: 'Leído', fr: 'Lu', ja: '既読', ar: 'قُرئت' },
@@ -187,5 +180,12 @@ export const messagesTexts = {
     fr: 'Compte indisponible',
     ja: '利用できないアカウント',
     ar: 'حساب غير متاح',
+  },
+  'Members do not receive messages sent while their account is unavailable.': {
+    de: 'Mitglieder erhalten keine Nachrichten, die gesendet werden, solange ihr Konto nicht verfügbar ist.',
+    es: 'Los miembros no reciben los mensajes enviados mientras su cuenta no está disponible.',
+    fr: 'Les membres ne reçoivent pas les messages envoyés pendant que leur compte est indisponible.',
+    ja: 'アカウントが利用できない間に送信されたメッセージは、そのメンバーには届きません。',
+    ar: 'لا يتلقى الأعضاء الرسائل المرسلة أثناء عدم إتاحة حساباتهم.',
   },
 } satisfies Texts;

@@ -23,13 +23,6 @@ export const postsTexts = {
     ja: '固定を解除しました。',
     ar: 'أُلغي التثبيت.',
   },
-  'This post is gone, or never was': {
-    de: 'Diesen Beitrag gibt es nicht mehr, oder es gab ihn nie',
-    es: 'Esta publicación ya no existe o nunca existió',
-    fr: 'Cette publication a disparu ou n’a jamais existé',
-    ja: 'この投稿は削除されたか、存在しません',
-    ar: 'هذا المنشور حُذف أو لم يوجد قط',
-  },
   '{count} new post|{count} new posts': {
     de: { one: '{count} neuer Beitrag', other: '{count} neue Beiträge' },
     es: { one: '{count} publicación nueva', other: '{count} publicaciones nuevas' },
@@ -288,5 +281,26 @@ export const postsTexts = {
     fr: 'Garde une publication pour plus tard : personne d’autre ne le voit.',
     ja: 'あとで読む投稿を保存できます。他の人には見えません。',
     ar: 'احفظ منشورًا لوقت لاحق: لن يرى ذلك غيرك.',
+  },
+  'This post is not available': {
+    de: 'Dieser Beitrag ist nicht verfügbar',
+    es: 'Esta publicación no está disponible',
+    fr: 'Cette publication n’est pas disponible',
+    ja: 'この投稿は表示できません',
+    ar: 'هذا المنشور غير متاح',
+  },
+  'It may have been deleted, or you may need to log in to see it.': {
+    de: 'Vielleicht wurde er gelöscht, oder du musst dich anmelden, um ihn zu sehen.',
+    es: 'Puede que se haya eliminado o que tengas que iniciar sesión para verla.',
+    fr: 'Elle a peut-être été supprimée, ou il faut se connecter pour la voir.',
+    ja: '削除されたか、表示するにはログインが必要な可能性があります。',
+    ar: 'ربما حُذف، أو قد تحتاج إلى تسجيل الدخول لرؤيته.',
+  },
+  'Undo repost': {
+    de: 'Nicht mehr teilen',
+    es: 'Dejar de compartir',
+    fr: 'Annuler le repartage',
+    ja: 'リポストを取り消す',
+    ar: 'التراجع عن إعادة النشر',
   },
 } satisfies Texts;

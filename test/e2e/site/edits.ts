@@ -13,8 +13,8 @@ export function edits(stage: () => Stage): void {
   let linnet: Window, siskin: Window;
 
   const press = (window: Window, name: string | RegExp) => window.getByRole('button', { name, exact: true }).last().press('Enter');
-  async function choose(window: Window, post: RegExp, item: string): Promise<void> {
-    await window.getByRole('article', { name: post }).last().getByRole('button', { name: 'More' }).press('Enter');
+  async function choose(window: Window, post: RegExp, item: string, menu = 'More'): Promise<void> {
+    await window.getByRole('article', { name: post }).last().getByRole('button', { name: menu }).press('Enter');
     await window.getByRole('menuitem', { name: item, exact: true }).press('Enter');
   }
 
@@ -34,7 +34,7 @@ export function edits(stage: () => Stage): void {
   });
 
   test('a correction appears by itself in the post and in its quote, which can be revoked', async () => {
-    await choose(siskin, /frist/, 'Quote');
+    await choose(siskin, /frist/, 'Quote', 'Repost');
     await siskin.getByRole('dialog').getByLabel('What is going on?').fill('Hear this');
     await siskin.keyboard.press('Control+Enter');
     await siskin.getByRole('link', { name: /My frist song/ }).waitFor();
@@ -55,10 +55,9 @@ export function edits(stage: () => Stage): void {
     await siskin.keyboard.press('Escape');
 
     await choose(linnet, /first/, 'Who quoted');
-    await linnet.evaluate('window.confirm = () => true');
     await choose(linnet, /Hear this/, 'Take my post out');
+    await press(linnet, 'Take my post out');
     await siskin.getByText('The quoted post was taken out by its author.').waitFor();
-    await linnet.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   });
 
   test('a poll is asked, and answered by keyboard', async () => {

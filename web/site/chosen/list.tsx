@@ -9,6 +9,7 @@ import { timelineOf } from '../data/timeline.ts';
 import { Head } from '../head.tsx';
 import { TimelineView } from '../lists/timeline-view.tsx';
 import { go, place } from '../router.ts';
+import { useHistoryState } from '../use-history-state.ts';
 import { Empty } from '../views/empty.tsx';
 import { deleteList, newPosts, oneList, posts, renameList } from './documents.ts';
 import { Members } from './members.tsx';
@@ -40,7 +41,7 @@ export function ListPage({ id }: { readonly id: string }) {
 function ListView({ list }: { readonly list: List }) {
   const { id } = list;
   const [title, setTitle] = useState(list.title);
-  const [showsPeople, setShowsPeople] = useState(list.memberCount === 0);
+  const [showsPeople, setShowsPeople] = useHistoryState('members', list.memberCount === 0);
   const [dialog, setDialog] = useState<'rename' | 'delete'>();
   const close = () => setDialog(undefined);
   const rename = async (entered: object) => {

@@ -7,8 +7,8 @@ const words = 'text contentWarning sensitive editedAt viewerMutedWords';
 /** What may change of a post, besides its counts. */
 export const content = `${words} language
   media { url previewUrl width height animated description focus { x y } blurhash }
-  poll { options { text voteCount } multiple endsAt ended voterCount viewerChoices }
-  quote { state post { id url createdAt ${words} media { previewUrl description } author { handle name } } }`;
+  poll { options { text voteCount } multiple endsAt ended voterCount viewerChoices changedAfterVoting }
+  quote { state post { id url createdAt ${words} poll { ended } media { previewUrl description } author { handle name } } }`;
 
 export const post = `fragment Post on Post {
   id url createdAt visibility isReply ${content}

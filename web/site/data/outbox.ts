@@ -8,7 +8,7 @@ import { t } from '../../base/texts.ts';
 import { mutations } from './documents.ts';
 import { keepFile } from './files.ts';
 import { newCommandId, send } from './mutate.ts';
-import { keepPost, pathOfPost, takeAnswer } from './posts.ts';
+import { keepPost, pathOfPost, postOf, takeAnswer } from './posts.ts';
 import { isScalable, pictureBytesMax } from './scale-picture.ts';
 import { tooLarge } from './send-picture.ts';
 import type { PollInput, Post } from './types.ts';
@@ -36,6 +36,8 @@ export interface Draft extends Audience, Extras {
   /** The texts of the posts that follow in a thread. */
   readonly further?: readonly string[];
   readonly warning: string | null;
+  /** The warning that a reply started with. On its own, it does not count as something written. */
+  readonly inheritedWarning?: string | null;
   readonly isUnlisted: boolean;
   readonly isForFollowers?: boolean | undefined;
   readonly pictures?: readonly Attachment[];
@@ -76,14 +78,22 @@ export const outbox = computed(() => letters.value.filter(({ author }) => author
 
 /** `about`: the id of the post that is answered, the `commandId` of a letter that was refused, or "new". */
 export function draftOf(about: string): Draft {
-  return drafts.value[keyOf(about)] ?? emptyDraft;
+  return drafts.value[keyOf(about)] ?? newDraft(about);
+}
+
+/** A reply starts with its parent's content warning, and is unlisted if its parent is. See `isForFollowers` for followers-only parents. */
+function newDraft(about: string): Draft {
+  const parent = postOf(about).value;
+  if (!parent) return emptyDraft;
+  const warning = parent.contentWarning;
+  return { ...emptyDraft, warning, inheritedWarning: warning, isUnlisted: parent.visibility === 'UNLISTED' };
 }
 
 export function keepDraft(about: string, draft: Partial<Draft>): void {
-  const { [keyOf(about)]: before = emptyDraft, ...others } = drafts.peek();
+  const { [keyOf(about)]: before = untracked(() => newDraft(about)), ...others } = drafts.peek();
   const next = { ...before, ...draft };
   // Who begins the text anew has not asked anybody back in.
-  const hasAudience = next.isForFollowers || next.without?.length || (next.whoMayAnswer ?? 'EVERYBODY') !== 'EVERYBODY';
+  const hasAudience = next.isForFollowers || next.isUnlisted || next.without?.length || (next.whoMayAnswer ?? 'EVERYBODY') !== 'EVERYBODY';
   drafts.value = isEmpty(next) && !hasAudience && !next.quote && !next.poll && draft.text !== undefined ? others : { ...others, [keyOf(about)]: next };
 }
 
@@ -102,8 +112,8 @@ export function attach(about: string, files: readonly File[], picturesElsewhere 
   return fitting.length < files.length ? tooLarge : undefined;
 }
 
-export function isEmpty({ text, further = [], warning, pictures = [] }: Draft): boolean {
-  return [text, ...further].join('').trim() === '' && !warning && pictures.length === 0;
+export function isEmpty({ text, further = [], warning, inheritedWarning, pictures = [] }: Draft): boolean {
+  return [text, ...further].join('').trim() === '' && (!warning || warning === inheritedWarning) && pictures.length === 0;
 }
 
 function draftsOf(handle: string): Draft[] {

@@ -71,7 +71,7 @@ export function createThread(path: string, readAt: () => string | undefined): Th
     const { postByUrl } = await ask<{ postByUrl: Page | null }>(threadQuery, { url: path, first: pageSize, after, isStart: !after });
     if (postByUrl) return postByUrl;
     if (tree.peek()[0]) postOf(tree.peek()[0]!.id).value = null;
-    throw new ApiError(t('This post is gone, or never was'), 'NOT_FOUND');
+    throw new ApiError(t('This post is not available'), 'NOT_FOUND');
   }
 
   /** One page, and further ones up to the line `upTo`. */

@@ -64,6 +64,7 @@ export interface Quote {
 
 export interface QuotedPost extends Pick<Post, 'id' | 'url' | 'createdAt' | 'text' | 'contentWarning' | 'sensitive' | 'editedAt' | 'viewerMutedWords'> {
   readonly media: readonly Pick<Media, 'previewUrl' | 'description'>[];
+  readonly poll?: Pick<Poll, 'ended'> | null;
   readonly author: PersonName;
 }
 
@@ -73,6 +74,7 @@ export interface Poll {
   readonly endsAt: string;
   readonly ended: boolean;
   readonly voterCount: number;
+  readonly changedAfterVoting: boolean;
   readonly viewerChoices: readonly number[];
 }
 

@@ -1,9 +1,13 @@
 import { content, post } from '../data/documents.ts';
 
-export const postToEdit = `query ($id: ID!) { post(id: $id) { id text contentWarning language media { id previewUrl description } } }`;
+export const postToEdit = `query ($id: ID!) {
+  post(id: $id) { id text contentWarning language media { id previewUrl description } poll { options { text } ended endsAt } }
+}`;
+
+export const quoteCountOfPost = `query ($id: ID!) { post(id: $id) { quoteCount } }`;
 
 export const versionsOfPost = `query ($id: ID!) {
-  post(id: $id) { edits { text contentWarning language createdAt removedMediaCount media { previewUrl description } } }
+  post(id: $id) { edits { text contentWarning language createdAt removedMediaCount pollOptions media { previewUrl description } } }
 }`;
 
 // `createPaged` looks for a page within `user`.

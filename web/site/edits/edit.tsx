@@ -1,4 +1,5 @@
-import { useEffect, useId, useState } from 'preact/hooks';
+import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { ask } from '../../base/api.ts';
 import { locale, t } from '../../base/texts.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { Form } from '../../parts/form.tsx';
@@ -8,20 +9,21 @@ import { Counter } from '../compose/counter.tsx';
 import { TextField } from '../compose/text-field.tsx';
 import { attach, draftOf, keepDraft, throwAway } from '../data/outbox.ts';
 import type { Attachment } from '../data/outbox.ts';
-import type { Media, Post } from '../data/types.ts';
+import { postOf } from '../data/posts.ts';
 import { upload, uploadOf } from '../data/uploads.ts';
 import { Attachments } from '../pictures/attachments.tsx';
 import { Choose, takePasted } from '../pictures/choosing.tsx';
 import { knownLanguages } from '../post/language.ts';
 import type { PostDialogProps } from '../post/post-dialog.tsx';
+import { Quoted } from '../quotes/quote.tsx';
 import { changePost } from './changes.ts';
 import { postToEdit } from './documents.ts';
+import { changedFields, fieldsOf } from './fields.ts';
+import type { Editable, Picture } from './fields.ts';
+import { PollEditor } from './poll-editor.tsx';
 import { usePost } from './use-post.ts';
 import '../post/composer.css';
 import './edits.css';
-
-type Picture = Pick<Media, 'previewUrl' | 'description'> & { readonly id: string };
-type Editable = Pick<Post, 'id' | 'text' | 'contentWarning' | 'language'> & { readonly media: readonly Picture[] };
 
 const languageNames = new Intl.DisplayNames(locale, { type: 'language' });
 
@@ -43,7 +45,9 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
   const [edited, setEdited] = useState(unsaved.get(version) ?? post);
   const [leftOut, setLeftOut] = useState<string>();
   const counter = useId();
-  const { id, text, contentWarning, language, media } = edited;
+  const { id, text, contentWarning, language, media, poll } = edited;
+  const quote = postOf(id).value?.quote;
+  const lastSeen = useRef(post);
   // New pictures are sent as those of a draft are.
   const about = `edit ${id}`;
   const { pictures = [] } = draftOf(about);
@@ -55,8 +59,16 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
   };
   const onFiles = (files: readonly File[]) => setLeftOut(attach(about, files, media.length));
   const save = async () => {
-    const all = [...media.map((kept) => ({ id: kept.id, description: kept.description })), ...(await Promise.all(pictures.map(uploaded)))];
-    await changePost('edit', { id, text: text.trim(), contentWarning: contentWarning?.trim() || null, language, media: all });
+    const added = await Promise.all(pictures.map(uploaded));
+    // The post may have been edited elsewhere, so only the fields that were changed here are sent.
+    const changed = { ...changedFields(post, edited), ...(added.length > 0 && { media: [...fieldsOf(edited).media, ...added] }) };
+    const { post: current } = await ask<{ post: Editable | null }>(postToEdit, { id });
+    if (current && Object.keys(changedFields(lastSeen.current, current)).some((name) => name in changed)) {
+      lastSeen.current = current;
+      throw new Error(t('This post was edited elsewhere in the meantime. Save again to overwrite those changes.'));
+    }
+    const { options, seconds, ...content } = changed;
+    await changePost('edit', { id, ...content, ...((options || seconds) && { poll: { options, seconds } }) });
     unsaved.delete(version);
     onSaved();
     say(t('Saved.'));
@@ -76,6 +88,8 @@ function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: 
             {leftOut}
           </p>
         )}
+        {poll && <PollEditor poll={poll} onChange={(changed) => change({ poll: changed })} />}
+        {quote && <div class="quote">{quote.post ? <Quoted post={quote.post} /> : t('The quoted post is not available.')}</div>}
         <footer role="none">
           <Choose class="round-button" label={t('Add pictures')} from="many" onFiles={onFiles}>
             <Icon name="picture" />

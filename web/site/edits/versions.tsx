@@ -10,6 +10,7 @@ import './edits.css';
 
 interface Version extends Pick<Post, 'text' | 'contentWarning' | 'language' | 'createdAt'> {
   readonly media: readonly Pick<Media, 'previewUrl' | 'description'>[];
+  readonly pollOptions: readonly string[];
   readonly removedMediaCount: number;
 }
 
@@ -40,12 +41,17 @@ export function VersionsDialog(props: PostDialogProps) {
 }
 
 /** Pictures are links: what changes of them is their description, and they may be sensitive. */
-function Content({ text, language, media, removedMediaCount }: Version) {
+function Content({ text, language, media, pollOptions, removedMediaCount }: Version) {
   return (
     <>
       <p class="post-text" dir="auto" lang={language ?? undefined}>
         {text}
       </p>
+      {pollOptions.map((option) => (
+        <p key={option}>
+          ○ <bdi>{option}</bdi>
+        </p>
+      ))}
       {media.map(({ previewUrl, description }) => (
         <a key={previewUrl} href={previewUrl} target="_blank" rel="noreferrer">
           <Icon name="picture" />

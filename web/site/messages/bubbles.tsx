@@ -1,11 +1,13 @@
 import { Fragment } from 'preact';
 import { useState } from 'preact/hooks';
 import { to } from '../../base/address.ts';
+import type { ApiError } from '../../base/api.ts';
 import { locale, t } from '../../base/texts.ts';
 import { Dialog } from '../../parts/dialog.tsx';
 import { Form } from '../../parts/form.tsx';
 import { Icon } from '../../parts/icon.tsx';
 import { fullTime } from '../../parts/time.tsx';
+import { say } from '../../parts/toast.tsx';
 import { mutate } from '../data/mutate.ts';
 import { draftOf } from '../data/outbox.ts';
 import { isViewer } from '../data/viewer.ts';
@@ -15,7 +17,7 @@ import { RichText } from '../post/rich-text.tsx';
 import type { Chat } from './chat.ts';
 import { documents } from './documents.ts';
 import type { Conversation, Message } from './documents.ts';
-import { namesOf } from './parts.tsx';
+import { isGroup, namesOf } from './parts.tsx';
 import { forget, sendAgain, unsent } from './unsent.ts';
 import type { Unsent } from './unsent.ts';
 
@@ -28,7 +30,6 @@ const timeOf = (at: string) => (new Date(at).toDateString() === new Date().toDat
 export function Bubbles({ chat, about }: { readonly chat: Chat; readonly about: Conversation }) {
   const [doomed, setDoomed] = useState<Message>();
   const messages = chat.messages.value;
-  const isGroup = about.others.length > 1;
   const lastOwn = messages.findLast(({ sender }) => isViewer(sender.handle));
   const readers = about.readMarks.flatMap(({ user, upTo }) => (lastOwn && upTo >= lastOwn.number ? user : []));
   // Its push may be faster than its answer.
@@ -46,7 +47,7 @@ export function Bubbles({ chat, about }: { readonly chat: Chat; readonly about: 
           const { id, createdAt, sender } = message;
           const before = messages[at - 1];
           const isLater = !before || Date.parse(createdAt) - Date.parse(before.createdAt) > pauseMs;
-          const isNamed = isGroup && !isViewer(sender.handle) && (isLater || before.sender.handle !== sender.handle);
+          const isNamed = isGroup(about) && !isViewer(sender.handle) && (isLater || before.sender.handle !== sender.handle);
           return (
             <Fragment key={id}>
               {isLater && <time dateTime={createdAt}>{timeOf(createdAt)}</time>}
@@ -57,9 +58,9 @@ export function Bubbles({ chat, about }: { readonly chat: Chat; readonly about: 
               ) : (
                 <span class="unseen">{sender.name}</span>
               )}
-              <Bubble message={message} isRequest={about.isRequest} onDelete={() => setDoomed(message)} />
+              <Bubble message={message} isRequest={about.isRequest} onChange={chat.replace} onDelete={() => setDoomed(message)} />
               {message === lastOwn && readers.length > 0 && (
-                <p class="bubble-state">{isGroup ? t('Read by {names}', { names: namesOf(readers) }) : t('Read::message')}</p>
+                <p class="bubble-state">{isGroup(about) ? t('Read by {names}', { names: namesOf(readers) }) : t('Read::message')}</p>
               )}
             </Fragment>
           );
@@ -85,25 +86,52 @@ interface BubbleProps {
   readonly message: Message;
   /** The pictures of a stranger wait until one wants to see them. */
   readonly isRequest: boolean;
+  readonly onChange: (message: Message) => void;
   readonly onDelete: () => void;
 }
 
-/** A tap gives it the focus, which shows its button. */
-function Bubble({ message: { id, text, media, sender, createdAt }, isRequest, onDelete }: BubbleProps) {
+/** A tap gives it the focus, which shows its buttons. */
+function Bubble({ message, isRequest, onChange, onDelete }: BubbleProps) {
+  const { id, text, media, sender, createdAt, contentWarning, sensitive, likeCount, viewerLikes } = message;
   const [isShown, setShown] = useState(false);
   const isOwn = isViewer(sender.handle);
   const label = isOwn ? t('Delete the message') : t('Report');
   const onReport = () => report({ messageId: id, author: sender.handle }, t('Show this one message to the moderators'));
+  const toggleLike = () =>
+    void mutate<{ message: Message | null }>(viewerLikes ? documents.unlike : documents.like, { id }).then(
+      (result) => result.message && onChange(result.message),
+      (error: ApiError) => say(error.message),
+    );
   return (
     <div class={`bubble${isOwn ? ' is-own' : ''}`} tabIndex={-1}>
       <div title={fullTime(createdAt)}>
-        {media.length > 0 && <Gallery media={media} isHidden={isRequest && !isShown} onShow={() => setShown(true)} isSharp={false} />}
-        {text && (
+        {contentWarning && (
+          <p class="post-warning">
+            <bdi>{contentWarning}</bdi>
+            <button type="button" class="button small" aria-expanded={isShown} onClick={() => setShown(!isShown)}>
+              {isShown ? t('Hide') : t('Show')}
+            </button>
+          </p>
+        )}
+        {media.length > 0 && (
+          <Gallery media={media} isHidden={(isRequest || sensitive) && !isShown} onShow={() => setShown(true)} isSharp={false} />
+        )}
+        {text && (!contentWarning || isShown) && (
           <p class="bubble-text" dir="auto">
             <RichText text={text} />
           </p>
         )}
       </div>
+      <button
+        class={`round-button bubble-like${likeCount > 0 ? ' has-likes' : ''}`}
+        type="button"
+        aria-label={likeCount > 0 ? `${t('Like')}, ${likeCount}` : t('Like')}
+        aria-pressed={viewerLikes}
+        onClick={toggleLike}
+      >
+        <Icon name="heart" filled={viewerLikes} />
+        {likeCount > 0 && likeCount.toLocaleString(locale)}
+      </button>
       <button class="round-button" type="button" aria-label={label} title={label} onClick={isOwn ? onDelete : onReport}>
         <Icon name={isOwn ? 'trash' : 'flag'} />
       </button>

@@ -17,6 +17,7 @@ export interface Named {
 interface Change {
   readonly conversation: Conversation | null;
   readonly message: Message | null;
+  readonly updated: Message | null;
   readonly deletedId: string | null;
 }
 
@@ -41,6 +42,10 @@ export function createChat(named: Named) {
     messages.value = [...byId.values()].toSorted((a, b) => (a.number < b.number ? -1 : 1));
   }
 
+  function replace(updated: Message): void {
+    messages.value = messages.peek().map((message) => (message.id === updated.id ? updated : message));
+  }
+
   function remove(id: string): void {
     messages.value = messages.peek().filter((message) => message.id !== id);
   }
@@ -60,11 +65,12 @@ export function createChat(named: Named) {
     });
   }
 
-  async function apply({ conversation, message, deletedId }: Change): Promise<void> {
+  async function apply({ conversation, message, updated, deletedId }: Change): Promise<void> {
     if (conversation === null) return load(null);
     if (conversation.id !== about.peek()?.id) return;
     about.value = conversation;
     if (message) add([message]);
+    if (updated) replace(updated);
     if (deletedId) remove(deletedId);
   }
 
@@ -76,6 +82,7 @@ export function createChat(named: Named) {
     older,
     problem,
     remove,
+    replace,
     reload,
     loadOlder: () => inTurn(() => (older.peek() === null ? undefined : load(older.peek()))),
     /** Until the function that it returns is called. */

@@ -18,7 +18,7 @@ import { createChat } from './chat.ts';
 import type { Chat, Named } from './chat.ts';
 import { documents } from './documents.ts';
 import type { Conversation } from './documents.ts';
-import { AboutRequests, WhoReads, namesOf } from './parts.tsx';
+import { AboutRequests, UnavailableAvatar, WhoReads, isGroup, titleOf } from './parts.tsx';
 import { sendDraft } from './unsent.ts';
 import { WritingBar } from './writing-bar.tsx';
 
@@ -52,7 +52,7 @@ function Open({ chat, about }: { readonly chat: Chat; readonly about: Conversati
   };
   return (
     <div class="chat" style={useSpaceAboveKeyboard()}>
-      <Head title={namesOf(about.others)} hasBack>
+      <Head title={titleOf(about)} hasBack>
         <Menu label={t('More')} items={() => itemsOf(about, newest)} />
       </Head>
       <div class="chat-scroller" ref={scroller} onScroll={({ currentTarget }) => setAtEnd(currentTarget.scrollTop > -nearEndPixels)}>
@@ -62,6 +62,11 @@ function Open({ chat, about }: { readonly chat: Chat; readonly about: Conversati
               <a key={handle} href={to(`/@${handle}`)}>
                 <Face handle={handle} /> <bdi>@{handle}</bdi>
               </a>
+            ))}
+            {Array.from({ length: about.unavailableCount }, (_, at) => (
+              <span key={at}>
+                <UnavailableAvatar /> {t('Unavailable account')}
+              </span>
             ))}
           </p>
           <WhoReads />
@@ -82,6 +87,9 @@ function Open({ chat, about }: { readonly chat: Chat; readonly about: Conversati
         )}
         {chat.problem.value && <Problem chat={chat} />}
         {about.isRequest && <AboutRequests />}
+        {about.viewerMayWrite && about.unavailableCount > 0 && (
+          <p class="messages-note">{t('Members do not receive messages sent while their account is unavailable.')}</p>
+        )}
         {about.viewerMayWrite ? (
           <WritingBar about={about.id} onSend={onSend} />
         ) : (
@@ -105,7 +113,8 @@ function Problem({ chat }: { readonly chat: Chat }) {
 
 const complain = ({ message }: ApiError) => say(message);
 
-function itemsOf({ id, muted, others }: Conversation, newest: string | undefined): MenuItem[] {
+function itemsOf(about: Conversation, newest: string | undefined): MenuItem[] {
+  const { id, muted, others } = about;
   const archive = async () => {
     await send(documents.archive, { input: { id, upTo: newest } });
     go('/messages', { replace: true });
@@ -122,7 +131,7 @@ function itemsOf({ id, muted, others }: Conversation, newest: string | undefined
   return [
     ...others.map(({ handle }): MenuItem => ({ icon: 'person', text: `\u2066@${handle}\u2069`, run: () => go(`/@${handle}`) })),
     ...(newest ? marks : []),
-    ...(others.length === 1 ? relationsTo(others[0]!.handle) : []),
+    ...(others[0] && !isGroup(about) ? relationsTo(others[0].handle) : []),
   ];
 }
 

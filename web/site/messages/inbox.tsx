@@ -9,16 +9,17 @@ import { isViewer } from '../data/viewer.ts';
 import { Head } from '../head.tsx';
 import { PagedList } from '../lists/paged-list.tsx';
 import { Face } from '../pictures/face.tsx';
+import { useHistoryState } from '../use-history-state.ts';
 import { Empty } from '../views/empty.tsx';
 import { documents } from './documents.ts';
 import type { Listed } from './documents.ts';
 import { unreadIn } from './news.ts';
-import { AboutRequests, WhoReads, namesOf } from './parts.tsx';
+import { AboutRequests, UnavailableAvatar, WhoReads, isGroup, titleOf } from './parts.tsx';
 import { Recipients } from './recipients.tsx';
 import { unsent } from './unsent.ts';
 
 export function Inbox() {
-  const [requests, setRequests] = useState(false);
+  const [requests, setRequests] = useHistoryState('requests', false);
   const [isChoosing, setChoosing] = useState(false);
   const counts = unreadIn.value;
   const list = useMemo(() => createPaged(documents.list, { requests }, read), [requests]);
@@ -57,22 +58,25 @@ function read({ node }: { readonly cursor: string; readonly node: Listed }): Lis
   return node;
 }
 
-function Row({ id, others, unread, muted, lastMessage: last }: Listed) {
-  const who = last && (isViewer(last.sender.handle) ? t('You') : others.length > 1 && last.sender.name);
+function Row(conversation: Listed) {
+  const { id, others, unavailableCount, unread, muted, lastMessage: last } = conversation;
+  const size = isGroup(conversation) ? 's' : 'm';
+  const who = last && (isViewer(last.sender.handle) ? t('You') : isGroup(conversation) && last.sender.name);
   const refusal = unsent.value.find((one) => one.conversationId === id && one.refusal)?.refusal;
   return (
     <article>
       <a class={`inbox-row${unread > 0 && !muted ? ' is-unread' : ''}`} href={to(`/messages/${id}`)}>
         <span class="inbox-faces">
           {others.slice(0, 2).map(({ handle }) => (
-            <Face key={handle} handle={handle} size={others.length > 1 ? 's' : 'm'} />
+            <Face key={handle} handle={handle} size={size} />
           ))}
+          {others.length < 2 && unavailableCount > 0 && <UnavailableAvatar size={size} />}
         </span>
         <span class="inbox-names">
           <b>
-            <bdi>{namesOf(others)}</bdi>
+            <bdi>{titleOf(conversation)}</bdi>
           </b>{' '}
-          {others.length === 1 && <bdi>@{others[0]!.handle}</bdi>}
+          {others[0] && !isGroup(conversation) && <bdi>@{others[0].handle}</bdi>}
         </span>
         {last && <Time at={last.createdAt} />}
         <span class={`inbox-last${refusal ? ' is-refused' : ''}`}>
@@ -81,7 +85,9 @@ function Row({ id, others, unread, muted, lastMessage: last }: Listed) {
               <bdi>{who}</bdi>:
             </span>
           )}
-          <bdi>{refusal ?? (last && (last.text || t('A picture|{count} pictures', { count: last.media.length })))}</bdi>
+          <bdi>
+            {refusal ?? (last && (last.contentWarning || last.text || t('A picture|{count} pictures', { count: last.media.length })))}
+          </bdi>
         </span>
         {muted ? (
           <span role="img" aria-label={t('Muted')}>

@@ -22,6 +22,8 @@ effect(() => {
   const asking = token.value;
   unreadIn.value = none;
   if (asking === null) return undefined;
+  // Loading this module sends the messages that are still waiting from an earlier visit.
+  void import('./unsent.ts').catch(() => undefined);
   let [last, isQueued] = [Promise.resolve(), false];
   const count = async () => {
     isQueued = false;

@@ -1,5 +1,6 @@
-import { batch, computed, effect, signal, untracked } from '@preact/signals';
+import { batch, computed, signal } from '@preact/signals';
 import { ApiError } from '../../base/api.ts';
+import { connection } from '../../base/live.ts';
 import { stored } from '../../base/storage.ts';
 import { newCommandId, send } from '../data/mutate.ts';
 import { draftOf, hasWritten, isEmpty, keepDraft, throwAway } from '../data/outbox.ts';
@@ -39,12 +40,14 @@ export function sendDraft(where: Pick<Unsent, 'conversationId' | 'to' | 'after'>
     throwAway(where.conversationId);
     all.value = [...all.peek(), { ...where, commandId, author: viewer.peek()!.handle }];
   });
+  void deliverAll();
 }
 
 export function sendAgain(one: Unsent): void {
   // The server may have dropped them meanwhile.
   for (const { key } of draftOf(one.commandId).pictures ?? []) uploadAgain(key);
   setRefusal(one, undefined);
+  void deliverAll();
 }
 
 export function forget({ commandId }: Unsent): void {
@@ -58,7 +61,7 @@ function setRefusal({ commandId }: Unsent, refusal: string | undefined): void {
 
 let isDelivering = false;
 
-async function deliverAll(): Promise<void> {
+export async function deliverAll(): Promise<void> {
   if (isDelivering) return;
   isDelivering = true;
   for (let next; (next = unsent.peek().find(({ refusal }) => refusal === undefined));) {
@@ -97,6 +100,5 @@ viewer.subscribe((me) => {
   if (me === null) all.value = all.peek().filter(({ author }) => hasWritten(author));
 });
 
-effect(() => {
-  if (unsent.value.length > 0) void untracked(deliverAll);
-});
+// Every tab loads this module. If each reacted to the shared list, they would all send each new message at once.
+for (const trigger of [viewer, connection]) trigger.subscribe(() => void deliverAll());

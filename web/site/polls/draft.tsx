@@ -74,11 +74,7 @@ export function PollOfDraft({ about }: { readonly about: string }) {
         value={poll.seconds}
         onChange={(event) => change({ seconds: Number(event.currentTarget.value) })}
       >
-        {durations.map(([count, unit]) => (
-          <option key={count + unit} value={count * secondsOf[unit]}>
-            {count.toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' })}
-          </option>
-        ))}
+        <DurationOptions />
       </select>
       {flag('multiple', t('Several choices'))}
       {flag('hidesTotals', t('Results only at the end'))}
@@ -88,5 +84,18 @@ export function PollOfDraft({ about }: { readonly about: string }) {
         </p>
       )}
     </div>
+  );
+}
+
+export function DurationOptions() {
+  return (
+    <>
+      {' '}
+      {durations.map(([count, unit]) => (
+        <option key={count + unit} value={count * secondsOf[unit]}>
+          {count.toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' })}
+        </option>
+      ))}
+    </>
   );
 }

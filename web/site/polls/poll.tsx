@@ -75,6 +75,7 @@ export function PollCard({ id, poll }: { readonly id: string; readonly poll: Pol
         {ended ? t('This poll has ended.') : t('Open until {when}', { when: fullTime(endsAt) })}
         {isSecret && ` · ${t('Results only at the end')}`}
       </small>
+      {poll.changedAfterVoting && <small class="poll-changed">{t('The question or options were changed after voting began.')}</small>}
     </form>
   );
 }

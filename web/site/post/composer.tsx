@@ -118,6 +118,7 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
           <input
             class="composer-warning"
             ref={goOnIn}
+            data-secondary
             dir="auto"
             aria-label={t('Content warning')}
             placeholder={t('What should people know before they read?')}
@@ -185,9 +186,9 @@ export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = fa
   );
 }
 
-/** A field that comes while somebody writes is what they write in next. */
-function goOnIn(field: HTMLElement | null): void {
-  if (field?.closest('form')!.contains(document.activeElement)) field.focus();
+/** An empty field that comes while somebody writes is what they write in next. */
+function goOnIn(field: HTMLInputElement | null): void {
+  if (field?.value === '' && field.closest('form')!.contains(document.activeElement)) field.focus();
 }
 
 function Toggle(props: {

@@ -1,3 +1,4 @@
+import { textParts } from '../../../src/words/text-parts.ts';
 import { to } from '../../base/address.ts';
 import { locale, t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';
@@ -7,12 +8,12 @@ import type { MenuItem } from '../../parts/menu.tsx';
 import { say } from '../../parts/toast.tsx';
 import { personOf, relate } from '../data/people.ts';
 import { isPinned, setPinned } from '../data/pins.ts';
-import { deletePost, pathOfPost, react } from '../data/posts.ts';
+import { pathOfPost, react } from '../data/posts.ts';
 import type { Reaction } from '../data/posts.ts';
 import type { Post } from '../data/types.ts';
-import { viewer } from '../data/viewer.ts';
+import { isViewer, viewer } from '../data/viewer.ts';
 import { muting } from '../peace/muting.tsx';
-import { go } from '../router.ts';
+import { go, place } from '../router.ts';
 import { changeTalk } from '../talk/talk.ts';
 import { copy } from './copy.ts';
 import { moderatorItems } from '../moderation/news.tsx';
@@ -30,17 +31,38 @@ export function PostActions({ post, more }: { readonly post: Post; readonly more
   return (
     <div class="post-actions">
       <Action icon="reply" label={t('Reply')} count={post.replyCount} onClick={() => write(post.id)} />
-      <Action
-        icon="repost"
-        label={t('Repost')}
-        count={post.repostCount}
-        isOn={post.viewerReposted}
-        onClick={post.visibility === 'FOLLOWERS' ? undefined : act('repost')}
-      />
+      {viewer.value && post.visibility !== 'FOLLOWERS' ? (
+        <RepostMenu post={post} />
+      ) : (
+        <Action
+          icon="repost"
+          label={t('Repost')}
+          count={post.repostCount}
+          onClick={post.visibility === 'FOLLOWERS' ? undefined : act('repost')}
+        />
+      )}
       <Action icon="heart" label={t('Like')} count={post.likeCount} isOn={post.viewerLikes} onClick={act('like')} />
       <Action icon="bookmark" label={t('Bookmark')} isOn={post.viewerBookmarked} onClick={act('bookmark')} />
       <Menu label={t('More')} items={() => [...menuOf(post), ...(more ? more() : leaving(post))]} />
     </div>
+  );
+}
+
+function RepostMenu({ post: { id, repostCount, viewerReposted } }: { readonly post: Post }) {
+  const label = viewerReposted ? t('Undo repost') : t('Repost');
+  const items = (): MenuItem[] => [
+    { icon: 'repost', text: label, run: () => react('repost', id) },
+    { icon: 'quote', text: t('Quote'), run: () => writeQuote(id) },
+  ];
+  return (
+    <Menu
+      label={repostCount > 0 ? `${label}, ${repostCount}` : label}
+      buttonClass={`post-action repost${viewerReposted ? ' is-on' : ''}`}
+      items={items}
+    >
+      <Icon name="repost" />
+      {repostCount > 0 && <span aria-hidden="true">{count.format(repostCount)}</span>}
+    </Menu>
   );
 }
 
@@ -62,15 +84,17 @@ function Action({ icon, label, count: number = 0, isOn, onClick }: ActionProps) 
       disabled={!onClick}
       onClick={onClick}
     >
-      <Icon name={icon} filled={isOn === true && icon !== 'repost'} />
+      <Icon name={icon} filled={isOn === true} />
       {number > 0 && <span aria-hidden="true">{count.format(number)}</span>}
     </button>
   );
 }
 
-/** An open thread has a button for it. */
-function leaving({ id, isReply, replyCount }: Post): readonly MenuItem[] {
-  const isTalk = viewer.peek() && (isReply || replyCount > 0);
+/** Offered where the post itself shows that the viewer takes part. The thread's page knows all participants, and has a button. */
+function leaving({ id, isReply, replyCount, author, inReplyTo, text }: Post): readonly MenuItem[] {
+  const mentioned = textParts(text).flatMap((part) => (part.type === 'mention' ? part.handle : []));
+  const takesPart = place.peek().path === '/notifications' || [author.handle, inReplyTo?.author.handle ?? '', ...mentioned].some(isViewer);
+  const isTalk = takesPart && (isReply || replyCount > 0);
   return isTalk ? [{ icon: 'leave', text: t('Leave thread'), run: () => void changeTalk('leave', id) }] : [];
 }
 
@@ -89,7 +113,7 @@ function menuOf(post: Post): readonly MenuItem[] {
       { icon: 'feather', text: t('Edit'), run: () => openPostDialog('edit', post.id) },
       ...quoting(post),
       { icon: 'pin', text: isOn ? t('Unpin') : t('Pin to profile'), run: () => void setPinned(post.id, !isOn) },
-      { icon: 'trash', text: t('Delete'), isDanger: true, run: () => void (confirm(t('Delete this post?')) && deletePost(post.id)) },
+      { icon: 'trash', text: t('Delete'), isDanger: true, run: () => openPostDialog('delete', post.id) },
     ];
   }
   return [
@@ -108,12 +132,10 @@ function menuOf(post: Post): readonly MenuItem[] {
 function quoting({ id, author, visibility, quote }: Post): readonly MenuItem[] {
   const { handle } = viewer.peek()!;
   const items: MenuItem[] = [];
-  if (visibility !== 'FOLLOWERS') {
-    items.push({ icon: 'quote', text: t('Quote'), run: () => writeQuote(id) });
-    if (author.handle === handle) items.push({ icon: 'search', text: t('Who quoted'), run: () => openPostDialog('quotes', id) });
-  }
-  const revoke = () => void import('../quotes/quote.tsx').then(({ revokeQuote }) => revokeQuote(id));
-  if (quote?.post?.author.handle === handle) items.push({ icon: 'close', text: t('Take my post out'), run: revoke });
+  if (visibility !== 'FOLLOWERS' && author.handle === handle)
+    items.push({ icon: 'search', text: t('Who quoted'), run: () => openPostDialog('quotes', id) });
+  if (quote?.post?.author.handle === handle)
+    items.push({ icon: 'close', text: t('Take my post out'), run: () => openPostDialog('revoke', id) });
   return items;
 }
 

@@ -9,6 +9,8 @@ export interface PostDialogProps {
 const dialogs = {
   edit: lazy(async () => (await import('../edits/edit.tsx')).EditDialog, { isQuiet: true }),
   versions: lazy(async () => (await import('../edits/versions.tsx')).VersionsDialog, { isQuiet: true }),
+  delete: lazy(async () => (await import('./confirmations.tsx')).DeleteDialog, { isQuiet: true }),
+  revoke: lazy(async () => (await import('./confirmations.tsx')).RevokeQuoteDialog, { isQuiet: true }),
   quotes: lazy(async () => (await import('../quotes/quotes.tsx')).QuotesDialog, { isQuiet: true }),
 };
 

@@ -1,8 +1,9 @@
 import { signal } from '@preact/signals';
 import { token } from '../../base/api.ts';
 import { lazy } from '../../parts/lazy.tsx';
-import { keepDraft, rewrite } from '../data/outbox.ts';
+import { draftOf, isEmpty, keepDraft, rewrite } from '../data/outbox.ts';
 import type { Letter } from '../data/outbox.ts';
+import { postOf } from '../data/posts.ts';
 import { viewer } from '../data/viewer.ts';
 import { go } from '../router.ts';
 
@@ -24,7 +25,8 @@ export function write(to?: string): void {
 
 export function writeQuote(quote: string): void {
   const about = `quote ${quote}`;
-  keepDraft(about, { quote });
+  // A public quote would carry an unlisted post into the public timeline.
+  keepDraft(about, { quote, ...(isEmpty(draftOf(about)) && { isUnlisted: postOf(quote).peek()?.visibility === 'UNLISTED' }) });
   writing.value = { about };
 }
 

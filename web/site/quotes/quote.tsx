@@ -1,13 +1,11 @@
 import { textParts } from '../../../src/words/text-parts.ts';
 import { to } from '../../base/address.ts';
-import type { ApiError } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
+import { Icon } from '../../parts/icon.tsx';
 import { Time } from '../../parts/time.tsx';
-import { say } from '../../parts/toast.tsx';
 import { isHidden } from '../data/people.ts';
 import { pathOfPost } from '../data/posts.ts';
 import type { Quote, QuotedPost } from '../data/types.ts';
-import { changePost } from '../edits/changes.ts';
 import { gistOf } from '../post/post-text.tsx';
 import './quotes.css';
 
@@ -41,6 +39,11 @@ export function Quoted({ post }: { readonly post: QuotedPost }) {
         <p class="quote-text" dir="auto">
           {textParts(gistOf(post)).map(({ type, text }) => (type === 'mention' ? <bdi>{text}</bdi> : text))}
         </p>
+        {post.poll && (
+          <small class="quote-poll">
+            <Icon name="poll" /> {post.poll.ended ? t('This poll has ended.') : t('Poll')}
+          </small>
+        )}
         {editedAt && (
           <small>
             {t('Edited')} · <Time at={editedAt} />
@@ -50,9 +53,4 @@ export function Quoted({ post }: { readonly post: QuotedPost }) {
       {picture && <img src={picture.previewUrl} alt={picture.description ?? ''} loading="lazy" />}
     </>
   );
-}
-
-export function revokeQuote(id: string): void {
-  if (confirm(t('Take your post out of this one? That cannot be undone.')))
-    changePost('revoke', { id }).catch(({ message }: ApiError) => say(message));
 }

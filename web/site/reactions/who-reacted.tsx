@@ -6,6 +6,7 @@ import { keepPerson } from '../data/people.ts';
 import type { ListedPerson, Post } from '../data/types.ts';
 import { PagedList } from '../lists/paged-list.tsx';
 import { PersonRow } from '../lists/person-row.tsx';
+import { QuoteCount } from '../quotes/count.tsx';
 import { whoReacted } from './documents.ts';
 import './who-reacted.css';
 
@@ -23,6 +24,7 @@ export function WhoReacted({ post }: { readonly post: Post }) {
           {titles[count]}
         </button>
       ))}
+      <QuoteCount key={post.id} id={post.id} />
       {open && (
         <Dialog title={titles[open]} onClose={() => setOpen(undefined)}>
           <People id={post.id} count={open} />

@@ -12,7 +12,7 @@ export const threadQuery = `query ($url: String!, $first: Int!, $after: ID, $isS
 export const threadChanges = `subscription ($id: ID!) { change: threadChanges(id: $id) { line { ...Line } } } ${line}`;
 
 export const talkQuery = `query ($id: ID!) {
-  post(id: $id) { whoMayAnswer viewerMayAnswer viewerBeganThread viewerLeftThread othersInTalk { id handle } }
+  post(id: $id) { whoMayAnswer viewerMayAnswer viewerBeganThread viewerLeftThread viewerInThread othersInTalk { id handle } }
 }`;
 
 // The post comes once queries show the change.

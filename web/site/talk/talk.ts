@@ -15,6 +15,7 @@ export interface Talk {
   readonly viewerMayAnswer: boolean;
   readonly viewerBeganThread: boolean;
   readonly viewerLeftThread: boolean;
+  readonly viewerInThread: boolean;
   readonly othersInTalk: readonly { readonly id: string; readonly handle: string }[];
 }
 

@@ -5,7 +5,7 @@ import { changeTalk, talkOf } from './talk.ts';
 
 /** Who may answer in the thread of a post, and whether the viewer hears of it. */
 export function ThreadBar({ id }: { readonly id: string }) {
-  const { whoMayAnswer: rule, viewerBeganThread, viewerLeftThread: hasLeft } = talkOf(id) ?? {};
+  const { whoMayAnswer: rule, viewerBeganThread, viewerInThread, viewerLeftThread: hasLeft } = talkOf(id) ?? {};
   if (!viewer.value && (rule ?? 'EVERYBODY') === 'EVERYBODY') return null;
   return (
     <div class="thread-bar">
@@ -14,7 +14,7 @@ export function ThreadBar({ id }: { readonly id: string }) {
       ) : (
         <span>{rule && ruleSays[rule]}</span>
       )}
-      {viewer.value && (
+      {(viewerInThread || hasLeft) && (
         <button class="button small" type="button" onClick={() => void changeTalk(hasLeft ? 'rejoin' : 'leave', id)}>
           {hasLeft ? t('Rejoin thread') : t('Leave thread')}
         </button>

@@ -28,6 +28,7 @@ import { gistOf } from '../post/post-text.tsx';
 import { PostRow } from '../post/post.tsx';
 import { Excerpt } from '../post/rich-text.tsx';
 import { leadsTo } from '../router.ts';
+import { useHistoryState } from '../use-history-state.ts';
 import { Empty } from './empty.tsx';
 import './notifications.css';
 
@@ -39,6 +40,8 @@ const did = {
   EDIT: { icon: 'feather', text: '{names} edited a post that you shared' },
   POLL: { icon: 'poll', text: 'A poll by {names} has ended' },
 } as const;
+
+const editedPoll = { icon: 'poll', text: '{names} edited a poll that you voted in' } as const;
 
 const tabs = { ALL: t('All::notifications'), MENTIONS: t('Mentions'), STRANGERS: t('Strangers') };
 
@@ -59,14 +62,15 @@ function beginVisit() {
     // The list says what is wrong, and tries again.
     () => (since.value = null),
   );
-  return { since, chosen: signal<Tab>('ALL') };
+  return since;
 }
 
 export function Notifications() {
-  const { since, chosen } = useKept('notifications', beginVisit);
+  const since = useKept('notifications', beginVisit);
+  const [chosen, choose] = useHistoryState<Tab>('tab', 'ALL');
   const [isChoosing, setChoosing] = useState(false);
   const offered: Tab[] = choices.value?.privacy.strangersApart ? ['ALL', 'MENTIONS', 'STRANGERS'] : ['ALL', 'MENTIONS'];
-  const tab = offered.includes(chosen.value) ? chosen.value : 'ALL';
+  const tab = offered.includes(chosen) ? chosen : 'ALL';
   return (
     <>
       <Head title={t('Notifications')}>
@@ -77,7 +81,7 @@ export function Notifications() {
       </Head>
       <div class="tabs" role="group" aria-label={t('Notifications')}>
         {offered.map((name) => (
-          <button key={name} type="button" aria-pressed={tab === name} onClick={() => (chosen.value = name)}>
+          <button key={name} type="button" aria-pressed={tab === name} onClick={() => choose(name)}>
             {tabs[name]}
           </button>
         ))}
@@ -150,10 +154,10 @@ function NewsRow({ news }: { readonly news: News }) {
   if (actors.length === 0) return null;
   const all = post && news.actors.length >= fullLine ? post[kind === 'LIKE' ? 'likeCount' : 'repostCount'] : 0;
   const count = Math.max(actors.length, all);
-  const { icon, text } = did[kind];
+  const { icon, text } = kind === 'EDIT' && post?.poll?.viewerChoices.length ? editedPoll : did[kind];
   const path = post ? pathOfPost(post) : kind === 'FOLLOW_REQUEST' ? '/requests' : `/@${actors[0]!.handle}`;
   return (
-    <article class={`news ${icon}`} {...leadsTo(path)}>
+    <article class={`news news-${icon}`} {...leadsTo(path)}>
       <Icon name={icon} filled={icon === 'heart'} />
       <div>
         <p class="news-faces">

@@ -23,6 +23,7 @@ import { moderatorItems } from '../moderation/news.tsx';
 import { report } from '../post/report.tsx';
 import { LongText } from '../post/long-text.tsx';
 import { place } from '../router.ts';
+import { useHistoryState } from '../use-history-state.ts';
 import { Empty } from './empty.tsx';
 import './profile.css';
 
@@ -152,7 +153,7 @@ function ProfileCard({ profile }: { readonly profile: ProfileData }) {
 }
 
 function PostsOf({ handle }: { readonly handle: string }) {
-  const [hasReplies, setReplies] = useState(false);
+  const [hasReplies, setReplies] = useHistoryState('replies', false);
   const { key } = place.value;
   const person = personOf(handle).value;
   const timeline = useMemo(

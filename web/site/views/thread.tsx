@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { to } from '../../base/address.ts';
 import { ApiError } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
 import { Flying } from '../../parts/flying.tsx';
@@ -16,7 +17,7 @@ import { FocalPost } from '../post/focal-post.tsx';
 import { Outbox } from '../post/outbox-list.tsx';
 import { writeApart } from '../post/writing.tsx';
 import { Gap, LineRow, menuOfLine } from '../talk/lines.tsx';
-import { talkOf } from '../talk/talk.ts';
+import { readTalk, talkOf } from '../talk/talk.ts';
 import { ThreadBar } from '../talk/thread-bar.tsx';
 import { Empty } from './empty.tsx';
 import '../talk/thread.css';
@@ -39,6 +40,8 @@ export function Thread({ path }: { readonly path: string }) {
   }, [lines]);
   const answer = latestAnswer.value;
   useEffect(() => void (answer && thread.add(answer)), [answer]);
+  // Replying makes the viewer a participant.
+  useEffect(() => void (answer && id && !talkOf(id)?.viewerInThread && readTalk(id)), [answer]);
   // What is above comes later: the post that one came for stays where it is.
   useLayoutEffect(() => {
     if (above.length > 0) focal.current?.scrollIntoView();
@@ -48,7 +51,7 @@ export function Thread({ path }: { readonly path: string }) {
     return (
       <>
         <Head title={t('Post::noun')} hasBack />
-        {error || lines ? <Empty title={error?.message ?? t('This post is gone')} /> : <Flying />}
+        {error || lines ? <MissingPost error={error} /> : <Flying />}
       </>
     );
   }
@@ -78,6 +81,19 @@ export function Thread({ path }: { readonly path: string }) {
       </div>
       <div class="thread-end" />
     </>
+  );
+}
+
+/** Suggests logging in for every missing post, so that the page does not reveal whether a followers-only post exists. */
+function MissingPost({ error }: { readonly error: ApiError | undefined }) {
+  const title = error?.message ?? t('This post is gone');
+  if (viewer.value || error?.code !== 'NOT_FOUND') return <Empty title={title} />;
+  return (
+    <Empty title={title} text={t('It may have been deleted, or you may need to log in to see it.')}>
+      <a class="button main" href={to('/login')}>
+        {t('Log in')}
+      </a>
+    </Empty>
   );
 }
 
