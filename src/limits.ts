@@ -179,6 +179,10 @@ export const limits = {
   queryBytesMax: 32 * 1024,
   /** Bytes of an HTTP body, and of a WebSocket message: a post of 500 graphemes and a large document fit. */
   bodyBytesMax: 128 * 1024,
+  /** Values in a form, in a JSON body for the Mastodon API, or in the variables of a GraphQL operation. Each takes time to parse; the largest filter has about 1,600. */
+  requestFieldsMax: 2_500,
+  /** Fields of one input object in those variables, including nested objects: more than any input type has. */
+  inputObjectFieldsMax: 100,
   /** Operations of one batched request. */
   batchSizeMax: 10,
   /** How long requests that run may take to finish when the gateway closes. */
@@ -250,6 +254,10 @@ export const limits = {
   /** Subscriptions of one WebSocket, and connections of one node. */
   subscriptionsPerSocketMax: 50,
   socketsMax: 20_000,
+  /** GraphQL WebSockets of one user on one node: a load test with one token fits, but one user cannot take all connections. */
+  socketsPerUserMax: 5_000,
+  /** Streaming connections of one user's Mastodon apps on one node, for WebSockets and for server-sent events each. An app opens at most one per column. */
+  appStreamsPerUserMax: 100,
   /** Fragments of one message of a WebSocket, and pieces in which one of them comes: each takes some 250 bytes until the message is whole, however short it is. */
   messagePartsMax: 1_024,
   /** Bytes of a message that subscribes: it stays in memory for as long as the subscription, and fifty of them for each WebSocket. */

@@ -24,13 +24,20 @@ export const shareOf = (limit: number, { count }: Siblings = alone): number => M
 
 /** Bounds how much of something runs on the node at once: in all, and for each owner. */
 export function createSlots(name: string, max: { readonly all: number; readonly each: number }, siblings = alone) {
-  const owners: string[] = [];
-  const free = siblings.inFirst(`free a slot of ${name}`, (owner: string) => void owners.splice(owners.indexOf(owner), 1));
+  const counts = new Map<string, number>();
+  let total = 0;
+  function add(owner: string, change: 1 | -1): void {
+    const count = (counts.get(owner) ?? 0) + change;
+    if (count > 0) counts.set(owner, count);
+    else counts.delete(owner);
+    total += change;
+  }
+  const free = siblings.inFirst(`free a slot of ${name}`, (owner: string) => add(owner, -1));
   return {
     take: siblings.inFirst(`take a slot of ${name}`, (owner: string) => {
-      if (owners.length >= max.all) return 'all in use';
-      if (owners.filter((other) => other === owner).length >= max.each) return 'own in use';
-      owners.push(owner);
+      if (total >= max.all) return 'all in use';
+      if ((counts.get(owner) ?? 0) >= max.each) return 'own in use';
+      add(owner, 1);
       return 'taken';
     }),
     // It fails only when the first gateway is gone, and the slots with it.

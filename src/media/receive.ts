@@ -3,6 +3,7 @@ import type { WriteStream } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { finished } from 'node:stream/promises';
 import { Busboy } from '@fastify/busboy';
+import { normalizeNewlines } from '../forms.ts';
 import { limits } from '../limits.ts';
 import { MediaRefused } from './picture.ts';
 import type { RefusalCode } from './picture.ts';
@@ -23,7 +24,7 @@ export async function receiveForm(request: IncomingMessage, path: string): Promi
     await new Promise<void>((resolve, reject) => {
       const refuse = (code: RefusalCode) => () => reject(new MediaRefused(code));
       const [broken, tooLarge] = [refuse('media-form-invalid'), refuse('media-file-too-large')];
-      form.on('field', (name, value, _, isCut) => (isCut ? refuse('media-field-invalid')() : fields.set(name, value)));
+      form.on('field', (name, value, _, isCut) => (isCut ? refuse('media-field-invalid')() : fields.set(name, normalizeNewlines(value))));
       form.on('file', (name, part) => {
         part.on('error', broken).on('limit', tooLarge);
         if (name !== 'file') return void part.resume();

@@ -9,6 +9,8 @@ const label = /^[\p{L}\p{M}\p{N}-]+$/u;
 
 /** One bare e-mail address, with its domain in ASCII and lower case. Undefined for all else: lists, names, line breaks. */
 export function readAddress(typed: string): string | undefined {
+  // Normalizing takes quadratic time in a run of combining marks.
+  if (typed.length > 4 * addressBytesMax) return undefined;
   const [localPart = '', domain = '', ...more] = typed.trim().normalize().split('@');
   if (more.length > 0 || Buffer.byteLength(localPart) > localPartBytesMax || domain.length > addressBytesMax) return undefined;
   if (!localPart.split('.').every((part) => word.test(part)) || !domain.split('.').every((part) => label.test(part))) return undefined;

@@ -78,6 +78,8 @@ const seenLetter = /(?!\p{Default_Ignorable_Code_Point})\p{L}/u;
 
 /** A hashtag as it is shown, or undefined for what is none: it has a letter. One character can become eighteen. */
 export function tagOf(typed: string): string | undefined {
+  // Normalizing takes quadratic time in a run of combining marks, and joins at most four characters into one.
+  if (typed.length > 4 * hashtagLengthMax) return undefined;
   const shown = typed.normalize('NFKC').toLowerCase();
   return shown.length <= hashtagLengthMax && seenLetter.test(shown) ? shown : undefined;
 }

@@ -19,7 +19,8 @@ const filters = api.paths['/api/v1/filters']?.get.responses[200].content['applic
 if (filters) filters.schema = { type: 'array', items: filters.schema };
 
 const ajv = formats.default(new Ajv2020({ strict: false, validateSchema: false, logger: false, code: { optimize: false } }));
-ajv.addFormat('iso-639-1', /^[a-z]{2,3}$/);
+// Mastodon's own list also has three-letter codes and the regions of Chinese.
+ajv.addFormat('iso-639-1', /^(?:[a-z]{2,3}|zh-[A-Z]+)$/);
 // Apps are stricter than the description.
 ajv.addFormat('date-time', /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/);
 // A quote without a status fits both kinds of quotes, so "exactly one" cannot be meant.

@@ -28,6 +28,7 @@ import { isRecord, parseRecord } from '../../json.ts';
 import { apiError, badUserInput } from '../errors.ts';
 import { limits } from '../../limits.ts';
 import { subscriptionKeepsItsField } from './subscription-rule.ts';
+import { checkVariableSize } from './variable-size.ts';
 
 /** One operation as a client sends it. */
 export interface GraphqlRequest {
@@ -134,9 +135,10 @@ export function checkShape({ depth, aliases }: Measures): void {
     throw apiError('QUERY_TOO_COMPLEX', `A document may have ${queryAliasesMax} aliases; this one has ${aliases}.`);
 }
 
-/** Returns the complexity, so that a batch can add it up. `already`: of earlier operations of the batch. @throws QUERY_TOO_COMPLEX */
+/** Returns the complexity, so that a batch can add it up. `already`: of earlier operations of the batch. @throws QUERY_TOO_COMPLEX @throws BAD_USER_INPUT */
 export function checkComplexity(measures: Measures, operationName: string | null | undefined, variables: Variables, already = 0): number {
   const { queryComplexityMax } = limits;
+  if (variables) checkVariableSize(measures.variableNames.map((name) => variables[name]));
   const complexity = already + measures.complexity(operationName, variables);
   if (complexity <= queryComplexityMax) return complexity;
   throw apiError(
@@ -161,6 +163,8 @@ export interface Measures {
   readonly aliases: number;
   /** Fields of the largest operation. Those of a fragment count wherever it is spread. */
   readonly fields: number;
+  /** Declared by any of the operations. */
+  readonly variableNames: readonly string[];
   /** The complexity of an operation. Without a name: of the only one. */
   complexity(operationName: string | null | undefined, variables: Variables): number;
 }
@@ -175,6 +179,9 @@ export function measure(schema: GraphQLSchema, document: DocumentNode): Measures
     depth: Math.max(0, ...sizes.map(({ depth }) => depth)),
     aliases: measurer.aliases,
     fields: Math.max(0, ...sizes.map(({ fields }) => fields)),
+    variableNames: [
+      ...new Set(operations.flatMap(({ variableDefinitions = [] }) => variableDefinitions.map(({ variable }) => variable.name.value))),
+    ],
     complexity(operationName, variables) {
       const cost = typeof operationName === 'string' && operationName !== '' ? costs.get(operationName) : costs.values().next().value;
       return cost ? cost(variables, new Map()) : 0;

@@ -6,6 +6,7 @@ import type { Clock } from '../../clock.ts';
 import { TimeSlice } from '../live/live-stream.ts';
 import { hasCode } from '../errors.ts';
 import type { ErrorMask } from '../error-mask.ts';
+import { whenClosed } from '../connection-limit.ts';
 import type { Pushed, Sink } from '../live/live-stream.ts';
 import type { PendingOperation } from './pending-operation.ts';
 
@@ -55,6 +56,10 @@ export class Client {
     this.asker = options.asker;
     this.#outbox = options.outbox;
     this.#onTooSlow = options.onTooSlow;
+  }
+
+  whenClosed(): Promise<unknown> {
+    return whenClosed(this.#stream);
   }
 
   get isOpen(): boolean {

@@ -1,6 +1,8 @@
 import { CloseCode, GRAPHQL_TRANSPORT_WS_PROTOCOL, makeServer } from 'graphql-ws';
 import type { ServerOptions } from 'graphql-ws';
 import { DatabaseUnavailable } from '../../projections/postgres/database.ts';
+import { limits } from '../../limits.ts';
+import { createConnectionLimit } from '../connection-limit.ts';
 import type { GatewayServices } from '../context.ts';
 import { hasCode } from '../errors.ts';
 import { findSession } from '../sessions/sessions-postgres.ts';
@@ -10,7 +12,7 @@ import type { OperationArgs, Operations } from './operations.ts';
 
 // The protocol graphql-transport-ws, as npm graphql-ws runs it. The messages of subscriptions go past the library, straight to the socket.
 //
-// Close codes: 1013 for a client that is too slow, or comes while sessions cannot be looked up; 4403 when its session ends; 1001 when the gateway stops.
+// Close codes: 1013 for a client that is too slow, has too many connections, or comes while sessions cannot be looked up; 4403 when its session ends; 1001 when the gateway stops.
 // The others are those of the protocol.
 
 type ConnectionParams = Readonly<Record<string, unknown>>;
@@ -80,13 +82,17 @@ function serverOptions({
   operations: Operations;
   connectionInitMs: number;
 }): ServerOptions<ConnectionParams, Client> {
+  const admit = createConnectionLimit('GraphQL WebSockets', limits.socketsPerUserMax, services.siblings);
   return {
     connectionInitWaitTimeout: connectionInitMs,
-    onConnect(context) {
+    async onConnect(context) {
       const { connectionParams, extra } = context;
       // The library would keep them as long as the connection.
       Reflect.deleteProperty(context, 'connectionParams');
-      return signIn(services, extra, connectionParams);
+      if (!(await signIn(services, extra, connectionParams))) return false;
+      if (!extra.session || (await admit(extra.session.userId, extra.whenClosed()))) return true;
+      extra.socket.close(tryAgainCode, 'RATE_LIMITED');
+      return false;
     },
     onClose: ({ extra }) => extra.forgetSession(),
     onSubscribe({ extra, subscriptions }, id, payload) {

@@ -130,6 +130,10 @@ function newCode({ services }: Context): string {
 }
 
 function hashOfCode(userId: UserId, typed: string): string {
-  const plain = typed.normalize('NFKC').replaceAll(/[^a-z]/gi, '');
+  // Normalizing takes quadratic time in a run of combining marks.
+  const plain = typed
+    .replaceAll(/[\p{M}\p{Lm}]{2,}/gu, '')
+    .normalize('NFKC')
+    .replaceAll(/[^a-z]/gi, '');
   return hash('sha256', `${userId} ${plain.toUpperCase()}`, 'base64url');
 }

@@ -1,4 +1,4 @@
-import { positionOfNumber } from '../../events/position.ts';
+import { placeOf, positionOf, positionOfNumber } from '../../events/position.ts';
 import { viewerOf } from '../../gateway/context.ts';
 import { readPage } from '../../projections/pages.ts';
 import type { List } from '../../projections/pages.ts';
@@ -26,6 +26,14 @@ export const heardMessages = readerOf('heard messages', 'true');
 
 /** Apps learn of a message by a mention. */
 export const notifyingMessages = readerOf('notifying messages', 'got.sender <> $3 and not mine.is_request and not mine.muted');
+
+/** Finds a message only if it is among the viewer's notifications. */
+export async function notifyingMessageAt(number: string, context: Context): Promise<MessageRow | undefined> {
+  const position = positionOfNumber(context.services.logId, number);
+  if (position === undefined) return undefined;
+  const neighbor = (distance: bigint) => positionOf(position.logId, placeOf(position) + distance);
+  return (await notifyingMessages(context)({ take: 'first', count: 1, after: neighbor(1n), before: neighbor(-1n) })).rows[0];
+}
 
 function readerOf(name: string, isWanted: string): (context: Context) => Reader<MessageRow> {
   const list: List = {

@@ -40,6 +40,8 @@ export async function validating<Result>(run: () => Result | Promise<Result>): P
 }
 
 function refusalFor({ code, message }: UserError): Refusal {
+  if (code === 'already-voted') return invalid('You have already voted on this poll');
+  if (code === 'poll-ended') return invalid('The poll has already ended');
   if (code === 'not-the-author' || (code.endsWith('-not-found') && code !== 'media-not-found')) return notFound();
   if (code === 'post-empty') return invalid("Text can't be blank");
   // Apps count each link as 23 characters.

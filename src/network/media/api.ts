@@ -27,6 +27,9 @@ function linkTo(variant: 'original' | 'small') {
     pictures.urlOf(id, variant, asker.publicUrl) + (signed ? `?signature=${pictures.signatures.sign(id)}` : '');
 }
 
+/** What is signed for a link that shows owners a picture of their deleted post, so that they can post it again. */
+export const forRedraft = (pictureId: string): string => `${pictureId} for a redraft`;
+
 /** The pictures of a post; undefined for each that the viewer does not have. Those in `attached` are part of the post already, and need no upload. @throws BAD_USER_INPUT */
 export function claimForPost(
   context: Context,

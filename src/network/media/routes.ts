@@ -12,7 +12,7 @@ import { createFileServer } from '../../media/serve.ts';
 import { isMediaKey, MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { createRarely } from '../../rarely.ts';
 import { asEvidence } from '../moderation/evidence.ts';
-import { parseCaption } from './api.ts';
+import { forRedraft, parseCaption } from './api.ts';
 import { crops, isPictureId } from './picture.ts';
 import type { Purpose } from './picture.ts';
 
@@ -68,8 +68,9 @@ function addFiles(app: FastifyInstance, services: NetworkServices): void {
     batchScheduleFn: setImmediate,
   });
 
-  async function isAllowed(id: string, isSigned: boolean): Promise<boolean> {
+  async function isAllowed(id: string, isSigned: boolean, isRedraft: boolean): Promise<boolean> {
     const access = await accesses.load(id);
+    if (access === 'redraft') return isRedraft;
     if (isSigned) return access !== 'none';
     if (access !== 'claimed') return access === 'public';
     await waitForLogTail(services);
@@ -83,8 +84,9 @@ function addFiles(app: FastifyInstance, services: NetworkServices): void {
     async handler({ params: { id, variant }, query, raw }, reply) {
       const key = `${id}.${variant}`;
       const isEvidence = pictures.signatures.holds(asEvidence(id), query.signature);
-      const isSigned = isEvidence || pictures.signatures.holds(id, query.signature);
-      if (!isPictureId(id) || !isMediaKey(key) || !(isEvidence || (await isAllowed(id, isSigned))))
+      const isRedraft = pictures.signatures.holds(forRedraft(id), query.signature);
+      const isSigned = isEvidence || isRedraft || pictures.signatures.holds(id, query.signature);
+      if (!isPictureId(id) || !isMediaKey(key) || !(isEvidence || (await isAllowed(id, isSigned, isRedraft))))
         throw new MediaRefused('media-not-found');
       const { status, headers, body } = await serve(key, raw, isSigned ? 'private' : 'public');
       return reply.code(status).headers(headers).send(body);

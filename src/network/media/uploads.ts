@@ -45,8 +45,8 @@ export const insertMissingUploads = (condition: string): string => `insert into 
   select id, owner, case purpose when 'message' then 'post' else purpose end, 'claimed' from ${live}.picture_uses
   where ${condition} and not exists (select from starling.uploads where uploads.id = picture_uses.id) order by id on conflict do nothing`;
 
-/** Who gets the files: everybody, or who has a signed link. `claimed`: the same, but a post with it may be on its way to the read model. */
-export type Access = 'public' | 'signed' | 'claimed' | 'none';
+/** Who gets the files: everybody, or who has a signed link. `claimed`: the same, but a post with it may be on its way to the read model. `redraft`: only its owner. */
+export type Access = 'public' | 'signed' | 'claimed' | 'redraft' | 'none';
 
 export type Uploads = ReturnType<typeof createUploads>;
 
@@ -81,7 +81,7 @@ export function createUploads(database: Database) {
     /** In the order asked for. Once a picture was used, the read model alone decides. */
     async accessTo(ids: readonly string[]): Promise<Access[]> {
       const select = `select coalesce(
-          (select case when ended is not null or ${isAway('uses.owner')} then 'none' when open then 'public' else 'signed' end
+          (select case when ${isAway('uses.owner')} then 'none' when ended is not null then 'redraft' when open then 'public' else 'signed' end
             from ${live}.picture_uses uses where uses.id = wanted.id order by ended is null desc, open desc limit 1),
           (select case state when 'new' then 'signed' when 'claimed' then 'claimed' end
             from starling.uploads where uploads.id = wanted.id and not ${isAway('uploads.owner')}),

@@ -5,7 +5,8 @@ import type { Poll } from './poll.ts';
 
 /** @throws BAD_USER_INPUT */
 export function parseOptions(typed: readonly string[]): string[] {
-  const options = typed.map((text) => text.trim().replace(/\s+/g, ' ').normalize());
+  // Normalizing takes quadratic time in a run of combining marks. An option that is cut here is still too long.
+  const options = typed.map((text) => text.trim().replace(/\s+/g, ' ').slice(0, limits.postBytesMax).normalize());
   if (isFitPoll({ options })) return options;
   throw badUserInput(
     `A poll has 2 to ${limits.pollOptionsMax} different options, each of 1 to ${limits.pollOptionGraphemesMax} characters.`,

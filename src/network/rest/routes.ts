@@ -13,6 +13,7 @@ import type { AnswerOperation } from '../../gateway/http/graphql-route.ts';
 import { describeFault } from '../../gateway/http/faults.ts';
 import { readText } from '../../gateway/http/admission.ts';
 import { publicUrlOf } from '../../gateway/http/asker.ts';
+import { parseForm, tooManyFields } from '../../forms.ts';
 
 interface RestPorts {
   readonly services: NetworkServices;
@@ -74,10 +75,11 @@ function acceptJsonAndForms(rest: FastifyInstance): void {
 
 /** A field that comes again is a list. */
 function readForm(text: string): object {
-  const form = new URLSearchParams(text);
-  return Object.fromEntries(
-    [...new Set(form.keys())].map((name) => [name, form.getAll(name).length > 1 ? form.getAll(name) : form.get(name)]),
-  );
+  const fields = parseForm(text);
+  if (fields === undefined) throw badUserInput(tooManyFields);
+  const byName = new Map(fields.map(([name]): [string, string[]] => [name, []]));
+  for (const [name, value] of fields) byName.get(name)!.push(value);
+  return Object.fromEntries([...byName].map(([name, values]) => [name, values.length > 1 ? values : values[0]]));
 }
 
 function parseJson(text: string): object {

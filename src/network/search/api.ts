@@ -57,7 +57,11 @@ async function findBest(type: 'USERS' | 'HASHTAGS', text: string, kind: CursorKi
   const { readModel, logId, popular } = services;
   const best: Best<UserRow | HashtagRow> =
     type === 'USERS'
-      ? await readModel.searchUsers(viewerId, { words: searchWordsOf(text), handle: readHandle(text) ?? null }, popular)
+      ? await readModel.searchUsers(
+          viewerId,
+          { words: searchWordsOf(text), handle: readHandle(text) ?? null, isLookup: text.trim().startsWith('@') },
+          popular,
+        )
       : await findHashtags(text, viewerId, services);
   // These have no place in the log: a cursor holds the rank.
   return connectionOf(pageOfBest(best, range), logId, ({ rank, row }) => new Edge(kind, { logId, commit: rank, index: 0 }, noId, row));

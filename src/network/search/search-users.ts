@@ -5,11 +5,18 @@ import type { Popular } from './popular.ts';
 import type { Best } from './queries.ts';
 import type { UserColumns, UserRow } from '../rows.ts';
 import { initialsOfUser, wordsOfUser } from './tables.ts';
-import { isHidden } from '../blocks/hidden.ts';
+import { isAway, isHidden } from '../blocks/hidden.ts';
 import { userColumns, userRow } from '../rows.ts';
 import { bestMax, bestOf, readAt } from './queries.ts';
 import { live } from '../live-schema.ts';
 import { isLimited } from '../moderation/limited.ts';
+
+interface UserSearch {
+  readonly words: readonly string[];
+  readonly handle: Handle | null;
+  /** Also finds the user with exactly this handle if the viewer blocks or mutes them, so that the viewer can undo it. */
+  readonly isLookup?: boolean;
+}
 
 /** Where no more people fit, all of them are ranked. */
 const fewFitting = 1_000;
@@ -30,6 +37,11 @@ const favoured = `array(
       $5::uuid[] || array(select followee from followed union all select id from ${live}.users where handle = $3)) offset 0
   ) candidates where ${fits})`;
 
+/** `$6` is `UserSearch.isLookup`. */
+const isLookedUp = `$6 and exact and not ${isAway('found.user_id')} and (
+  exists (select from ${live}.blocks where (blocker, blocked) = ($2::uuid, found.user_id))
+  or exists (select from ${live}.mutes where (muter, muted) = ($2::uuid, found.user_id)))`;
+
 /** `$2` is the viewer, and `$3` the handle. Those of `$4` fit. */
 const ranking = `
   with followed as materialized (select followee from ${live}.follows where follower = $2::uuid)
@@ -37,8 +49,8 @@ const ranking = `
     select * from (
       select ${userColumns}, users.handle = $3 as exact, users.id in (select followee from followed) as known
       from ${live}.users where users.id = any($4::uuid[] || ${favoured}) order by ${best} offset 0
-    ) found where not ${isHidden('$2::uuid', 'found.user_id')}
-      and (known or found.user_id = $2::uuid or not ${isLimited('found.user_id')}) order by ${best} limit ${bestMax}
+    ) found where (${isLookedUp}) or (not ${isHidden('$2::uuid', 'found.user_id')}
+      and (known or found.user_id = $2::uuid or not ${isLimited('found.user_id')})) order by ${best} limit ${bestMax}
   ) rows on true order by ${best}`;
 
 /**
@@ -49,7 +61,7 @@ export async function searchUsers(
   session: Session,
   logId: LogId,
   viewer: UserId | null,
-  { words, handle }: { readonly words: readonly string[]; readonly handle: Handle | null },
+  { words, handle, isLookup = false }: UserSearch,
   popular: Popular,
 ): Promise<Best<UserRow>> {
   const some = await findSome(session, words);
@@ -60,7 +72,7 @@ export async function searchUsers(
   const found = await session.query<{ read_at: string | null } & (UserColumns | { user_id: null })>({
     name: 'found-users',
     text: ranking,
-    values: [beginningLike(words), viewer, handle ?? '', ...candidates],
+    values: [beginningLike(words), viewer, handle ?? '', ...candidates, isLookup],
   });
   return bestOf(logId, found, (columns) => (columns.user_id === null ? [] : [userRow(columns)]));
 }

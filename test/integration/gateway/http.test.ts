@@ -288,7 +288,7 @@ test('wrong variables are told in the same words however often, and fifty at the
   const query = 'mutation ($words: [String!]!) { launchTracker(input: { track: $words }) { userErrors { code } } }';
   const answers = new Set<string>();
   for (let time = 0; time < compiledAfter + 2; time++) {
-    const answer = await system.post(json({ query, variables: { words: Array(20_000).fill(7) } }));
+    const answer = await system.post(json({ query, variables: { words: Array(2_000).fill(7) } }));
     expect([answer.status, (answer.body as { errors: object[] }).errors.length]).toEqual([400, 51]);
     answers.add(json(answer.body));
   }

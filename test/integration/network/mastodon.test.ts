@@ -383,7 +383,7 @@ describe("as another's app", () => {
     ['POST statuses', { status: '@amy', poll: { options: ['a', 'b'] }, ...direct }, /^422 This server has no polls/],
     ['POST lists', { title: 'a', exclusive: true }, /^422 This server has no lists that/],
     ['POST statuses', { status: 'a\0' }, /^400 .*NUL/],
-    ['POST statuses', '{"status": "a", "in_reply_to_id": 100000000000001025}', /^400 .*as a string/],
+    ['POST statuses', '{"status": "a", "in_reply_to_id": 1e17}', /^400 .*as a string/],
     ['POST statuses', '{"status"', /^400 .*JSON/],
     ['POST statuses', formOf(sample('location.jpg')), /^422 No file/],
     ['POST statuses/1/reblog', { visibility: 'private' }, /^422 This server has no boosts/],

@@ -6,6 +6,8 @@ import { readFacts } from './facts.ts';
 
 /** How programs find out what runs here, and who lives here. Nothing points to ActivityPub: Starling does not federate. */
 export const wellKnownRoutes = [
+  route('GET /health', null, ({ reply }) => reply.type('text/plain; charset=utf-8').send('OK')),
+
   route('GET /.well-known/nodeinfo', null, ({ context }) => ({
     links: [{ rel: 'http://nodeinfo.diaspora.software/ns/schema/2.0', href: `${context.asker.publicUrl}/nodeinfo/2.0` }],
   })),
@@ -19,7 +21,8 @@ export const wellKnownRoutes = [
       services: { inbound: [], outbound: [] },
       usage: { users: { total: counts.users, activeMonth: counts.activeUsers }, localPosts: counts.posts },
       openRegistrations: isOpen,
-      metadata: { nodeName: about.name, nodeDescription: about.description },
+      // megalodon refuses software that it does not know, unless `upstream` names an API that it does.
+      metadata: { nodeName: about.name, nodeDescription: about.description, upstream: { name: 'mastodon' } },
     };
   }),
 

@@ -8,6 +8,7 @@ import { listRoutes } from './lists.ts';
 import { markerRoutes } from './markers.ts';
 import { mediaRoutes } from './media.ts';
 import { notificationRoutes } from './notifications.ts';
+import { pollRoutes } from './polls.ts';
 import { postingRoutes } from './posting.ts';
 import { profileRoutes } from './profile.ts';
 import { reactionRoutes } from './reactions.ts';
@@ -28,6 +29,7 @@ export const endpoints: readonly Route[] = [
   ...markerRoutes,
   ...mediaRoutes,
   ...notificationRoutes,
+  ...pollRoutes,
   ...postingRoutes,
   ...profileRoutes,
   ...reactionRoutes,

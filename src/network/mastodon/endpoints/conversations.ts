@@ -22,6 +22,7 @@ import type { Call, Route } from '../route.ts';
 import { allows } from '../transport/access.ts';
 import { found, lacking, notFound } from '../transport/refusal.ts';
 import { write } from '../write.ts';
+import { keepForRedraft } from './media.ts';
 
 export const conversationRoutes = [
   route('GET conversations', 'read:statuses', list),
@@ -143,5 +144,5 @@ async function remove(message: MessageRow, context: Context) {
   if (message.sender.id !== context.viewerId) throw notFound();
   const status = await directStatusOf(message, context);
   await write(context, messageMutations.deleteMessage, { id: message.id });
-  return { ...status, text: message.text };
+  return { ...status, text: message.text, media_attachments: await keepForRedraft(message.media, context) };
 }

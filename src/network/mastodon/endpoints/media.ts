@@ -9,9 +9,10 @@ import { parseCaption } from '../../media/api.ts';
 import type { MediaInput } from '../../media/api.ts';
 import { isPictureId } from '../../media/picture.ts';
 import type { Picture, Purpose } from '../../media/picture.ts';
+import { wasUsed } from '../../media/uploads.ts';
 import { live } from '../../live-schema.ts';
 import { userErrorMessages } from '../../payloads.ts';
-import { attachmentOf } from '../entities/attachment.ts';
+import { attachmentOf, redraftAttachmentOf } from '../entities/attachment.ts';
 import { hexOfNumber, numberOfHex } from '../ids.ts';
 import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
@@ -25,7 +26,7 @@ export const mediaRoutes = [
     ...route(`POST /api/${version}/media`, 'write:media', upload),
     takeFile: takePictures({ file: 'post' }),
   })),
-  route('GET media/:id', 'write:media', async (call) => attachmentOf({ ...(await uploadIn(call)).picture, signed: true }, call.context)),
+  route('GET media/:id', 'write:media', async (call) => showUpload(await uploadIn(call), call.context)),
   route('PUT media/:id', 'write:media', async (call) => describe(await uploadIn(call), call)),
   route('DELETE media/:id', 'write:media', async (call) => {
     const text = `update starling.uploads set state = 'going' where id = $1 and state = 'new' returning id`;
@@ -73,15 +74,30 @@ async function upload(call: Call) {
 interface Upload {
   readonly picture: Picture;
   readonly isShown: boolean;
+  readonly wasShown: boolean;
 }
 
-async function describe({ picture, isShown }: Upload, { params, context }: Call) {
+async function describe({ picture, isShown, wasShown }: Upload, { params, context }: Call) {
   if (isShown) throw invalid('This picture was posted. Edit the post to describe it anew.');
   const { description, focus } = await validating(() => parseCaption(captionIn(params, picture)));
   const described = { ...picture, description, focus };
+  await saveCaption(described, context);
+  return showUpload({ picture: described, isShown, wasShown }, context);
+}
+
+/** Makes the pictures of a deleted status ready to be posted again, with the description and focus that they had last. */
+export async function keepForRedraft(pictures: readonly Picture[], context: Context): Promise<object[]> {
+  await Promise.all(pictures.map((picture) => saveCaption(picture, context)));
+  return pictures.map((picture) => redraftAttachmentOf(picture, context));
+}
+
+async function saveCaption(picture: Picture, context: Context): Promise<void> {
   const text = 'update starling.uploads set picture = $2 where id = $1';
-  await context.services.database.query({ name: 'describe-upload', text, values: [picture.id, JSON.stringify(described)] });
-  return attachmentOf({ ...described, signed: true }, context);
+  await context.services.database.query({ name: 'describe-upload', text, values: [picture.id, JSON.stringify(picture)] });
+}
+
+function showUpload({ picture, isShown, wasShown }: Upload, context: Context): object {
+  return wasShown && !isShown ? redraftAttachmentOf(picture, context) : attachmentOf({ ...picture, signed: true }, context);
 }
 
 function captionIn(params: Params, before: Picture) {
@@ -94,7 +110,8 @@ const uploadIn = async ({ params, context }: Call) => found(await uploadAt(param
 async function uploadAt(number: string, context: Context): Promise<Upload | undefined> {
   const [row] = await context.services.database.query<Upload>({
     name: 'upload-at',
-    text: `select picture::json, exists (select from ${live}.picture_uses uses where uses.id = uploads.id and ended is null) as "isShown"
+    text: `select picture::json, exists (select from ${live}.picture_uses uses where uses.id = uploads.id and ended is null) as "isShown",
+        ${wasUsed} as "wasShown"
       from starling.uploads where id between $1 and $1 || 'g' and owner = $2 and state <> 'going' and picture is not null`,
     values: [hexOfNumber(number) ?? null, viewerOf(context)],
   });

@@ -7,7 +7,7 @@ import type { NotificationRow } from '../../notifications/queries.ts';
 import { privacy } from '../../privacy/api.ts';
 import type { MessageRow } from '../../messages/messages.ts';
 import { directNotificationOf } from '../entities/direct.ts';
-import { messageAt, notifyingMessages } from '../messages.ts';
+import { notifyingMessageAt, notifyingMessages } from '../messages.ts';
 import { typeOfKind } from '../entities/notification-types.ts';
 import { notificationOf } from '../entities/notification.ts';
 import { userAt } from '../ids.ts';
@@ -71,7 +71,7 @@ async function notificationIn({ params, context }: Call) {
   const id = params.required('id');
   const dismissed = await dismissals.read(context);
   if (dismissed.has(id) || id <= (dismissed.get('all') ?? '')) throw notFound();
-  const row = (await findNotification(`${id}-${context.viewerId}`, context)) ?? (await messageAt(id, context));
+  const row = (await findNotification(`${id}-${context.viewerId}`, context)) ?? (await notifyingMessageAt(id, context));
   return found(row && (await show(row, context)));
 }
 

@@ -7,6 +7,7 @@ import type { PostCreated } from '../../posts/events.ts';
 import { rowOfNewPost } from '../../timelines/entry.ts';
 import { originalOf } from '../entities/status.ts';
 import { postAt, postIn } from '../ids.ts';
+import { fromMastodonLanguage } from '../languages.ts';
 import { messageAt } from '../messages.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
@@ -75,11 +76,10 @@ async function postInLog(position: Position, context: Context): Promise<PostRow>
 
 function contentIn(params: Params) {
   return {
-    // Forms end their lines so.
-    text: params.raw('status')?.replaceAll('\r\n', '\n') ?? '',
+    text: params.raw('status') ?? '',
     contentWarning: params.text('spoiler_text')?.trim() || null,
     sensitive: params.flag('sensitive') ?? null,
-    language: params.text('language') ?? null,
+    language: fromMastodonLanguage(params.text('language')),
   };
 }
 

@@ -1,13 +1,12 @@
 import { pins } from '../../pins/api.ts';
-import { polls } from '../../polls/api.ts';
 import { quotes } from '../../quotes/api.ts';
 import { reactions } from '../../reactions/api.ts';
 import { threadMutations } from '../../threads/mutations.ts';
-import { pollOf } from '../entities/poll.ts';
 import { originalOf, repostOf } from '../entities/status.ts';
 import { positionOfOwnRepost, postIn } from '../ids.ts';
-import { openRoute, route } from '../route.ts';
-import type { Call } from '../route.ts';
+import { checkMayAddToList, redactStatus } from '../redaction.ts';
+import { route } from '../route.ts';
+import type { Call, Scope } from '../route.ts';
 import { found, lacking } from '../transport/refusal.ts';
 import { write } from '../write.ts';
 import type { Mutation } from '../write.ts';
@@ -15,30 +14,24 @@ import type { Mutation } from '../write.ts';
 const { like, unlike, repost, undoRepost, bookmark, removeBookmark } = reactions.Mutation;
 
 export const reactionRoutes = [
-  route('POST statuses/:id/favourite', 'write:favourites', react(like, { favourited: true })),
+  route('POST statuses/:id/favourite', 'write:favourites', react(like, { favourited: true }, 'read:favourites')),
   route('POST statuses/:id/unfavourite', 'write:favourites', react(unlike, { favourited: false })),
   route('POST statuses/:id/reblog', 'write:statuses', reblog),
   route('POST statuses/:id/unreblog', 'write:statuses', react(undoRepost, { reblogged: false })),
-  route('POST statuses/:id/bookmark', 'write:bookmarks', react(bookmark, { bookmarked: true })),
+  route('POST statuses/:id/bookmark', 'write:bookmarks', react(bookmark, { bookmarked: true }, 'read:bookmarks')),
   route('POST statuses/:id/unbookmark', 'write:bookmarks', react(removeBookmark, { bookmarked: false })),
   route('POST statuses/:id/pin', 'write:accounts', react(pins.Mutation.pin, { pinned: true })),
   route('POST statuses/:id/unpin', 'write:accounts', react(pins.Mutation.unpin, { pinned: false })),
   route('POST statuses/:id/mute', 'write:mutes', react(threadMutations.leaveThread, { muted: true })),
   route('POST statuses/:id/unmute', 'write:mutes', react(threadMutations.rejoinThread, { muted: false })),
   route('POST statuses/:quoted/quotes/:id/revoke', 'write:statuses', react(quotes.Mutation.revokeQuote, { quote: { state: 'revoked' } })),
-  openRoute('GET polls/:id', 'read:statuses', async (call) => found(await pollOf(await postIn(call), call.context))),
-  route('POST polls/:id/votes', 'write:statuses', async (call) => {
-    const post = await postIn(call);
-    await write(call.context, polls.Mutation.vote, { id: post.id, choices: call.params.list('choices').map(Number) });
-    return found(await pollOf(post, call.context));
-  }),
 ];
 
-/** `outcome`: what is said where the read model is late. */
-function react(mutation: Mutation<{ id: string }>, outcome: object) {
+/** `outcome`: what is said where the read model is late. `listScope` opens the list that the post is added to. */
+function react(mutation: Mutation<{ id: string }>, outcome: object, listScope?: Scope) {
   return async (call: Call) => {
-    const { post, isLate } = await change(mutation, call);
-    return { ...(await originalOf(post, call.context)), ...(isLate && outcome) };
+    const { post, isLate } = await change(mutation, call, listScope);
+    return redactStatus({ ...(await originalOf(post, call.context)), ...(isLate && outcome) }, post, call.context);
   };
 }
 
@@ -52,8 +45,9 @@ async function reblog(call: Call) {
   return { ...status, reblogged: true, reblog: { ...status.reblog, reblogged: true } };
 }
 
-async function change(mutation: Mutation<{ id: string }>, call: Call) {
+async function change(mutation: Mutation<{ id: string }>, call: Call, listScope?: Scope) {
   const before = await postIn(call);
+  if (listScope) checkMayAddToList(before, listScope, call.context);
   const written = await write(call.context, mutation, { id: before.id });
   return { ...written, post: (await call.context.loaders.posts.load(before.id)) ?? before };
 }

@@ -1,4 +1,5 @@
 import { limits } from '../../../limits.ts';
+import { readHandle } from '../../accounts/names.ts';
 import { users } from '../../accounts/users-api.ts';
 import type { Context } from '../../context.ts';
 import { posts } from '../../posts/api.ts';
@@ -9,6 +10,7 @@ import { statusOf } from '../entities/status.ts';
 import { tagOf } from '../entities/words.ts';
 import { userAt } from '../ids.ts';
 import { fromConnection, limitOf, markOf, present } from '../paging.ts';
+import { isOutsideScopes } from '../redaction.ts';
 import { openRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { found, Refusal } from '../transport/refusal.ts';
@@ -58,8 +60,10 @@ async function findPeople(text: string, { params, context }: Call): Promise<read
     return present([users.Query.user(null, { handle }, context)]);
   }
   const name = withoutHost(text, context);
+  // Apps look a user up this way before they unblock or unmute them, with or without the @.
+  const query = readHandle(name) ? `@${readHandle(name)}` : name;
   // A namesake here must not be taken for somebody of another server.
-  const people = /\w@\w/.test(name) ? [] : await best<UserRow>('USERS', name, context);
+  const people = /\w@\w/.test(name) ? [] : await best<UserRow>('USERS', query, context);
   if (!params.flag('following') || context.viewerId === null) return people;
   return present(people.map(async (user) => ((await context.loaders.relations.load(user.id)).follows ? user : null)));
 }
@@ -69,7 +73,8 @@ async function findPosts(typed: string, count: number, call: Call): Promise<read
   if (isUrl(typed)) {
     const url = ownPathOf(typed, context);
     const [, id] = /^\/objects\/(.+)/.exec(url) ?? [];
-    return present([id ? posts.Query.post(null, { id }, context) : posts.Query.postByUrl(null, { url }, context)]);
+    const post = await (id ? posts.Query.post(null, { id }, context) : posts.Query.postByUrl(null, { url }, context));
+    return post && !isOutsideScopes(post, context) ? [post] : [];
   }
   const author = params.text('account_id');
   const text = author ? `${typed} from:@${found(await userAt(author, context)).handle}` : typed;

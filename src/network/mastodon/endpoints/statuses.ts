@@ -16,11 +16,13 @@ import { messageAt } from '../messages.ts';
 import { originalOf, statusOf } from '../entities/status.ts';
 import { entryAt, postIn } from '../ids.ts';
 import { fromConnection, present } from '../paging.ts';
+import { redactStatus } from '../redaction.ts';
 import { openRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { found, notFound } from '../transport/refusal.ts';
 import { write } from '../write.ts';
 import { idsIn } from './accounts.ts';
+import { keepForRedraft } from './media.ts';
 import { answerStatuses } from './timelines.ts';
 
 /** Posts above and below, as many as Mastodon gives: apps do not page. */
@@ -93,5 +95,6 @@ async function remove({ params, context }: Call) {
   if ((post.entry?.repostedBy ?? post.author.id) !== context.viewerId) throw notFound();
   const status = await statusOf(post, context);
   await write(context, post.entry ? reactions.Mutation.undoRepost : posts.Mutation.deletePost, { id: post.id });
-  return { ...status, text: post.text };
+  if (post.entry) return { ...status, text: '' };
+  return redactStatus({ ...status, text: post.text, media_attachments: await keepForRedraft(post.media ?? [], context) }, post, context);
 }

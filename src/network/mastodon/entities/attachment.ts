@@ -1,5 +1,5 @@
 import type { Context } from '../../context.ts';
-import { media } from '../../media/api.ts';
+import { forRedraft, media } from '../../media/api.ts';
 import type { Picture } from '../../media/picture.ts';
 import { numberOfHex } from '../ids.ts';
 
@@ -21,6 +21,13 @@ export function attachmentOf(picture: Picture & { readonly signed?: true }, cont
     description,
     blurhash,
   };
+}
+
+/** For the owner of a picture whose post was deleted. Every link that readers were given has stopped working by then. */
+export function redraftAttachmentOf(picture: Picture, context: Context) {
+  const attachment = attachmentOf(picture, context);
+  const query = `?signature=${context.services.pictures.signatures.sign(forRedraft(picture.id))}`;
+  return { ...attachment, url: attachment.url + query, preview_url: attachment.preview_url + query };
 }
 
 const sizeOf = (width: number, height: number) => ({ width, height, size: `${width}x${height}`, aspect: width / height });

@@ -12,6 +12,7 @@ import type { PostRow, UserRow } from '../../rows.ts';
 import { threadOf } from '../../threads/rules.ts';
 import { loaderOfPosts } from '../../threads/standing.ts';
 import { numberOfPlace } from '../ids.ts';
+import { toMastodonLanguage } from '../languages.ts';
 import { accountOf } from './account.ts';
 import { attachmentOf } from './attachment.ts';
 import { htmlOf, quoteLineOf } from './html.ts';
@@ -52,8 +53,7 @@ export async function originalOf(post: PostRow, context: Context, isQuoted = fal
     visibility: post.closed ? 'private' : post.unlisted ? 'unlisted' : 'public',
     sensitive: post.sensitive,
     spoiler_text: post.contentWarning ?? '',
-    // Apps know no regions.
-    language: post.language && post.language !== 'und' ? post.language.split('-')[0] : null,
+    language: toMastodonLanguage(post.language),
     uri: `${asker.publicUrl}/objects/${post.id}`,
     url: `${account.url}/${id}`,
     replies_count: post.replyCount,
@@ -78,6 +78,22 @@ export async function originalOf(post: PostRow, context: Context, isQuoted = fal
     filtered: marks ? mutedWords.map(filterResultOf) : undefined,
   };
 }
+
+/** The fields of a status that has no content of its own. */
+export const emptyContent = {
+  content: '',
+  spoiler_text: '',
+  sensitive: false,
+  language: null,
+  edited_at: null,
+  in_reply_to_id: null,
+  in_reply_to_account_id: null,
+  poll: null,
+  quote: null,
+  media_attachments: [],
+  mentions: [],
+  tags: [],
+};
 
 const quotable = { automatic: ['public'], manual: [], current_user: 'automatic' };
 const notQuotable = { automatic: [], manual: [], current_user: 'denied' };
@@ -105,7 +121,7 @@ export async function repostOf(row: PostRow, context: Context) {
   const id = numberOf(position);
   // A push may be ahead of the read model.
   const own = { id, account, created_at: timeOf(at ?? context.services.clock.now()), uri: `${reblog.uri}?repost=${id}` };
-  return account && { ...reblog, ...own, reblog, in_reply_to_id: null, in_reply_to_account_id: null, pinned: undefined };
+  return account && { ...reblog, ...emptyContent, ...own, reblog, pinned: undefined };
 }
 
 const wanted = 'unnest($1::uuid[]) with ordinality as wanted (id, number)';

@@ -1,7 +1,10 @@
 import { once } from 'node:events';
 import { finished, PassThrough } from 'node:stream';
+import { createConnectionLimit } from '../../../gateway/connection-limit.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import type { Routes } from '../../../gateway/http/server.ts';
 import { shareOf } from '../../../gateway/siblings.ts';
+import type { Siblings } from '../../../gateway/siblings.ts';
 import { limits } from '../../../limits.ts';
 import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
@@ -9,18 +12,22 @@ import { Refusal } from '../transport/refusal.ts';
 import { openStream, parseStream, scopeOfStream, streamKinds } from './streams.ts';
 
 /** Streaming by server-sent events: one stream a request. They end with `app`, which would otherwise wait for them. */
-export function eventStreamRoutes(app: Parameters<Routes>[0]): Route[] {
+export function eventStreamRoutes(app: Parameters<Routes>[0], siblings?: Siblings): Route[] {
+  const admit = createConnectionLimit('event streams', limits.appStreamsPerUserMax, siblings);
   const open = new Set<AbortController>();
   app.addHook('preClose', async () => open.forEach((ending) => ending.abort()));
-  const serve = (kind: string) => (call: Call) => {
-    if (open.size >= shareOf(limits.socketsMax, call.context.services.siblings))
-      throw new Refusal(503, 'Too many streams are open. Try again.');
+  const serve = (kind: string) => async (call: Call) => {
+    // A pipelined response is never told that the client has gone, so it would be counted forever.
+    if (call.reply.raw.socket === null) throw new Refusal(400, 'A stream needs a connection of its own.');
+    if (open.size >= shareOf(limits.socketsMax, siblings)) throw new Refusal(503, 'Too many streams are open. Try again.');
     const ending = new AbortController();
     open.add(ending);
     finished(call.reply.raw, () => {
       open.delete(ending);
       ending.abort();
     });
+    if (!(await admit(viewerOf(call.context), once(ending.signal, 'abort'))))
+      throw new Refusal(429, `You can have at most ${limits.appStreamsPerUserMax} streams open. Close one first.`);
     return sendEvents(kind, call, ending);
   };
   return [
@@ -35,8 +42,6 @@ export function eventStreamRoutes(app: Parameters<Routes>[0]): Route[] {
 async function sendEvents(kind: string, { context, params, reply }: Call, ending: AbortController): Promise<Call['reply']> {
   const { clock, sessions } = context.services;
   const { signal } = ending;
-  // An answer behind another on one connection would never hear that the client has gone.
-  if (reply.raw.socket === null) throw new Refusal(400, 'A stream needs a connection of its own.');
   const body = new PassThrough();
   const drained = async () => void (await once(body, 'drain', { signal }).catch(() => undefined));
   await openStream(parseStream(kind, params), {

@@ -1,3 +1,4 @@
+import { createConnectionLimit, whenClosed } from '../../../gateway/connection-limit.ts';
 import { createContext } from '../../../gateway/context.ts';
 import { findScopedSession } from '../../../gateway/sessions/sessions-postgres.ts';
 import type { SignedIn } from '../../../gateway/sessions/sessions.ts';
@@ -5,10 +6,10 @@ import { tryAgainCode } from '../../../gateway/websocket/client.ts';
 import type { Client } from '../../../gateway/websocket/client.ts';
 import type { Conversation } from '../../../gateway/websocket/protocol.ts';
 import type { SocketRoute } from '../../../gateway/websocket/websocket.ts';
-import { parseRecord } from '../../../json.ts';
 import { limits } from '../../../limits.ts';
 import type { Context, NetworkServices } from '../../context.ts';
-import { fieldsOf, Params } from '../transport/params.ts';
+import { parseJsonFields } from '../transport/json-fields.ts';
+import { Params } from '../transport/params.ts';
 import { Refusal, refusalOf } from '../transport/refusal.ts';
 import { openStream, parseStream } from './streams.ts';
 import type { StreamName } from './streams.ts';
@@ -18,14 +19,16 @@ const tokenEndedCode = 1008;
 
 /** Streaming by WebSocket. A page can send no header, so masto.js offers its token as the subprotocol; the gateway echoes that. */
 export function streamingSocket(services: NetworkServices): SocketRoute {
+  const admit = createConnectionLimit('app WebSockets', limits.appStreamsPerUserMax, services.siblings);
   return {
     path: /^\/api\/v1\/streaming\/?$/,
-    async accept({ url = '', headers }) {
+    async accept({ url = '', headers, socket }) {
       try {
         const query = new Params([...new URLSearchParams(/\?.*/s.exec(url)?.[0])]);
         const token = query.text('access_token') ?? headers['sec-websocket-protocol'];
         const session = await findScopedSession(services.sessions, headers.authorization ?? (token && `Bearer ${token}`));
-        return session === null ? 401 : (client) => converse(services, client, session, query);
+        if (session === null) return 401;
+        return (await admit(session.userId, whenClosed(socket))) ? (client) => converse(services, client, session, query) : 429;
       } catch (error) {
         return refusalOf(error, services.maskError).status;
       }
@@ -81,8 +84,8 @@ function converse(services: NetworkServices, client: Client, session: SignedIn, 
   }
 
   async function read(data: Buffer): Promise<void> {
-    const message = data.length <= limits.subscribeBytesMax ? parseRecord(data.toString()) : undefined;
-    const params = new Params(fieldsOf(message ?? {}));
+    const fields = data.length <= limits.subscribeBytesMax ? parseJsonFields(data.toString()) : undefined;
+    const params = new Params(fields ?? []);
     if (client.isOpen) await obey(params.text('type'), params);
   }
 

@@ -3,11 +3,11 @@ import type { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { Busboy } from '@fastify/busboy';
 import { readText } from '../../../gateway/http/admission.ts';
-import { isRecord } from '../../../json.ts';
+import { parseForm, tooManyFields } from '../../../forms.ts';
 import { limits } from '../../../limits.ts';
 import { MediaRefused } from '../../../media/picture.ts';
-import { fieldsOf } from './params.ts';
-import type { Field } from './params.ts';
+import { parseJsonFields } from './json-fields.ts';
+import type { Field, NullableField } from './params.ts';
 import { Refusal } from './refusal.ts';
 
 type TakeFile = (name: string, file: Readable) => Promise<string>;
@@ -18,7 +18,7 @@ const filesMax = 2;
 const broken = () => new Refusal(400, 'The body is no complete multipart form.');
 
 /** JSON, multipart, and all else as a urlencoded form. @throws {Refusal} */
-export async function readBody(request: IncomingMessage, takeFile?: TakeFile): Promise<Field[]> {
+export async function readBody(request: IncomingMessage, takeFile?: TakeFile): Promise<NullableField[]> {
   const { 'content-type': type = '', 'content-length': length = '0', 'transfer-encoding': chunked } = request.headers;
   if (length === '0' && chunked === undefined) return [];
   // The client has left while its token was looked up, and no event would tell of that any more.
@@ -26,17 +26,9 @@ export async function readBody(request: IncomingMessage, takeFile?: TakeFile): P
   if (/^multipart\/form-data/i.test(type)) return readMultipart(request, type, takeFile);
   const text = await readText(request);
   const isJson = text.startsWith('{') || (text !== '' && /^application\/json/i.test(type));
-  return isJson ? fieldsOf(parseJson(text)) : [...new URLSearchParams(text)];
-}
-
-function parseJson(text: string): object {
-  try {
-    const value: unknown = JSON.parse(text) ?? {};
-    if (isRecord(value)) return value;
-  } catch {
-    // Said below.
-  }
-  throw new Refusal(400, 'The body is not a JSON object.');
+  const fields = isJson ? parseJsonFields(text) : parseForm(text);
+  if (fields === undefined) throw isJson ? new Refusal(400, 'The body is not a JSON object.') : new Refusal(413, tooManyFields);
+  return fields;
 }
 
 async function readMultipart(request: IncomingMessage, type: string, takeFile: TakeFile | undefined): Promise<Field[]> {

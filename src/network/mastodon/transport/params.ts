@@ -1,19 +1,24 @@
 import { isStorable } from '../../../actors/decider.ts';
+import { normalizeNewlines } from '../../../forms.ts';
 import { Refusal } from './refusal.ts';
 
 /** A value with its name as forms spell it: `poll[options][]`. */
 export type Field = readonly [name: string, value: string];
 
-const depthMax = 5;
+/** JSON can also send null. It counts as absent, except in `Params.clears`. */
+export type NullableField = readonly [name: string, value: string | null];
 
 /** The parameters of a request, however they came. Nested ones are asked for as forms spell them: `source[privacy]`. @throws {Refusal} from all. */
 export class Params {
   readonly fields: readonly Field[];
+  readonly #sent: readonly NullableField[];
 
-  constructor(fields: readonly Field[]) {
+  constructor(sent: readonly NullableField[]) {
+    const fields = sent.filter((field): field is Field => field[1] !== null);
     if (!fields.every(([, value]) => isStorable(value)))
       throw new Refusal(400, 'A parameter holds a character that no text can hold: NUL, or half of a surrogate pair.');
-    this.fields = fields;
+    this.fields = fields.map(([name, value]) => [name, normalizeNewlines(value)]);
+    this.#sent = sent;
   }
 
   /** As it came, also if it is empty. The last of that name counts. */
@@ -77,23 +82,14 @@ export class Params {
     return this.#below(name).length > 0;
   }
 
+  /** Whether the client removes a value, by sending null or an empty string. */
+  clears(name: string): boolean {
+    return this.#sent.some(([each, value]) => each === name && !value);
+  }
+
   #below(name: string): Field[] {
     return this.fields
       .filter(([each]) => each === name || each.startsWith(`${name}[`))
       .map(([each, value]) => [each.slice(name.length), value]);
   }
-}
-
-/** JSON as a form would have it. @throws {Refusal} */
-export function fieldsOf(value: unknown, name = '', depth = 0): Field[] {
-  if (value === null) return [];
-  if (depth > depthMax) throw new Refusal(400, 'The body is nested too deeply.');
-  // It has lost its last digits, and might name something else.
-  if (typeof value === 'number' && value > Number.MAX_SAFE_INTEGER) throw new Refusal(400, `Send "${name}" as a string.`);
-  if (typeof value !== 'object') return [[name, typeof value === 'string' ? value : JSON.stringify(value)]];
-  if (Array.isArray(value) && value.length === 0) return [[name, '']];
-  // No parameter has a longer name, and each value below it would repeat it.
-  return Object.entries(value).flatMap(([key, each]) =>
-    key.length > 64 ? [] : fieldsOf(each, depth ? `${name}[${key}]` : key, depth + 1),
-  );
 }
