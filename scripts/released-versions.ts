@@ -2,4 +2,5 @@
 import { releasedProgram } from '../test/support/released-version.ts';
 
 await releasedProgram('first');
+await releasedProgram('second');
 await releasedProgram('last');

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { gql, gqlAnswer } from '../support/graphql-client.ts';
 import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
+import { download } from '../support/pictures.ts';
 import { runStarling, startStarling } from '../support/starling-process.ts';
 import type { StarlingProcess } from '../support/starling-process.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
@@ -41,6 +42,39 @@ afterAll(async () => {
   await folder.remove();
 });
 
+const offered = (await released('offered-v4.txt')).split('\n');
+
+/** The lines of `offered-v4.txt` that begin with this word, without it. */
+function offeredAs(kind: string): string[] {
+  const lines = offered.filter((line) => line.startsWith(`${kind} `));
+  expect(lines).not.toEqual([]);
+  return lines.map((line) => line.slice(kind.length + 1));
+}
+
+describe('everything that b93d5a16 offered is still there', () => {
+  test('flags and variables', async () => {
+    const helps = new Map<string, string>();
+    for (const line of offeredAs('starling')) {
+      const [command, flag] = line.split(/ (?=--)/) as [string, string];
+      if (!helps.has(command)) helps.set(command, (await runStarling([...command.split(' '), '--help'])).output);
+      expect(helps.get(command)).toMatch(new RegExp(`^ +${flag.replace('=', ' [A-Z]+')}  `, 'm'));
+    }
+    expect([...helps.values()].join().match(/\w+/g)).toEqual(expect.arrayContaining(offeredAs('variable')));
+  });
+
+  test('metrics, REST routes and pages', async () => {
+    const text = async (path: string) => (await download(node.url + path)).bytes.toString();
+    expect((await text('/metrics')).match(/(?<=^# TYPE ).+/gm)).toEqual(expect.arrayContaining(offeredAs('metric')));
+    const { paths } = JSON.parse(await text('/rest/openapi.json'));
+    for (const route of offeredAs('rest')) expect(paths).toHaveProperty(route.split(' ').toReversed());
+    for (const [path, type] of offeredAs('page').map((page) => page.split(' ')))
+      expect(await download(node.url + path!), path).toMatchObject({
+        status: 200,
+        headers: { 'content-type': expect.stringContaining(type!) },
+      });
+  });
+});
+
 describe('the command line', () => {
   test.each(Object.entries(contract.commands))(
     '%s takes every option and variable that it took',
@@ -60,9 +94,9 @@ describe('the command line', () => {
 });
 
 describe('the gateway', () => {
-  test('has every type, field and argument that its GraphQL schema had', async () => {
+  test.each(['schema.graphql', 'schema-v4.graphql'])('has every type, field and argument of %s', async (file) => {
     const schema = buildClientSchema(await gql(node.url, getIntrospectionQuery()));
-    expect(findBreakingChanges(buildSchema(await released('schema.graphql')), schema)).toEqual([]);
+    expect(findBreakingChanges(buildSchema(await released(file)), schema)).toEqual([]);
   });
 
   test.each(Object.entries(contract.routes))('answers %s with %s', async (route, type) => {

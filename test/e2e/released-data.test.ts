@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { extract } from 'tar';
 import { expect, onTestFinished, test } from 'vitest';
 import { gql } from '../support/graphql-client.ts';
+import { clockSetTo } from '../support/released-version.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
@@ -23,7 +24,7 @@ interface Expected {
 }
 
 /** Sessions end 30 days after they were made. The process believes that it is still that day, so that this test can run on any day. */
-const env = { NODE_OPTIONS: `--import ${released('clock-of-that-day.js')}` };
+const env = clockSetTo(Date.parse('2026-12-17T19:00:00Z'));
 
 async function start(dataDirectory: string) {
   const node = await startStarling({ dataDirectory, env });

@@ -7,7 +7,7 @@ import { startStarling } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 
 test('a gateway of the last release lets nobody in unless joining is open', async ({ skip }) => {
-  const released = await releasedProgram('last');
+  const released = await releasedProgram('second');
   if ('missing' in released) return skip(released.missing);
   const postgres = await startTestPostgres();
   onTestFinished(() => postgres.stop());

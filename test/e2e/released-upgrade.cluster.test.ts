@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { startBalancer } from '../../src/cli/cluster/balancer.ts';
 import { writeClientRecords } from '../support/client-records.ts';
 import { startLoad } from '../support/load.ts';
@@ -13,7 +13,8 @@ import type { StarlingProcess } from '../support/starling-process.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { gql, register } from '../support/graphql-client.ts';
-import { online } from '../support/people-online.ts';
+import { signUp } from '../support/people-online.ts';
+import type { Online } from '../support/people-online.ts';
 import { postPictures, upload } from '../support/pictures.ts';
 
 // The released version and this one in one cluster, as real processes, while clients write, read what they wrote, and are pushed. In the end all that they were
@@ -24,35 +25,43 @@ const waitMsMax = 6_000;
 
 type Version = 'released' | 'present';
 
-let released: Awaited<ReturnType<typeof releasedProgram>>;
+/** Something that only newer nodes can do, for each release. */
+const newAbilities = {
+  second: async (person: Online) => (await person.post('psst', { visibility: 'FOLLOWERS' })).visibility === 'FOLLOWERS',
+  last: async (person: Online) =>
+    (await person.act('sendMessage', 'to: ["listener"], text: "psst", contentWarning: "secret"')) === undefined,
+};
+type Release = keyof typeof newAbilities;
+
 let nats: NatsCluster;
 let postgres: TestPostgres;
 beforeAll(async () => {
-  released = await releasedProgram('last');
-  if ('missing' in released) return;
+  await releasedProgram('second');
+  await releasedProgram('last');
   [nats, postgres] = await Promise.all([startNatsCluster(), startTestPostgres()]);
 }, 300_000);
 afterAll(() => Promise.all([nats?.remove(), postgres?.stop()]));
-beforeEach((context) => ('missing' in released ? context.skip(released.missing) : undefined));
-
-const programOf = (version: Version) => (version === 'released' && 'program' in released ? released.program : undefined);
 
 /** A system of its own on the servers that all tests share. */
-async function createSystem(space: string) {
+async function createSystem(name: string, release: Release, skip: (reason: string) => never) {
+  const released = await releasedProgram(release);
+  if ('missing' in released) return skip(released.missing);
+  const programOf = (version: Version) => (version === 'released' ? released.program : undefined);
+  const media = await tempDir('media');
   const { target } = await postgres.createDatabase();
   const env = {
     NATS_URL: nats.urls.join(','),
     DATABASE_URL: `postgresql:///${target.database}?user=${target.user}&host=${encodeURIComponent(target.host)}`,
     STARLING_LOG: 'jetstream',
     STARLING_LOG_REPLICAS: '3',
-    STARLING_SPACE: space,
+    STARLING_SPACE: `${name}-${release}`,
   };
   return {
     async start(version: Version, roles = 'gateway,actors,projections'): Promise<StarlingProcess> {
       const node = await startStarling({
         dataDirectory: await tempDir('node'),
         args: ['--roles', roles],
-        env: { ...env, ...(version === 'present' && { STARLING_MEDIA: await tempDir('media') }) },
+        env: { ...env, ...((version === 'present' || release === 'last') && { STARLING_MEDIA: media }) },
         program: programOf(version),
       });
       onTestFinished(() => node.kill());
@@ -89,46 +98,48 @@ async function goOn(load: Load, after: string): Promise<void> {
   await eventually(() => load.answered() > before + 20, `clients go on after: ${after}`, 30_000);
 }
 
-test('nodes of the released version are replaced one by one, and one goes back, while clients write and read', async () => {
-  const system = await createSystem('rolling');
-  const nodes = await Promise.all(['a', 'b', 'c'].map(() => system.start('released')));
-  const ports = nodes.map(({ url }) => Number(new URL(url).port));
-  const balancer = await startBalancer({ host: '127.0.0.1', port: 0 }, ports);
-  onTestFinished(() => balancer.close());
-  const url = `http://127.0.0.1:${balancer.port}`;
-  const load = startClients(url);
-  await goOn(load, 'the start');
-  load.longestWaitMs();
+test.for<Release>(['second', 'last'])(
+  'a rolling upgrade from the %s release, with one rollback, serves clients throughout',
+  async (release, { skip }) => {
+    const system = await createSystem('rolling', release, skip);
+    const nodes = await Promise.all(['a', 'b', 'c'].map(() => system.start('released')));
+    const ports = nodes.map(({ url }) => Number(new URL(url).port));
+    const balancer = await startBalancer({ host: '127.0.0.1', port: 0 }, ports);
+    onTestFinished(() => balancer.close());
+    const url = `http://127.0.0.1:${balancer.port}`;
+    const load = startClients(url);
+    await goOn(load, 'the start');
+    load.longestWaitMs();
 
-  const replace = async (index: number, version: Version) => {
-    const name = `node ${index + 1} runs the ${version} version`;
-    // As a load balancer does: a node that stops gets no new clients.
-    ports.splice(index, 1);
-    expect(await nodes[index]!.stop(), nodes[index]!.output()).toBe(0);
-    nodes[index] = await system.start(version);
-    ports.splice(index, 0, Number(new URL(nodes[index].url).port));
-    await eventually(async () => (await shardsOf(url)).length === 3, `${name} and serves users`, 30_000);
-    await goOn(load, name);
-    expect(load.longestWaitMs(), name).toBeLessThan(waitMsMax);
-  };
-  await replace(0, 'present');
-  await replace(1, 'present');
-  await replace(1, 'released');
-  await replace(1, 'present');
-  // Their actors live on old and new nodes.
-  const shy = await Promise.all(
-    [1, 2, 3, 4, 5, 6].map(async (number) => online(nodes[0]!.url, '', (await register(url, `shy${number}`)).token)),
-  );
-  const whisper = (person: (typeof shy)[number]) => person.post('psst', { visibility: 'FOLLOWERS' });
-  await Promise.all(
-    shy.flatMap((person) => [whisper(person), person.act('lockAccount')]).map((tried) => expect(tried).rejects.toThrow('OVERLOADED')),
-  );
-  await replace(2, 'present');
+    const replace = async (index: number, version: Version) => {
+      const name = `node ${index + 1} runs the ${version} version`;
+      // As a load balancer does: a node that stops gets no new clients.
+      ports.splice(index, 1);
+      expect(await nodes[index]!.stop(), nodes[index]!.output()).toBe(0);
+      nodes[index] = await system.start(version);
+      ports.splice(index, 0, Number(new URL(nodes[index].url).port));
+      await eventually(async () => (await shardsOf(url)).length === 3, `${name} and serves users`, 30_000);
+      await goOn(load, name);
+      expect(load.longestWaitMs(), name).toBeLessThan(waitMsMax);
+    };
+    await replace(0, 'present');
+    await replace(1, 'present');
+    await replace(1, 'released');
+    await replace(1, 'present');
+    // Their actors live on old and new nodes.
+    const [, ...people] = await signUp(nodes[0]!.url, 'listener', 'shy1', 'shy2', 'shy3', 'shy4', 'shy5', 'shy6');
+    const attempts = people.flatMap((person) => [
+      newAbilities[release](person),
+      ...(release === 'second' ? [person.act('lockAccount')] : []),
+    ]);
+    await Promise.all(attempts.map((attempt) => expect(attempt).rejects.toThrow('OVERLOADED')));
+    await replace(2, 'present');
 
-  await load.finish();
-  await system.expectSound(load, ['released', 'present']);
-  for (const person of shy) expect(await whisper(person)).toMatchObject({ visibility: 'FOLLOWERS' });
-});
+    await load.finish();
+    await system.expectSound(load, ['released', 'present']);
+    for (const person of people) expect(await newAbilities[release](person)).toBe(true);
+  },
+);
 
 /** How many shards each node serves that serves any. */
 async function shardsOf(url: string): Promise<number[]> {
@@ -136,11 +147,11 @@ async function shardsOf(url: string): Promise<number[]> {
   return (cluster.nodes as { shards: number[] }[]).map(({ shards }) => shards.length).filter((count) => count > 0);
 }
 
-test.each<[gateway: Version, actors: Version]>([
+test.for<[gateway: Version, actors: Version]>([
   ['released', 'present'],
   ['present', 'released'],
-])('a gateway of the %s version works with actors of the %s one', async (gateway, actors) => {
-  const system = await createSystem(`${gateway}-gateway`);
+])('a gateway of the %s version works with actors of the %s one', async ([gateway, actors], { skip }) => {
+  const system = await createSystem(`${gateway}-gateway`, 'second', skip);
   // A node of the released version does not join where all others are newer: it is there first, as in an upgrade.
   if (actors === 'released') await system.startActors(actors);
   const front = await system.start(gateway, 'gateway,projections');

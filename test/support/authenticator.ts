@@ -1,4 +1,4 @@
-import { generateKeyPairSync, hash, randomBytes, sign } from 'node:crypto';
+import { createPublicKey, generateKeyPairSync, hash, randomBytes, sign } from 'node:crypto';
 import { isoCBOR } from '@simplewebauthn/server/helpers';
 
 type Cbor = Parameters<typeof isoCBOR.encode>[0];
@@ -10,10 +10,11 @@ interface Conduct {
 }
 
 /** One passkey in software, for answers that no browser would give. Options and answers are JSON. */
-export function makeAuthenticator() {
-  const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-  const id = randomBytes(16);
-  let userHandle = '';
+export function makeAuthenticator(
+  privateKey = generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey,
+  id = randomBytes(16),
+  userHandle = '',
+) {
   const answerOf = (parts: Readonly<Record<string, Uint8Array>>) => {
     const response = Object.fromEntries(Object.entries(parts).map(([name, bytes]) => [name, Buffer.from(bytes).toString('base64url')]));
     const text = id.toString('base64url');
@@ -23,7 +24,7 @@ export function makeAuthenticator() {
   return {
     create(options: string, conduct: Conduct): string {
       userHandle = JSON.parse(options).user.id;
-      const { x, y } = publicKey.export({ format: 'jwk' });
+      const { x, y } = createPublicKey(privateKey).export({ format: 'jwk' });
       const key = new Map<number, Cbor>()
         .set(1, 2)
         .set(3, -7)

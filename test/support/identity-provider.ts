@@ -9,10 +9,10 @@ const secret = 'a secret/with#signs';
 export type TestProvider = Awaited<ReturnType<typeof startIdentityProvider>>;
 
 /** A real OpenID provider that believes any name. It is away until it is opened. */
-export async function startIdentityProvider(people: Readonly<Record<string, object>> = {}) {
+export async function startIdentityProvider(people: Readonly<Record<string, object>> = {}, port = 0) {
   let answer: RequestListener | undefined;
   const server = createServer((request, response) => (answer ? answer(request, response) : response.destroy()));
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
   const host = `127.0.0.1:${(server.address() as AddressInfo).port}`;
   const url = `http://${host}`;
   const key = generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey.export({ format: 'jwk' });

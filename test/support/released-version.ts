@@ -5,8 +5,12 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { extract } from 'tar';
 
-/** What both stored is opened. Nodes of the last one may run beside ours in one cluster. */
-const releases = { first: 'd4bf0a244d0282204acf4140b919d1f0969dcd84', last: 'a881fd6e398aa44d430bfee2cdf34fb09a16d002' };
+/** This version opens the data of all of them. Nodes of all but the first can run beside it in one cluster. */
+const releases = {
+  first: 'd4bf0a244d0282204acf4140b919d1f0969dcd84',
+  second: 'a881fd6e398aa44d430bfee2cdf34fb09a16d002',
+  last: 'b93d5a16ae2b4d8c917e9f5229b9ce73a1a36038',
+};
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const cache = join(root, 'node_modules/.cache/starling/released');
@@ -38,6 +42,12 @@ export async function releasedProgram(release: keyof typeof releases): Promise<{
     await rm(folder, { recursive: true, force: true });
   }
   return { program };
+}
+
+/** The environment of a process whose clock runs on from `time`, so that the sessions and polls of released data have not expired. */
+export function clockSetTo(time: number): { readonly NODE_OPTIONS: string } {
+  const script = `const realNow = Date.now; Date.now = () => realNow() + ${time - Date.now()};`;
+  return { NODE_OPTIONS: `--import data:text/javascript,${encodeURIComponent(script)}` };
 }
 
 async function build(releasedCommit: string, folder: string): Promise<void> {

@@ -1,0 +1,95 @@
+import { execFile } from 'node:child_process';
+import { readFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { expect, onTestFinished, test } from 'vitest';
+import { applyCorrections } from '../released/corrections-v4.ts';
+import { repeatStep } from '../released/steps.ts';
+import type { Need, Recording, Step } from '../released/steps.ts';
+import { gql } from '../support/graphql-client.ts';
+import { startIdentityProvider } from '../support/identity-provider.ts';
+import { clockSetTo } from '../support/released-version.ts';
+import { startSmtpServer } from '../support/smtp-server.ts';
+import { runStarling, startStarling } from '../support/starling-process.ts';
+import { tempDir } from '../support/temp-dir.ts';
+import { eventually } from '../support/wait-for.ts';
+
+// Opens the data of b93d5a16 and repeats the requests that were recorded with it. See test/released/README.md.
+
+const released = (name: string) => fileURLToPath(new URL(`../released/${name}`, import.meta.url));
+const recording = JSON.parse(await readFile(released('expected-v4.json'), 'utf8')) as Recording;
+applyCorrections(recording.steps);
+
+test.for<[string, Need[]]>([
+  ['data-v4.txz', ['provider', 'place', 'database', 'session']],
+  ['data-v4.tgz', ['provider', 'place']],
+  ['backup-v4.tar.gz', ['provider', 'database', 'session']],
+])('%s opens, and gives the responses of its release', { timeout: 240_000 }, async ([file, available]) => {
+  const { url, provider, starling } = await startOn(file);
+  const target = {
+    ...recording,
+    url,
+    provider,
+    tokens: { ...recording.tokens, ...(!available.includes('session') && (await logInAll(url))) },
+  };
+  const isPossible = ({ needs = [] }: { needs?: readonly Need[] }) => needs.every((need) => available.includes(need));
+  const steps = recording.steps.filter(isPossible);
+  expect(steps.length).toBeGreaterThan(150);
+  const expected = ({ answer, error }: Step) => normalize(error ? { error } : { answer }, available);
+  const actual = async (step: Step) => normalize(await repeatStep(step, target), available);
+
+  // Counts settle shortly after the read models are built, as the rows of deleted accounts are removed.
+  for (const step of steps.filter(({ once }) => !once))
+    await expect.poll(() => actual(step), { message: step.name }).toMatchObject(expected(step));
+  for (const { args, answer } of recording.commands.filter(isPossible)) expect(JSON.parse(await starling(...args))).toMatchObject(answer);
+  for (const step of steps.filter(({ once }) => once)) expect(await actual(step), step.name).toMatchObject(expected(step));
+  await starling('verify', ...(available.includes('database') ? ['--media'] : []));
+});
+
+async function startOn(file: string) {
+  const dataDirectory = join(await tempDir('released'), 'data');
+  const [provider, smtp] = [await startIdentityProvider({}, recording.outsidePort), await startSmtpServer()];
+  onTestFinished(async () => void (await Promise.all([provider.close(), smtp.stop()])));
+  provider.open(`${smtp.settings.publicUrl}/provider`);
+  const clock = clockSetTo(Date.parse(recording.made) + 60_000);
+  async function starling(...args: readonly string[]): Promise<string> {
+    const { exitCode, output } = await runStarling([...args, '--data', dataDirectory], { env: clock });
+    expect(exitCode, output).toBe(0);
+    return output;
+  }
+  if (file.startsWith('backup')) await starling('restore', released(file));
+  else await promisify(execFile)('tar', ['--extract', '--no-same-owner', '--file', released(file)], { cwd: dirname(dataDirectory) });
+
+  const env = {
+    ...clock,
+    STARLING_OIDC: `${provider.address}?name=Provider`,
+    STARLING_MAIL: smtp.settings.mail,
+    STARLING_PUSH_SERVICES: provider.url,
+  };
+  const node = await startStarling({ dataDirectory, args: recording.flags, env });
+  onTestFinished(async () => void (await node.stop()));
+  await eventually(async () => (await fetch(`${node.url}/readyz`)).ok, 'the read models are built', 60_000, 50);
+  return { url: node.url, provider, starling };
+}
+
+async function logInAll(url: string): Promise<Record<string, string>> {
+  const tokens: Record<string, string> = {};
+  for (const [handle, password] of Object.entries(recording.passwords))
+    tokens[handle] = (
+      await gql(url, 'mutation ($input: LoginInput!) { login(input: $input) { token } }', { input: { handle, password } })
+    ).login.token;
+  return tokens;
+}
+
+/** Removes what legitimately differs: signatures of links, cursors of a restored log, the order of sessions, and the run that this test starts. */
+function normalize(outcome: object, available: readonly Need[]): object {
+  return JSON.parse(JSON.stringify(outcome), (key, value) => {
+    if (key === 'cursor' && !available.includes('place')) return undefined;
+    if (key === 'sessions') return (value as { id: string }[]).toSorted((a, b) => a.id.localeCompare(b.id));
+    if (key === 'runs') return (value.edges as { node: { id: string } }[]).filter(({ node }) => recordedRuns.includes(node.id));
+    return typeof value === 'string' ? value.replace(/(?<=\/media\/\w+\/\w+)\?.+/, '?SIGNED') : value;
+  }) as object;
+}
+
+const recordedRuns = JSON.stringify(recording.steps.find(({ name }) => name === 'statistics'));
