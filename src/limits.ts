@@ -216,6 +216,9 @@ export const limits = {
   appCodeMs: 10 * 60_000,
   /** Apps, and tokens without a user, that one address may make within the window of log-ins. */
   appsPerAddressMax: 100,
+  /** An app that no user has authorized, or a token without a user, is idle after this time. So many of each are kept anyway, because clients cache them. */
+  appIdleMs: 7 * 24 * 3_600_000,
+  idleAppsMax: 1_000,
   /** Characters of an app's name, and of all its addresses. */
   appNameLengthMax: 60,
   appAddressesLengthMax: 2_000,
@@ -269,13 +272,26 @@ export const limits = {
   socketPingMs: 15_000,
 
   // ---- external systems
-  /** How long a dependency's failure counts as a problem unless it recurs: longer than the pauses between delivery attempts. */
+  /** How long a dependency's failure counts as a problem unless it recurs: longer than the pauses between attempts to send mail. */
   dependencyProblemMs: 15 * 60_000,
   /** How long it then remains a warning, so that an operator who looks once a day sees it. */
   dependencyWarningMs: 24 * 3_600_000,
   /** Failures that `status` lists, and characters of each reason: users choose their push services, which can send any text. */
   dependencyFailuresShownMax: 20,
   dependencyReasonLengthMax: 400,
+  /** The pause after a failed delivery. It doubles with each failure, up to a maximum that is short for mail because users wait for links. */
+  deliveryBackoffMsMin: 1_000,
+  mailBackoffMsMax: 5 * 60_000,
+  pushBackoffMsMax: 3_600_000,
+  /** The longest `Retry-After` that is respected, so that one wrong header cannot disable a destination for good. */
+  deliveryRetryAfterMsMax: 24 * 3_600_000,
+  /** How long a destination's failures are remembered after the latest one: some users are rarely notified. */
+  deliveryFailuresKeptMs: 30 * 24 * 3_600_000,
+  /** Users for whom a push service must fail, with no success in between, before it raises an alert: single devices fail all the time. */
+  pushOutageUsersMin: 3,
+  /** Consecutive failures after which a rejected push subscription is deleted. During an outage of its service, it is kept for a week. */
+  pushFailuresMax: 5,
+  pushFailingMsMax: 7 * 24 * 3_600_000,
 
   // ---- the process
   /** Commits that a read model may be behind while the node is still ready: a moment at full load. */

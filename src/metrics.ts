@@ -65,6 +65,9 @@ export function createMetrics(options: { process?: boolean } = {}) {
     logInAttempts: counter('starling_log_in_attempts_total', 'Log-ins by outcome', ['outcome']),
     mails: counter('starling_mails_total', 'Attempts to send a mail by outcome, and mails that expired unsent', ['outcome']),
     mailsWaiting: gauge('starling_mails_waiting', 'Mails in the queue that all gateways share'),
+    webPushes: counter('starling_web_pushes_total', 'Attempts to send a Web Push notification by outcome, and those that expired unsent', [
+      'outcome',
+    ]),
     dependencyFailing: gauge('starling_dependency_failing', '1 while "starling status" reports DEGRADED because of this external system', [
       'dependency',
     ]),

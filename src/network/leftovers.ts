@@ -1,6 +1,7 @@
 import type { GatewayServices } from '../gateway/context.ts';
 import { repeat } from '../repeat.ts';
 import { live } from './live-schema.ts';
+import { deleteIdleApps } from './oauth/idle-apps.ts';
 import { mailsState, stateTables } from './state-tables.ts';
 import type { StateTable } from './state-tables.ts';
 
@@ -22,6 +23,7 @@ export async function deleteLeftovers(ports: Ports): Promise<void> {
     metrics.mails.inc({ outcome: 'expired' }, count);
     if (count > 0) logger.warn({ count }, 'mails were given up: the server of STARLING_MAIL did not take them in time');
   }
+  await deleteIdleApps(database);
 
   // A backup may come before the read model is made.
   if ((await database.query({ text: `select where to_regclass('${live}.absences') is null` })).length > 0) return;

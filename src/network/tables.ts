@@ -26,7 +26,7 @@ import { reports } from './reports/table.ts';
 import { historyWords, postWords, userWords } from './search/tables.ts';
 import { challengesTable } from './accounts/challenges.ts';
 import { passkeys } from './passkeys/table.ts';
-import { oauthTables } from './oauth/tables.ts';
+import { codeRedemptionsTable, idleAppColumns, oauthTables } from './oauth/tables.ts';
 import { identities } from './identities/table.ts';
 import { proofsOfSessions, recoveryCodes, users } from './accounts/table.ts';
 import type { Projection } from '../projections/projection.ts';
@@ -39,6 +39,7 @@ import { joiningTables } from './joining/tables.ts';
 import { webPushTables } from './web-push/tables.ts';
 import { trackerTables } from './trackers/tables.ts';
 import { addressesTable } from './addresses/table.ts';
+import { deliveryDestinationsTable } from './delivery/table.ts';
 import { dependencyHealthTable } from './health/table.ts';
 import { mailTables } from './mail/tables.ts';
 import { uploadsTable } from './media/uploads.ts';
@@ -110,6 +111,8 @@ export const keptTables = [
   challengesTable,
   oauthTables,
   stateOriginTable,
+  idleAppColumns,
+  codeRedemptionsTable,
   readMarksTable,
   conversationMarksTable,
   joiningTables,
@@ -120,5 +123,6 @@ export const keptTables = [
   mailTables,
   webPushTables,
   dependencyHealthTable,
+  deliveryDestinationsTable,
   uploadsTable,
 ];

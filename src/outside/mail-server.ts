@@ -8,6 +8,8 @@ export interface MailServer {
   readonly tls: 'implicit' | 'starttls' | 'none';
   readonly auth: { readonly user: string; readonly pass: string } | undefined;
   readonly from: string;
+  /** Overrides the host name that is sent with EHLO. */
+  readonly helo: string | undefined;
   /** For one whole mail. */
   readonly timeoutMs: number;
 }
@@ -21,8 +23,10 @@ export function parseMailServer(text: string): MailServer {
   // A plus belongs to the sender's address, and is no space.
   const url = parseUrl(text.replaceAll('+', '%2B'));
   if (!url || !/^smtps?:$/.test(url.protocol) || !url.hostname || url.pathname.length > 1 || url.hash) throw new Error(form);
-  const { from: sender, tls, timeout = timeoutSeconds, ...unknown } = Object.fromEntries(url.searchParams);
-  if (Object.keys(unknown).length > 0) throw new Error('knows only from, tls and timeout behind the ?');
+  const { from: sender, tls, helo, timeout = timeoutSeconds, ...unknown } = Object.fromEntries(url.searchParams);
+  if (Object.keys(unknown).length > 0) throw new Error('knows only from, tls, helo and timeout behind the ?');
+  if (helo !== undefined && !/^[a-z\d][a-z\d.-]{0,252}$/i.test(helo))
+    throw new Error('helo must be a host name, such as social.example.org');
 
   const auth = url.username ? { user: decoded(url.username), pass: decoded(url.password) } : undefined;
   const from = readAddress(sender ?? auth?.user ?? '');
@@ -37,7 +41,7 @@ export function parseMailServer(text: string): MailServer {
   // Servers on the same machine mostly have a certificate that nobody vouches for.
   const isInClear = tls === undefined ? /^(?:localhost|127(?:\.\d+){3}|::1)$/.test(host) : tls === 'false';
   const port = Number(url.port || (isImplicit ? 465 : 587));
-  return { host, port, tls: isImplicit ? 'implicit' : isInClear ? 'none' : 'starttls', auth, from, timeoutMs: seconds * 1_000 };
+  return { host, port, tls: isImplicit ? 'implicit' : isInClear ? 'none' : 'starttls', auth, from, helo, timeoutMs: seconds * 1_000 };
 }
 
 function decoded(text: string): string {

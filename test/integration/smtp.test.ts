@@ -1,6 +1,4 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { systemClock } from '../../src/clock.ts';
-import type { Clock } from '../../src/clock.ts';
 import { readConfig } from '../../src/config.ts';
 import { readAddress } from '../../src/outside/mail-address.ts';
 import { compose } from '../../src/network/mail/letter.ts';
@@ -13,9 +11,9 @@ const serverOf = (STARLING_MAIL: string) => readConfig({}, { STARLING_MAIL }).ma
 async function start(options?: Parameters<typeof startSmtpServer>[0]) {
   const smtp = await startSmtpServer(options);
   onTestFinished(smtp.stop);
-  const send = ({ words = 'Hello', more = '', clock = systemClock, signal = new AbortController().signal } = {}) => {
+  const send = ({ words = 'Hello', more = '', publicUrl = '', signal = new AbortController().signal } = {}) => {
     const { message } = compose(() => ({ subject: words, text: [words], path: 'x' }), 'ar', { name: words, url: smtp.settings.publicUrl });
-    return deliver(serverOf(smtp.settings.mail + more), { id: 'one', userId: null, address, message, attempts: 1 }, clock, signal);
+    return deliver(serverOf(smtp.settings.mail + more), publicUrl, { id: 'one', userId: null, address, message }, signal);
   };
   return { ...smtp, send };
 }
@@ -23,7 +21,7 @@ async function start(options?: Parameters<typeof startSmtpServer>[0]) {
 test('no text adds a header, a recipient or an element', async () => {
   const { send, next } = await start();
   const words = '" <eve@example.org>, سرب\r\nBcc: eve@example.org\r\n.\r\n<img src=x>';
-  expect(await send({ words })).toEqual({ outcome: 'sent' });
+  expect(await send({ words })).toBeUndefined();
   const { to, parsed, text } = await next(address);
   expect([to, parsed.bcc, parsed.from!.value.map((each) => each.address)]).toEqual([[address], undefined, ['hello@starling.example']]);
   expect(text).toContain(words.replaceAll('\r', ''));
@@ -32,30 +30,37 @@ test('no text adds a header, a recipient or an element', async () => {
 });
 
 test.each([
-  ['450 4.2.0', 'deferred'],
-  ['550 5.1.1', 'refused'],
-  ['554 5.7.1', 'deferred'],
-])('after %s a mail is %s, and the reason has no address', async (status, outcome) => {
+  ['450 4.2.0', 'temporary'],
+  ['550 5.1.1', 'recipient'],
+  ['554 5.7.1', 'unclear'],
+])('the cause of %s is "%s", and the reason has no address', async (status, cause) => {
   const { send, makeTrouble } = await start();
   makeTrouble(address, `${status} no`);
-  expect(await send()).toEqual({ outcome, reason: `the server answered RCPT TO with ${status}` });
+  expect(await send()).toEqual({ cause, reason: `the server responded to RCPT TO with ${status} no …` });
 });
 
-test('a silent server is left when the time is over, or the node stops', async () => {
+test('an attempt at a silent server can be aborted', async () => {
   const { send, next, makeTrouble } = await start();
-  const never = new Promise(() => undefined);
-  makeTrouble(address, never, never);
-  const clock: Clock = {
-    ...systemClock,
-    after(_, timeOut) {
-      void next(address).then(timeOut);
-      return () => undefined;
+  makeTrouble(address, new Promise(() => undefined));
+  const timeout = new AbortController();
+  void next(address).then(() => timeout.abort(new Error('too slow')));
+  expect(await send({ signal: timeout.signal })).toEqual({ cause: 'server', reason: 'too slow' });
+});
+
+test('EHLO always has a fully qualified name', async () => {
+  const names: string[] = [];
+  const { send } = await start({
+    disabledCommands: ['STARTTLS'],
+    authOptional: true,
+    onMailFrom(_, session, done) {
+      names.push(session.hostNameAppearsAs);
+      done();
     },
-  };
-  expect(await send({ clock })).toEqual({ outcome: 'deferred', reason: 'no answer within 30 s' });
-  const stopping = new AbortController();
-  void next(address).then(() => stopping.abort());
-  expect(await send({ signal: stopping.signal })).toEqual({ outcome: 'deferred', reason: 'this node stops' });
+  });
+  for (const publicUrl of ['https://social.example:8443/path', 'http://localhost', 'http://127.0.0.1']) await send({ publicUrl });
+  await send({ more: '&helo=out.example' });
+  expect(names).toEqual(['social.example', 'starling.example', 'starling.example', 'out.example']);
+  expect(() => send({ more: '&helo=a%0D%0AQUIT' })).toThrow('helo must be a host name');
 });
 
 test.each([
@@ -63,7 +68,7 @@ test.each([
   ['has a certificate that nobody vouches for', { authOptional: true }, /certificate/],
 ])('where TLS is due, a server that %s gets nothing', async (_, options, reason) => {
   const { send } = await start(options);
-  expect(await send({ more: '&tls=true' })).toEqual({ outcome: 'deferred', reason: expect.stringMatching(reason) });
+  expect(await send({ more: '&tls=true' })).toEqual({ cause: 'server', reason: expect.stringMatching(reason) });
 });
 
 test('TLS is due everywhere but on the loopback', () => {

@@ -17,6 +17,8 @@ const api = hasMastodonSchema ? JSON.parse(gunzipSync(readFileSync(file)).toStri
 // The description has one filter where Mastodon answers with all.
 const filters = api.paths['/api/v1/filters']?.get.responses[200].content['application/json'];
 if (filters) filters.schema = { type: 'array', items: filters.schema };
+// It also gives a push subscription a string id, where Mastodon sends a number.
+if (hasMastodonSchema) api.components.schemas.WebPushSubscription.properties.id = { type: 'integer' };
 
 const ajv = formats.default(new Ajv2020({ strict: false, validateSchema: false, logger: false, code: { optimize: false } }));
 // Mastodon's own list also has three-letter codes and the regions of Chinese.

@@ -14,6 +14,11 @@ export interface Device {
   /** What the service answers for this device. */
   status: number | 'silence';
   requests: number;
+  /** Sent with the status. */
+  response?: { readonly headers?: Record<string, string>; readonly body?: string };
+  /** The distinct VAPID tokens and TCP connections of its requests. */
+  readonly tokens: Set<unknown>;
+  readonly connections: Set<unknown>;
   /** Whom the last sender named as its contact. */
   subject?: string;
   encoding?: string | undefined;
@@ -27,8 +32,12 @@ export async function startPushService() {
   const server = createServer((request, answer) => {
     void buffer(request).then((body) => {
       const { device, secret, serverKey } = devices[Number(request.url!.slice(1))]!;
-      const claims = claimsOf(request.headers.authorization ?? '', serverKey);
+      const { authorization = '', 'crypto-key': cryptoKey } = request.headers;
+      const namesKey = cryptoKey ? cryptoKey.includes(`;p256ecdsa=${serverKey}`) : authorization.endsWith(`, k=${serverKey}`);
+      const claims = namesKey ? claimsOf(authorization, serverKey) : undefined;
       device.requests += 1;
+      device.tokens.add(request.headers.authorization);
+      device.connections.add(request.socket);
       if (device.status === 'silence') return;
       const status = claims?.aud !== url ? 403 : body.length > 4_096 ? 413 : request.headers['ttl'] ? device.status : 400;
       if (status === 201) {
@@ -37,7 +46,7 @@ export async function startPushService() {
         device.got.push(JSON.parse(open(body, secret, device.subscription.auth, request.headers)) as PushMessage);
         device.subject = claims!.sub;
       }
-      answer.writeHead(status, { location: device.subscription.endpoint }).end();
+      answer.writeHead(status, { location: device.subscription.endpoint, ...device.response?.headers }).end(device.response?.body);
     });
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -52,7 +61,7 @@ export async function startPushService() {
         p256dh: secret.generateKeys('base64url'),
         auth: randomBytes(16).toString('base64url'),
       };
-      const device = { subscription, got: [], status: 201, requests: 0 };
+      const device = { subscription, got: [], status: 201, requests: 0, tokens: new Set(), connections: new Set() };
       devices.push({ device, secret, serverKey });
       return device;
     },

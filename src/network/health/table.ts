@@ -70,3 +70,9 @@ export async function readDependencyFailures(session: Session): Promise<readonly
     values: [limits.dependencyProblemMs, limits.dependencyFailuresShownMax],
   });
 }
+
+/** Whether a problem was reported, with no success since. */
+export async function hasProblem(session: Session, dependency: Dependency, part: string): Promise<boolean> {
+  const text = `select from starling.dependency_health where dependency = $1 and part = $2 and severity = 'problem'`;
+  return (await session.query({ text, values: [dependency, part] })).length > 0;
+}

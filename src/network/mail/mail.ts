@@ -34,7 +34,7 @@ export function startMail(
   { mail: server, publicUrl = '' }: { readonly mail: MailServer | undefined; readonly publicUrl: string | undefined },
 ): Mail {
   const { database, logger, about } = ports;
-  const sender = server && startSender(ports, server);
+  const sender = server && startSender(ports, server, publicUrl);
   const background = { count: 0, done: Promise.resolve() };
 
   const transaction: Mail['transaction'] = async (work) => {

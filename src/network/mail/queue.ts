@@ -1,5 +1,9 @@
+import { hash } from 'node:crypto';
 import type { UserId } from '../../events/ids.ts';
+import { limits } from '../../limits.ts';
+import type { MailServer } from '../../outside/mail-server.ts';
 import type { Session } from '../../projections/postgres/database.ts';
+import type { QueueDefinition } from '../delivery/queue.ts';
 import type { Message } from './letter.ts';
 import { inMs } from './tables.ts';
 
@@ -8,46 +12,40 @@ export interface QueuedMail {
   readonly userId: UserId | null;
   readonly address: string;
   readonly message: Message;
-  /** With the one that begins now. */
-  readonly attempts: number;
 }
 
-export async function enqueue(session: Session, mail: Omit<QueuedMail, 'id' | 'attempts'>, goodForMs: number): Promise<void> {
+export function mailQueueOf({ host, port, from }: MailServer): QueueDefinition {
+  return {
+    name: 'mail',
+    table: 'starling.mails',
+    columns: 'user_id as "userId", address, message',
+    deliverable: 'job.expires_at > now()',
+    // Gateways may use different servers. The hash is safe to put into SQL.
+    destination: `'${hash('sha256', [host, port, from].join(' '))}'::text`,
+    lane: 'job.id::text',
+    // Fewest attempts first, so that a mail that makes the server fail is not the one that probes it every time.
+    orderBy: 'job.attempts, job.expires_at',
+    backoffMsMax: limits.mailBackoffMsMax,
+  };
+}
+
+export async function enqueue(session: Session, mail: Omit<QueuedMail, 'id'>, goodForMs: number): Promise<void> {
   await session.query({
     text: `insert into starling.mails (user_id, address, message, expires_at) values ($1, $2, $3, ${inMs('$4')})`,
     values: [mail.userId, mail.address, JSON.stringify(mail.message), goodForMs],
   });
 }
 
-/** The most urgent mail that is due. Nobody else gets it for `leaseMs`. */
-export async function leaseNext(session: Session, leaseMs: number): Promise<QueuedMail | undefined> {
-  const [mail] = await session.query<QueuedMail>({
-    text: `update starling.mails set attempts = attempts + 1, due_at = ${inMs('$1')} where id = (
-        select id from starling.mails where due_at <= now() and expires_at > now() order by expires_at limit 1 for update skip locked)
-      returning id, user_id as "userId", address, message, attempts`,
-    values: [leaseMs],
-  });
-  return mail;
-}
-
-export async function postpone(session: Session, { id }: QueuedMail, ms: number): Promise<void> {
-  await session.query({ text: `update starling.mails set due_at = ${inMs('$2')} where id = $1`, values: [id, ms] });
-}
-
-/** Takes the mail out of the queue, and notes for its user whether the address was refused, also one that is not confirmed yet. */
-export async function finish(session: Session, { id, userId, address }: QueuedMail, refused: boolean): Promise<void> {
+/** Records whether the user's address was refused, even if it is not confirmed yet. */
+export async function markAddress(session: Session, { userId, address }: QueuedMail, refused: boolean): Promise<void> {
   for (const table of ['addresses', 'links'])
     await session.query({
       text: `update starling.${table} set refused = $3 where user_id = $1 and address = $2 and refused <> $3`,
       values: [userId, address, refused],
     });
-  await session.query({ text: 'delete from starling.mails where id = $1', values: [id] });
 }
 
-export async function readBacklog(session: Session): Promise<{ waiting: number; nextInMs: number | null }> {
-  const [backlog] = await session.query<{ waiting: number; nextInMs: number | null }>({
-    text: `select count(*)::integer as waiting, extract(epoch from min(due_at) - now())::float8 * 1000 as "nextInMs"
-      from starling.mails where expires_at > now()`,
-  });
-  return backlog!;
+export async function countWaiting(session: Session): Promise<number> {
+  const [row] = await session.query<{ count: number }>({ text: 'select count(*)::integer from starling.mails where expires_at > now()' });
+  return row!.count;
 }

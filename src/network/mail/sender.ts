@@ -1,58 +1,68 @@
 import type { GatewayServices } from '../../gateway/context.ts';
-import { createRarely } from '../../rarely.ts';
-import { finish, leaseNext, postpone, readBacklog } from './queue.ts';
-import type { QueuedMail } from './queue.ts';
 import type { MailServer } from '../../outside/mail-server.ts';
+import { createRarely } from '../../rarely.ts';
+import { createDeliveryQueue } from '../delivery/queue.ts';
+import type { AttemptResult, Lease } from '../delivery/queue.ts';
+import { startDeliveryWorker, WorkerStopping } from '../delivery/worker.ts';
+import type { DeliveryWorker } from '../delivery/worker.ts';
+import type { DependencyHealth } from '../health/health.ts';
+import { countWaiting, mailQueueOf, markAddress } from './queue.ts';
+import type { QueuedMail } from './queue.ts';
+import type { SmtpFailure } from './smtp-failure.ts';
 import { deliver } from './smtp.ts';
 
-/** Pauses before a mail is tried again, doubled each time. */
-const [retryMs, retryMsMax] = [1_000, 5 * 60_000];
-/** Between two looks at the queue. Unless woken, a sender only looks for what other gateways have left. */
-const [pauseMsMin, pauseMsMax] = [50, 15_000];
-/** What a lease lasts longer than an attempt. */
-const leaseMarginMs = 30_000;
+export interface SenderPorts extends Pick<GatewayServices, 'database' | 'clock' | 'logger' | 'metrics'> {
+  readonly health: DependencyHealth;
+}
 
-export type SenderPorts = Pick<GatewayServices, 'database' | 'clock' | 'logger' | 'metrics'>;
-
-/** Sends the queue, one mail at a time. Each gateway has a sender, and a mail belongs to one of them by lease. */
-export function startSender({ database, clock, logger, metrics }: SenderPorts, server: MailServer) {
-  const stopping = new AbortController();
-  let woken = new AbortController();
+/** Sends queued mail, one message at a time on each gateway. */
+export function startSender(ports: SenderPorts, server: MailServer, publicUrl: string): DeliveryWorker {
+  const { database, clock, logger, metrics } = ports;
+  const health = ports.health.of('mail');
+  const queue = createDeliveryQueue<QueuedMail>(database, mailQueueOf(server));
   const rarely = createRarely(clock);
+  let hasStarted = false;
   for (const outcome of ['sent', 'deferred', 'refused', 'rejected', 'expired']) metrics.mails.inc({ outcome }, 0);
 
-  async function run(): Promise<void> {
-    while (!stopping.signal.aborted) {
-      woken = new AbortController();
-      try {
-        const { waiting, nextInMs } = await readBacklog(database);
-        metrics.mailsWaiting.set(waiting);
-        const mail = waiting > 0 && (await leaseNext(database, server.timeoutMs + leaseMarginMs));
-        if (mail) await send(mail);
-        else await clock.sleep(Math.min(Math.max(nextInMs ?? Infinity, pauseMsMin), pauseMsMax), woken.signal);
-      } catch (error) {
-        rarely(() => logger.warn({ error: String(error) }, 'the queue of mails cannot be worked on'));
-        await clock.sleep(pauseMsMax, woken.signal);
-      }
-    }
+  async function prepare(): Promise<boolean> {
+    // Operators restart after correcting the password, and expect the next mail to go out at once.
+    if (!hasStarted) await queue.endPauses();
+    hasStarted = true;
+    const waiting = await countWaiting(database);
+    metrics.mailsWaiting.set(waiting);
+    return waiting > 0;
   }
 
-  async function send(mail: QueuedMail): Promise<void> {
-    const delivery = await deliver(server, mail, clock, stopping.signal);
-    const { outcome } = delivery;
-    metrics.mails.inc({ outcome });
-    if (outcome !== 'sent') rarely((skipped) => logger.warn({ ...delivery, skipped }, 'the server of STARLING_MAIL did not take a mail'));
-    if (outcome === 'deferred') await postpone(database, mail, Math.min(retryMs * 2 ** (mail.attempts - 1), retryMsMax));
-    else await finish(database, mail, outcome === 'refused');
+  async function attempt(mail: QueuedMail & Lease, signal: AbortSignal): Promise<AttemptResult> {
+    const failure = await deliver(server, publicUrl, mail, signal);
+    if (failure && signal.reason instanceof WorkerStopping) return { type: 'retry' };
+    metrics.mails.inc({ outcome: outcomeOf(failure) });
+    if (failure === undefined) return complete(mail, false);
+
+    const { cause, reason } = failure;
+    rarely((skipped) => logger.warn({ outcome: outcomeOf(failure), reason, skipped }, 'the server of STARLING_MAIL did not take a mail'));
+    if (cause === 'recipient') return complete(mail, true);
+    // Once another mail has been accepted, retries of an unclear rejection must not raise the alert again.
+    health.failed(reason, cause === 'server' || (cause === 'unclear' && mail.attempts === 1) ? 'problem' : 'warning');
+    if (cause === 'server') return { type: 'unavailable', reason };
+    return { type: cause === 'content' ? 'discard' : 'retry' };
   }
 
-  const running = run();
-  return {
-    wake: () => woken.abort(),
-    async stop(): Promise<void> {
-      stopping.abort();
-      woken.abort();
-      await running;
-    },
-  };
+  async function complete(mail: QueuedMail, refused: boolean): Promise<AttemptResult> {
+    health.succeeded();
+    // Throwing here would send the mail a second time.
+    await markAddress(database, mail, refused).catch((error: unknown) =>
+      logger.warn({ error: String(error) }, 'could not record whether an email address accepts mail'),
+    );
+    return { type: 'done' };
+  }
+
+  return startDeliveryWorker(ports, { queue, concurrency: 1, timeoutMs: server.timeoutMs, prepare, attempt });
+}
+
+/** The label of `starling_mails_total`. */
+function outcomeOf(failure: SmtpFailure | undefined): 'sent' | 'refused' | 'rejected' | 'deferred' {
+  if (failure === undefined) return 'sent';
+  if (failure.cause === 'recipient') return 'refused';
+  return failure.cause === 'content' ? 'rejected' : 'deferred';
 }

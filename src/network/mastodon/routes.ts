@@ -36,7 +36,7 @@ export function mastodonRoutes(services: NetworkServices, gateway: Gateway, more
     });
     app.setErrorHandler((error, _, reply) => {
       const { status, message, retryAfterMs, more: details } = refusalOf(error, services.maskError);
-      if (status === 401) reply.header('www-authenticate', 'Bearer error="invalid_token"');
+      if (status === 401 && !reply.hasHeader('www-authenticate')) reply.header('www-authenticate', 'Bearer error="invalid_token"');
       if (status === 429 || status === 503) reply.header('retry-after', Math.ceil(retryAfterMs / 1_000));
       if (status === 429) reply.header('x-ratelimit-remaining', 0).headers(resetIn(retryAfterMs));
       return reply.code(status).send({ error: message, ...details });

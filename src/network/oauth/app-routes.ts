@@ -2,12 +2,13 @@ import { limits } from '../../limits.ts';
 import type { Context } from '../context.ts';
 import { register } from '../joining/register.ts';
 import { route } from '../mastodon/route.ts';
-import type { Call } from '../mastodon/route.ts';
+import { bearerOf } from '../mastodon/transport/bearer.ts';
 import type { Params } from '../mastodon/transport/params.ts';
 import { invalid, invalidToken, Refusal } from '../mastodon/transport/refusal.ts';
 import type { UserError, UserErrorCode } from '../payloads.ts';
 import { findApp, findAppToken, registerApp } from './apps.ts';
 import type { App } from './apps.ts';
+import { makeAppPermanent } from './idle-apps.ts';
 import { isRedirectUri } from './request.ts';
 import { covers, knownScopes, parseScopes } from './scopes.ts';
 import { tokenOf } from './token-routes.ts';
@@ -45,6 +46,7 @@ export const appRoutes = [
     };
     const { userErrors, session } = await register(null, { input, app }, context);
     if (userErrors[0]) throw whyNotJoined(userErrors[0]);
+    await makeAppPermanent(context.services.database, app.id);
     return tokenOf({ token: (await session!).token!, scopes: app.scopes }, context);
   }),
 ];
@@ -70,10 +72,6 @@ function parseApp(params: Params): Omit<App, 'id'> {
 async function applicationOf({ id, name, website, scopes, redirectUris }: App, { services }: Context) {
   const redirects = { redirect_uris: redirectUris, redirect_uri: redirectUris.join('\n') };
   return { id, name, website, scopes, ...redirects, vapid_key: await services.webPush.publicKey() };
-}
-
-function bearerOf({ request, params }: Call): string {
-  return /^bearer +(\S+)$/i.exec(request.headers.authorization ?? '')?.[1] ?? params.text('access_token') ?? '';
 }
 
 /** Apps show these beside the field. */

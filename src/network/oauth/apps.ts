@@ -3,6 +3,7 @@ import type { GatewayContext } from '../../gateway/context.ts';
 import type { AppGrant } from '../../gateway/sessions/sessions.ts';
 import { newSecret } from '../accounts/challenges.ts';
 import { allowAttempt } from '../accounts/check-password.ts';
+import { recordUse } from './idle-apps.ts';
 
 /** As it describes itself. Anybody may register one, under any name. */
 export interface App {
@@ -23,7 +24,7 @@ export async function registerApp(context: GatewayContext, app: Omit<App, 'id'>)
   const id = String(10n ** 17n + (Buffer.from(random.bytes(8)).readBigUInt64BE() >> 5n));
   const secret = newSecret(context);
   await database.query({
-    text: 'insert into starling.apps values ($1, $2, $3, $4, $5, $6)',
+    text: 'insert into starling.apps values ($1, $2, $3, $4, $5, $6, now())',
     values: [id, hashOf(secret), app.name, app.website, JSON.stringify(app.redirectUris), JSON.stringify(app.scopes)],
   });
   return { ...app, id, secret };
@@ -33,7 +34,8 @@ export async function registerApp(context: GatewayContext, app: Omit<App, 'id'>)
 export async function findApp({ services }: GatewayContext, id: string, secret?: string): Promise<App | undefined> {
   if (!/^\d{18}$/.test(id)) return undefined;
   const [app] = await services.database.query<App>({
-    text: `select id, name, website, redirect_uris as "redirectUris", scopes from starling.apps
+    text: `with used as (${recordUse('apps', 'id = $1')})
+      select id, name, website, redirect_uris as "redirectUris", scopes from starling.apps
       where id = $1 and ($2::bytea is null or secret_hash = $2)`,
     values: [id, secret === undefined ? null : hashOf(secret)],
   });
@@ -54,7 +56,9 @@ export async function makeAppToken(context: GatewayContext, { id, scopes }: AppG
 
 export async function findAppToken({ services }: GatewayContext, token: string): Promise<AppGrant | undefined> {
   const [grant] = await services.database.query<AppGrant>({
-    text: 'select id, name, app_tokens.scopes from starling.app_tokens join starling.apps on id = app_id where token_hash = $1',
+    text: `with token as (${recordUse('app_tokens', 'token_hash = $1')} returning app_id),
+        app as (${recordUse('apps', 'id in (select app_id from token)')})
+      select id, name, app_tokens.scopes from starling.app_tokens join starling.apps on id = app_id where token_hash = $1`,
     values: [hashOf(token)],
   });
   return grant;

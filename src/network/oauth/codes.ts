@@ -6,6 +6,8 @@ import { findCredentials } from '../accounts/queries.ts';
 import { signIn } from '../accounts/sessions-api.ts';
 import { waitForLogTail } from '../context.ts';
 import type { Context } from '../context.ts';
+import { makeAppPermanent } from './idle-apps.ts';
+import { beginRedemption, finishRedemption, markReused } from './redemptions.ts';
 import type { AppRequest } from './request.ts';
 
 const codes = challengesOf<Omit<AppRequest, 'state'> & { userId: UserId; sessionId: string }>('OAuth', limits.appCodeMs);
@@ -23,15 +25,33 @@ interface Claim {
 }
 
 /** The viewer allows what the app has asked for. */
-export function makeCode(context: Context, { app, redirectUri, challenge }: AppRequest): Promise<string> {
+export async function makeCode(context: Context, { app, redirectUri, challenge }: AppRequest): Promise<string> {
   const { userId, sessionId } = context.session!;
+  await makeAppPermanent(context.services.database, app.id);
   return codes.make(context, { app, redirectUri, challenge, userId, sessionId });
 }
 
+/** Exchanges a code for a token. Repeating the exchange revokes that token. */
+export async function redeemCode(context: Context, claim: Claim): Promise<Granted | undefined> {
+  const { database, sessions } = context.services;
+  // This can fail with a request to retry, so it comes before anything is recorded.
+  await waitForLogTail(context.services);
+  // The key covers the whole claim, so that someone who has only seen the code cannot log the user out.
+  const key = hash('sha256', JSON.stringify([claim.code, claim.appId, claim.redirectUri, claim.verifier]), 'buffer');
+  if (!(await codes.peek(context, claim.code)) || !(await beginRedemption(database, key))) {
+    const firstSessionId = await markReused(database, key);
+    if (firstSessionId !== undefined) await sessions.end(firstSessionId);
+    return undefined;
+  }
+  const granted = await grant(context, claim);
+  const session = granted && (await sessions.find(granted.token));
+  if (session && (await finishRedemption(database, key, session.sessionId)).reused) await sessions.end(session.sessionId);
+  return granted;
+}
+
 /** Uses the code up, also when the claim is wrong. */
-export async function redeemCode(context: Context, { code, appId, redirectUri, verifier }: Claim): Promise<Granted | undefined> {
+async function grant(context: Context, { code, appId, redirectUri, verifier }: Claim): Promise<Granted | undefined> {
   const { services } = context;
-  await waitForLogTail(services);
   const allowed = await codes.take(context, code);
   if (allowed?.app.id !== appId || allowed.redirectUri !== redirectUri) return undefined;
   // A verifier without a challenge means that somebody has taken the challenge out (RFC 9700, 4.8).

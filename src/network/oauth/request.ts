@@ -23,7 +23,8 @@ export async function parseRequest(context: GatewayContext, query: string): Prom
   const app = await findApp(context, params.get('client_id') ?? '');
   if (app === undefined) throw badUserInput('This app is not registered here. Remove this server in the app, and add it again.');
   const redirectUri = params.get('redirect_uri') ?? '';
-  if (!app.redirectUris.includes(redirectUri)) throw badUserInput('"redirect_uri" has to be exactly one that the app has registered.');
+  if (!app.redirectUris.some((registered) => matchesRedirectUri(registered, redirectUri)))
+    throw badUserInput('"redirect_uri" has to be exactly one that the app has registered.');
   if (params.get('response_type') !== 'code') throw badUserInput('"response_type" has to be "code".');
   if ((params.get('response_mode') || 'query') !== 'query') throw badUserInput('"response_mode" has to be "query".');
   const scopes = parseScopes(params.get('scope'), app.scopes);
@@ -32,6 +33,12 @@ export async function parseRequest(context: GatewayContext, query: string): Prom
   if ((challenge || method) && !(method === 'S256' && /^[\w-]{43}$/.test(challenge ?? '')))
     throw badUserInput('"code_challenge" has to be 43 characters of base64url, and "code_challenge_method" "S256".');
   return { app: { id: app.id, name: app.name, scopes }, redirectUri, state: params.get('state'), challenge };
+}
+
+/** The match is exact, except for the port on a loopback address: a desktop app listens on whichever is free (RFC 8252, 7.3). */
+function matchesRedirectUri(registered: string, requested: string): boolean {
+  const withoutPort = (uri: string): string => uri.replace(/^(http:\/\/(?:127\.0\.0\.1|\[::1\])):\d{1,5}(?=[/?]|$)/, '$1');
+  return withoutPort(registered) === withoutPort(requested) && isRedirectUri(requested);
 }
 
 /** Where the browser goes with the answer. The address stays as it was written: apps compare it as text. */

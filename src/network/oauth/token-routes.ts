@@ -52,14 +52,16 @@ async function grantToApp({ context, params }: Call, app: App): Promise<Granted>
 }
 
 /** By HTTP Basic, or else by parameters. */
-async function authenticate({ context, params, request }: Call): Promise<App> {
+async function authenticate({ context, params, request, reply }: Call): Promise<App> {
   const basic = /^basic +(\S+)$/i.exec(request.headers.authorization ?? '')?.[1];
   const [id, secret] = basic
     ? unescape(Buffer.from(basic, 'base64').toString()).split(':')
     : [params.text('client_id'), params.text('client_secret')];
   const app = id && secret && (await findApp(context, id, secret));
-  if (!app) throw refusal(401, 'invalid_client', 'No app has this client_id and client_secret. Register it again.');
-  return app;
+  if (app) return app;
+  // The challenge must name the scheme that the client used (RFC 6749, 5.2). Other clients get no Basic challenge, which makes browsers prompt.
+  if (basic) reply.header('www-authenticate', 'Basic realm="OAuth"');
+  throw refusal(401, 'invalid_client', 'No app has this client_id and client_secret. Register it again.');
 }
 
 function refusal(status: number, code: string, sentence: string): Refusal {

@@ -1,8 +1,10 @@
 import type { UserId } from '../../events/ids.ts';
+import { limits } from '../../limits.ts';
 import { plainArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { Language } from '../../texts/text.ts';
 import { isEnded } from '../accounts/ended-sessions.ts';
+import type { QueueDefinition } from '../delivery/queue.ts';
 import type { PushMessage } from './message.ts';
 import type { Subscription } from './tables.ts';
 
@@ -10,7 +12,7 @@ import type { Subscription } from './tables.ts';
 export const pushLifeSeconds = 24 * 3_600;
 
 export interface QueuedPush {
-  readonly id: string;
+  readonly tokenHash: Buffer;
   readonly userId: UserId;
   readonly subscription: Subscription;
   readonly place: string | null;
@@ -18,6 +20,20 @@ export interface QueuedPush {
 }
 
 const isOver = `(${isEnded} or sessions.expires_at <= extract(epoch from now()) * 1000)`;
+const isExpired = `job.created_at < now() - interval '${pushLifeSeconds} seconds'`;
+
+export const pushQueue: QueueDefinition = {
+  name: 'push',
+  table: 'starling.pushes',
+  joins: 'join starling.push_subscriptions using (token_hash) join starling.sessions using (token_hash)',
+  columns: 'token_hash as "tokenHash", user_id as "userId", subscription, job.place, messages',
+  deliverable: `not ${isExpired} and not ${isOver}`,
+  // The subscription, not its host: services throttle single devices, and one user must not be able to pause a service for everyone.
+  destination: `encode(sha256(token_hash || convert_to(subscription->>'endpoint', 'UTF8')), 'hex')`,
+  lane: 'user_id::text',
+  orderBy: 'job.due_at, job.id',
+  backoffMsMax: limits.pushBackoffMsMax,
+};
 
 export async function enqueue(database: Session, users: readonly UserId[], messages: Readonly<Record<string, PushMessage>>): Promise<void> {
   await database.query({
@@ -25,35 +41,6 @@ export async function enqueue(database: Session, users: readonly UserId[], messa
       select token_hash, $2::json from starling.sessions join starling.push_subscriptions using (token_hash)
       where user_id = any($1::uuid[]) and not subscription ? 'app' for key share of push_subscriptions`,
     values: [plainArray(users), JSON.stringify(messages)],
-  });
-}
-
-/** The oldest that is due, and not for a user of `except`. It is this gateway's for a minute. */
-export async function leaseNext(database: Session, except: readonly UserId[]): Promise<QueuedPush | undefined> {
-  const [found] = await database.query<QueuedPush>({
-    name: 'lease-push',
-    text: `with next as (
-        select id, user_id, subscription from starling.pushes
-        join starling.push_subscriptions using (token_hash) join starling.sessions using (token_hash)
-        where due_at <= now() and user_id <> all($1::uuid[]) and not ${isOver}
-        order by due_at, id limit 1 for update of pushes skip locked)
-      update starling.pushes set due_at = now() + interval '1 minute' from next where pushes.id = next.id
-      returning pushes.id, user_id as "userId", subscription, place, messages`,
-    values: [plainArray(except)],
-  });
-  return found;
-}
-
-export async function finish(database: Session, { id }: QueuedPush): Promise<void> {
-  await database.query({ name: 'finish-push', text: 'delete from starling.pushes where id = $1', values: [id] });
-}
-
-/** For a second, twice as long each time up to about an hour, and at least as long as the service asks. */
-export async function postpone(database: Session, { id }: QueuedPush, seconds = 0): Promise<void> {
-  await database.query({
-    text: `update starling.pushes set attempts = attempts + 1,
-      due_at = now() + greatest(2 ^ least(attempts, 12), $2::float8) * interval '1 second' where id = $1`,
-    values: [id, Math.min(seconds, pushLifeSeconds)],
   });
 }
 
@@ -65,10 +52,11 @@ export async function endSubscriptionOf(database: Session, { subscription }: Que
   });
 }
 
-/** Deletes old pushes, and subscriptions whose session only the log has ended. */
-export async function cleanUp(database: Session): Promise<void> {
-  await database.query({ text: `delete from starling.pushes where created_at < now() - interval '${pushLifeSeconds} seconds'` });
+/** Deletes old pushes, and subscriptions whose session only the log has ended. Returns the number of expired pushes. */
+export async function cleanUp(database: Session): Promise<number> {
+  const expired = await database.query({ text: `delete from starling.pushes job where ${isExpired} returning 1` });
   await database.query({
     text: `delete from starling.push_subscriptions mine using starling.sessions where sessions.token_hash = mine.token_hash and ${isOver}`,
   });
+  return expired.length;
 }

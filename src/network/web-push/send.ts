@@ -1,79 +1,97 @@
-import { Resolver } from 'node:dns/promises';
-import { request as requestPlain } from 'node:http';
-import type { IncomingMessage, RequestOptions } from 'node:http';
-import { request as requestSecure } from 'node:https';
-import { isIP } from 'node:net';
-import type { LookupFunction } from 'node:net';
-import { generateRequestDetails } from 'web-push';
+import { LRUCache } from 'lru-cache';
+import { generateRequestDetails, getVapidHeaders } from 'web-push';
+import type { ContentEncoding } from 'web-push';
+import type { Clock } from '../../clock.ts';
 import { parseUrl } from '../../words/parse-url.ts';
-import { isPublicAddress, parseEndpoint } from './endpoint.ts';
+import { parseRetryAfter } from '../delivery/retry-after.ts';
+import { printableReason } from '../health/describe.ts';
+import { parseEndpoint } from './endpoint.ts';
+import { createPostClient, NotPublic } from './post.ts';
+import type { NameResolver } from './post.ts';
 import { pushLifeSeconds } from './queue.ts';
 import type { PushKeys, Subscription } from './tables.ts';
 
 export { generateVAPIDKeys as makeKeys } from 'web-push';
 
 export interface Delivery {
-  /** `gone` ends the subscription, `refused` this push alone. */
-  readonly outcome: 'sent' | 'deferred' | 'refused' | 'gone';
-  readonly why: string;
-  readonly retryAfterSeconds?: number;
+  /** `gone` means that the subscription no longer exists, and `rejected` that retrying this notification is pointless. */
+  readonly outcome: 'sent' | 'deferred' | 'rejected' | 'gone';
+  readonly reason: string;
+  readonly retryAfterMs?: number;
 }
 
 export interface Sending {
   readonly keys: PushKeys;
   /** Of the site, as its operator wrote it. */
   readonly contact: string;
-  readonly ownServices: readonly string[];
   readonly signal: AbortSignal;
-  /** Not `dns.lookup`: a stranger's slow name server would hold the threads that hash passwords and write files. */
-  readonly resolver?: Record<'resolve4' | 'resolve6', (name: string) => Promise<string[]>>;
 }
 
-class NotPublic extends Error {}
+export interface PushSender {
+  /** Encrypts a payload for one device, and hands it to its push service (RFC 8030). */
+  send(subscription: Subscription, payload: string, sending: Sending): Promise<Delivery>;
+  close(): void;
+}
 
-/** Encrypts a payload for one device, and hands it to its push service (RFC 8030). Redirects are not followed. */
-export async function send({ endpoint, p256dh, auth, site, app }: Subscription, payload: string, sending: Sending): Promise<Delivery> {
-  const { keys, contact, ownServices, signal } = sending;
-  const url = parseEndpoint(endpoint, ownServices);
-  if (url === undefined) return { outcome: 'gone', why: 'the service is no longer allowed' };
-  const vapidDetails = { ...keys, subject: subjectOf(contact, site) };
-  const options = { vapidDetails, TTL: pushLifeSeconds, contentEncoding: app?.standard === false ? 'aesgcm' : 'aes128gcm' } as const;
-  const { headers, body } = generateRequestDetails({ endpoint, keys: { p256dh, auth } }, payload, options);
-  try {
-    const lookup = ownServices.includes(url.origin) ? undefined : publicLookup(sending);
-    const { statusCode = 0, headers: answered } = await post(url, { headers, lookup, signal }, body);
-    return { outcome: outcomeOf(statusCode), why: `status ${statusCode}`, retryAfterSeconds: Number(answered['retry-after']) || 0 };
-  } catch (error) {
-    return { outcome: error instanceof NotPublic ? 'gone' : 'deferred', why: String(error) };
+/** The library signs VAPID tokens for 12 hours. Apple asks senders not to renew them more than once an hour. */
+const tokenReuseMs = 6 * 3_600_000;
+const tokensCachedMax = 1_000;
+
+export function createPushSender(clock: Clock, ownServices: readonly string[], resolver?: NameResolver): PushSender {
+  const client = createPostClient(ownServices, resolver);
+  const tokens = new LRUCache<string, { readonly header: string; readonly renewAt: number }>({ max: tokensCachedMax });
+
+  function authorizationFor(origin: string, subject: string, { publicKey, privateKey }: PushKeys, encoding: ContentEncoding): string {
+    const key = [origin, subject, publicKey].join(' ');
+    let token = tokens.get(key);
+    if (token === undefined || token.renewAt <= clock.now()) {
+      token = {
+        header: getVapidHeaders(origin, subject, publicKey, privateKey, 'aesgcm').Authorization,
+        renewAt: clock.now() + tokenReuseMs,
+      };
+      tokens.set(key, token);
+    }
+    // The draft and RFC 8292 carry the same token under different scheme names.
+    return encoding === 'aesgcm' ? token.header : `${token.header.replace('WebPush ', 'vapid t=')}, k=${publicKey}`;
   }
-}
 
-/** The socket gets the very addresses that were checked: a second look-up might give others. */
-function publicLookup({ resolver = new Resolver({ timeout: 2_000, tries: 2 }) }: Sending): LookupFunction {
-  return (name, { all }, done) =>
-    void Promise.allSettled([resolver.resolve4(name), resolver.resolve6(name)]).then((answers) => {
-      const found = answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
-      const addresses = found.filter(isPublicAddress).map((address) => ({ address, family: isIP(address) }));
-      const [first] = addresses;
-      if (first) done(null, all ? addresses : first.address, first.family);
-      else done(found.length > 0 ? new NotPublic('its address is not public') : new Error('its name has no address'), []);
-    });
-}
-
-function post(url: URL, options: RequestOptions, body: Buffer): Promise<IncomingMessage> {
-  return new Promise((resolve, reject) => {
-    // No socket is shared with other clients of this process, whose addresses nobody has checked.
-    const request = (url.protocol === 'https:' ? requestSecure : requestPlain)(url, { ...options, method: 'POST', agent: false });
-    request.on('response', (answer) => resolve(answer.destroy()));
-    request.on('error', reject).on('close', () => reject(new Error('it gave no answer')));
-    request.end(body);
-  });
+  return {
+    async send({ endpoint, p256dh, auth, site, app }, payload, { keys, contact, signal }) {
+      const url = parseEndpoint(endpoint, ownServices);
+      if (url === undefined) return { outcome: 'gone', reason: 'the service is no longer allowed' };
+      const contentEncoding = app?.standard === false ? 'aesgcm' : 'aes128gcm';
+      const { headers, body } = generateRequestDetails({ endpoint, keys: { p256dh, auth } }, payload, {
+        TTL: pushLifeSeconds,
+        contentEncoding,
+      });
+      headers['Authorization'] = authorizationFor(url.origin, subjectOf(contact, site), keys, contentEncoding);
+      if (contentEncoding === 'aesgcm') headers['Crypto-Key'] += `;p256ecdsa=${keys.publicKey}`;
+      try {
+        const response = await client.post(url, headers, body, signal);
+        return {
+          outcome: outcomeOf(response.status),
+          reason: printableReason(`HTTP ${response.status} ${withoutSecrets(response.body, url)}`),
+          retryAfterMs: parseRetryAfter(response.headers['retry-after'], clock.now()),
+        };
+      } catch (error) {
+        // When all addresses of a host fail, Node's error has a code but no message.
+        const { message, code } = (signal.aborted ? signal.reason : error) as NodeJS.ErrnoException;
+        return { outcome: error instanceof NotPublic ? 'gone' : 'deferred', reason: message || `${code}` };
+      }
+    },
+    close: () => client.close(),
+  };
 }
 
 function outcomeOf(status: number): Delivery['outcome'] {
   if (status >= 200 && status < 300) return 'sent';
   if (status === 404 || status === 410) return 'gone';
-  return status === 429 || status >= 500 ? 'deferred' : 'refused';
+  return status === 408 || status === 429 || status >= 500 ? 'deferred' : 'rejected';
+}
+
+/** Error pages may repeat the endpoint, which identifies a device, or the VAPID token. */
+function withoutSecrets(body: string, { pathname, search }: URL): string {
+  return body.replace(/[\w-]{12,}/g, (word) => (word.length >= 40 || `${pathname}${search}`.includes(word) ? '…' : word));
 }
 
 /** Whom a push service tells of trouble. Apple's refuses what is no real address. */

@@ -51,6 +51,8 @@ export interface AppAlerts {
   readonly policy: 'all' | 'followed' | 'follower' | 'none';
   /** Encrypted as RFC 8291 says. Otherwise as its draft did, which most apps still expect. */
   readonly standard: boolean;
+  /** The app's access token, encrypted with the site key. */
+  readonly sealedToken?: string | undefined;
 }
 
 /** Of VAPID (RFC 8292), in base64url. */
@@ -66,6 +68,13 @@ export async function saveSubscription(database: Session, sessionId: string, sub
       insert into starling.push_subscriptions select token_hash, $2::jsonb from starling.sessions where token_hash = $1 for key share
       on conflict (token_hash) do update set subscription = excluded.subscription`,
     values: [Buffer.from(sessionId, 'base64url'), JSON.stringify(subscription), subscription.auth],
+  });
+}
+
+export async function saveSealedToken(database: Session, sessionId: string, sealedToken: string): Promise<void> {
+  await database.query({
+    text: `update starling.push_subscriptions set subscription = jsonb_set(subscription, '{app,sealedToken}', to_jsonb($2::text)) where token_hash = $1`,
+    values: [Buffer.from(sessionId, 'base64url'), sealedToken],
   });
 }
 

@@ -1,19 +1,27 @@
 import type { EventLog } from '../../events/event-log.ts';
 import type { UserId } from '../../events/ids.ts';
 import { positionOf } from '../../events/position.ts';
+import type { Position } from '../../events/position.ts';
 import type { GatewayServices } from '../../gateway/context.ts';
-import { createRarely } from '../../rarely.ts';
+import type { SiteKey } from '../../site-key.ts';
 import type { Translate } from '../../texts/catalogue.ts';
 import { languageNames } from '../../texts/text.ts';
 import type { Language } from '../../texts/text.ts';
 import type { AboutSite } from '../about/about.ts';
+import { createDeliveryQueue } from '../delivery/queue.ts';
+import type { AttemptResult, Lease } from '../delivery/queue.ts';
+import { startDeliveryWorker, WorkerStopping } from '../delivery/worker.ts';
+import { openAccessToken } from '../mastodon/push/access-token.ts';
 import { payloadForApp } from '../mastodon/push/payload.ts';
 import { pushOfMessage } from '../messages/push.ts';
 import { collect } from './collect.ts';
 import { messageAbout, payloadOf } from './message.ts';
 import type { PushMessage, Reads } from './message.ts';
-import { cleanUp, endSubscriptionOf, enqueue, finish, leaseNext, postpone } from './queue.ts';
+import { createOutcomeHandler } from './outcomes.ts';
+import type { OutcomePorts } from './outcomes.ts';
+import { cleanUp, enqueue, pushQueue } from './queue.ts';
 import type { QueuedPush } from './queue.ts';
+import type { PushSender } from './send.ts';
 import { readKeys } from './tables.ts';
 
 // Each gateway turns new posts into rows of one queue (collect.ts), and sends the rows that it leases. What a row says is read only when it is
@@ -29,86 +37,67 @@ export interface WebPush {
   close(): Promise<void>;
 }
 
-interface Ports extends Reads, Pick<GatewayServices, 'database' | 'clock' | 'logger' | 'caughtUp'> {
+interface Ports extends Reads, OutcomePorts, Pick<GatewayServices, 'caughtUp'> {
+  readonly siteKey: SiteKey | undefined;
   readonly log: EventLog;
   readonly about: AboutSite;
 }
 
-/** Between two looks at the log: while anybody has subscribed, and while nobody has. */
-const [pauseMs, idleMs] = [1_000, 15_000];
+const readModelWaitMs = 1_000;
 const cleanUpEveryMs = 60_000;
 const timeoutMs = 10_000;
 /** Each user has one push on its way at most, so somebody's silent service holds up nobody else. */
 const usersAtOnceMax = 32;
 
 export function startWebPush(ports: Ports, ownServices: readonly string[]): WebPush {
-  const { database, clock, logger, log, caughtUp, about } = ports;
-  const stopping = new AbortController();
-  const sending = new Map<UserId, { readonly done: Promise<void>; readonly giveUp: AbortController }>();
-  let woken = new AbortController();
-  const wake = () => woken.abort();
-  const rarely = createRarely(clock);
-  const complain = (error: unknown) => rarely(() => logger.warn({ error: String(error) }, 'Web Push has failed'));
+  const { database, clock, metrics, log, caughtUp, about } = ports;
   const keys = () => readKeys(database, async () => (await import('./send.ts')).makeKeys());
+  const handleOutcome = createOutcomeHandler(ports);
+  let sender: PushSender | undefined;
+  let cleanedAt = -Infinity;
 
-  async function run(): Promise<void> {
-    let [isUsed, cleanedAt] = [false, -Infinity];
-    while (!stopping.signal.aborted) {
-      woken = new AbortController();
-      try {
-        isUsed = await collect(ports, stopping.signal);
-        if (isUsed && clock.monotonicMs() - cleanedAt > cleanUpEveryMs) {
-          cleanedAt = clock.monotonicMs();
-          await cleanUp(database);
-        }
-        if (isUsed) await sendDue();
-      } catch (error) {
-        if (isUsed) complain(error);
-      }
-      await clock.sleep(isUsed ? pauseMs : idleMs, woken.signal);
+  async function prepare(signal: AbortSignal): Promise<boolean> {
+    const isUsed = await collect(ports, signal);
+    if (isUsed && clock.monotonicMs() - cleanedAt > cleanUpEveryMs) {
+      cleanedAt = clock.monotonicMs();
+      metrics.webPushes.inc({ outcome: 'expired' }, await cleanUp(database));
     }
+    return isUsed;
   }
 
-  async function sendDue(): Promise<void> {
-    while (sending.size < usersAtOnceMax && !stopping.signal.aborted) {
-      const push = await leaseNext(database, [...sending.keys()]);
-      if (push === undefined) return;
-      const giveUp = new AbortController();
-      const cancel = clock.after(timeoutMs, () => giveUp.abort());
-      const done = deliver(push, giveUp.signal)
-        .catch(complain)
-        .finally(() => {
-          cancel();
-          sending.delete(push.userId);
-          wake();
-        });
-      sending.set(push.userId, { done, giveUp });
-    }
+  async function attempt(push: QueuedPush & Lease, signal: AbortSignal): Promise<AttemptResult> {
+    const position = push.place === null ? undefined : positionOf(log.id, push.place);
+    if (position && !(await caughtUp.waitFor(['network'], position, readModelWaitMs, true))) return { type: 'retry' };
+    const payload = await render(push, position);
+    if (payload === undefined) return { type: 'discard' };
+    const { createPushSender } = await import('./send.ts');
+    sender ??= createPushSender(clock, ownServices);
+    const sending = { keys: await keys(), contact: (await about.read()).contact, signal };
+    // A slow database is not the push service's fault.
+    if (signal.aborted) return { type: 'retry' };
+    const delivery = await sender.send(push.subscription, payload, sending);
+    if (delivery.outcome === 'deferred' && signal.reason instanceof WorkerStopping) return { type: 'retry' };
+    return handleOutcome(push, delivery);
   }
 
-  async function deliver(push: QueuedPush, signal: AbortSignal): Promise<void> {
-    const { subscription, userId: recipient } = push;
+  /** Returns undefined if the recipient should no longer be notified. */
+  async function render(push: QueuedPush, position: Position | undefined): Promise<string | undefined> {
+    const { subscription, userId: recipient, tokenHash } = push;
     const { language } = subscription;
-    const [{ send }, { translatorOf }] = await Promise.all([import('./send.ts'), import('../../texts/catalogue.ts')]);
-    let message = push.messages?.[language];
-    let payload: string | undefined;
-    if (push.place !== null) {
-      const position = positionOf(log.id, push.place);
-      if (!(await caughtUp.waitFor(['network'], position, pauseMs, true))) return postpone(database, push);
-      if (subscription.app) payload = await payloadForApp(ports, { recipient, position }, subscription, translatorOf(language));
-      else message = await messageAbout(ports, { recipient, position }, subscription, translatorOf(language));
-      if (subscription.messages) message ??= await pushOfMessage(database, recipient, position, translatorOf(language));
+    if (position === undefined) return push.messages?.[language] && payloadOf(push.messages[language], language);
+    const t = (await import('../../texts/catalogue.ts')).translatorOf(language);
+    if (subscription.app) {
+      const accessToken = openAccessToken(ports.siteKey, tokenHash.toString('base64url'), subscription.app.sealedToken);
+      return payloadForApp(ports, { recipient, position }, subscription, t, accessToken);
     }
-    payload ??= message && payloadOf(message, language);
-    if (payload === undefined) return finish(database, push);
-    const { contact } = await about.read();
-    const delivery = await send(subscription, payload, { keys: await keys(), contact, ownServices, signal });
-    if (delivery.outcome === 'gone') return endSubscriptionOf(database, push);
-    if (delivery.outcome !== 'sent') complain(`${new URL(subscription.endpoint).host} ${delivery.outcome} a push: ${delivery.why}`);
-    return delivery.outcome === 'deferred' ? postpone(database, push, delivery.retryAfterSeconds) : finish(database, push);
+    let message = await messageAbout(ports, { recipient, position }, subscription, t);
+    if (subscription.messages) message ??= await pushOfMessage(database, recipient, position, t);
+    return message && payloadOf(message, language);
   }
 
-  const running = run();
+  const queue = createDeliveryQueue<QueuedPush>(database, pushQueue);
+  const worker = startDeliveryWorker(ports, { queue, concurrency: usersAtOnceMax, timeoutMs, prepare, attempt });
+  const { wake } = worker;
   return {
     async push(users, messageOf) {
       const { translatorOf } = await import('../../texts/catalogue.ts');
@@ -120,11 +109,8 @@ export function startWebPush(ports: Ports, ownServices: readonly string[]): WebP
     ownServices,
     wake,
     async close() {
-      stopping.abort();
-      wake();
-      await running;
-      for (const { giveUp } of sending.values()) giveUp.abort();
-      await Promise.all([...sending.values()].map(({ done }) => done));
+      await worker.stop();
+      sender?.close();
     },
   };
 }

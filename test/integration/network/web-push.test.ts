@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { systemClock } from '../../../src/clock.ts';
 import { placeText } from '../../../src/events/position.ts';
-import { makeKeys, send } from '../../../src/network/web-push/send.ts';
+import { createPushSender, makeKeys } from '../../../src/network/web-push/send.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { startPushService } from '../../support/push-service.ts';
 import type { Device, PushService } from '../../support/push-service.ts';
@@ -104,10 +105,9 @@ describe.concurrent('Web Push', () => {
     await eventually(() => busy.requests >= 2 && silent.requests === 1, 'both services were asked');
     await act(eve, 'block(input: { handle: "p_rude" })');
     await system.caughtUp();
-    await eventually(
-      async () => (await rows(`select from starling.pushes where attempts > 0 and due_at < now() + '30 s'`)).length === 2,
-      'both wait',
-    );
+    const leased = `select from starling.pushes join starling.push_subscriptions using (token_hash)
+      where subscription->>'auth' = $1 and due_at > now() + '30 s'`;
+    await eventually(async () => (await rows(leased, busy.subscription.auth)).length === 0, 'no attempt is in progress');
     busy.status = 201;
     expect(await finallyAt(busy)).toEqual([`@p_eve ${'🦜'.repeat(293)}…`]);
   });
@@ -162,14 +162,16 @@ describe.concurrent('Web Push', () => {
       language: 'en',
       site: system.urls[0],
     } as const;
-    const sending = { keys, contact: 'Write to ama@school.example.', ownServices: [service.url], signal: AbortSignal.timeout(20_000) };
-    await send(subscription, '{}', sending);
-    expect(device.subject).toBe('mailto:ama@school.example');
+    const sending = { keys, contact: 'Write to ama@school.example.', signal: AbortSignal.timeout(20_000) };
     const resolver = { resolve4: async () => ['127.0.0.1'], resolve6: async () => [] };
+    const sender = createPushSender(systemClock, [service.url], resolver);
+    await sender.send(subscription, '{}', sending);
+    expect(device.subject).toBe('mailto:ama@school.example');
     const endpoint = `https://push.localhost:${new URL(service.url).port}/`;
-    expect(await send({ ...subscription, endpoint }, '{}', { ...sending, resolver })).toEqual({
+    expect(await sender.send({ ...subscription, endpoint }, '{}', sending)).toEqual({
       outcome: 'gone',
-      why: 'Error: its address is not public',
+      reason: 'its address is not public',
     });
+    sender.close();
   });
 });

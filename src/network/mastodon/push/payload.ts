@@ -39,12 +39,13 @@ export async function payloadForApp(
   wanted: Wanted,
   { app, language, site }: Subscription,
   t: Translate,
+  accessToken: string | undefined,
 ): Promise<string | undefined> {
   const news = (await ofNotification(ports, wanted, t)) ?? (await ofMessage(ports, wanted, t));
   if (!news || !app?.types.includes(news.type) || !(await fitsPolicy(ports, app, wanted.recipient, news.from))) return undefined;
-  // Mastodon sends the token along. Here no token is stored, and apps fail without the field.
   const rest = {
-    access_token: '',
+    // Apps cannot parse a payload without this field.
+    access_token: accessToken ?? '',
     notification_type: news.type,
     preferred_locale: language,
     icon: `${site}/icon-192.png`,

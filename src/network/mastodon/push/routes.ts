@@ -1,11 +1,14 @@
 import type { Context } from '../../context.ts';
 import { subscribe } from '../../web-push/api.ts';
-import { deleteSubscription } from '../../web-push/tables.ts';
+import { deleteSubscription, saveSealedToken } from '../../web-push/tables.ts';
 import type { AppAlerts, Subscription } from '../../web-push/tables.ts';
 import { typeOfKind } from '../entities/notification-types.ts';
 import { route } from '../route.ts';
+import type { Call } from '../route.ts';
+import { bearerOf } from '../transport/bearer.ts';
 import type { Params } from '../transport/params.ts';
 import { found, invalid } from '../transport/refusal.ts';
+import { sealAccessToken } from './access-token.ts';
 
 type OfApp = Subscription & { readonly app: AppAlerts };
 
@@ -16,7 +19,8 @@ const policies = ['all', 'followed', 'follower', 'none'] as const;
 
 /** A token has one subscription, which ends with it. */
 export const pushRoutes = [
-  route('POST push/subscription', 'push', async ({ context, params, request }) => {
+  route('POST push/subscription', 'push', async (call) => {
+    const { context, params, request } = call;
     // They come in both alphabets of base64, with and without padding.
     const key = (name: string) =>
       Buffer.from(params.required(`subscription[keys][${name}]`).replaceAll(' ', '+'), 'base64').toString('base64url');
@@ -28,16 +32,31 @@ export const pushRoutes = [
       answers: false,
       messages: false,
       language: /^[a-z]+/i.exec(request.headers['accept-language'] ?? '')?.[0] ?? (await context.services.about.read()).language,
-      app: parseAlerts(params, { types: [], policy: 'all', standard: params.flag('subscription[standard]') ?? false }),
+      app: parseAlerts(params, {
+        types: [],
+        policy: 'all',
+        standard: params.flag('subscription[standard]') ?? false,
+        sealedToken: sealedTokenOf(call),
+      }),
     });
     return show(context);
   }),
 
-  route('GET push/subscription', 'push', ({ context }) => show(context)),
+  route('GET push/subscription', 'push', async (call) => {
+    const { context } = call;
+    // This repairs subscriptions from before the site had its current key: apps check theirs more often than they replace it.
+    const sealedToken = sealedTokenOf(call);
+    if (sealedToken) await saveSealedToken(context.services.database, context.session!.sessionId, sealedToken);
+    return show(context);
+  }),
 
-  route('PUT push/subscription', 'push', async ({ context, params }) => {
+  route('PUT push/subscription', 'push', async (call) => {
+    const { context, params } = call;
     const before = await read(context);
-    await subscribe(context, { ...before, app: parseAlerts(params, before.app) });
+    await subscribe(context, {
+      ...before,
+      app: parseAlerts(params, { ...before.app, sealedToken: sealedTokenOf(call) ?? before.app.sealedToken }),
+    });
     return show(context);
   }),
 
@@ -46,6 +65,9 @@ export const pushRoutes = [
     return {};
   }),
 ];
+
+const sealedTokenOf = (call: Call): string | undefined =>
+  sealAccessToken(call.context.services.siteKey, call.context.session!, bearerOf(call));
 
 function parseAlerts(params: Params, before: AppAlerts): AppAlerts {
   const wanted = params.text('data[policy]') ?? params.text('policy') ?? before.policy;
@@ -72,7 +94,7 @@ async function show(context: Context) {
   const { endpoint, app } = await read(context);
   return {
     // Apps read it as a number of 31 bits, and never send it back.
-    id: String(keyOf(context).readUInt32BE() >>> 1),
+    id: keyOf(context).readUInt32BE() >>> 1,
     endpoint,
     standard: app.standard,
     policy: app.policy,
