@@ -75,6 +75,8 @@ export const limits = {
   operatorLinkMs: 24 * 3_600_000,
   confirmLinkMs: 24 * 3_600_000,
   undoLinkMs: 7 * 24 * 3_600_000,
+  /** How long an email address must have been confirmed to get an undo link: brief access to an account must not leave a key to it. */
+  undoAddressAgeMs: 24 * 3_600_000,
 
   // ---- pictures
   /** Pictures of a post. */
@@ -210,8 +212,14 @@ export const limits = {
   logInLinkMs: 5 * 60_000,
   /** How long a log-in by passkey or provider may take. */
   challengeMs: 15 * 60_000,
-  /** Such log-ins that one address has begun and not finished. Each view of the log-in page is one. */
+  /** Unfinished logins from one IP address, counted separately for passkeys and the provider. Each view of the login page is one. */
   challengesPerAddressMax: 2_000,
+  /** Logins that one anonymous operation can begin: one per method, so that aliases cannot use up the limit of a shared IP address. */
+  challengesPerOperationMax: 2,
+  /** Unused login links, app authorization codes and other challenges that a signed-in user can have. */
+  challengesPerUserMax: 200,
+  /** How recently the identity provider must have authenticated a user who reauthenticates through it (`max_age`). */
+  providerAuthenticationAgeMs: 5 * 60_000,
   /** How long an app has to fetch its token, once it is allowed. */
   appCodeMs: 10 * 60_000,
   /** Apps, and tokens without a user, that one address may make within the window of log-ins. */
@@ -234,6 +242,8 @@ export const limits = {
   /** Accounts that one invitation opens, and days that it lasts: a link that leaks does bounded harm. */
   invitationUsesMax: 2_000,
   invitationDaysMax: 365,
+  /** Pending applications from one IP address: two school classes fit, and larger groups can use an invitation. */
+  applicationsPerAddressMax: 60,
   /** How long an application holds its handle, and how long its refusal is remembered. */
   applicationMs: 7 * 24 * 3_600_000,
   refusalMs: 90 * 24 * 3_600_000,

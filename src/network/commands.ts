@@ -2,6 +2,7 @@ import { account, refusalOf } from './accounts/commands.ts';
 import { waysIn } from './accounts/ways-in.ts';
 import { passkeys } from './passkeys/commands.ts';
 import { identities } from './identities/commands.ts';
+import { joining } from './joining/commands.ts';
 import { blocks } from './blocks/commands.ts';
 import { filters } from './filters/commands.ts';
 import { followedTags } from './followed-tags/commands.ts';
@@ -51,6 +52,7 @@ const concerns = [
   quotes,
   polls,
   messages,
+  joining,
 ] as const;
 type Concern = (typeof concerns)[number];
 

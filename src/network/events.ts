@@ -1,5 +1,5 @@
 import { aboutEvents } from './about/events.ts';
-import { registrationEvents } from './joining/events.ts';
+import { joiningEvents, registrationEvents } from './joining/events.ts';
 import { accountEvents } from './accounts/events.ts';
 import { passkeyEvents } from './passkeys/events.ts';
 import { identityEvents } from './identities/events.ts';
@@ -29,6 +29,7 @@ const userEvents = {
   ...accountEvents,
   ...passkeyEvents,
   ...identityEvents,
+  ...joiningEvents,
   ...followEvents,
   ...lockEvents,
   ...blockEvents,

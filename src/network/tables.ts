@@ -24,6 +24,7 @@ import { conversationMarksTable } from './messages/marks.ts';
 import { messageTables } from './messages/tables.ts';
 import { reports } from './reports/table.ts';
 import { historyWords, postWords, userWords } from './search/tables.ts';
+import { accessColumns } from './accounts/access-columns.ts';
 import { challengesTable } from './accounts/challenges.ts';
 import { passkeys } from './passkeys/table.ts';
 import { codeRedemptionsTable, idleAppColumns, oauthTables } from './oauth/tables.ts';
@@ -121,6 +122,7 @@ export const keptTables = [
   trackerTables,
   addressesTable,
   mailTables,
+  accessColumns,
   webPushTables,
   dependencyHealthTable,
   deliveryDestinationsTable,

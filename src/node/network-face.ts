@@ -23,6 +23,7 @@ import { createSources } from '../network/trackers/sources/sources.ts';
 import { createProvider } from '../network/identities/provider.ts';
 import { createTrackerStore } from '../network/trackers/store.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
+import { applyOperatorChanges } from '../network/accounts/issuers.ts';
 import { isEnded } from '../network/accounts/ended-sessions.ts';
 import type { Face, GatewayPorts, StartedFace } from './application.ts';
 import { networkApi } from '../network/api.ts';
@@ -96,12 +97,13 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     siteKey,
     webPush,
     trackers: createTrackerStore(database),
-    provider: config.oidc && createProvider(config.oidc, config.origins, ports.logger),
+    provider: config.oidc && createProvider(config.oidc, config.origins, ports.logger, health),
     trackerSources: createSources(config.sources, ports),
   };
   const readingAhead = services.popular.readAhead();
   stack.push('popular users and hashtags', () => readingAhead);
   if (siblings.isFirst) {
+    await applyOperatorChanges(services);
     const sweeper = startSweeper({ ...ports, pictures }, config);
     stack.push('sweeper of pictures', () => sweeper.stop());
     if (pictures.storage) stack.push('rebuild of uploads', startRebuildingUploads(ports, pictures.storage.store));

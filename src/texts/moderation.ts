@@ -23,6 +23,10 @@ const kindSentences = {
   PASSWORD_SET: 'Password set by an operator',
   ACCOUNT_DELETED: 'Account deleted',
   REPORT_CLOSED: 'Report closed',
+  INVITATION_CREATED: 'Invitation created',
+  INVITATION_REVOKED: 'Invitation revoked',
+  APPLICATION_APPROVED: 'Request to join approved',
+  APPLICATIONS_REFUSED: 'Requests to join declined',
 } as const;
 
 export const outcomeSentences = {

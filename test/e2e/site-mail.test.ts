@@ -1,6 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { silentLogger } from '../../src/logger.ts';
+import { openDatabase } from '../../src/projections/postgres/database.ts';
+import { findEmbeddedPostgres } from '../../src/projections/postgres/embedded/server.ts';
 import { findBrowser } from '../support/browser.ts';
 import { makeCertificates } from '../support/certificates.ts';
 import { gql, register } from '../support/graphql-client.ts';
@@ -110,6 +113,7 @@ describe.skipIf(chromium === undefined)('the way back, below a path of a proxy (
     await press(desk, 'غيّر العنوان');
     await type(desk, 'address', 'other@example.org');
     await sees(desk, 'لم يُؤكَّد بعد');
+    await ageAddresses();
     await act('confirmEmail', `token: "${(await smtp.next('other@example.org')).token}"`);
     const undo = await smtp.next(address);
     expect(undo.subject).toContain('تغيّر عنوان بريدك');
@@ -121,6 +125,13 @@ describe.skipIf(chromium === undefined)('the way back, below a path of a proxy (
     await smtp.next(address);
   });
 });
+
+/** Only an address that is a day old gets an undo link. */
+async function ageAddresses(): Promise<void> {
+  const database = await openDatabase((await findEmbeddedPostgres(inside('data/postgres')))!, { logger: silentLogger });
+  await database.query({ text: `update starling.addresses set trusted_since = now() - interval '1 day'` });
+  await database.close();
+}
 
 /** The code of its refusal. */
 async function act(name: string, input: string): Promise<string | undefined> {

@@ -150,6 +150,7 @@ async function doEverything({ node }: WholeSystem, person: (typeof people)[numbe
   await does('Decide', { ...decided, ...closed.post, measures: ['DELETE', 'LIMIT'], rule: '', until: later, reportIds: [], seen: null });
   for (const type of ['MakeNote', 'Appeal'] as const) await does(type, { ...decided, words: said });
   for (const type of ['AnswerAppeal', 'EndMeasures', 'RecordResetLink'] as const) await does(type, { ...decided, granted: false });
+  await does('RecordAdmission', { kind: 'APPLICATION_APPROVED', by: other, count: null, until: null });
   for (const moderator of [true, false]) await does('SetRole', { by: other, moderator });
 
   if (person === people[0]) return;

@@ -25,7 +25,13 @@ export async function startIdentityProvider(people: Readonly<Record<string, obje
     open(...redirectUris: string[]): void {
       const provider = new Provider(url, {
         clients: [
-          { client_id: 'starling', client_secret: secret, redirect_uris: redirectUris, token_endpoint_auth_method: 'client_secret_post' },
+          {
+            client_id: 'starling',
+            client_secret: secret,
+            redirect_uris: redirectUris,
+            token_endpoint_auth_method: 'client_secret_post',
+            require_auth_time: true,
+          },
         ],
         jwks: { keys: [key] },
         cookies: { keys: [secret] },
@@ -44,14 +50,18 @@ export async function startIdentityProvider(people: Readonly<Record<string, obje
         void (request.url!.startsWith('/interaction/') ? interact(provider, request, response) : usual(request, response));
     },
 
+    /** Replaces the provider with a stub, until it is opened again. */
+    respondWith: (listener: RequestListener) => void (answer = listener),
+
     goAway: () => void (answer = undefined),
 
-    /** Does what a browser would, and returns the query with which it comes back. */
-    async visit(start: string, sub: string): Promise<string> {
+    /** Does what a browser would, and returns the query with which it comes back. `authTime`: in seconds since the epoch. */
+    async visit(start: string, sub: string, authTime?: number): Promise<string> {
       const cookies: string[] = [];
       let next = new URL(start);
       while (next.origin === url) {
-        if (next.pathname.startsWith('/interaction/')) next.searchParams.set('sub', sub);
+        if (next.pathname.startsWith('/interaction/'))
+          next.search = new URLSearchParams({ sub, ...(authTime && { ts: String(authTime) }) }).toString();
         const response = await fetch(next, { redirect: 'manual', headers: { cookie: cookies.join('; ') } });
         const [text, location] = [await response.text(), response.headers.get('location')];
         if (location === null) throw new Error(`the provider says: ${text}`);
@@ -69,12 +79,15 @@ export async function startIdentityProvider(people: Readonly<Record<string, obje
 }
 
 async function interact(provider: Provider, request: IncomingMessage, response: ServerResponse): Promise<void> {
-  const accountId = new URL(request.url!, provider.issuer).searchParams.get('sub');
-  if (accountId === null) {
+  const { sub: accountId, ts } = Object.fromEntries(new URL(request.url!, provider.issuer).searchParams);
+  if (accountId === undefined) {
     response.writeHead(200, { 'content-type': 'text/html' }).end('<form><input name="sub" aria-label="Who at Acme"></form>');
     return;
   }
   const grant = new provider.Grant({ accountId, clientId: 'starling' });
   grant.addOIDCScope('openid profile email');
-  await provider.interactionFinished(request, response, { login: { accountId }, consent: { grantId: await grant.save() } });
+  await provider.interactionFinished(request, response, {
+    login: { accountId, ...(ts && { ts: Number(ts) }) },
+    consent: { grantId: await grant.save() },
+  });
 }

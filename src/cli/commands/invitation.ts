@@ -1,9 +1,11 @@
 import { limits } from '../../limits.ts';
+import { findUsersById } from '../../network/accounts/queries.ts';
 import { createInvitation, endInvitation, linkOf, listInvitations } from '../../network/joining/invitations.ts';
 import { readWay } from '../../network/joining/ways.ts';
 import type { Node } from '../../node/node.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';
+import { waitUntilReadable } from '../control/as-operator.ts';
 import { aNumber, aText, job, optional, readSideOf } from '../control/job.ts';
 import { JobFailed } from '../control/protocol.ts';
 import { minuteOf, onOneLine } from '../terminal/users-text.ts';
@@ -58,14 +60,25 @@ const list: CommandModule = {
   async run(given, context) {
     const found = await context.doJob(listJob, {}, await moderated(given));
     const lines = found.invitations.map(
-      (each) => `${each.code}  until ${minuteOf(each.expiresAt)} UTC  ${each.used} of ${each.uses} used  ${onOneLine(each.note)}`,
+      (each) =>
+        `${each.code}  until ${minuteOf(each.expiresAt)} UTC  ${each.used} of ${each.uses} used  ${onOneLine(each.note)}${each.createdBy ? `  by ${each.createdBy}` : ''}`,
     );
     const invitations = found.invitations.map((each) => ({ ...each, expiresAt: new Date(each.expiresAt).toISOString() }));
     return answer(given, context, { invitations }, lines.join('\n') || 'There are no invitations.');
   },
 };
 
-export const listJob = job('list-invitations', {}, async (node) => ({ invitations: await listInvitations(portsOf(node)) }));
+export const listJob = job('list-invitations', {}, async (node, _, context) => {
+  await waitUntilReadable(node, context);
+  const ports = portsOf(node);
+  const found = await listInvitations(ports);
+  const issuers = await findUsersById(
+    ports.database,
+    found.flatMap(({ issuerId }) => issuerId ?? []),
+  );
+  const handles = new Map(issuers.map((user) => [user?.id ?? null, user?.handle]));
+  return { invitations: found.map(({ issuerId, ...invitation }) => ({ ...invitation, createdBy: handles.get(issuerId) ?? null })) };
+});
 
 const end: CommandModule = {
   spec: {

@@ -4,7 +4,7 @@ import { hashPassword } from '../../gateway/sessions/passwords.ts';
 import { isDeletedAccount, listAccounts, similarHandles } from '../../network/accounts/operator-queries.ts';
 import type { Command } from '../../actors/decider.ts';
 import { parseName } from '../../network/accounts/names.ts';
-import { forgetAddress } from '../../network/addresses/confirm.ts';
+import { forgetAddress, revokeUndoLinks } from '../../network/addresses/confirm.ts';
 import type { Node } from '../../node/node.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandContext, CommandGroup, CommandModule } from '../command.ts';
@@ -131,7 +131,10 @@ export const passwordJob = job(
   { handle: aHandle, password: aText, endOtherWays: optional(aSwitch) },
   async (node, { handle, password, endOtherWays }, context) => {
     const given = { passwordHash: await hashPassword(password), byOperator: true } as const;
-    if (!endOtherWays) return send(node, handle, { type: 'ChangePassword', ...given }, context);
+    if (!endOtherWays) {
+      await revokeUndoLinks(readSideOf(node).database, userIdOf(handle, node.log.namespace));
+      return send(node, handle, { type: 'ChangePassword', ...given }, context);
+    }
     const user = await send(node, handle, { type: 'ResetWaysIn', kept: [], keepsIdentity: false, ...given }, context);
     await forgetAddress(readSideOf(node).database, user.id);
     return user;

@@ -7,6 +7,7 @@ import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import type { Payload } from '../payloads.ts';
 import { confirmPassword } from './check-password.ts';
 import { demandProof } from './proof.ts';
+import { sendSecurityNotice } from './security-notices.ts';
 import { isLongEnough } from '../../gateway/sessions/passwords.ts';
 import type { SessionPayload } from './sessions-api.ts';
 import { claimPicture } from '../media/api.ts';
@@ -56,6 +57,8 @@ export const accounts = {
       await services.caughtUp.waitFor(['network'], result.position, limits.caughtUpTimeoutMs);
       if (result.repeated && isRepeatable && !(await confirmPassword(context, input.newPassword)))
         return refused('command-id-reused', 'input', 'commandId');
+      // Without a client's id, `repeated` only means that the gateway had to resend the command.
+      if (!(result.repeated && isRepeatable)) await sendSecurityNotice(services, viewerId, { kind: 'password-changed' });
       const { expiresAt } = session!;
       return { ...payloadOf(result, 'newPassword'), userId: viewerId, session: Promise.resolve({ token: null, expiresAt }) };
     },

@@ -3,6 +3,7 @@ import { limits } from '../../limits.ts';
 import type { Credentials } from './queries.ts';
 import type { Context, NetworkServices } from '../context.ts';
 import { apiError } from '../../gateway/errors.ts';
+import { findOwners } from '../addresses/table.ts';
 import { readHandle } from './names.ts';
 import type { Attempt } from '../../gateway/attempts/attempt-limits.ts';
 
@@ -27,6 +28,28 @@ export async function checkPassword(
     await ready();
     return whoHas(handle ?? nobody, password, services);
   });
+}
+
+/**
+ * Like `checkPassword`, for a confirmed email address that belongs to exactly one account: trying several would reveal their number by
+ * the time taken. Attempts are counted apart from the handle's, because a shared lockout would reveal whose address it is.
+ */
+export function checkPasswordByEmail(
+  { services, asker }: Pick<Context, 'services' | 'asker'>,
+  email: string,
+  password: string,
+  ready: () => Promise<void>,
+): Promise<Credentials | null> {
+  return attempt(services, [attemptNameOf(email), asker.address], async () => {
+    await ready();
+    const owners = await findOwners(services.database, email);
+    return whoHas(owners.length === 1 ? owners[0]!.handle : nobody, password, services);
+  });
+}
+
+/** PostgreSQL may fold letters such as İ differently from JavaScript. Every spelling that finds an address must share one counter. */
+function attemptNameOf(email: string): string {
+  return email.normalize('NFKD').replaceAll(/\p{M}/gu, '').toLowerCase().toUpperCase();
 }
 
 /**

@@ -1,5 +1,6 @@
 import { viewerOf } from '../../gateway/context.ts';
 import { limits } from '../../limits.ts';
+import type { Session } from '../../projections/postgres/database.ts';
 import type { Context } from '../context.ts';
 import { refused } from '../payloads.ts';
 import type { Payload } from '../payloads.ts';
@@ -26,11 +27,17 @@ export async function demandProof(context: Context, password?: string | null, fi
 /** The viewer has just shown a way in. */
 export async function noteProof(context: Context): Promise<Payload> {
   const { database, clock } = context.services;
+  viewerOf(context);
+  await setProvedAt(database, context.session!.sessionId, clock.now());
+  return { userErrors: [] };
+}
+
+/** `time`: milliseconds since the epoch. */
+export async function setProvedAt(database: Session, sessionId: string, time: number): Promise<void> {
   await database.query({
     text: 'update starling.sessions set proved_at = $2 where token_hash = $1',
-    values: [keyOfSession(context), clock.now()],
+    values: [Buffer.from(sessionId, 'base64url'), time],
   });
-  return { userErrors: [] };
 }
 
 function keyOfSession(context: Context): Buffer {

@@ -7,7 +7,9 @@ import { startOfLog } from '../../gateway/connections.ts';
 import { payloadOf, refused } from '../payloads.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import type { Payload } from '../payloads.ts';
-import { checkPassword } from './check-password.ts';
+import { checkPassword, checkPasswordByEmail } from './check-password.ts';
+import { readAddress } from '../../outside/mail-address.ts';
+import { setProvedAt } from './proof.ts';
 import { whyNotLoggedIn } from '../joining/applicants.ts';
 import type { Credentials } from './queries.ts';
 import { deviceOf } from '../../gateway/sessions/device.ts';
@@ -29,6 +31,16 @@ export interface SessionPayload extends Payload {
 /** How long a log-in waits for the read model before it looks for the user. */
 const logInCaughtUpTimeoutMs = 1_000;
 
+const wrongEmailOrPassword: Payload = {
+  userErrors: [
+    {
+      code: 'wrong-credentials',
+      message: 'Incorrect e-mail address or password. If the address is unconfirmed or shared by several accounts, use your handle.',
+      field: null,
+    },
+  ],
+};
+
 export const sessions = {
   Query: {
     sessions: (_: unknown, __: unknown, context: Context) => context.services.sessions.list(viewerOf(context)),
@@ -37,7 +49,13 @@ export const sessions = {
   Mutation: {
     async login(_: unknown, { input }: { input: LoginInput }, context: Context): Promise<SessionPayload> {
       const { services } = context;
-      const credentials = await checkPassword(context, input.handle, input.password, () => catchUpForAMoment(services));
+      const ready = () => catchUpForAMoment(services);
+      const email = readAddress(input.handle);
+      if (email !== undefined) {
+        const owner = await checkPasswordByEmail(context, email, input.password, ready);
+        return owner === null ? wrongEmailOrPassword : letIn(context, owner);
+      }
+      const credentials = await checkPassword(context, input.handle, input.password, ready);
       if (credentials === null) return refused(await whyNotLoggedIn(context, input.handle, input.password));
       return letIn(context, credentials);
     },
@@ -80,12 +98,12 @@ export const sessions = {
   },
 };
 
-/** Where every way of logging in ends. */
-export async function letIn(context: Context, credentials: Credentials): Promise<SessionPayload> {
+/** Where every way of logging in ends. `provedAt`: when the user authenticated, if that was before this request. */
+export async function letIn(context: Context, credentials: Credentials, provedAt?: number): Promise<SessionPayload> {
   const { services } = context;
   if (credentials.suspended) return { ...refused('account-suspended'), suspendedId: credentials.userId };
   const position: Position = (await services.readModel.position('network')) ?? startOfLog(services.logId);
-  return { position, userErrors: [], ...signIn(context, credentials.userId, credentials.sessionsFrom) };
+  return { position, userErrors: [], ...signIn(context, credentials.userId, credentials.sessionsFrom, undefined, provedAt) };
 }
 
 /**
@@ -97,9 +115,13 @@ export function signIn(
   userId: UserId,
   place: string,
   app?: AppGrant,
+  provedAt?: number,
 ): Pick<SessionPayload, 'userId' | 'session'> {
   const opened = services.sessions.open(userId, { place, device: app?.name ?? deviceOf(asker.userAgent), app });
-  const session = opened.then(({ token, session: { expiresAt } }) => ({ token, expiresAt }));
+  const session = opened.then(async ({ token, session: { sessionId, expiresAt } }) => {
+    if (provedAt !== undefined) await setProvedAt(services.database, sessionId, provedAt);
+    return { token, expiresAt };
+  });
   // The fields that await it tell the error. The account is there all the same.
   session.catch(() => undefined);
   return { userId, session };

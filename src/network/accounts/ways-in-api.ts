@@ -7,11 +7,12 @@ import { isLongEnough } from '../../gateway/sessions/passwords.ts';
 import { limits } from '../../limits.ts';
 import { waitForLogTail } from '../context.ts';
 import type { Context } from '../context.ts';
+import { unlinkDuplicateIdentity } from '../identities/ownership.ts';
 import { checkStorable, payloadOf, refused } from '../payloads.ts';
 import { challengesOf } from './challenges.ts';
 import { attempt } from './check-password.ts';
 import { readHandle } from './names.ts';
-import { tellOfNewWayIn } from './new-way-in.ts';
+import { sendSecurityNotice } from './security-notices.ts';
 import { demandProof, noteProof } from './proof.ts';
 import { findCredentials, findRecoveryCode } from './queries.ts';
 import { letIn, signIn } from './sessions-api.ts';
@@ -41,8 +42,7 @@ export const waysIn = {
   },
 
   WaysIn: {
-    password: async ({ userId }: WaysIn, _: unknown, { services }: Context) =>
-      (await findCredentials(services.database, userId, 'id'))?.passwordHash !== noPassword,
+    password: ({ userId }: WaysIn, _: unknown, context: Context) => hasPassword(context, userId),
     recoveryCodeMadeAt: async ({ userId }: WaysIn, _: unknown, { services }: Context) =>
       (await findRecoveryCode(services.database, userId))?.madeAt,
   },
@@ -55,9 +55,12 @@ export const waysIn = {
       const refusal = await demandProof(context);
       if (refusal) return refusal;
       const { userId, sessionId } = context.session!;
+      await unlinkDuplicateIdentity(context);
+      const hadPassword = await hasPassword(context, userId);
       const result = await sendCommand(context, { type: 'RemovePassword', keptSession: sessionId }, null);
       if (!result.accepted) return refused(result.rejection);
       await context.services.sessions.endAll(userId, result.position, sessionId);
+      if (hadPassword) await sendSecurityNotice(context.services, userId, { kind: 'method-removed' });
       return { userErrors: [] };
     },
 
@@ -67,7 +70,7 @@ export const waysIn = {
       const code = newCode(context);
       const result = await sendCommand(context, { type: 'MakeRecoveryCode', codeHash: hashOfCode(viewerOf(context), code) }, null);
       if (!result.accepted) return refused(result.rejection);
-      await tellOfNewWayIn(context);
+      await sendSecurityNotice(context.services, viewerOf(context), { kind: 'recovery-code-created' });
       return { code, userErrors: [] };
     },
 
@@ -92,6 +95,7 @@ export const waysIn = {
       const result = await sendCommand(context, { type: 'RecoverAccount', codeHash, passwordHash }, null, userId);
       if (!result.accepted) return refused(result.rejection);
       await services.sessions.endAll(userId, result.position);
+      await sendSecurityNotice(services, userId, { kind: 'account-recovered' });
       return { ...payloadOf(result, 'code'), ...signIn(context, userId, placeText(result.position)) };
     },
 
@@ -119,6 +123,10 @@ export const waysIn = {
     },
   },
 };
+
+async function hasPassword({ services }: Context, userId: UserId): Promise<boolean> {
+  return (await findCredentials(services.database, userId, 'id'))?.passwordHash !== noPassword;
+}
 
 /** Without I and O, which look like digits. */
 const letters = 'ABCDEFGHJKLMNPQRSTUVWXYZ';

@@ -3,11 +3,12 @@ import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import { allowAttempt } from '../accounts/check-password.ts';
 import { demandProof } from '../accounts/proof.ts';
 import { findWaysUpTo } from '../accounts/queries.ts';
+import type { WaysIn } from '../accounts/ways-in-api.ts';
 import { noPassword } from '../accounts/ways-in.ts';
 import { loadViewer, waitForLogTail, waitForPosition } from '../context.ts';
 import type { Context } from '../context.ts';
 import { countMail } from '../mail/allowance.ts';
-import { dropLinks, findLink, findOpenConfirmation } from '../mail/links.ts';
+import { dropLinks, findLink, findOpenLinks } from '../mail/links.ts';
 import { nearestLanguage, parseRecipient } from '../mail/recipient.ts';
 import { refused } from '../payloads.ts';
 import type { Payload } from '../payloads.ts';
@@ -30,8 +31,15 @@ export const addresses = {
     email: (_: unknown, __: unknown, context: Context) => findAddress(context.services.database, viewerOf(context)),
 
     async unconfirmedEmail(_: unknown, __: unknown, context: Context) {
-      const link = await findOpenConfirmation(context.services.database, viewerOf(context));
+      const [link] = await findOpenLinks(context.services, viewerOf(context), 'confirm');
       return link && { ...link.recipient, refused: link.refused };
+    },
+  },
+
+  WaysIn: {
+    async emailUndoLinks({ userId }: WaysIn, _: unknown, { services }: Context) {
+      const links = await findOpenLinks(services, userId, 'undo');
+      return links.map(({ recipient, expiresAt }) => ({ address: recipient!.address, expiresAt }));
     },
   },
 
@@ -56,7 +64,7 @@ export const addresses = {
 
     async confirmEmail(_: unknown, { input }: WithToken, { services }: Context): Promise<Payload> {
       await waitForLogTail(services);
-      const link = await findLink(services.database, input.token);
+      const link = await findLink(services, input.token);
       if (link?.purpose !== 'confirm' || link.outdated) return linkInvalid;
       return (await replaceAddress(services, link.userId, link)) ? done : linkInvalid;
     },
@@ -71,9 +79,9 @@ export const addresses = {
 
     async undoEmailChange(_: unknown, { input }: WithToken, context: Context): Promise<Payload & { resetToken?: string }> {
       const { services } = context;
-      const link = await findLink(services.database, input.token);
-      if (link?.purpose !== 'undo') return linkInvalid;
       await waitForLogTail(services);
+      const link = await findLink(services, input.token);
+      if (link?.purpose !== 'undo') return linkInvalid;
       const older = await findWaysUpTo(services.database, link.userId, link.place);
       // First, so that the link is still good if this fails. The password ends too, or a thief would come back before the new one is chosen.
       const ended = await sendCommand(context, { type: 'ResetWaysIn', passwordHash: noPassword, ...older }, null, link.userId);

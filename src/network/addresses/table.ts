@@ -1,4 +1,5 @@
 import type { Handle, UserId } from '../../events/ids.ts';
+import { limits } from '../../limits.ts';
 import type { KeptTables } from '../../projections/migrate.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { Language } from '../../texts/text.ts';
@@ -23,12 +24,16 @@ export interface OwnedAddress extends Recipient {
   readonly handle: Handle;
   /** The mail server has refused the last mail to it. */
   readonly refused: boolean;
+  /** It has belonged to the account long enough to get an undo link when it is replaced. */
+  readonly isEstablished: boolean;
 }
 
 /** A class may share the address of its teacher. */
 const ownersMax = 100;
 
-const owned = `select user_id as "userId", handle, address, language, refused from starling.addresses join ${live}.users on id = user_id
+const owned = `select user_id as "userId", handle, address, language, refused,
+    coalesce(trusted_since <= now() - interval '${limits.undoAddressAgeMs} milliseconds', true) as "isEstablished"
+  from starling.addresses join ${live}.users on id = user_id
   where not exists (select from ${live}.absences where absences.user_id = id and state <> 'suspended')`;
 
 export function findAddresses(session: Session, users: readonly UserId[]): Promise<OwnedAddress[]> {
@@ -50,11 +55,23 @@ export async function lockAddress(session: Session, userId: UserId): Promise<voi
 }
 
 export async function storeAddress(session: Session, userId: UserId, recipient: Recipient | null): Promise<void> {
-  await session.query({ text: 'delete from starling.addresses where user_id = $1', values: [userId] });
-  if (recipient === null) return;
+  if (recipient === null) {
+    await session.query({ text: 'delete from starling.addresses where user_id = $1', values: [userId] });
+    return;
+  }
   await session.query({
-    text: 'insert into starling.addresses values ($1, $2, $3)',
+    text: `insert into starling.addresses as former (user_id, address, language, trusted_since) values ($1, $2, $3, now())
+      on conflict (user_id) do update set address = $2, language = $3, refused = false,
+        trusted_since = case when former.address = $2 then former.trusted_since else now() end`,
     values: [userId, recipient.address, recipient.language],
+  });
+}
+
+/** With false, the address counts as if it had just been confirmed. */
+export async function setEstablished(session: Session, userId: UserId, isEstablished: boolean): Promise<void> {
+  await session.query({
+    text: 'update starling.addresses set trusted_since = case when $2 then null else now() end where user_id = $1',
+    values: [userId, isEstablished],
   });
 }
 

@@ -3,6 +3,8 @@ import type { ClientAuth, Configuration } from 'openid-client';
 import { apiError } from '../../gateway/errors.ts';
 import type { Logger } from '../../logger.ts';
 import type { ProviderAddress } from '../../outside/provider-address.ts';
+import type { DependencyHealth, HealthReporter } from '../health/health.ts';
+import { isOutage, reasonOf } from './provider-failures.ts';
 
 /** What ties the provider's answer to one question. */
 export interface Flow {
@@ -10,11 +12,15 @@ export interface Flow {
   readonly state: string;
   readonly nonce: string;
   readonly verifier: string;
+  /** In seconds. If it is set, the ID token must have an `auth_time` that is no older. */
+  readonly maxAge?: number;
 }
 
 export interface Person {
   /** Of issuer and `sub`. Never of an e-mail address: many providers let people claim any. */
   readonly identity: string;
+  /** The token's `auth_time` in milliseconds since the epoch. Providers may omit it unless `maxAge` is set. */
+  readonly authenticatedAt: number | undefined;
   readonly logoutUrl: string | undefined;
   /** Only good for proposals. It may cost a request. */
   claims(): Promise<Readonly<Record<string, unknown>>>;
@@ -25,19 +31,30 @@ export type IdentityProvider = ReturnType<typeof createProvider>;
 const timeoutSeconds = 8;
 
 /** An OpenID provider. It is asked at first use, so a node starts without it. `origins`: of other front ends. */
-export function createProvider(address: ProviderAddress, origins: readonly string[], logger: Logger) {
+export function createProvider(address: ProviderAddress, origins: readonly string[], logger: Logger, health: DependencyHealth) {
+  // They recover separately: discovery still succeeds when the client secret has expired.
+  const discovery = health.of('identity-provider', 'discovery');
+  const tokenExchange = health.of('identity-provider', 'token exchange');
   let discovered: Promise<Configuration> | undefined;
 
-  function away(cause: unknown): never {
+  async function away(step: HealthReporter, cause: unknown): Promise<never> {
     discovered = undefined;
-    logger.warn({ error: reasonOf(cause) }, 'the identity provider cannot be used: bring it back, or correct STARLING_OIDC');
+    const reason = await reasonOf(cause);
+    step.failed(reason);
+    logger.warn({ error: reason }, 'the identity provider cannot be used: bring it back, or correct STARLING_OIDC');
     throw apiError('OVERLOADED', 'The identity provider cannot be reached. Try again later, or take another way in.', {
       retryAfterMs: 5_000,
     });
   }
 
+  async function loadConfiguration(): Promise<Configuration> {
+    const configuration = await discover(address).catch((cause: unknown) => away(discovery, cause));
+    discovery.succeeded();
+    return configuration;
+  }
+
   async function connect() {
-    return { client: await import('openid-client'), configuration: await (discovered ??= discover(address).catch(away)) };
+    return { client: await import('openid-client'), configuration: await (discovered ??= loadConfiguration()) };
   }
 
   return {
@@ -46,7 +63,7 @@ export function createProvider(address: ProviderAddress, origins: readonly strin
     origins,
 
     /** Where to send the browser. `again`: a session at the provider is not enough. @throws OVERLOADED */
-    async urlOf({ redirectUri, state, nonce, verifier }: Flow, again: boolean): Promise<string> {
+    async urlOf({ redirectUri, state, nonce, verifier, maxAge }: Flow, again: boolean): Promise<string> {
       const { client, configuration } = await connect();
       const offered = configuration.serverMetadata().scopes_supported;
       return client.buildAuthorizationUrl(configuration, {
@@ -57,23 +74,30 @@ export function createProvider(address: ProviderAddress, origins: readonly strin
         code_challenge: await client.calculatePKCECodeChallenge(verifier),
         code_challenge_method: 'S256',
         ...(again && { prompt: 'login' }),
+        ...(maxAge !== undefined && { max_age: String(maxAge) }),
       }).href;
     },
 
     /** `answer`: the query with which the browser came back. Undefined where it proves nothing. @throws OVERLOADED */
-    async personOf({ redirectUri, state, nonce, verifier }: Flow, answer: string): Promise<Person | undefined> {
+    async personOf({ redirectUri, state, nonce, verifier, maxAge }: Flow, answer: string): Promise<Person | undefined> {
       const { client, configuration } = await connect();
       const url = Object.assign(new URL(redirectUri), { search: answer });
-      const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier };
-      const tokens = await client.authorizationCodeGrant(configuration, url, checks).catch((cause: unknown) => {
-        if (isOutage(cause)) away(cause);
-        logger.info({ error: reasonOf(cause) }, 'a log-in by the identity provider was refused');
+      const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier, ...(maxAge !== undefined && { maxAge }) };
+      const tokens = await client.authorizationCodeGrant(configuration, url, checks).catch(async (cause: unknown) => {
+        if (isOutage(cause)) await away(tokenExchange, cause);
+        logger.info({ error: await reasonOf(cause) }, 'a log-in by the identity provider was refused');
       });
       const claims = tokens?.claims();
       if (!tokens || !claims) return undefined;
+      // Another gateway may have reported a failure of discovery, and may not be asked again.
+      discovery.succeeded();
+      tokenExchange.succeeded();
       return {
         identity: hash('sha256', JSON.stringify([claims.iss, claims.sub]), 'base64url'),
-        logoutUrl: configuration.serverMetadata().end_session_endpoint && client.buildEndSessionUrl(configuration).href,
+        authenticatedAt: claims.auth_time && Math.floor(claims.auth_time * 1_000),
+        logoutUrl:
+          configuration.serverMetadata().end_session_endpoint &&
+          client.buildEndSessionUrl(configuration, { id_token_hint: tokens.id_token! }).href,
         claims: async () => ({
           ...claims,
           ...(await client.fetchUserInfo(configuration, tokens.access_token, claims.sub).catch(() => ({}))),
@@ -94,23 +118,4 @@ async function discover({ issuer, clientId, secret }: ProviderAddress): Promise<
     // The setting allows it on loopback alone.
     execute: issuer.startsWith('http:') ? [client.allowInsecureRequests] : [],
   });
-}
-
-interface Failure extends Error {
-  readonly code?: string;
-  /** These two of an answer of the provider. */
-  readonly status?: number;
-  readonly error?: string;
-}
-
-/** Nothing that the person could mend: no connection, no proper answer, or a wrong secret. */
-function isOutage(cause: unknown): boolean {
-  const { code = '', status, error } = cause as Failure;
-  if (status !== undefined) return status === 401 || status >= 500 || error === 'invalid_client';
-  return cause instanceof TypeError || ['OAUTH_TIMEOUT', 'OAUTH_RESPONSE_IS_NOT_CONFORM', 'OAUTH_RESPONSE_IS_NOT_JSON'].includes(code);
-}
-
-function reasonOf(failure: unknown): string {
-  const { message, error, cause } = failure as Failure;
-  return [message, error?.slice(0, 100), cause instanceof Error && cause.message].filter(Boolean).join(': ');
 }

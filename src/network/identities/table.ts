@@ -14,18 +14,16 @@ export const identities = table({
   removedBy: { IdentityLinked: rowsOfUser, IdentityUnlinked: rowsOfUser, AccountDeleted: rowsOfUser },
 });
 
-/** Actors know nothing of each other, so somebody may link two accounts at the same moment. The first in the log counts. */
+/** Earlier releases could link one identity to several accounts. The first in the log owns it. */
 export async function findOwner(session: Session, identity: string): Promise<UserId | undefined> {
   const text = `select user_id from ${live}.identities where identity = $1 order by place limit 1`;
   return (await session.query<{ user_id: UserId }>({ text, values: [identity] }))[0]?.user_id;
 }
 
-export async function isLinked(session: Session, userId: UserId): Promise<boolean> {
-  return (await session.query({ text: `select from ${live}.identities where user_id = $1`, values: [userId] })).length > 0;
-}
-
-/** Of the last application that was sent with this identity. */
-export async function findApplicationState(session: Session, identity: string, now: number): Promise<string | undefined> {
-  const text = `select state from starling.applications where command->>'identity' = $1 and expires_at > $2 order by created_at desc limit 1`;
-  return (await session.query<{ state: string }>({ text, values: [identity, now] }))[0]?.state;
+/** `duplicate`: the user has linked an identity that another account owns. */
+export async function findLinkState(session: Session, userId: UserId): Promise<'unlinked' | 'linked' | 'duplicate'> {
+  const text = `select identity from ${live}.identities where user_id = $1`;
+  const [link] = await session.query<{ identity: string }>({ text, values: [userId] });
+  if (link === undefined) return 'unlinked';
+  return (await findOwner(session, link.identity)) === userId ? 'linked' : 'duplicate';
 }

@@ -1,18 +1,16 @@
-import { userIdOf } from '../../events/ids.ts';
 import { pageRange } from '../../gateway/connections.ts';
-import { badUserInput } from '../../gateway/errors.ts';
-import { limits } from '../../limits.ts';
-import { parseLine } from '../about/typed-text.ts';
 import { explainAppendFailure } from '../about/api.ts';
+import type { WaysIn } from '../accounts/ways-in-api.ts';
+import { waitForLogTail } from '../context.ts';
 import type { Context } from '../context.ts';
 import { admitModerator, admitOperator } from '../moderation/roles.ts';
-import { checkStorable, refused } from '../payloads.ts';
+import { refused } from '../payloads.ts';
 import type { Payload } from '../payloads.ts';
-import { listApplications, markApproved, markRefused, removeApplication } from './applications.ts';
-import { createInvitation, endInvitation, isInvited, linkOf, listInvitations } from './invitations.ts';
+import { approveApplication, invite, refuseApplications, revokeInvitation } from './admissions.ts';
+import { needsRecoveryCode } from './applicants.ts';
+import { countApplications, cursorOf, listApplications } from './applications.ts';
+import { isInvited, linkOf, listInvitations } from './invitations.ts';
 import type { Invitation, WantedInvitation } from './invitations.ts';
-import { openAccount } from './join.ts';
-import { tellOfApproval } from './mails.ts';
 import { register } from './register.ts';
 import { readWay } from './ways.ts';
 import type { Way } from './ways.ts';
@@ -26,12 +24,18 @@ export const joining = {
 
     async invitations(_: unknown, __: unknown, context: Context) {
       await admitModerator(context);
+      await waitForLogTail(context.services);
       return listInvitations(context.services);
     },
 
-    async applications(_: unknown, { first }: { first: number | null }, context: Context) {
+    async applications(_: unknown, { first, after }: { first: number | null; after?: string | null }, context: Context) {
       await admitModerator(context);
-      return listApplications(context.services, pageRange({ first }, 'applications', context.services.logId).count);
+      return listApplications(context.services, pageRange({ first }, 'applications', context.services.logId).count, after);
+    },
+
+    async applicationCount(_: unknown, __: unknown, context: Context) {
+      await admitModerator(context);
+      return countApplications(context.services);
     },
   },
 
@@ -44,43 +48,29 @@ export const joining = {
       return done;
     },
 
-    async createInvitation(_: unknown, { input: { uses, days, note } }: { input: WantedInvitation }, context: Context) {
-      await admitModerator(context);
-      if (uses < 1 || uses > limits.invitationUsesMax) throw badUserInput(`"uses" is a number from 1 to ${limits.invitationUsesMax}.`);
-      if (days < 1 || days > limits.invitationDaysMax) throw badUserInput(`"days" is a number from 1 to ${limits.invitationDaysMax}.`);
-      const wanted = { uses, days, note: parseLine(note, 'note', limits.siteNameLengthMax) };
-      return { ...done, invitation: await createInvitation(context.services, wanted) };
+    async createInvitation(_: unknown, { input }: { input: WantedInvitation }, context: Context) {
+      return { ...done, invitation: await invite(context, input) };
     },
 
     async endInvitation(_: unknown, { code }: { code: string }, context: Context): Promise<Payload> {
-      await admitModerator(context);
-      await endInvitation(context.services, code);
+      await revokeInvitation(context, code);
       return done;
     },
 
-    async approveApplication(_: unknown, { id }: { id: string }, context: Context): Promise<Payload> {
-      const { services } = context;
-      await admitModerator(context);
-      checkStorable(id, 'id');
-      const application = await markApproved(services, id);
-      if (application === undefined) return refused('application-not-found', 'id');
-      const userId = userIdOf(application.handle, services.namespace);
-      // The handle may have been named as an operator's since. With the id, a second approval has no second effect.
-      const joined = services.operators.reserve(userId)
-        ? { refusal: refused('handle-taken') }
-        : await openAccount(context, userId, application.command, id);
-      const isFirst = await removeApplication(services, id);
-      if ('refusal' in joined) return joined.refusal;
-      if (isFirst) await tellOfApproval(services, userId, application);
-      return done;
-    },
+    approveApplication: (_: unknown, { id }: { id: string }, context: Context) => approveApplication(context, id),
 
     async refuseApplication(_: unknown, { id }: { id: string }, context: Context): Promise<Payload> {
-      await admitModerator(context);
-      checkStorable(id, 'id');
-      return (await markRefused(context.services, id)) ? done : refused('application-not-found', 'id');
+      return (await refuseApplications(context, [id])) > 0 ? done : refused('application-not-found', 'id');
+    },
+
+    async refuseApplications(_: unknown, { ids }: { ids: readonly string[] }, context: Context) {
+      return { ...done, count: await refuseApplications(context, ids) };
     },
   },
+
+  Application: { cursor: cursorOf },
+
+  WaysIn: { needsRecoveryCode: ({ userId }: WaysIn, _: unknown, { services }: Context) => needsRecoveryCode(services, userId) },
 
   About: {
     joining: (_: unknown, __: unknown, { services }: Context) => readWay(services.database),
@@ -88,5 +78,7 @@ export const joining = {
 
   Invitation: {
     url: (invitation: Invitation, _: unknown, { asker }: Context) => linkOf(invitation, asker.publicUrl),
+    createdBy: async ({ issuerId }: Invitation, _: unknown, { loaders }: Context) =>
+      issuerId && (await loaders.users.load(issuerId))?.handle,
   },
 };

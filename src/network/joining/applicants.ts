@@ -1,6 +1,9 @@
+import type { UserId } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
 import { readHandle } from '../accounts/names.ts';
+import { noPassword } from '../accounts/ways-in.ts';
 import type { Context, NetworkServices } from '../context.ts';
+import { live } from '../live-schema.ts';
 import { findApplication } from './applications.ts';
 import type { Application } from './applications.ts';
 
@@ -16,4 +19,16 @@ export async function whyNotLoggedIn({ services, asker }: Context, typedHandle: 
 
 export async function isPasswordOf({ passwords }: NetworkServices, { command }: Application, password: string): Promise<boolean> {
   return [...password].length <= limits.passwordLengthMax && passwords.verify(password, command.passwordHash);
+}
+
+/** Applicants have no session at sign-up, when everyone else is offered a recovery code. */
+export async function needsRecoveryCode({ database }: NetworkServices, userId: UserId): Promise<boolean> {
+  const found = await database.query({
+    text: `select from ${live}.users where id = $1 and password_hash <> $2
+      and exists (select from ${live}.mod_record where user_id = $1 and kind = 'APPLICATION_APPROVED')
+      and not exists (select from ${live}.recovery_codes where user_id = $1)
+      and not exists (select from starling.addresses where user_id = $1)`,
+    values: [userId, noPassword],
+  });
+  return found.length > 0;
 }

@@ -24,6 +24,8 @@ export interface Newcomer {
   readonly reason?: string | null | undefined;
   /** Somebody whom the operator trusts has let this person in, even when registration is closed. */
   readonly admitted?: boolean | undefined;
+  /** The same person has already applied, possibly for another handle. */
+  readonly hasPendingApplication?: boolean;
   readonly mailbox?: Applicant['mailbox'];
   readonly commandId?: string | null | undefined;
   /** Not called for whom the door is shut, since hashing a password is dear. */
@@ -68,12 +70,13 @@ export async function join(context: Context, newcomer: Newcomer): Promise<Joined
   const mustApply = way !== 'OPEN' && !code;
   if (mustApply && invitation) return invitationInvalid();
   if (mustApply && way === 'INVITED') return no('invitation-needed', 'input', 'invitation');
+  if (mustApply && newcomer.hasPendingApplication) return no('application-pending');
   if (mustApply && reason === '') return no('reason-needed', 'input', 'reason');
   await countAttempt();
   const command = await newcomer.command();
   const isHeld = application !== undefined && application.state !== 'refused';
   if (isHeld && !((await newcomer.hasSent?.(application)) ?? isDeepStrictEqual(application.command, command))) return handleTaken();
-  if (mustApply) return isHeld ? no('application-pending') : askToJoin(services, { handle, name, reason, mailbox, command });
+  if (mustApply) return isHeld ? no('application-pending') : askToJoin(context, { handle, name, reason, mailbox, command });
 
   if (code && !(await takePlace(services, code, userId)) && way !== 'OPEN') return invitationInvalid();
   const joined = await openAccount(context, userId, command, commandId);
@@ -91,9 +94,9 @@ export async function openAccount(
   return result.accepted ? { userId, result } : { refusal: payloadOf(result, 'handle') };
 }
 
-async function askToJoin(services: NetworkServices, applicant: Applicant): Promise<Joined> {
-  if (!(await apply(services, applicant))) return handleTaken();
-  await tellOfApplication(services, applicant);
+async function askToJoin(context: Context, applicant: Applicant): Promise<Joined> {
+  if (!(await apply(context, applicant))) return handleTaken();
+  await tellOfApplication(context.services, applicant);
   return no('application-pending');
 }
 

@@ -1,13 +1,30 @@
 import type { UserId } from '../../events/ids.ts';
-import { proposeAddress } from '../addresses/confirm.ts';
+import { networkOf } from '../../gateway/attempts/client-network.ts';
+import { allowAttempt } from '../accounts/check-password.ts';
+import { keepUnconfirmed, proposeAddress } from '../addresses/confirm.ts';
 import type { NetworkServices } from '../context.ts';
+import { countMail } from '../mail/allowance.ts';
 import { staffOf } from '../moderation/roles.ts';
 import { listApplications } from './applications.ts';
 import type { Applicant } from './applications.ts';
 
-/** Asks to confirm the address that a newcomer gave. */
-export function greet(services: NetworkServices, id: UserId, { handle, mailbox }: Pick<Applicant, 'handle' | 'mailbox'>): Promise<void> {
-  return beside(services, async () => mailbox && proposeAddress(services, { id, handle }, mailbox));
+/** Asks to confirm the address that a newcomer gave. The mail counts against `clientAddress`, which is null if a moderator caused it. */
+export async function greet(
+  services: NetworkServices,
+  id: UserId,
+  { handle, mailbox }: Pick<Applicant, 'handle' | 'mailbox'>,
+  clientAddress: string | null,
+): Promise<void> {
+  if (mailbox === null) return;
+  await beside(services, async () => {
+    try {
+      if (clientAddress !== null) allowAttempt(await countMail(services, 'requests of client', networkOf(clientAddress)));
+      await proposeAddress(services, { id, handle }, mailbox);
+    } catch (error) {
+      await keepUnconfirmed(services, id, mailbox);
+      throw error;
+    }
+  });
 }
 
 export async function tellOfApproval(services: NetworkServices, id: UserId, applicant: Applicant): Promise<void> {
@@ -20,7 +37,7 @@ export async function tellOfApproval(services: NetworkServices, id: UserId, appl
       path: 'login',
     })),
   );
-  await greet(services, id, applicant);
+  await greet(services, id, applicant, null);
 }
 
 /** Only of the first that waits, so that a flood of applications is no flood of mails. */

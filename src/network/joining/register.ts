@@ -65,6 +65,6 @@ export async function register(
     if (credentials.suspended) return refused('account-suspended');
     place = credentials.sessionsFrom;
   }
-  await greet(services, userId, { handle, mailbox });
+  await greet(services, userId, { handle, mailbox }, context.asker.address);
   return { ...payloadOf(result, 'handle'), ...signIn(context, userId, place, app) };
 }

@@ -6,6 +6,7 @@ import { limits } from '../../limits.ts';
 const perHourMax = {
   'resets of user': limits.mailsPerAccountMax,
   'confirmations of user': limits.mailsPerAccountMax,
+  'security notices of user': limits.mailsPerAccountMax,
   'confirmations to address': limits.mailsPerAskerMax,
   'requests of client': limits.mailsPerAskerMax,
 };

@@ -1,3 +1,4 @@
+import { waitForLogTail } from '../context.ts';
 import type { Context } from '../context.ts';
 import { findLink } from './links.ts';
 
@@ -6,7 +7,8 @@ export const mail = {
     sendsMail: (_: unknown, __: unknown, { services }: Context) => services.mail.on,
 
     async accountLink(_: unknown, { token }: { token: string }, { services }: Context) {
-      const link = await findLink(services.database, token);
+      await waitForLogTail(services);
+      const link = await findLink(services, token);
       if (link === undefined || link.outdated) return null;
       return { purpose: link.purpose.toUpperCase(), handle: link.handle, address: link.recipient?.address };
     },

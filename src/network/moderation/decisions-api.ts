@@ -3,6 +3,7 @@ import type { UserId } from '../../events/ids.ts';
 import { sendCommand } from '../../gateway/context.ts';
 import type { CommandResult } from '../../gateway/context.ts';
 import { badUserInput } from '../../gateway/errors.ts';
+import { admitIssuer } from '../accounts/issuers.ts';
 import { demandProof } from '../accounts/proof.ts';
 import { waitForLogTail } from '../context.ts';
 import type { Context } from '../context.ts';
@@ -100,7 +101,7 @@ export const decisions = {
 
     async giveResetLink(_: unknown, { input }: Input<{ password?: string | null }>, context: Context) {
       const { services, asker } = context;
-      const by = await admitUpToDate(context);
+      const issuer = await admitIssuer(context);
       const person = await personCalled(input.handle, context);
       if (person === undefined) return unknown();
       // Who has the link has the account, and would have its role.
@@ -109,10 +110,10 @@ export const decisions = {
       const refusal = await demandProof(context, input.password);
       if (refusal) return refusal;
       // First, so that there is no link that the record lacks.
-      const result = await sendCommand(context, { type: 'RecordResetLink', by }, null, person.id);
+      const result = await sendCommand(context, { type: 'RecordResetLink', by: issuer.id }, null, person.id);
       if (!result.accepted) return payloadOf(result, 'handle');
       await tellPerson(services, person.id, { kind: 'RESET_LINK' });
-      const link = await makeResetLink(services, person.id, asker.publicUrl);
+      const link = await makeResetLink(services, person.id, asker.publicUrl, issuer);
       return link ? { ...link, userErrors: [] } : unknown();
     },
   },

@@ -3,6 +3,7 @@ import { limits } from '../../limits.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { table } from '../../projections/tables/table.ts';
 import type { EventAbout, Row } from '../../projections/tables/table.ts';
+import { admissionKinds } from '../joining/events.ts';
 import { live } from '../live-schema.ts';
 import type { PostId } from '../posts/events.ts';
 import { isDeleted } from '../reports/queries.ts';
@@ -27,6 +28,7 @@ export const record = table({
     rule: 'text not null',
     words: 'text not null',
     until: 'bigint',
+    people: 'bigint',
   },
   key: ['place'],
   indexes: { mod_record_by_user: '(user_id, place)' },
@@ -41,6 +43,7 @@ export const record = table({
     RoleGiven: ({ by }, about) => entry('ROLE_GIVEN', about, { by_id: by }),
     RoleTaken: ({ by }, about) => entry('ROLE_TAKEN', about, { by_id: by }),
     ResetLinkGiven: ({ by }, about) => entry('RESET_LINK', about, { by_id: by }),
+    AdmissionRecorded: ({ kind, by, count, until }, about) => entry(kind, about, { by_id: by, people: count, until }),
     AccountSuspended: (_, about) => fromCommandLine('DECISION', about, { measures: 'SUSPEND', decision_id: byCommandLine }),
     AccountRestored: (_, about) => fromCommandLine('DECISION', about, { measures: 'RESTORE' }),
     PostDeleted: ({ postId, byOperator }, about) =>
@@ -56,7 +59,7 @@ export const record = table({
 
 function entry(kind: string, { user, time }: EventAbout, said?: Row) {
   const nothing = { by_id: null, decision_id: null, post_id: null, report_id: null, measures: '', rule: '', words: '', until: null };
-  return { at: time, kind, user_id: user, ...nothing, ...said };
+  return { at: time, kind, user_id: user, people: null, ...nothing, ...said };
 }
 
 /** Its events are the first of their commit. Further back they are the effect of something that has its own entry. */
@@ -79,6 +82,7 @@ export interface RecordEntry {
   readonly rule: string;
   readonly words: string;
   readonly until: number | null;
+  readonly people: number | null;
   readonly appeal: 'OPEN' | 'GRANTED' | 'DECLINED' | null;
   /** A suspension from the command line that is over. */
   readonly isBygone: boolean;
@@ -98,7 +102,7 @@ function read(session: Session, where: string, values: readonly unknown[], count
   return session.query({
     text: `select entry.place as id, at::float8, kind, users.id as "userId", users.handle, ${isDeleted('users.id')} as "userDeleted",
         (select handle from ${live}.users where id = by_id) as by, decision_id as "decisionId",
-        coalesce(entry.post_id, reports.post_id) as "postId", measures, rule, words, until::float8, (${appealOfEntry}) as appeal,
+        coalesce(entry.post_id, reports.post_id) as "postId", measures, rule, words, until::float8, people::float8, (${appealOfEntry}) as appeal,
         coalesce(decision_id, '') = '${byCommandLine}' and not exists (
           select from ${live}.absences where (absences.user_id, absences.place) = (entry.user_id, entry.place)) as "isBygone"
       from ${live}.mod_record entry left join ${live}.reports on reports.id = report_id
@@ -108,16 +112,24 @@ function read(session: Session, where: string, values: readonly unknown[], count
   });
 }
 
+const isAdmission = `entry.kind in ('${admissionKinds.join("', '")}')`;
+
 /** SQL over `entry`: is whom it concerns told of it? Not of notes, nor of reports that came to nothing. */
-export const isTold = `(entry.kind not in ('NOTE', 'REPORT_CLOSED') and (entry.kind <> 'DECISION' or entry.measures <> '{}'))`;
+export const isTold = `(entry.kind not in ('NOTE', 'REPORT_CLOSED') and not ${isAdmission} and (entry.kind <> 'DECISION' or entry.measures <> '{}'))`;
 
 /** Of themselves moderators read no more than others are told. */
 export function readRecord(session: Session, viewer: UserId, after: string | null, count: number): Promise<RecordEntry[]> {
-  return read(session, `(users.id <> $1 or ${isTold}) and ($2::bigint is null or entry.place < $2)`, [viewer, after], count);
+  return read(
+    session,
+    `(users.id <> $1 or ${isTold} or ${isAdmission}) and ($2::bigint is null or entry.place < $2)`,
+    [viewer, after],
+    count,
+  );
 }
 
 export function readHistory(session: Session, user: UserId): Promise<RecordEntry[]> {
-  return read(session, 'entry.user_id = $1 and report_id is null', [user], limits.pageSizeMax);
+  // A moderator's own invitations must not push decisions about that moderator off the page.
+  return read(session, 'entry.user_id = $1 and report_id is null and people is null', [user], limits.pageSizeMax);
 }
 
 /** Without the names of moderators. */

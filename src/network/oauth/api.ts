@@ -1,4 +1,5 @@
 import { demandProof } from '../accounts/proof.ts';
+import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import type { Context } from '../context.ts';
 import { makeCode } from './codes.ts';
 import { answerUrl, parseRequest } from './request.ts';
@@ -21,6 +22,7 @@ export const oauth = {
       if (refusal) return refusal;
       const request = await parseRequest(context, input.query);
       const code = await makeCode(context, request);
+      await sendSecurityNotice(context.services, context.session!.userId, { kind: 'app-authorized', app: request.app.name });
       return { code, url: answerUrl(request, `code=${code}`), userErrors: [] };
     },
   },

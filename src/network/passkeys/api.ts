@@ -5,13 +5,14 @@ import { limits } from '../../limits.ts';
 import { challengesOf } from '../accounts/challenges.ts';
 import { parseDigest } from '../accounts/commands.ts';
 import { parseName } from '../accounts/names.ts';
-import { tellOfNewWayIn } from '../accounts/new-way-in.ts';
+import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import { demandProof, noteProof } from '../accounts/proof.ts';
 import { findCredentials } from '../accounts/queries.ts';
 import { letIn } from '../accounts/sessions-api.ts';
 import type { WaysIn } from '../accounts/ways-in-api.ts';
 import { waitForLogTail } from '../context.ts';
 import type { Context } from '../context.ts';
+import { unlinkDuplicateIdentity } from '../identities/ownership.ts';
 import { payloadOf, refused } from '../payloads.ts';
 import type { Payload } from '../payloads.ts';
 import { addPasskey } from './commands.ts';
@@ -61,7 +62,7 @@ export const passkeys = {
       const command = key && addPasskey.parse({ ...key, name });
       if (command === undefined) return wrongPasskey;
       const result = await sendCommand(context, command, null);
-      if (result.accepted) await tellOfNewWayIn(context);
+      if (result.accepted) await sendSecurityNotice(context.services, viewerOf(context), { kind: 'passkey-added' });
       return payloadOf(result, 'credential');
     },
 
@@ -69,7 +70,12 @@ export const passkeys = {
       const refusal = await demandProof(context);
       if (refusal) return refusal;
       const keyId = parseDigest(input.id);
-      return keyId ? payloadOf(await sendCommand(context, { type: 'RemovePasskey', keyId }, null), 'id') : { userErrors: [] };
+      const own = await currentKeys(context, viewerOf(context));
+      if (keyId === undefined || !own.some((key) => key.keyId === keyId)) return { userErrors: [] };
+      await unlinkDuplicateIdentity(context);
+      const result = await sendCommand(context, { type: 'RemovePasskey', keyId }, null);
+      if (result.accepted) await sendSecurityNotice(context.services, viewerOf(context), { kind: 'method-removed' });
+      return payloadOf(result, 'id');
     },
 
     beginPasskeyLogin: (_: unknown, __: unknown, context: Context) => request(context, []),

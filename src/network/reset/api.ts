@@ -7,8 +7,10 @@ import { isLongEnough } from '../../gateway/sessions/passwords.ts';
 import { allowAttempt } from '../accounts/check-password.ts';
 import { readHandle } from '../accounts/names.ts';
 import type { Credentials } from '../accounts/queries.ts';
+import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import { signIn } from '../accounts/sessions-api.ts';
 import type { SessionPayload } from '../accounts/sessions-api.ts';
+import { revokeUndoLinks } from '../addresses/confirm.ts';
 import { findAddresses, findOwners } from '../addresses/table.ts';
 import { waitForLogTail, waitForPosition } from '../context.ts';
 import type { Context } from '../context.ts';
@@ -41,19 +43,12 @@ export const reset = {
       checkStorable(input.password, 'password');
       if (!isLongEnough(input.password)) return refused('password-too-short', 'input', 'password');
       await waitForLogTail(services);
-      const link = await findLink(services.database, input.token);
+      const link = await findLink(services, input.token);
       const credentials = link?.purpose === 'reset' && (await changeOnce(context, link, input.password));
       if (!link || !credentials) return refused('link-invalid', 'input', 'token');
 
-      const { userId, handle } = link;
-      await services.mail.toUsers([userId], (t, site) => ({
-        subject: t('Your password on {site} was changed', { site }),
-        text: [
-          t('The account {handle} has a new password, and was logged out everywhere else.', { handle }),
-          t('If that was not you, choose another one at once:'),
-        ],
-        path: 'forgot',
-      }));
+      const { userId } = link;
+      await sendSecurityNotice(services, userId, { kind: 'password-reset' });
       const { sessionsFrom } = credentials;
       return { position: positionOf(services.logId, sessionsFrom), userErrors: [], ...signIn(context, userId, sessionsFrom) };
     },
@@ -68,6 +63,8 @@ async function changeOnce(context: Context, link: Link, password: string): Promi
   const { services } = context;
   const passwordHash = await services.passwords.hash(password);
   if (!link.outdated) {
+    // A moderator's link does not revoke them: they are the owner's remedy against that moderator.
+    if (link.issuerRole === 'OPERATOR') await revokeUndoLinks(services.database, link.userId);
     const result = await sendCommand(context, { type: 'ChangePassword', passwordHash }, `reset-${link.hash}`, link.userId);
     if (!result.accepted) return null;
     await services.sessions.endAll(link.userId, result.position);

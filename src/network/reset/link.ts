@@ -1,6 +1,8 @@
 import type { UserId } from '../../events/ids.ts';
 import type { GatewayServices } from '../../gateway/context.ts';
 import { limits } from '../../limits.ts';
+import { commandLine } from '../accounts/issuers.ts';
+import type { Issuer } from '../accounts/issuers.ts';
 import { makeLink } from '../mail/links.ts';
 
 /**
@@ -11,7 +13,14 @@ export async function makeResetLink(
   { database, random }: Pick<GatewayServices, 'database' | 'random'>,
   userId: UserId,
   publicUrl: string,
+  issuer: Issuer = commandLine,
 ): Promise<{ url: string; expiresAt: number } | undefined> {
-  const link = await makeLink(database, random, { purpose: 'reset', userId, goodForMs: limits.operatorLinkMs });
+  const link = await makeLink(database, random, {
+    purpose: 'reset',
+    userId,
+    goodForMs: limits.operatorLinkMs,
+    issuer,
+    endsOnPromotion: issuer.id !== null,
+  });
   return link && { url: `${publicUrl}/${link.path}`, expiresAt: link.expiresAt };
 }

@@ -276,4 +276,33 @@ export const mailTexts = {
     ja: 'パスワードを変更しました。心当たりのないログイン方法を削除し、リカバリーコードを作り直してください。',
     ar: 'تغيّرت كلمة مرورك. أزل كل وسيلة دخول ليست لك، وأنشئ رمز استرداد جديدًا.',
   },
+  'If this was not you, contact the operators of the site.': {
+    de: 'Wenn du das nicht warst, wende dich an die Betreiber der Seite.',
+    es: 'Si no fuiste tú, contacta con los operadores del sitio.',
+    fr: 'Si ce n’était pas toi, contacte les responsables du site.',
+    ja: '心当たりがない場合は、サイトの運営者に連絡してください。',
+    ar: 'إن لم تكن أنت، فتواصل مع مشغّلي الموقع.',
+  },
+  'Confirm {address} with the link in the confirmation e-mail. Until then, you cannot use it to reset your password.': {
+    de: 'Bestätige {address} mit dem Link in der Bestätigungsmail. Bis dahin kannst du damit dein Passwort nicht zurücksetzen.',
+    es: 'Confirma {address} con el enlace del correo de confirmación. Hasta entonces no podrás usarla para restablecer tu contraseña.',
+    fr: 'Confirme {address} avec le lien de l’e-mail de confirmation. D’ici là, elle ne permet pas de réinitialiser ton mot de passe.',
+    ja: '確認メールのリンクから {address} を確認してください。確認が済むまで、パスワードの再設定には使えません。',
+    ar: 'أكّد {address} عبر الرابط في رسالة التأكيد. لن تتمكن قبل ذلك من استخدامه لإعادة تعيين كلمة المرور.',
+  },
+  'Previous e-mail addresses': {
+    de: 'Frühere E-Mail-Adressen',
+    es: 'Direcciones de correo anteriores',
+    fr: 'Anciennes adresses e-mail',
+    ja: '以前のメールアドレス',
+    ar: 'عناوين البريد السابقة',
+  },
+  'These addresses received a link that undoes the change and gives access to your account. If one is not yours, ask an operator to reset your password.':
+    {
+      de: 'Diese Adressen haben einen Link erhalten, der die Änderung rückgängig macht und Zugriff auf dein Konto gibt. Gehört eine nicht dir, bitte einen Betreiber, dein Passwort zurückzusetzen.',
+      es: 'Estas direcciones recibieron un enlace que deshace el cambio y da acceso a tu cuenta. Si alguna no es tuya, pide a un operador que restablezca tu contraseña.',
+      fr: 'Ces adresses ont reçu un lien qui annule le changement et donne accès à ton compte. Si l’une n’est pas à toi, demande à un responsable de réinitialiser ton mot de passe.',
+      ja: 'これらのアドレスには、変更を取り消してアカウントにアクセスできるリンクが送られています。自分のものでないアドレスがあれば、運営者にパスワードの再設定を依頼してください。',
+      ar: 'تلقّت هذه العناوين رابطًا يلغي التغيير ويتيح الوصول إلى حسابك. إن لم يكن أحدها لك، فاطلب من أحد المشغّلين إعادة تعيين كلمة مرورك.',
+    },
 } satisfies Texts;

@@ -155,7 +155,9 @@ describe('an address', () => {
 
   test('comes back by its undo, whatever was changed since', async () => {
     const { token, address } = await person('owner');
+    await sql(`update starling.addresses set trusted_since = now() - interval '1 day'`);
     await smtp.giveAddress(url, token, 'second@example.org');
+    await sql(`update starling.addresses set trusted_since = now() - interval '1 day'`);
     await act('removeEmail', {}, { token });
     await act('changeEmail', { address: 'third@example.org' }, { token });
     await act('changePassword', { oldPassword: password, newPassword: 'not the owner’s' }, { token });

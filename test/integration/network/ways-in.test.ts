@@ -82,6 +82,7 @@ test('the undo of an address ends the ways in that came since, and an operator c
   });
   const own = await addPasskey(token);
   await smtp.giveAddress(system.urls[0], token, 'robbed@example.org');
+  await sql(`update starling.addresses set trusted_since = now() - interval '1 day'`);
   await smtp.giveAddress(system.urls[0], token, 'robber@example.org');
   const [planted, code] = [await addPasskey(token), await newCode(token), await link(token)];
 
@@ -178,7 +179,7 @@ describe('a passkey', () => {
   test('costs a limited number of rows before it is shown', async () => {
     await options('beginPasskeyLogin');
     await sql(`insert into starling.challenges select int4send(n), asker, expires_at, content
-      from (select * from starling.challenges limit 1) one, generate_series(1, ${limits.challengesPerAddressMax}) n`);
+      from (select * from starling.challenges order by expires_at desc limit 1) one, generate_series(1, ${limits.challengesPerAddressMax}) n`);
     expect(await no('beginPasskeyLogin')).toBe('RATE_LIMITED');
     await ageChallenges(limits.challengeMs);
     await options('beginPasskeyLogin');

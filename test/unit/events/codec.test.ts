@@ -242,6 +242,13 @@ const version1: Record<
   }),
   RoleGiven: written(`["RoleGiven",1,"${otherId}"]`, { type: 'RoleGiven', by: otherId }),
   RoleTaken: written(`["RoleTaken",1,"${otherId}"]`, { type: 'RoleTaken', by: otherId }),
+  AdmissionRecorded: written(`["AdmissionRecorded",1,"INVITATION_CREATED","${otherId}",30,9]`, {
+    type: 'AdmissionRecorded',
+    kind: 'INVITATION_CREATED',
+    by: otherId,
+    count: 30,
+    until: 9,
+  }),
   ResetLinkGiven: written(`["ResetLinkGiven",1,"${otherId}"]`, { type: 'ResetLinkGiven', by: otherId }),
   ReportClosed: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["ReportClosed",1,"019a8c5e-2222-7222-8222-222222222222"]]]`,
@@ -504,6 +511,7 @@ describe('the codec', () => {
       RoleGiven: [],
       RoleTaken: [],
       ResetLinkGiven: [],
+      AdmissionRecorded: [],
       ReportClosed: [],
       PasswordChanged: ['passwordHash'],
       SessionsEnded: [],
