@@ -1,4 +1,4 @@
-import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { handleMeantBy } from '../../../src/words/handles.ts';
 import { to } from '../../base/address.ts';
 import { ApiError, token } from '../../base/api.ts';
@@ -18,6 +18,7 @@ import { offerRecoveryCode } from '../keys/recovery-code.tsx';
 import { ProviderButton } from '../keys/ways.tsx';
 import { enter, place } from '../router.ts';
 import { DemoPeople } from '../views/demo-people.tsx';
+import { savedInvitation } from './invitation.ts';
 import { whoMayJoin } from './ways.ts';
 import '../views/enter.css';
 import './joining.css';
@@ -31,24 +32,25 @@ interface Door {
 }
 
 interface DoorProps extends Door {
+  /** The invitation code, or an empty string. */
+  readonly code: string;
   readonly handle: string;
   readonly onHandle: (handle: string) => void;
 }
 
-/** Of the invitation. Who looks around before joining still has it. */
-let code = '';
-
 export function Join() {
   const [handle, setHandle] = useState('');
   useTitle(t('Join'));
-  code = location.hash.slice(1) || code;
+  const { key } = place.value;
+  const code = useMemo(() => location.hash.slice(1) || savedInvitation.peek(), [key]);
+  useLayoutEffect(() => void (savedInvitation.value = code), [code]);
   return (
     <div class="enter joining">
       <div>
         <Avatar handle={handleMeantBy(handle) ?? ''} size="l" />
         <h1>{rich('Join {site}', { site: <bdi>{site.name}</bdi> })}</h1>
-        <Asked<Door> key={place.value.key} query={query} variables={{ code }}>
-          {(door) => <WayIn {...door} handle={handle} onHandle={setHandle} />}
+        <Asked<Door> key={key} query={query} variables={{ code }}>
+          {(door) => <WayIn {...door} code={code} handle={handle} onHandle={setHandle} />}
         </Asked>
         <p>
           {t('You have an account?')} <a href={to('/login')}>{t('Log in')}</a>
@@ -64,9 +66,13 @@ export function Join() {
 
 /** Says how one gets in, before anything is filled in. */
 function WayIn(door: DoorProps) {
-  const { about, invitationValid: isInvited } = door;
+  const { about, code, invitationValid: isInvited } = door;
   const [hasApplied, setApplied] = useState(false);
   const way = isInvited ? 'OPEN' : about.joining;
+  useLayoutEffect(() => {
+    // An invitation may work again when a closed site reopens.
+    if (!isInvited && way !== 'CLOSED') savedInvitation.value = '';
+  }, []);
   if (hasApplied) return <Applied />;
   return (
     <>
@@ -91,6 +97,7 @@ function WayIn(door: DoorProps) {
 }
 
 function SignUp({
+  code,
   handle,
   onHandle,
   invitationValid,
@@ -108,9 +115,10 @@ function SignUp({
       if (error instanceof ApiError && error.code === 'application-pending') return onApplied();
       throw error;
     }
+    savedInvitation.value = '';
     enter();
-    // Without an address it is the only way back.
-    if (!email) await offerRecoveryCode();
+    // An address cannot recover the account until it is confirmed, and it may be mistyped.
+    await offerRecoveryCode();
   };
   return (
     <Form submit={mustApply ? t('Ask to join') : t('Join')} onSubmit={submit}>
@@ -140,7 +148,7 @@ function SignUp({
         <label class="field">
           <span>{t('E-mail address (optional)')}</span>
           <input class="input" name="email" type="email" dir="ltr" autocomplete="email" />
-          <small>{t('It stays private, and is your way back into the account.')}</small>
+          <small>{t('It stays private. Once you confirm it, you can use it to reset your password.')}</small>
         </label>
       )}
       {mustApply && (

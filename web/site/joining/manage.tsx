@@ -1,29 +1,21 @@
-import { useState } from 'preact/hooks';
-import { t } from '../../base/texts.ts';
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { rich, t } from '../../base/texts.ts';
 import { Form } from '../../parts/form.tsx';
-import { fullTime, Time } from '../../parts/time.tsx';
+import { fullTime } from '../../parts/time.tsx';
 import { say } from '../../parts/toast.tsx';
 import type { AboutAndRole } from '../about/about.tsx';
 import { Asked } from '../views/asked.tsx';
-import { send } from '../data/mutate.ts';
 import { Head } from '../head.tsx';
 import { copy } from '../post/copy.ts';
+import { createInvitation, endInvitation, setJoining, tell } from './actions.ts';
+import { Applications } from './applications.tsx';
 import { whoMayJoin } from './ways.ts';
 import type { Way } from './ways.ts';
 import '../about/about.css';
 import './joining.css';
 
 const query = `{ viewerRole about { joining }
-  invitations { code url note uses used expiresAt }
-  applications(first: 50) { id handle name reason createdAt refusedAt } }`;
-
-const mutation = (name: string, argument: string, type: string) => (value: unknown) =>
-  send(`mutation ($value: ${type}!) { result: ${name}(${argument}: $value) { userErrors { code message } } }`, { value });
-const setJoining = mutation('setJoining', 'way', 'Joining');
-const createInvitation = mutation('createInvitation', 'input', 'CreateInvitationInput');
-const endInvitation = mutation('endInvitation', 'code', 'String');
-const approve = mutation('approveApplication', 'id', 'ID');
-const refuse = mutation('refuseApplication', 'id', 'ID');
+  invitations { code url note uses used expiresAt createdBy } applicationCount }`;
 
 interface Invitation {
   readonly code: string;
@@ -32,21 +24,13 @@ interface Invitation {
   readonly uses: number;
   readonly used: number;
   readonly expiresAt: string;
-}
-
-interface Application {
-  readonly id: string;
-  readonly handle: string;
-  readonly name: string;
-  readonly reason: string;
-  readonly createdAt: string;
-  readonly refusedAt: string | null;
+  readonly createdBy: string | null;
 }
 
 interface Door extends Pick<AboutAndRole, 'viewerRole'> {
   readonly about: { readonly joining: Way };
   readonly invitations: readonly Invitation[];
-  readonly applications: readonly Application[];
+  readonly applicationCount: number;
 }
 
 interface Changing {
@@ -65,40 +49,57 @@ export function ManageJoining() {
   return (
     <>
       <Head title={t('Invitations and requests')} hasBack />
-      <Asked<Door> query={query}>
-        {({ viewerRole, about: { joining }, invitations, applications }, reload) => (
-          <div class="about">
-            {(joining === 'APPROVAL' || applications.length > 0) && (
-              <section>
-                <h2>{t('Requests to join')}</h2>
-                {applications.length === 0 && <p>{t('Nobody is waiting.')}</p>}
-                {applications.map((each) => (
-                  <ApplicationCard key={each.id} {...each} onChange={() => void reload()} />
-                ))}
-              </section>
-            )}
-            <section>
-              <h2>{t('Who may join')}</h2>
-              {viewerRole === 'OPERATOR' ? <Ways way={joining} onChange={() => void reload()} /> : <p>{whoMayJoin[joining]}</p>}
-            </section>
-            <section>
-              <h2>{t('Invitations')}</h2>
-              {joining === 'CLOSED' && <p class="joining-note">{t('While the site is closed, invitations let nobody in.')}</p>}
-              <NewInvitation onChange={() => void reload()} />
-              {invitations.map((each) => (
-                <InvitationCard key={each.code} {...each} onChange={() => void reload()} />
-              ))}
-            </section>
-          </div>
-        )}
-      </Asked>
+      <Asked<Door> query={query}>{(door, reload) => <Sections {...door} onChange={() => void reload()} />}</Asked>
     </>
   );
 }
 
+function Sections({ viewerRole, about: { joining }, invitations, applicationCount, onChange }: Door & Changing) {
+  const [chosen, choose] = useState(joining);
+  useLayoutEffect(() => choose(joining), [joining]);
+  const invite = async ({ note, uses, days }: Readonly<Record<string, string>>) => {
+    try {
+      // An operator who selects "By invitation" and then creates a link expects both to take effect.
+      if (chosen !== joining && (chosen === 'INVITED' || chosen === 'APPROVAL')) {
+        await setJoining(chosen);
+        say(whoMayJoin[chosen]);
+      }
+      await createInvitation({ note, uses: Number(uses), days: Number(days) });
+    } finally {
+      onChange();
+    }
+  };
+  return (
+    <div class="about">
+      {(joining === 'APPROVAL' || applicationCount > 0) && <Applications />}
+      <section>
+        <h2>{t('Who may join')}</h2>
+        {viewerRole === 'OPERATOR' ? (
+          <Ways way={joining} chosen={chosen} choose={choose} onChange={onChange} />
+        ) : (
+          <p>{whoMayJoin[joining]}</p>
+        )}
+      </section>
+      <section>
+        <h2>{t('Invitations')}</h2>
+        {joining === 'CLOSED' && <p class="joining-note">{t('While the site is closed, invitations let nobody in.')}</p>}
+        {joining === 'OPEN' && <p class="joining-note">{t('The site is open, so anyone can join without an invitation.')}</p>}
+        <NewInvitation onSubmit={invite} />
+        {invitations.map((each) => (
+          <InvitationCard key={each.code} {...each} onChange={onChange} />
+        ))}
+      </section>
+    </div>
+  );
+}
+
 /** It takes a button: arrow keys pass "open" on their way. */
-function Ways({ way, onChange }: Changing & { readonly way: Way }) {
-  const [chosen, choose] = useState(way);
+function Ways({
+  way,
+  chosen,
+  choose,
+  onChange,
+}: Changing & { readonly way: Way; readonly chosen: Way; readonly choose: (way: Way) => void }) {
   return (
     <>
       <div class="joining-ways" role="radiogroup" aria-label={t('Who may join')}>
@@ -110,7 +111,7 @@ function Ways({ way, onChange }: Changing & { readonly way: Way }) {
           </label>
         ))}
       </div>
-      <div>
+      <div class="joining-save">
         <button
           class="button main"
           type="button"
@@ -119,49 +120,15 @@ function Ways({ way, onChange }: Changing & { readonly way: Way }) {
         >
           {t('Save')}
         </button>
+        <span aria-live="polite">{chosen !== way && t('Not saved yet. Current setting: {setting}', { setting: wayNames[way] })}</span>
       </div>
     </>
   );
 }
 
-function ApplicationCard({ id, handle, name, reason, createdAt, refusedAt, onChange }: Application & Changing) {
+function NewInvitation({ onSubmit }: { readonly onSubmit: (entered: Readonly<Record<string, string>>) => Promise<void> }) {
   return (
-    <article class="card joining-card" aria-label={`@${handle}`}>
-      <p>
-        <b>
-          <bdi>{name}</bdi>
-        </b>{' '}
-        <small>
-          <bdi>@{handle}</bdi> · <Time at={createdAt} />
-        </small>
-      </p>
-      <p class="site-text" dir="auto">
-        {reason}
-      </p>
-      {refusedAt && <small>{t('Declined before: {time}', { time: fullTime(refusedAt) })}</small>}
-      <div class="about-row">
-        <button
-          class="button main small"
-          type="button"
-          onClick={() => tell(approve(id), t('@{handle} can log in now.', { handle }), onChange)}
-        >
-          {t('Let in')}
-        </button>
-        <button class="button danger small" type="button" onClick={() => tell(refuse(id), t('The request is declined.'), onChange)}>
-          {t('Decline')}
-        </button>
-      </div>
-    </article>
-  );
-}
-
-function NewInvitation({ onChange }: Changing) {
-  const create = async ({ note, uses, days }: Readonly<Record<string, string>>) => {
-    await createInvitation({ note, uses: Number(uses), days: Number(days) });
-    onChange();
-  };
-  return (
-    <Form submit={t('Make a link')} kind="" onSubmit={create}>
+    <Form submit={t('Make a link')} kind="" onSubmit={onSubmit}>
       <label class="field">
         <span>{t('Whom it is for')}</span>
         <input class="input" name="note" dir="auto" autocomplete="off" />
@@ -180,7 +147,7 @@ function NewInvitation({ onChange }: Changing) {
   );
 }
 
-function InvitationCard({ code, url, note, uses, used, expiresAt, onChange }: Invitation & Changing) {
+function InvitationCard({ code, url, note, uses, used, expiresAt, createdBy, onChange }: Invitation & Changing) {
   return (
     <article class="card joining-card">
       {note && (
@@ -190,6 +157,7 @@ function InvitationCard({ code, url, note, uses, used, expiresAt, onChange }: In
       )}
       <code dir="ltr">{url}</code>
       <small>{t('Used: {used} of {uses} · Ends: {time}', { used, uses, time: fullTime(expiresAt) })}</small>
+      {createdBy && <small>{rich('By {name}', { name: <bdi dir="ltr">@{createdBy}</bdi> })}</small>}
       <div class="about-row">
         <button class="button main small" type="button" onClick={() => void copy(url)}>
           {t('Copy link')}
@@ -204,14 +172,4 @@ function InvitationCard({ code, url, note, uses, used, expiresAt, onChange }: In
       </div>
     </article>
   );
-}
-
-/** The lists are read again after a refusal too: another moderator may have been faster. */
-function tell(change: Promise<unknown>, success: string, onChange: () => void): void {
-  void change
-    .then(
-      () => say(success),
-      (error: Error) => say(error.message),
-    )
-    .then(onChange);
 }

@@ -9,6 +9,7 @@ import { HandleField } from '../../parts/handle-field.tsx';
 import { say } from '../../parts/toast.tsx';
 import { Rules } from '../about/about.tsx';
 import { site } from '../about/site.ts';
+import { savedInvitation } from '../joining/invitation.ts';
 import { go } from '../router.ts';
 import { call, loadProvider, provider } from './data.ts';
 import { Door } from './parts.tsx';
@@ -82,6 +83,7 @@ function Join({ trip, newcomer, about }: Arrival) {
   const join = async (entered: object) => {
     try {
       comeIn(trip, await call('joinByProvider', { ...entered, ticket: newcomer.ticket, invitation: trip.invitation }));
+      savedInvitation.value = '';
     } catch (error) {
       if ((error as ApiError).code !== 'application-pending') throw error;
       setApplication('waiting');

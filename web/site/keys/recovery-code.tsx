@@ -1,15 +1,22 @@
+import { ask } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';
 import { call } from './data.ts';
 import { newCode } from './new-code.ts';
 import { Secret } from './parts.tsx';
 
-/** After signing up without an e-mail address, or in place of one that is used up. */
+/** After signing up, or in place of one that is used up. */
 export async function offerRecoveryCode(): Promise<void> {
   try {
     newCode.value = (await call<{ code: string }>('makeRecoveryCode')).code;
   } catch {
     // The account is there all the same, and the settings can make a code.
   }
+}
+
+/** After a login, for members who joined by approval and so got no code at sign-up. */
+export async function offerMissingRecoveryCode(): Promise<void> {
+  const data = await ask<{ waysIn: { needsRecoveryCode: boolean } }>('{ waysIn { needsRecoveryCode } }').catch(() => undefined);
+  if (data?.waysIn.needsRecoveryCode) await offerRecoveryCode();
 }
 
 export function CodeCard({ code, onSaved }: { readonly code: string; readonly onSaved: () => void }) {

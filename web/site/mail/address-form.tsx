@@ -3,8 +3,10 @@ import { language, t } from '../../base/texts.ts';
 import { Form } from '../../parts/form.tsx';
 import { say } from '../../parts/toast.tsx';
 import { send } from '../data/mutate.ts';
+import { viewer } from '../data/viewer.ts';
 import { withProof } from '../keys/proof.tsx';
 import { mutations } from './documents.ts';
+import { awaitingConfirmation } from './unconfirmed.ts';
 import './mail.css';
 
 /** Shows when somebody has asked for it, so it takes the focus. */
@@ -38,6 +40,8 @@ export function AddressForm({ onSent }: { readonly onSent: () => void }) {
 /** False if the viewer gave no proof. */
 export async function propose(address: string): Promise<boolean> {
   const sent = await withProof(() => send(mutations.change, { input: { address, language } }));
-  if (sent) say(t('Open the link that is on its way to {address}.', { address }));
-  return sent !== undefined;
+  if (sent === undefined) return false;
+  awaitingConfirmation.value = viewer.peek()?.handle ?? '';
+  say(t('Open the link that is on its way to {address}.', { address }));
+  return true;
 }

@@ -6,6 +6,7 @@ export const queries = {
   sendsMail: '{ sendsMail }',
   link: 'query ($token: String!) { accountLink(token: $token) { purpose handle address } }',
   email: '{ sendsMail email { address language refused } unconfirmedEmail { address language refused } }',
+  undoLinks: '{ waysIn { emailUndoLinks { address expiresAt } } }',
 };
 
 export const mutations = {

@@ -1,22 +1,52 @@
 import { useState } from 'preact/hooks';
-import { t } from '../../base/texts.ts';
+import { rich, t } from '../../base/texts.ts';
 import { Dialog } from '../../parts/dialog.tsx';
-import { AddressForm } from './address-form.tsx';
+import { say } from '../../parts/toast.tsx';
+import { AddressForm, propose } from './address-form.tsx';
 
-export function PromptCard({ onDone }: { readonly onDone: () => void }) {
-  const [isAdding, setAdding] = useState(false);
+interface Props {
+  /** The address that is waiting for confirmation, if there is one. */
+  readonly unconfirmed: string | undefined;
+  readonly onSent: () => void;
+  readonly onDismiss: () => void;
+}
+
+export function PromptCard({ unconfirmed, onSent, onDismiss }: Props) {
+  const [isEditing, setEditing] = useState(false);
+  const title = unconfirmed ? t('Change address') : t('Add an address');
+  const sent = () => {
+    setEditing(false);
+    onSent();
+  };
   return (
     <section class="card address-prompt" aria-label={t('E-mail')}>
-      <p>{t('With an e-mail address you get back in if you forget your password. It is shown to nobody.')}</p>
-      <button class="button small main" type="button" onClick={() => setAdding(true)}>
-        {t('Add an address')}
+      <p>
+        {unconfirmed
+          ? rich('Confirm {address} with the link in the confirmation e-mail. Until then, you cannot use it to reset your password.', {
+              address: <bdi>{unconfirmed}</bdi>,
+            })
+          : t('With an e-mail address you get back in if you forget your password. It is shown to nobody.')}
+      </p>
+      {unconfirmed && (
+        <button
+          class="button small main"
+          type="button"
+          onClick={() => void propose(unconfirmed).catch((error: Error) => say(error.message))}
+        >
+          {t('Send again')}
+        </button>
+      )}
+      <button class={unconfirmed ? 'button small' : 'button small main'} type="button" onClick={() => setEditing(true)}>
+        {title}
       </button>
-      <button class="button small" type="button" onClick={onDone}>
-        {t('Not now')}
-      </button>
-      {isAdding && (
-        <Dialog title={t('Add an address')} onClose={() => setAdding(false)}>
-          <AddressForm onSent={onDone} />
+      {!unconfirmed && (
+        <button class="button small" type="button" onClick={onDismiss}>
+          {t('Not now')}
+        </button>
+      )}
+      {isEditing && (
+        <Dialog title={title} onClose={() => setEditing(false)}>
+          <AddressForm onSent={sent} />
         </Dialog>
       )}
     </section>

@@ -3,6 +3,7 @@ import { ask } from '../../base/api.ts';
 import { stored } from '../../base/storage.ts';
 import { lazy } from '../../parts/lazy.tsx';
 import { viewer } from '../data/viewer.ts';
+import { awaitingConfirmation } from './unconfirmed.ts';
 
 const Card = lazy(async () => (await import('./prompt-card.tsx')).PromptCard, { isQuiet: true });
 
@@ -11,18 +12,34 @@ const newForMs = 14 * 24 * 3_600_000;
 /** Who needs no prompt on this device. Their Home asks the server nothing. */
 const settled = stored('address-prompted', '');
 
-/** Asks new people for an address, until they have answered. */
+interface Addresses {
+  readonly sendsMail: boolean;
+  readonly email: object | null;
+  readonly unconfirmedEmail: { readonly address: string } | null;
+}
+
+/** Asks new users for an email address, and reminds them until it is confirmed. */
 export function AddressPrompt() {
-  const [isNeeded, setNeeded] = useState(false);
+  const [known, setKnown] = useState<Addresses>();
   const { handle = '', createdAt = '' } = viewer.value ?? {};
-  const isOpen = settled.value !== handle && Date.now() - Date.parse(createdAt) < newForMs;
-  const settle = () => void (settled.value = handle);
+  const isNew = Date.now() - Date.parse(createdAt) < newForMs;
+  const isOpen = handle !== '' && (awaitingConfirmation.value === handle || (isNew && settled.value !== handle));
+  const settle = () => {
+    settled.value = handle;
+    if (awaitingConfirmation.peek() === handle) awaitingConfirmation.value = '';
+  };
+  const show = (addresses: Addresses) => {
+    if (!addresses.sendsMail || addresses.email) return settle();
+    if (addresses.unconfirmedEmail) awaitingConfirmation.value = handle;
+    setKnown(addresses);
+  };
+  const load = () => void ask<Addresses>('{ sendsMail email { refused } unconfirmedEmail { address } }').then(show, () => undefined);
   useEffect(() => {
-    if (isOpen)
-      void ask<Record<string, unknown>>('{ sendsMail email { refused } unconfirmedEmail { refused } }').then(
-        ({ sendsMail, email, unconfirmedEmail }) => (sendsMail && !email && !unconfirmedEmail ? setNeeded(true) : settle()),
-        () => undefined,
-      );
-  }, []);
-  return isOpen && isNeeded ? <Card onDone={settle} /> : null;
+    if (!isOpen) return undefined;
+    load();
+    // The confirmation link is usually opened in another tab.
+    addEventListener('focus', load);
+    return () => removeEventListener('focus', load);
+  }, [isOpen]);
+  return isOpen && known ? <Card unconfirmed={known.unconfirmedEmail?.address} onSent={load} onDismiss={settle} /> : null;
 }

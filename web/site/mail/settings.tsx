@@ -7,6 +7,7 @@ import { send } from '../data/mutate.ts';
 import { withProof } from '../keys/proof.tsx';
 import { AddressForm, propose } from './address-form.tsx';
 import { mutations, queries } from './documents.ts';
+import { UndoLinks } from './undo-links.tsx';
 
 interface Email {
   readonly address: string;
@@ -22,9 +23,18 @@ interface Addresses {
 
 export function EmailSettings() {
   const [known, load] = useAddresses();
+  if (!known) return null;
+  return (
+    <>
+      {(known.sendsMail || known.email) && <CurrentAddress known={known} load={load} />}
+      <UndoLinks current={known.email?.address} />
+    </>
+  );
+}
+
+function CurrentAddress({ known, load }: { readonly known: Addresses; readonly load: () => void }) {
   const [isEditing, setEditing] = useState(false);
   const heading = useRef<HTMLHeadingElement>(null);
-  if (!known || (!known.sendsMail && !known.email)) return null;
   const { sendsMail, email, unconfirmedEmail } = known;
   const changed = () => {
     setEditing(false);

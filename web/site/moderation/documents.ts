@@ -17,7 +17,7 @@ export interface Evidence {
   readonly pictures: readonly { readonly url: string; readonly description: string | null }[];
 }
 
-const entry = `{ id at kind handle by decisionId measures rule words until appealable appeal post ${evidence} }`;
+const entry = `{ id at kind handle by decisionId measures rule words until people appealable appeal post ${evidence} }`;
 export interface Entry extends Required<Happened> {
   readonly id: string;
   readonly at: string;
@@ -26,6 +26,7 @@ export interface Entry extends Required<Happened> {
   readonly decisionId: string | null;
   readonly rule: string;
   readonly words: string;
+  readonly people: number | null;
   readonly until: string | null;
   readonly appealable: boolean;
   readonly appeal: 'OPEN' | 'GRANTED' | 'DECLINED' | null;

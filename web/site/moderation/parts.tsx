@@ -111,7 +111,7 @@ export function RecordEntry({ entry, where, children }: EntryProps) {
       <header>
         <b>{headlineOf(entry, t)}</b>
         <p class="mod-meta">
-          {where === 'record' && (
+          {where === 'record' && handle !== by && (
             <a href={to(isViewer(handle) ? '/standing' : casePath(handle))}>
               <Handle of={handle} />
             </a>
@@ -123,6 +123,7 @@ export function RecordEntry({ entry, where, children }: EntryProps) {
       </header>
       {rule && <p>{rich('Rule: {rule}', { rule: <bdi>{rule}</bdi> })}</p>}
       <Words text={entry.words} />
+      {entry.people !== null && <p>{t('People: {count}', { count: entry.people })}</p>}
       {until && <p class="mod-meta">{t('Until {time}', { time: fullTime(until) })}</p>}
       {post && <Quoted post={post} />}
       {children}

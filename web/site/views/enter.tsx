@@ -7,6 +7,7 @@ import { Form } from '../../parts/form.tsx';
 import { PasswordField } from '../../parts/password-field.tsx';
 import { logIn } from '../data/viewer.ts';
 import { useTitle } from '../head.tsx';
+import { offerMissingRecoveryCode } from '../keys/recovery-code.tsx';
 import { OtherWays } from '../keys/ways.tsx';
 import { enter } from '../router.ts';
 import { DemoPeople } from './demo-people.tsx';
@@ -20,6 +21,7 @@ export function Enter() {
   const submit = async ({ password = '' }: Readonly<Record<string, string>>) => {
     await logIn(handle, password);
     enter();
+    await offerMissingRecoveryCode();
   };
   return (
     <div class="enter">
@@ -28,7 +30,7 @@ export function Enter() {
         <h1>{t('Welcome back')}</h1>
         <Form submit={t('Log in')} onSubmit={submit}>
           <label class="field">
-            <span>{t('Handle')}</span>
+            <span>{t('Handle or e-mail address')}</span>
             <input
               class="input"
               name="username"
