@@ -295,4 +295,11 @@ export const joiningTexts = {
     ja: '未保存です。現在の設定: {setting}',
     ar: 'لم يُحفظ بعد. الإعداد الحالي: {setting}',
   },
+  'Too many requests to join are pending from your network. Try again later, or ask for an invitation.': {
+    de: 'Aus deinem Netzwerk sind zu viele Beitrittsanfragen offen. Versuche es später erneut oder bitte um eine Einladung.',
+    es: 'Hay demasiadas solicitudes pendientes desde tu red. Inténtalo más tarde o pide una invitación.',
+    fr: 'Trop de demandes d’inscription sont en attente depuis ton réseau. Réessaie plus tard ou demande une invitation.',
+    ja: 'お使いのネットワークからの承認待ちの申請が多すぎます。後でやり直すか、招待を依頼してください。',
+    ar: 'هناك طلبات انضمام معلّقة كثيرة من شبكتك. حاول لاحقًا أو اطلب دعوة.',
+  },
 } satisfies Texts;
