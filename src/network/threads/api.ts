@@ -75,7 +75,8 @@ export const threads = {
   },
 
   PostConnection: {
-    grouped: (page: Connection<PostRow>, _: unknown, context: Context) => groupPage(page, context),
+    grouped: (page: Connection<PostRow>, { publicOnly }: { publicOnly: boolean | null }, context: Context) =>
+      groupPage(page, context, publicOnly ?? false),
   },
 
   ThreadLine: {

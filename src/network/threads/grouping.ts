@@ -30,7 +30,7 @@ const broughtMax = 2;
 /** Posts above an answer that are looked at. */
 const aboveMax = 25;
 
-export async function groupPage({ edges, pageInfo }: Connection<PostRow>, context: Context): Promise<GroupedPost[]> {
+export async function groupPage({ edges, pageInfo }: Connection<PostRow>, context: Context, publicOnly: boolean): Promise<GroupedPost[]> {
   const posts = new Map<PostId, GroupedPost>();
   const add = (node: PostRow, edge: PostEdge | null) => {
     if (!posts.has(node.id)) posts.set(node.id, { node, edge, startsGroup: false, foldedIds: [] });
@@ -44,7 +44,8 @@ export async function groupPage({ edges, pageInfo }: Connection<PostRow>, contex
   const above = loose.length === 0 ? [] : await (facts ? recallAbove(loose, facts, context.viewerId) : readAbove(loose, context));
   for (const { id, parentId, brought } of above) {
     parents.set(id, parentId);
-    if (brought && mutedWords.foundIn(brought, context.viewerId, words).length === 0) add(brought, null);
+    if (!brought || (publicOnly && brought.unlisted)) continue;
+    if (mutedWords.foundIn(brought, context.viewerId, words).length === 0) add(brought, null);
   }
   // So `inReplyTo` needs no statement of its own.
   for (const { node } of facts ? [] : edges)

@@ -1,6 +1,13 @@
 import type { Texts } from '../text.ts';
 
 export const threadsTexts = {
+  'Reply to an unavailable post': {
+    de: 'Antwort auf einen nicht verfügbaren Beitrag',
+    es: 'Respuesta a una publicación no disponible',
+    fr: 'Réponse à une publication indisponible',
+    ja: '表示できない投稿への返信',
+    ar: 'رد على منشور غير متاح',
+  },
   'You hear no more of this thread.': {
     de: 'Du hörst nichts mehr von diesem Gespräch.',
     es: 'Ya no recibirás avisos de este hilo.',

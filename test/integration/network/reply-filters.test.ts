@@ -80,3 +80,11 @@ test('open and resumed subscriptions follow the reply policy as it changes', asy
   await resumed.stop();
   expect(await author.act('setListReplyPolicy', `${list}, replyPolicy: LIST`)).toBe('list-not-found');
 });
+
+test('a replay, which applies renames and policy changes in one batch, gives the same lists', async () => {
+  const lists = () => owner.ask('{ lists { title replyPolicy } }');
+  const before = await lists();
+  const job = { signal: new AbortController().signal, report: () => undefined };
+  expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, job))).not.toMatch(/"outcome":"(?!equal)/);
+  expect(await lists()).toEqual(before);
+});

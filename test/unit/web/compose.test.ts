@@ -20,7 +20,7 @@ test.each([
 });
 
 test('what is too long is counted as the server counts', () => {
-  const full = ` ${'👩‍👩‍👧'.repeat(limits.postGraphemesMax)}`;
+  const full = ` ${'👩‍👧'.repeat(limits.postGraphemesMax)}`;
   expect([excessAt(`${full}\n`), graphemesLeft(full), excessAt(`${full}x`)]).toEqual([undefined, 0, full.length]);
 });
 
@@ -29,12 +29,12 @@ test.each([
   ['a sentence', ' ', [`${'Low tide '.repeat(50)}ends.`, 'High tide '.repeat(20).trim()]],
   ['a Japanese sentence', '', ['港に船が来た。'.repeat(71), '港に船が来た。']],
   ['a character', '', ['e\u0301'.repeat(500), 'e\u0301']],
-  ['the start of a link', ' ', ['See', `https://example.org/${'a-b/'.repeat(120)}`]],
+  ['the start of a link', ' ', ['x'.repeat(490), `https://example.org/${'a-b/'.repeat(120)}`]],
   ['the start of a mention', '', ['港'.repeat(499), '@ada']],
 ])('a long text is cut at %s', (_, gap, posts) => {
   expect(splitIntoPosts(posts.join(gap))).toEqual(posts);
 });
 
 test('a link that is longer than a post is not cut', () => {
-  expect(splitIntoPosts(`See https://example.org/${'a/'.repeat(2_000)}`)).toBeUndefined();
+  expect(splitIntoPosts(`See https://example.org/${'a/'.repeat(limits.postBytesMax / 2)}`)).toBeUndefined();
 });

@@ -16,6 +16,7 @@ import { Members } from './members.tsx';
 import { edition } from './parts.tsx';
 import type { List } from './parts.tsx';
 import { keep } from '../data/kept.ts';
+import { ReplyPolicyDialog } from './reply-policy.tsx';
 
 export function ListPage({ id }: { readonly id: string }) {
   // Going back finds the posts at once, and so the place among them.
@@ -42,7 +43,7 @@ function ListView({ list }: { readonly list: List }) {
   const { id } = list;
   const [title, setTitle] = useState(list.title);
   const [showsPeople, setShowsPeople] = useHistoryState('members', list.memberCount === 0);
-  const [dialog, setDialog] = useState<'rename' | 'delete'>();
+  const [dialog, setDialog] = useState<'rename' | 'replies' | 'delete'>();
   const close = () => setDialog(undefined);
   const rename = async (entered: object) => {
     setTitle((await mutate<{ list: List }>(renameList, { id, ...entered })).list.title);
@@ -54,7 +55,12 @@ function ListView({ list }: { readonly list: List }) {
     edition.value += 1;
     go('/lists', { replace: true });
   };
-  const timeline = timelineOf(`list ${id} ${place.value.key} ${edition.value}`, { query: posts, live: newPosts, variables: { id } });
+  const timeline = timelineOf(`list ${id} ${place.value.key} ${edition.value}`, {
+    query: posts,
+    live: newPosts,
+    variables: { id },
+    isGrouped: true,
+  });
   return (
     <>
       <Head title={title} hasBack>
@@ -63,6 +69,7 @@ function ListView({ list }: { readonly list: List }) {
             label={t('More about {name}', { name: title })}
             items={() => [
               { icon: 'feather', text: t('Rename list'), run: () => setDialog('rename') },
+              { icon: 'reply', text: t('Replies in this list'), run: () => setDialog('replies') },
               { icon: 'trash', text: t('Delete list'), isDanger: true, run: () => setDialog('delete') },
             ]}
           />
@@ -91,6 +98,7 @@ function ListView({ list }: { readonly list: List }) {
           </Form>
         </Dialog>
       )}
+      {dialog === 'replies' && <ReplyPolicyDialog id={id} onClose={close} />}
       {dialog === 'delete' && (
         <Dialog title={t('Delete list')} onClose={close}>
           <Form submit={t('Delete')} kind="danger" onSubmit={remove}>

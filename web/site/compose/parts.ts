@@ -1,6 +1,9 @@
+import { overflowOffset, textLength } from '../../../src/words/text-length.ts';
 import { textParts } from '../../../src/words/text-parts.ts';
 
 export const graphemesMax = 500;
+/** With links in full. */
+const bytesMax = 8_192;
 
 const graphemes = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
 const sentences = new Intl.Segmenter(undefined, { granularity: 'sentence' });
@@ -8,14 +11,15 @@ const words = new Intl.Segmenter(undefined, { granularity: 'word' });
 
 /** Space around a text is not posted, so it does not count. */
 export function graphemesLeft(text: string): number {
-  return graphemesMax - [...graphemes.segment(text.trim())].length;
+  return graphemesMax - textLength(text.trim());
 }
 
 /** The index of the first character that does not fit into a post. Undefined if all do. */
 export function excessAt(text: string): number | undefined {
-  let count = 0;
-  for (const { index } of graphemes.segment(text.trim())) if (++count > graphemesMax) return index + text.search(/\S/);
-  return undefined;
+  const posted = text.trim();
+  const { read: withinBytes } = new TextEncoder().encodeInto(posted, new Uint8Array(bytesMax));
+  const end = Math.min(withinBytes, overflowOffset(posted, graphemesMax) ?? Infinity);
+  return end < posted.length ? end + text.search(/\S/) : undefined;
 }
 
 /** Cuts a text into posts, never inside a link, mention or hashtag. Undefined if a link is longer than a post. */

@@ -27,8 +27,16 @@ const profile = `fragment Profile on User {
 }`;
 
 /** A timeline of the query type. The variables are those that it takes beside its page. */
-export const timeline = (field: string, variables = '', inputs = '') =>
+const timeline = (field: string, variables = '', inputs = '') =>
   `query ($first: Int, $after: String ${variables}) { page: ${field}(first: $first, after: $after ${inputs}) { ...Entries } } ${entries}`;
+/** The same, with replies grouped below the posts that they reply to. */
+export const groupedTimeline = (field: string, { variables = '', inputs = '', publicOnly = false } = {}) =>
+  `query ($first: Int, $after: String, $atLeast: Position ${variables}) {
+    page: ${field}(first: $first, after: $after, atLeast: $atLeast ${inputs}) {
+      edges { cursor repostedBy { handle name } node { id } } grouped${publicOnly ? '(publicOnly: true)' : ''} { startsGroup foldedIds node { ...Post } }
+      pageInfo { hasNextPage endCursor position }
+    }
+  } ${post}`;
 export const liveTimeline = (field: string, variables = '', inputs = '') =>
   `subscription ($after: String, $since: Position ${variables}) { edge: ${field}(after: $after, since: $since ${inputs}) { ...Edge } } ${edge}`;
 const peopleOf = (field: string) =>
@@ -48,13 +56,8 @@ export const queries = {
   viewer: `{ viewer { ...Profile } unreadNotifications } ${profile} ${person}`,
   unread: `{ unreadNotifications }`,
   mayWatch: `{ machineRoom { __typename } }`,
-  home: `query ($first: Int, $after: String, $atLeast: Position) {
-    page: homeTimeline(first: $first, after: $after, atLeast: $atLeast) {
-      edges { cursor repostedBy { handle name } node { id } } grouped { startsGroup foldedIds node { ...Post } }
-      pageInfo { hasNextPage endCursor position }
-    }
-  } ${post}`,
-  everyone: timeline('publicTimeline'),
+  home: groupedTimeline('homeTimeline'),
+  everyone: groupedTimeline('publicTimeline', { publicOnly: true }),
   hashtag: timeline('hashtagTimeline', '$tag: String!', 'tag: $tag'),
   liked: timeline('likedPosts'),
   bookmarked: timeline('bookmarkedPosts'),

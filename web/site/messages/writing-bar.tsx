@@ -1,4 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { isLongerThan } from '../../../src/words/text-length.ts';
 import { t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';
 import { say } from '../../parts/toast.tsx';
@@ -7,7 +8,6 @@ import { Attachments, isPostable } from '../pictures/attachments.tsx';
 import { Choose, takePasted, useDrop } from '../pictures/choosing.tsx';
 
 const [graphemesMax, bytesMax, picturesMax] = [2_000, 8_192, 4];
-const graphemes = new Intl.Segmenter();
 /** There Enter begins a line, and the keyboard waits until it is asked for. */
 const touch = matchMedia('(pointer: coarse)');
 
@@ -16,7 +16,7 @@ export function WritingBar({ about, onSend }: { readonly about: string; readonly
   const form = useRef<HTMLFormElement>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   const { text, pictures = [] } = draftOf(about);
-  const isTooLong = text.length > graphemesMax && (new Blob([text]).size > bytesMax || [...graphemes.segment(text)].length > graphemesMax);
+  const isTooLong = text.length > graphemesMax && (new Blob([text]).size > bytesMax || isLongerThan(text, graphemesMax));
   const canSend = (text.trim() !== '' || pictures.length > 0) && !isTooLong && pictures.every(isPostable);
   const onFiles = (files: readonly File[]) => {
     const why = attach(about, files);

@@ -8,6 +8,7 @@ import { FollowButton } from '../lists/person-row.tsx';
 import { PostActions } from './post-actions.tsx';
 import type { MoreItems } from './post-actions.tsx';
 import { PostText } from './post-text.tsx';
+import { MissingParent } from './missing-parent.tsx';
 
 /** The post that a page is about. */
 export function FocalPost({ post, joins, more }: { readonly post: Post; readonly joins: boolean; readonly more: MoreItems }) {
@@ -33,6 +34,7 @@ export function FocalPost({ post, joins, more }: { readonly post: Post; readonly
         </a>
         <FollowButton handle={author.handle} />
       </header>
+      {!joins && <MissingParent post={post} />}
       <PostText post={post} isFocal />
       <p class="focal-time">
         <time dateTime={post.createdAt} dir="auto">

@@ -13,6 +13,7 @@ import { PostActions } from './post-actions.tsx';
 import type { MoreItems } from './post-actions.tsx';
 import { gistOf, PostText } from './post-text.tsx';
 import './post.css';
+import { MissingParent } from './missing-parent.tsx';
 
 interface PostRowProps {
   readonly id: string;
@@ -102,6 +103,7 @@ export function PostRow({
             </a>
           </p>
         )}
+        {!isInThread && <MissingParent post={post} />}
         <PostText post={post} />
         <PostActions post={post} more={more} />
       </div>

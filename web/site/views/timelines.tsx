@@ -48,7 +48,7 @@ function NobodyYet({ timeline }: { readonly timeline: Timeline }) {
 }
 
 export function Everyone() {
-  const timeline = timelineOf('everyone', { query: queries.everyone, live: subscriptions.everyone });
+  const timeline = timelineOf('everyone', { query: queries.everyone, live: subscriptions.everyone, isGrouped: true });
   return (
     <>
       <Head title={t('Everyone')} />

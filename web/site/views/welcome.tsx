@@ -13,7 +13,7 @@ import './welcome.css';
 
 /** The first thing that a stranger sees: the sky, and what is said under it. */
 export function Welcome() {
-  const timeline = timelineOf('everyone', { query: queries.everyone, live: subscriptions.everyone });
+  const timeline = timelineOf('everyone', { query: queries.everyone, live: subscriptions.everyone, isGrouped: true });
   const { name, description } = identity.value;
   useTitle('');
   return (
