@@ -24,6 +24,7 @@ import { reactions } from './reactions/api.ts';
 import { decisions } from './moderation/decisions-api.ts';
 import { standing } from './moderation/standing-api.ts';
 import { moderation } from './moderation/api.ts';
+import { suspendedAccounts } from './blocks/suspended-api.ts';
 import { reports } from './reports/api.ts';
 import { search, typeOfFound } from './search/api.ts';
 import { sessions } from './accounts/sessions-api.ts';
@@ -48,6 +49,7 @@ const resolvers: readonly Resolvers[] = [
   accounts,
   addresses,
   blocks,
+  suspendedAccounts,
   cluster,
   filters,
   followedTags,

@@ -3,6 +3,7 @@ import { visit, BREAK } from 'graphql';
 import type { GraphQLResolveInfo, OperationDefinitionNode } from 'graphql';
 import type { PostId } from './posts/events.ts';
 import type { Handle, UserId } from '../events/ids.ts';
+import type { StandingWatchers } from './moderation/standing-watchers.ts';
 import type { Popular } from './search/popular.ts';
 import type { MutedWords } from './filters/muted-words.ts';
 import type { EventLog } from '../events/event-log.ts';
@@ -52,10 +53,11 @@ export interface NetworkServices extends GatewayServices {
   readonly liveFeed: LiveFeed;
   readonly mail: Mail;
   readonly messageWatchers: MessageWatchers;
+  readonly standingWatchers: StandingWatchers;
   readonly pictures: Pictures;
   readonly readMarks: ReadMarks;
   /** Has what was reported, also after it was changed or deleted. */
-  readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt'>;
+  readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt' | 'read'>;
   readonly webPush: WebPush;
   /** Undefined in a cluster without STARLING_SITE_KEY. */
   readonly siteKey?: SiteKey | undefined;

@@ -12,6 +12,7 @@ import { hashtags, historyDates, mentions, pictureUses, posts } from './posts/ta
 import { lockTables, movingOfFollows } from './locks/tables.ts';
 import { follows } from './follows/table.ts';
 import { notifications } from './notifications/table.ts';
+import { unfollows } from './notifications/repeated-requests.ts';
 import { postNews } from './notifications/post-news.ts';
 import { postEdits } from './edits/table.ts';
 import { pollTables } from './polls/tables.ts';
@@ -78,6 +79,7 @@ const tables = [
   bookmarks,
   pins,
   notifications,
+  unfollows,
   reports,
   ...messageTables,
   ...moderationTables,

@@ -11,6 +11,7 @@ import { startRebuildingUploads } from '../network/media/rebuild-uploads.ts';
 import { startVisibilityMigration } from '../network/privacy/default-visibility.ts';
 import { MachineRoom } from '../network/machine-room/machine-room.ts';
 import { startEndingPolls } from '../network/polls/ends.ts';
+import { StandingWatchers } from '../network/moderation/standing-watchers.ts';
 import { startEnds } from '../network/moderation/ends.ts';
 import { createReadMarks } from '../network/notifications/read-marks.ts';
 import { startEndingMutes } from '../network/filters/ends.ts';
@@ -85,6 +86,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     liveFeed,
     mail,
     messageWatchers,
+    standingWatchers: new StandingWatchers(database),
     pictures,
     timelinePages,
     mutedWords,

@@ -4,6 +4,8 @@ export const measureSentences = {
   MESSAGE: 'Message from the moderators',
   WARN: 'Warning',
   DELETE: 'Post deleted',
+  REMOVE_AVATAR: 'Avatar removed',
+  REMOVE_HEADER: 'Header image removed',
   LIMIT: 'Account limited',
   SUSPEND: 'Account suspended',
   UNLIMIT: 'Limit lifted',

@@ -6,6 +6,7 @@ import { site } from './about/site.ts';
 import { unread } from './data/viewer.ts';
 import { unreadMessages } from './messages/news.ts';
 import { goBack } from './router.ts';
+import { unreadStanding } from './moderation/news.tsx';
 
 interface HeadProps {
   readonly title: string;
@@ -30,7 +31,7 @@ export function Head({ title, hasBack = false, children }: HeadProps) {
 }
 
 export function useTitle(title: string): void {
-  const count = unread.value + unreadMessages();
+  const count = unread.value + unreadStanding.value + unreadMessages();
   useEffect(() => {
     document.title = `${count > 0 ? `(${count}) ` : ''}${title === '' ? '' : `${title} · `}${site.name}`;
   }, [title, count, site.name]);

@@ -11,7 +11,7 @@ import { unread, viewer } from './data/viewer.ts';
 import { Face } from './pictures/face.tsx';
 import { Nearby } from './lists/nearby.tsx';
 import { unreadMessages } from './messages/news.ts';
-import { ModerationNews, role, waiting } from './moderation/news.tsx';
+import { ModerationNews, role, unreadStanding, waiting } from './moderation/news.tsx';
 import { Muting } from './peace/muting.tsx';
 import { PostDialog } from './post/post-dialog.tsx';
 import { ReportDialog } from './post/report.tsx';
@@ -85,7 +85,7 @@ function Rail({ handle }: { readonly handle: string }) {
       <RailLink icon="home" text={t('Home')} path="/" />
       <RailLink icon="flock" text={t('Everyone')} path="/everyone" />
       <RailLink icon="search" text={t('Search')} path="/search" />
-      <RailLink icon="bell" text={t('Notifications')} path="/notifications" count={unread.value} />
+      <RailLink icon="bell" text={t('Notifications')} path="/notifications" count={unread.value + unreadStanding.value} />
       <RailLink icon="letter" text={t('Messages')} path="/messages" count={unreadMessages()} />
       <RailLink icon="bookmark" text={t('Bookmarks')} path="/bookmarks" isMinor />
       <RailLink icon="list" text={t('Lists')} path="/lists" isMinor />

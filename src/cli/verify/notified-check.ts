@@ -42,6 +42,9 @@ export function createNotifiedCheck({ id: logId, namespace }: EventLog, subscrib
   /** Who has muted a word or kept strangers apart at any time. */
   const filtering = new Set<UserId>();
 
+  /** Subscribers whose account has been private. A repeated follow request may notify them again. */
+  const everPrivate = new Set<UserId>();
+
   /** The subscribers whom an event tells. Who likes, unlikes and likes again is announced once: these have one key. */
   function toldBy(event: DomainEvent, actor: UserId, place: string) {
     const postId = 'postId' in event ? (event.postId as PostId) : null;
@@ -53,6 +56,7 @@ export function createNotifiedCheck({ id: logId, namespace }: EventLog, subscrib
   function survey(event: DomainEvent, actor: UserId, place: string): void {
     if (subscribed.has(actor)) noteOfSubscriber(event, actor, place);
     if ((event.type === 'PostEdited' || event.type === 'PollEnded') && pushed.has(place)) news.add(place);
+    if (event.type === 'UserFollowed' && everPrivate.has(event.followeeId) && pushed.has(place)) news.add(place);
     for (const { recipient, postId, key } of toldBy(event, actor, place)) {
       if (!pushed.has(place) && !subscribed.get(recipient)!.some((each) => listensAt(each, positionOf(logId, place)))) continue;
       const told = { actor, postId, place };
@@ -67,6 +71,7 @@ export function createNotifiedCheck({ id: logId, namespace }: EventLog, subscrib
       toldTo.set(user, new Map());
     }
     if (event.type === 'ThreadLeft') left.set(event.postId, (left.get(event.postId) ?? new Set<UserId>()).add(user));
+    if (event.type === 'AccountLocked') everPrivate.add(user);
     if (event.type === 'AccountDeleted') deleted.add(user);
     if (event.type === 'WordMuted' || (event.type === 'PrivacyChosen' && event.choice === 'strangersApart')) filtering.add(user);
   }

@@ -5,7 +5,7 @@ import type { UserList } from '../follows/queries.ts';
 import type { UserRow } from '../rows.ts';
 import type { PageArguments } from '../../gateway/connections.ts';
 import type { AtLeast, Context } from '../context.ts';
-import { findOther } from '../accounts/names.ts';
+import { findActiveOrSuspended } from './suspended.ts';
 import { waitForAtLeast } from '../context.ts';
 import { ofRelation } from '../follows/api.ts';
 import { payloadOf, refused } from '../payloads.ts';
@@ -79,7 +79,7 @@ async function change(
   context: Context,
 ): Promise<BlockPayload> {
   viewerOf(context);
-  const otherId = await findOther(input.handle, context);
+  const otherId = await findActiveOrSuspended(input.handle, context);
   if (otherId === undefined) return refused('user-not-found', 'input', 'handle');
   const command: Command = { type, otherId, ...(type === 'MuteUser' && termOf(input.seconds, context.services.clock)) };
   const result = await sendCommand(context, command, input.commandId);

@@ -9,6 +9,7 @@ import { waitForLogTail } from '../context.ts';
 import type { Context } from '../context.ts';
 import { claimForPost } from '../media/api.ts';
 import type { MediaInput } from '../media/api.ts';
+import { readableVersions } from '../moderation/evidence-access.ts';
 import type { Evidence } from '../moderation/evidence.ts';
 import { checkStorable, payloadOf, refused } from '../payloads.ts';
 import type { Payload } from '../payloads.ts';
@@ -20,7 +21,7 @@ import type { PostId } from '../posts/events.ts';
 import type { PostRow } from '../rows.ts';
 import { rowAfterEdit } from './events.ts';
 import { readHistory, withPolls } from './history.ts';
-import { readReportedVersions } from './versions.ts';
+import { readVersions } from './versions.ts';
 import type { Version } from './versions.ts';
 import { normalizeText } from '../posts/typed-text.ts';
 
@@ -76,7 +77,9 @@ export const edits = {
 
   Evidence: {
     edits: async (post: Evidence, _: unknown, { services }: Context) =>
-      withPolls(await readReportedVersions(services, post)).map((version) => shown(version, {})),
+      readableVersions(post, withPolls(await readVersions(services, post.postId, null, post.cutoff.history))).map((version) =>
+        shown(version, {}),
+      ),
   },
 };
 

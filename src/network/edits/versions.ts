@@ -34,31 +34,6 @@ export async function readVersions(
   return (await Promise.all(found.map(({ place }) => versionAt(sources, place)))).filter((version) => version !== undefined);
 }
 
-/** For moderators. Of a closed post they read nothing that was written after its last report. */
-export async function readReportedVersions(
-  sources: Sources,
-  post: { postId: PostId; authorId: string; closed?: boolean },
-): Promise<Version[]> {
-  if (!post.closed) return readVersions(sources, post.postId);
-  const [last] = await sources.database.query<{ place: string | null }>({
-    text: `select max(place) as place from ${live}.reports where user_id = $1 and post_id = $2`,
-    values: [post.authorId, post.postId],
-  });
-  return readVersions(sources, post.postId, null, last?.place ?? '0');
-}
-
-/** The edit in force at the first open report, else at the last report, else now. Undefined: the post as it was written. */
-export async function findReportedEdit(sources: Sources, post: PostId, author: string): Promise<Version | undefined> {
-  const [found] = await sources.database.query<{ place: string }>({
-    name: 'reported-edit',
-    text: `select place from ${live}.post_edits where post_id = $1 and (place < (
-        select coalesce(min(place) filter (where closed_at is null), max(place)) from ${live}.reports where user_id = $2 and post_id = $1)
-      ) is not false order by place desc limit 1`,
-    values: [post, author],
-  });
-  return found && versionAt(sources, found.place);
-}
-
 async function versionAt({ evidenceLog: log }: Sources, place: string): Promise<Version | undefined> {
   const position = positionOf(log.id, place);
   const commit = await log.commitAt(position);

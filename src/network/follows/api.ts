@@ -10,6 +10,7 @@ import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import type { Payload } from '../payloads.ts';
 import { userConnection } from '../accounts/users-api.ts';
 import type { Relation } from './queries.ts';
+import { findActiveOrSuspended } from '../blocks/suspended.ts';
 
 interface FollowInput {
   readonly handle: string;
@@ -55,7 +56,7 @@ export function ofRelation(name: keyof Relation) {
 
 async function change(type: 'FollowUser' | 'UnfollowUser', input: FollowInput, context: Context): Promise<FollowPayload> {
   viewerOf(context);
-  const followeeId = await findOther(input.handle, context);
+  const followeeId = await (type === 'FollowUser' ? findOther : findActiveOrSuspended)(input.handle, context);
   if (followeeId === undefined) return refused('user-not-found', 'input', 'handle');
   if (type === 'FollowUser' && (await isBlocked(followeeId, context))) return refused('blocked', 'input', 'handle');
   const result = await sendCommand(context, { type, followeeId }, input.commandId);

@@ -9,6 +9,7 @@ import type { AtLeast, Context } from '../context.ts';
 import { ofRelation } from '../follows/api.ts';
 import { payloadOf, refused } from '../payloads.ts';
 import type { UserRow } from '../rows.ts';
+import { findActiveOrSuspended } from '../blocks/suspended.ts';
 
 interface Input {
   readonly commandId?: string | null;
@@ -53,7 +54,7 @@ function changeLock(locked: boolean) {
 function changeFollower(type: 'AcceptFollower' | 'RemoveFollower') {
   return async (_: unknown, { input }: { input: Input & { readonly handle: string } }, context: Context) => {
     viewerOf(context);
-    const followerId = await findOther(input.handle, context);
+    const followerId = await (type === 'AcceptFollower' ? findOther : findActiveOrSuspended)(input.handle, context);
     if (followerId === undefined) return refused('user-not-found', 'input', 'handle');
     const result = await sendCommand(context, { type, followerId }, input.commandId);
     // From then on it holds at every gateway.

@@ -1,6 +1,6 @@
 import { RestPage } from '../rest/endpoint.ts';
 import type { Endpoint, GraphqlData } from '../rest/endpoint.ts';
-import { findUser } from '../rest/people.ts';
+import { findAccount } from '../rest/people.ts';
 
 export const lockEndpoints: readonly Endpoint[] = [
   changeLock('POST', 'lockAccount', 'Makes your account private: a follow is a request, and tweets are for followers by default.'),
@@ -48,7 +48,7 @@ function changeFollower(method: 'POST' | 'DELETE', mutation: string, says: strin
     input: { user_id: { says: 'The id or the handle of a user.', required: true, example: 'ada' } },
     answers: { follows: method === 'POST' },
     async run(call) {
-      const { handle } = await findUser(call, call.input['user_id']!, 'handle');
+      const { handle } = await findAccount(call, call.input['user_id']!);
       const { done } = await call.graphql(document, { input: { handle, commandId: call.commandId } });
       return { follows: done.user?.followsViewer ?? false };
     },

@@ -6,7 +6,7 @@ import type { Activity, ActivityKind, Stage, StageSums } from '../../meters/acti
 const windowMs = 10_000;
 
 /** Among few people, even the moment of a message says who wrote it. */
-const privateTypes = new Set(['SendMessage', 'DeleteMessage', 'LikeMessage', 'UnlikeMessage', 'messageChanges']);
+const privateTypes = new Set(['SendMessage', 'DeleteMessage', 'LikeMessage', 'UnlikeMessage', 'messageChanges', 'standingChanges']);
 
 export interface ActivityRate {
   readonly kind: ActivityKind;

@@ -31,6 +31,14 @@ export async function userAt(number: string, context: Context): Promise<UserRow 
   return user ? context.loaders.users.load(user.id) : null;
 }
 
+/** For blocking, reporting and the like. A suspended or deleted account has an empty profile, and the use case decides whether it applies. */
+export async function anyUserAt(number: string, context: Context): Promise<UserRow | null> {
+  const select = `select id, handle, created_at::float8 as "createdAt" from ${live}.users where place = $1`;
+  const user = await rowAt<Pick<UserRow, 'id' | 'handle' | 'createdAt'>>(number, context, 'any-user-at', select);
+  if (user === undefined) return null;
+  return (await context.loaders.users.load(user.id)) ?? { ...user, name: '', bio: '', postCount: 0, followerCount: 0, followingCount: 0 };
+}
+
 /** A post, or a repost of it. */
 export async function entryAt(number: string, context: Context): Promise<PostRow | null> {
   const { loaders, viewerId } = context;

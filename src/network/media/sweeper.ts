@@ -12,6 +12,7 @@ import { repeat } from '../../repeat.ts';
 import type { Pictures } from './pictures.ts';
 import { insertMissingUploads, newLease, wasUsed } from './uploads.ts';
 import { live } from '../live-schema.ts';
+import { isReportedProfilePicture } from '../reports/queries.ts';
 
 // Deletes the files that nothing shows. A post may be on its way to the log, or from there to the read model. So:
 //
@@ -72,7 +73,7 @@ export async function sweep(
 }
 
 /** SQL over a row of `picture_uses`. Who deletes a reported post does not destroy the evidence. */
-const holds = `(ended is null or shown_by in (select post_id from ${live}.reports where closed_at is null))`;
+const holds = `(ended is null or shown_by in (select post_id from ${live}.reports where closed_at is null) or ${isReportedProfilePicture})`;
 const isInUse = `exists (select from ${live}.picture_uses where picture_uses.id = uploads.id and ${holds})`;
 
 /** What falls out of use gets one more lease, for who deletes a post to write it again. None of this shortens a picture's life. */

@@ -1,4 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
+import { numberOf, positionOf } from '../../events/position.ts';
+import { viewerOf } from '../../gateway/context.ts';
 import { pageRange } from '../../gateway/connections.ts';
 import { apiError } from '../../gateway/errors.ts';
 import type { Context } from '../context.ts';
@@ -7,13 +9,15 @@ import { parsePostId } from '../posts/events.ts';
 import { countWaiting, findPerson, lookAt, readOpenReports, readOtherReports, readQueue } from './cases.ts';
 import type { Case, Person } from './cases.ts';
 import { isStrike } from './events.ts';
-import { isClosedToModerator } from '../posts/closed-evidence.ts';
-import { asEvidence, findEvidence, profileAt, readAbove } from './evidence.ts';
+import { findAppealRefusal, mayChangeSuspension } from './authority.ts';
+import { findCaseEvidence, findRecordEvidence } from './evidence-access.ts';
+import { asEvidence, findEvidence, findRelated, readAbove } from './evidence.ts';
 import type { Evidence } from './evidence.ts';
 import { admitUpToDate, personCalled } from './input.ts';
 import { findDecision, findLastDecision, readHistory, readOpenAppeals, readRecord, readTold } from './record.ts';
 import type { RecordEntry } from './record.ts';
 import { roleOf, staffOf } from './roles.ts';
+import { readReportedProfiles } from './reported-profiles.ts';
 
 interface Page {
   readonly first: number | null;
@@ -41,7 +45,7 @@ export const moderation = {
   },
 
   Moderation: {
-    waiting: (viewer: UserId, _: unknown, { services }: Context) => countWaiting(services.database, viewer),
+    waiting: (viewer: UserId, _: unknown, { services }: Context) => countWaiting(services, viewer),
     cases: (viewer: UserId, page: Page, context: Context) => readQueue(context.services.database, viewer, countOf(page, context)),
     case: findCase,
     appeals: (viewer: UserId, page: Page, context: Context) => readOpenAppeals(context.services.database, viewer, countOf(page, context)),
@@ -58,24 +62,31 @@ export const moderation = {
     person: ({ userId }: Case, _: unknown, { services }: Context) => findPerson(services.database, userId),
     reports: (found: Case, _: unknown, { services }: Context) => readOpenReports(services.database, found),
     otherReports: (found: Case, _: unknown, { services }: Context) => readOtherReports(services.database, found),
-    post: ({ postId }: Case, _: unknown, { services }: Context) => postId && findEvidence(services, postId),
-    async above({ postId }: Case, _: unknown, { services }: Context) {
-      const post = postId && (await findEvidence(services, postId));
-      return post ? readAbove(services, post) : [];
+    post: (found: Case, _: unknown, context: Context) => findCaseEvidence(found, context),
+    async above(found: Case, _: unknown, context: Context) {
+      const post = await findCaseEvidence(found, context);
+      return post ? readAbove(context.services, post) : [];
     },
-    async profile(found: Case, _: unknown, { services }: Context) {
-      const [first] = found.postId ? [] : await readOpenReports(services.database, found, 1);
-      return first && profileAt(services, found.userId, first.place);
+    profile: async ({ userId, postId }: Case, _: unknown, { services }: Context) =>
+      postId ? null : (await readReportedProfiles(services, userId, 1))[0],
+    profiles: ({ userId, postId }: Case, _: unknown, { services }: Context) => (postId ? [] : readReportedProfiles(services, userId)),
+    async quoted(found: Case, _: unknown, context: Context) {
+      const post = await findCaseEvidence(found, context);
+      return post && findRelated(context.services, post, post.quotedId);
     },
   },
 
   Appeal: {
+    viewerMayDecide: async ({ userId, decisionId }: RecordEntry, _: unknown, context: Context) =>
+      (await findAppealRefusal(context.services, viewerOf(context), userId, decisionId!)) === undefined,
     decision: ({ userId, decisionId }: RecordEntry, _: unknown, { services }: Context) =>
       findDecision(services.database, userId, decisionId!),
   },
 
   ModeratedPerson: {
     role: ({ id }: Person, _: unknown, { services }: Context) => roleOf(services, id),
+    viewerMayChangeSuspension: ({ id }: Person, _: unknown, context: Context) =>
+      mayChangeSuspension(context.services, viewerOf(context), id),
     lastDecision: async ({ id }: Person, _: unknown, { services, viewerId }: Context) =>
       id === viewerId ? null : (await findLastDecision(services.database, id))?.decisionId,
     history: ({ id }: Person, _: unknown, { services, viewerId }: Context) =>
@@ -83,14 +94,16 @@ export const moderation = {
   },
 
   RecordEntry: {
-    post: ({ postId, userDeleted }: RecordEntry, _: unknown, { services }: Context) =>
-      postId && !userDeleted ? findEvidence(services, postId) : null,
+    post: (entry: RecordEntry, _: unknown, context: Context) => findRecordEvidence(entry, context),
     appealable: ({ decisionId, measures, appeal, isBygone }: RecordEntry) =>
       decisionId !== null && isStrike(measures) && appeal === null && !isBygone,
   },
 
   Evidence: {
     isMessage: ({ isMessage }: Evidence) => isMessage ?? false,
+    isQuote: ({ quotedId }: Evidence) => quotedId !== undefined,
+    url: async ({ postId, handle, place }: Evidence, _: unknown, { loaders, services, asker }: Context) =>
+      (await loaders.posts.load(postId)) && `${asker.publicUrl}/@${handle}/${numberOf(positionOf(services.logId, place))}`,
   },
 
   EvidencePicture: {
@@ -108,10 +121,8 @@ async function findCase(viewer: UserId, { handle, postId: typed }: Named, contex
   const postId = parsePostId(typed);
   const post = postId && (await findEvidence(services, postId));
   if (post?.authorId !== person.id) return undefined;
-  if (post.closed && (await isClosedToModerator(post.postId, context))) return ofPerson;
   const ofPost = { userId: person.id, postId: post.postId };
-  // What is deleted is no case, unless a report keeps it.
-  return post.deleted && (await readOpenReports(services.database, ofPost, 1)).length === 0 ? ofPerson : ofPost;
+  return (await findCaseEvidence(ofPost, context)) ? ofPost : ofPerson;
 }
 
 function countOf({ first }: Page, { services }: Context): number {

@@ -6,6 +6,10 @@ import type { PostId } from '../posts/events.ts';
 import type { ReportId } from '../reports/events.ts';
 import { isDeleted } from '../reports/queries.ts';
 import { isLimited } from './limited.ts';
+import type { NetworkServices } from '../context.ts';
+import type { Picture } from '../media/picture.ts';
+import { checkOpenAppeals } from './authority.ts';
+import { countApplications } from '../joining/applications.ts';
 
 // The queue has one case for each post or person with open reports. Nobody sees those about themselves: they name who reported.
 
@@ -24,18 +28,18 @@ export function readQueue(session: Session, viewer: UserId, count: number): Prom
   });
 }
 
-/** Cases and appeals. */
-export async function countWaiting(session: Session, viewer: UserId): Promise<number> {
-  const [found] = await session.query<{ count: string }>({
-    text: `select (select count(*) from (select ${queue}) cases) + (select count(*) from ${live}.open_appeals where user_id <> $1) as count`,
+/** Counts what the viewer can act on: cases, appeals and requests to join. */
+export async function countWaiting(services: NetworkServices, viewer: UserId): Promise<number> {
+  const [found] = await services.database.query<{ count: string }>({
+    text: `select count(*) from (select ${queue}) cases`,
     values: [viewer],
   });
-  return Number(found!.count);
+  const appeals = await checkOpenAppeals(services, viewer);
+  return Number(found!.count) + appeals.filter(({ refusal }) => refusal === undefined).length + (await countApplications(services));
 }
 
 interface Report {
   readonly id: ReportId;
-  readonly place: string;
   readonly at: number;
   readonly reason: string;
   readonly reporterId: UserId;
@@ -43,7 +47,7 @@ interface Report {
   readonly by: Handle | null;
 }
 
-const reportColumns = `id, place, reported_at::float8 as at, reason, reporter_id as "reporterId",
+const reportColumns = `id, reported_at::float8 as at, reason, reporter_id as "reporterId",
     (select handle from ${live}.users where users.id = reporter_id and not ${isDeleted('users.id')}) as by
   from ${live}.reports`;
 
@@ -72,6 +76,8 @@ export interface Person {
   readonly id: UserId;
   readonly handle: Handle;
   readonly name: string;
+  readonly avatar: Picture | null;
+  readonly header: Picture | null;
   readonly createdAt: number;
   readonly limited: boolean;
   readonly suspended: boolean;
@@ -81,7 +87,8 @@ export interface Person {
 export async function findPerson(session: Session, id: UserId): Promise<Person | undefined> {
   const [found] = await session.query<Person>({
     name: 'moderated-person',
-    text: `select id, handle, name, created_at::float8 as "createdAt", ${isLimited('users.id')} as limited, ${isDeleted('users.id')} as deleted,
+    text: `select id, handle, name, avatar::json, header::json,
+        created_at::float8 as "createdAt", ${isLimited('users.id')} as limited, ${isDeleted('users.id')} as deleted,
         exists (select from ${live}.absences where user_id = id and state = 'suspended') as suspended
       from ${live}.users where id = $1`,
     values: [id],

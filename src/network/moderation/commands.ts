@@ -12,7 +12,7 @@ import { parseMessageId } from '../messages/events.ts';
 import type { PostsState } from '../posts/commands.ts';
 import { parsePostId } from '../posts/events.ts';
 import { parseReportId } from '../reports/events.ts';
-import { areMeasures, byCommandLine, isStrike, parseDecisionId } from './events.ts';
+import { areMeasures, byCommandLine, isStrike, parseDecisionId, removesPictures } from './events.ts';
 import type { Decided, DecisionId } from './events.ts';
 
 // Sent to the actor of whom they concern. That the sender may do so was checked by the gateway.
@@ -42,6 +42,7 @@ const common = { format: 6, topic: () => undefined };
 const decide: Entry<'Decide', Decided & { seen: DecisionId | null }> = {
   ...common,
   type: 'Decide',
+  newerFormat: ({ measures }) => (removesPictures(measures) ? 7 : undefined),
   parse: checked('Decide', {
     decisionId: isDecision,
     by: isUser,
@@ -60,9 +61,16 @@ const decide: Entry<'Decide', Decided & { seen: DecisionId | null }> = {
     // Reports outlive an account, and can still be closed.
     if (state.standing === 'deleted' && measures.length > 0) return reject('account-deleted');
     if (postId && !state.posts?.has(postId) && !state.deletedPosts?.has(postId) && !hasSent(state, postId)) return reject('post-not-found');
-    return accept({ ...decided, type: 'ModerationDecided' }, ...effectsOf(decided, state));
+    return accept({ ...decided, type: 'ModerationDecided' }, ...pictureRemovals(decided), ...effectsOf(decided, state));
   },
 };
+
+function pictureRemovals({ measures }: Decided): UserEvent[] {
+  const events: UserEvent[] = [];
+  if (measures.includes('REMOVE_AVATAR')) events.push({ type: 'ProfileChanged', avatar: null });
+  if (measures.includes('REMOVE_HEADER')) events.push({ type: 'ProfileChanged', header: null });
+  return events;
+}
 
 function effectsOf({ postId, measures }: Decided, { posts, messages, standing, moderated: { limitedBy } }: State): UserEvent[] {
   const events: UserEvent[] = [];

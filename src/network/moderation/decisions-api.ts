@@ -10,12 +10,13 @@ import type { Context } from '../context.ts';
 import { dropLinks } from '../mail/links.ts';
 import { payloadOf, refused } from '../payloads.ts';
 import type { Payload } from '../payloads.ts';
-import { isClosedToModerator } from '../posts/closed-evidence.ts';
 import { parsePostId } from '../posts/events.ts';
 import { makeResetLink } from '../reset/link.ts';
 import { readOpenReports } from './cases.ts';
+import { findAppealRefusal, mayChangeSuspension } from './authority.ts';
+import { isHiddenFromModerator } from './evidence-access.ts';
 import { parseDecisionId } from './events.ts';
-import type { DecisionId } from './events.ts';
+import type { Decided, DecisionId } from './events.ts';
 import { findEvidence } from './evidence.ts';
 import { admitUpToDate, parseMeasures, parseWords, personCalled, requireWords } from './input.ts';
 import type { MeasuresInput } from './input.ts';
@@ -36,11 +37,11 @@ export const decisions = {
       const measured = parseMeasures(input, services.clock.now());
       const seen = input.seen == null ? null : decisionIdOf(input.seen);
       const postId = input.postId == null ? null : parsePostId(input.postId);
-      if (postId === undefined || (postId && (await isClosedToModerator(postId, context))))
-        return refused('post-not-found', 'input', 'postId');
+      if (postId === undefined) return refused('post-not-found', 'input', 'postId');
       const person = await personCalled(input.handle, context);
       if (person === undefined) return unknown();
-      const refusal = await refusalFor(by, person.id, context);
+      const refusal =
+        (await refusalFor(by, person.id, context)) ?? (await checkDecision({ by, postId, ...measured }, person.id, seen, context));
       const reports = await readOpenReports(services.database, { userId: person.id, postId });
       const decisionId = newTimedId(services.clock, services.random) as DecisionId;
       const command = { type: 'Decide', decisionId, by, postId, ...measured, reportIds: reports.map(({ id }) => id), seen } as const;
@@ -70,6 +71,8 @@ export const decisions = {
       if (person === undefined) return unknown();
       const refusal = await refusalFor(by, person.id, context);
       if (refusal) return refusal;
+      const conflict = await findAppealRefusal(services, by, person.id, decisionId);
+      if (conflict) return refused(conflict, 'input', 'decisionId');
       const result = await sendCommand(context, { type: 'AnswerAppeal', decisionId, by, granted, words }, input.commandId, person.id);
       if (result.accepted && !result.repeated)
         await tellPerson(services, person.id, { kind: granted ? 'APPEAL_GRANTED' : 'APPEAL_DECLINED', words });
@@ -126,6 +129,22 @@ async function refusalFor(by: UserId, userId: UserId, { services }: Context): Pr
   if (by === userId) return refused('not-your-own', 'input', 'handle');
   if (services.operators.named.includes(by) || (await roleOf(services, userId)) === null) return undefined;
   return refused('operators-only', 'input', 'handle');
+}
+
+/** Refuses a decision that exceeds the moderator's access or authority. */
+async function checkDecision(
+  { by, postId, measures }: Pick<Decided, 'by' | 'postId' | 'measures'>,
+  userId: UserId,
+  seen: DecisionId | null,
+  context: Context,
+): Promise<Payload | undefined> {
+  const { services } = context;
+  const changesSuspension = measures.includes('SUSPEND') || measures.includes('RESTORE');
+  if (changesSuspension && !(await mayChangeSuspension(services, by, userId))) return refused('suspended-by-operator', 'input', 'measures');
+  if (!(await isHiddenFromModerator({ userId, postId }, context))) return undefined;
+  // Closing the reports ends the access. A retry or a second moderator must still reach the actor, which records nothing for an outdated `seen`.
+  const last = (await findLastDecision(services.database, userId))?.decisionId ?? null;
+  return seen === last ? refused('post-not-found', 'input', 'postId') : undefined;
 }
 
 /** Two operators who suspend each other ask two actors. So on all gateways, operators are suspended one at a time. */

@@ -6,7 +6,17 @@ import type { ReportId } from '../reports/events.ts';
 
 // All stand in the stream of whom they concern. What a decision, an answer or an end brings about follows it in the same commit.
 
-export const allMeasures = ['MESSAGE', 'WARN', 'DELETE', 'LIMIT', 'SUSPEND', 'UNLIMIT', 'RESTORE'] as const;
+export const allMeasures = [
+  'MESSAGE',
+  'WARN',
+  'DELETE',
+  'REMOVE_AVATAR',
+  'REMOVE_HEADER',
+  'LIMIT',
+  'SUSPEND',
+  'UNLIMIT',
+  'RESTORE',
+] as const;
 export type Measure = (typeof allMeasures)[number];
 
 export interface Decided {
@@ -51,8 +61,11 @@ type DecidedFields = [DecisionId, UserId, PostId | null, readonly Measure[], str
 
 export const moderationEvents = {
   ModerationDecided: defineEvent<ModerationDecided, DecidedFields>({
-    version: 1,
-    generation: 4,
+    version: 2,
+    generation: 5,
+    oldest: ({ measures }) => (removesPictures(measures) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
+    // Version 1 could not remove profile pictures.
+    upcasters: { 1: (fields) => fields },
     personal: ['words'],
     toFields: (event) => [event.decisionId, event.by, event.postId, event.measures, event.rule, event.words, event.until, event.reportIds],
     fits: ([decisionId, by, postId, measures, rule, words, until, reportIds, ...rest]) =>
@@ -116,9 +129,16 @@ export function areMeasures(value: unknown): value is readonly Measure[] {
   return Array.isArray(value) && value.every((each) => allMeasures.includes(each as Measure));
 }
 
+export function removesPictures(measures: readonly Measure[]): boolean {
+  return measures.includes('REMOVE_AVATAR') || measures.includes('REMOVE_HEADER');
+}
+
 /** Is something held against the person? Only that can be appealed: a message is no strike. */
 export function isStrike(measures: readonly Measure[]): boolean {
-  return measures.some((measure) => measure === 'WARN' || measure === 'DELETE' || measure === 'LIMIT' || measure === 'SUSPEND');
+  return (
+    removesPictures(measures) ||
+    measures.some((measure) => measure === 'WARN' || measure === 'DELETE' || measure === 'LIMIT' || measure === 'SUSPEND')
+  );
 }
 
 /** All that a reporter learns. */

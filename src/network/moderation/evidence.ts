@@ -2,21 +2,39 @@ import type { EventLog } from '../../events/event-log.ts';
 import type { Handle, UserId } from '../../events/ids.ts';
 import { positionOf } from '../../events/position.ts';
 import type { Session } from '../../projections/postgres/database.ts';
-import { findReportedEdit } from '../edits/versions.ts';
+import { readVersions } from '../edits/versions.ts';
 import { live } from '../live-schema.ts';
 import type { Picture } from '../media/picture.ts';
 import { isOpen, timeOfPost } from '../posts/events.ts';
-import type { PostId } from '../posts/events.ts';
+import type { PostDetails, PostId } from '../posts/events.ts';
 import { isDeleted } from '../reports/queries.ts';
 
 // What was reported comes from the log, so that deleting or changing it destroys nothing.
 
-interface Sources {
+export interface Sources {
   readonly database: Session;
   readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt'>;
 }
 
+/** Places in the log from which edits are ignored. Null ignores none. */
+export interface Cutoff {
+  /** For the version that is shown. */
+  readonly shown: string | null;
+  /** For the list of versions. */
+  readonly history: string | null;
+  /** For a reported post: the number of the earliest version that a reporter could read. */
+  readonly firstVersion?: number;
+}
+
+export const cutoffAt = (place: string | null): Cutoff => ({ shown: place, history: place });
+
 export interface Evidence {
+  /** The place in the log where it was written. */
+  readonly place: string;
+  /** The place in the log where the post was deleted. */
+  readonly deletedPlace?: string | null;
+  readonly cutoff: Cutoff;
+  readonly quotedId?: PostId | undefined;
   readonly postId: PostId;
   readonly authorId: UserId;
   readonly handle: Handle;
@@ -32,10 +50,13 @@ export interface Evidence {
 
 const postsAboveMax = 3;
 
-export async function findEvidence(sources: Sources, id: PostId): Promise<Evidence | undefined> {
-  const [found] = await sources.database.query<Pick<Evidence, 'authorId' | 'handle' | 'deleted'> & { place: string; reported: boolean }>({
+/** This checks no permissions: `evidence-access.ts` decides what moderators may read. */
+export async function findEvidence(sources: Sources, id: PostId, cutoff: Cutoff = cutoffAt(null)): Promise<Evidence | undefined> {
+  const [found] = await sources.database.query<
+    Pick<Evidence, 'authorId' | 'handle' | 'deleted' | 'place' | 'deletedPlace'> & { reported: boolean }
+  >({
     name: 'evidence',
-    text: `select entries.place, owner_id as "authorId", handle, ended is not null or ${isDeleted('users.id')} as deleted,
+    text: `select entries.place, ended as "deletedPlace", owner_id as "authorId", handle, ended is not null or ${isDeleted('users.id')} as deleted,
         exists (select from ${live}.reports where user_id = owner_id and post_id = $1 and closed_at is null) as reported
       from ${live}.entries join ${live}.users on users.id = owner_id where post_id = $1 and not reposted`,
     values: [id],
@@ -44,13 +65,17 @@ export async function findEvidence(sources: Sources, id: PostId): Promise<Eviden
   const event = await eventAt(sources, found.place);
   if (event?.type !== 'PostCreated') return undefined;
   const { details, inReplyTo, time } = event;
-  const shown = (await findReportedEdit(sources, id, found.authorId)) ?? { ...details, text: event.text };
-  const text = [shown.text, ...(details?.poll?.options ?? [])].join('\n○ ');
+  const edits = await readVersions(sources, id, null, cutoff.shown);
+  const versions = edits.length > 0 ? edits : [{ ...details, text: event.text }];
+  const shown = versions[0]!;
+  const text = [shown.text, ...(versions.find(({ poll }) => poll)?.poll?.options ?? [])].join('\n○ ');
   // The sweeper spares no others.
-  const pictures = found.deleted && !found.reported ? [] : (shown.media ?? []);
+  const pictures = found.deleted && !found.reported ? [] : await picturesOf(sources, id, versions, cutoff);
   return {
     ...found,
     postId: id,
+    cutoff,
+    quotedId: details?.quote?.postId,
     closed: !isOpen(details),
     createdAt: timeOfPost(id, time),
     text,
@@ -58,6 +83,13 @@ export async function findEvidence(sources: Sources, id: PostId): Promise<Eviden
     pictures,
     inReplyTo: inReplyTo?.postId,
   };
+}
+
+/** Includes the pictures that edits added between the first report and the last. `versions`: the shown one and its predecessors. */
+async function picturesOf(sources: Sources, id: PostId, versions: readonly PostDetails[], { shown, history }: Cutoff): Promise<Picture[]> {
+  const later = history === null || history === shown ? [] : (await readVersions(sources, id, null, history)).slice(0, -versions.length);
+  const all = [versions[0]!, ...later].flatMap(({ media = [] }) => media);
+  return all.filter((picture, index) => all.findIndex((other) => other.id === picture.id) === index);
 }
 
 /** Only one that was reported, and nothing of what stands around it. */
@@ -75,6 +107,7 @@ async function findReportedMessage(sources: Sources, id: PostId): Promise<Eviden
   return {
     ...found,
     postId: id,
+    cutoff: cutoffAt(null),
     isMessage: true,
     closed: true,
     createdAt,
@@ -87,26 +120,19 @@ async function findReportedMessage(sources: Sources, id: PostId): Promise<Eviden
 
 /** The nearest posts of the talk, the oldest first. One that is deleted or closed ends it: nobody reported that. */
 export async function readAbove(sources: Sources, post: Evidence, count = postsAboveMax): Promise<Evidence[]> {
-  const parent = count > 0 && post.inReplyTo && (await findEvidence(sources, post.inReplyTo));
-  return !parent || parent.deleted || parent.closed ? [] : [...(await readAbove(sources, parent, count - 1)), parent];
+  const parent = count > 0 && (await findRelated(sources, post, post.inReplyTo));
+  return parent ? [...(await readAbove(sources, parent, count - 1)), parent] : [];
 }
 
-/** Name and bio at a place of the log. */
-export async function profileAt(sources: Sources, user: UserId, place: string): Promise<{ name: string; bio: string }> {
-  const last = (field: string) =>
-    `coalesce((select max(place) from ${live}.profile_changes where user_id = $1 and field = '${field}' and place < $2), users.place) as ${field}`;
-  const [places] = await sources.database.query<{ name: string; bio: string }>({
-    text: `select ${last('name')}, ${last('bio')} from ${live}.users where id = $1`,
-    values: [user, place],
-  });
-  const [named, described] = await Promise.all([eventAt(sources, places!.name), eventAt(sources, places!.bio)]);
-  return {
-    name: named?.type === 'UserRegistered' || named?.type === 'ProfileChanged' ? (named.name ?? '') : '',
-    bio: described?.type === 'ProfileChanged' ? (described.bio ?? '') : '',
-  };
+/** The post that `post` quotes or replies to, as it was at the time. Deleted and followers-only posts need a report of their own. */
+export async function findRelated(sources: Sources, post: Evidence, id: PostId | undefined): Promise<Evidence | undefined> {
+  const related = id && (await findEvidence(sources, id, { shown: post.cutoff.shown, history: null }));
+  return related && isPubliclyReadable(related) ? related : undefined;
 }
 
-async function eventAt({ evidenceLog: log }: Sources, place: string) {
+export const isPubliclyReadable = ({ deleted, closed }: Evidence): boolean => !deleted && !closed;
+
+export async function eventAt({ evidenceLog: log }: Sources, place: string) {
   const position = positionOf(log.id, place);
   const commit = await log.commitAt(position);
   return commit && { ...commit.events[position.index]!, time: commit.time };

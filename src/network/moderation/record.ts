@@ -118,13 +118,10 @@ const isAdmission = `entry.kind in ('${admissionKinds.join("', '")}')`;
 export const isTold = `(entry.kind not in ('NOTE', 'REPORT_CLOSED') and not ${isAdmission} and (entry.kind <> 'DECISION' or entry.measures <> '{}'))`;
 
 /** Of themselves moderators read no more than others are told. */
-export function readRecord(session: Session, viewer: UserId, after: string | null, count: number): Promise<RecordEntry[]> {
-  return read(
-    session,
-    `(users.id <> $1 or ${isTold} or ${isAdmission}) and ($2::bigint is null or entry.place < $2)`,
-    [viewer, after],
-    count,
-  );
+export async function readRecord(session: Session, viewer: UserId, after: string | null, count: number): Promise<RecordEntry[]> {
+  const where = `(users.id <> $1 or ${isTold} or ${isAdmission}) and ($2::bigint is null or entry.place < $2)`;
+  const entries = await read(session, where, [viewer, after], count);
+  return entries.map((each) => (each.userId === viewer && each.by !== each.handle ? { ...each, by: null } : each));
 }
 
 export function readHistory(session: Session, user: UserId): Promise<RecordEntry[]> {
@@ -136,6 +133,12 @@ export function readHistory(session: Session, user: UserId): Promise<RecordEntry
 export async function readTold(session: Session, user: UserId): Promise<RecordEntry[]> {
   const entries = await read(session, `entry.user_id = $1 and ${isTold}`, [user], limits.pageSizeMax);
   return entries.map((told) => ({ ...told, by: null }));
+}
+
+export async function readUnread(session: Session, user: UserId): Promise<RecordEntry[]> {
+  const isUnread = `kind <> 'APPEAL' and entry.place > coalesce((select place from starling.standing_marks where user_id = $1), 0)`;
+  const entries = await read(session, `entry.user_id = $1 and ${isTold} and ${isUnread}`, [user], limits.pageSizeMax);
+  return entries.map((unread) => ({ ...unread, by: null }));
 }
 
 export async function findDecision(session: Session, user: UserId, id: DecisionId): Promise<RecordEntry | undefined> {

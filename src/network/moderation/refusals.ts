@@ -4,6 +4,8 @@ export const moderationRefusals = {
   'account-deleted': 'This account is deleted.',
   'not-your-own': 'This is about you, so somebody else has to do it.',
   'operators-only': 'Only operators decide about moderators and operators.',
+  'own-decision': 'You made this decision, so another staff member has to decide the appeal.',
+  'suspended-by-operator': 'An operator suspended this account, so only an operator can change that.',
   'last-operator': 'The last operator cannot be suspended.',
   'no-link-for-staff': 'Moderators and operators get such a link by e-mail or from the command line.',
 } as const;

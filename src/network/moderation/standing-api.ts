@@ -11,7 +11,7 @@ import { findPerson } from './cases.ts';
 import type { Person } from './cases.ts';
 import { parseDecisionId } from './events.ts';
 import { requireWords } from './input.ts';
-import { isTold, readTold } from './record.ts';
+import { isTold, readTold, readUnread } from './record.ts';
 import { tellStaff } from './tell.ts';
 
 // What people read of moderation, and answer. The suspended have no session, so nothing else needs to keep them out: a log-in gives them a *pass*,
@@ -31,15 +31,17 @@ export const standing = {
       return person;
     },
 
-    async unreadStanding(_: unknown, __: unknown, context: Context) {
-      const [found] = await context.services.database.query<{ count: number }>({
-        name: 'unread-standing',
-        text: `select count(*)::int from ${news} where place > coalesce((select place from starling.standing_marks where user_id = $1), 0)`,
-        values: [viewerOf(context)],
-      });
-      return found!.count;
+    unreadStanding: countUnread,
+  },
+
+  Subscription: {
+    standingChanges(_: unknown, __: unknown, context: Context) {
+      const [viewerId, { liveFeed, standingWatchers }] = [viewerOf(context), context.services];
+      return liveFeed.watch('standingChanges', standingWatchers, (stream, position) => standingWatchers.join(viewerId, stream, position));
     },
   },
+
+  StandingChange: { unread: countUnread },
 
   Mutation: {
     async appeal(_: unknown, { input }: Input<{ decisionId: string; words: string; pass?: string | null }>, context: Context) {
@@ -68,6 +70,7 @@ export const standing = {
 
   Standing: {
     history: ({ id }: Person, _: unknown, { services }: Context) => readTold(services.database, id),
+    unread: ({ id }: Person, _: unknown, { services }: Context) => readUnread(services.database, id),
     reports: ({ id }: Person, _: unknown, { services }: Context) =>
       services.database.query({
         text: `select reports.id, reported_at::float8 as at, handle, reason, outcome from ${live}.reports join ${live}.users on users.id = user_id
@@ -89,6 +92,15 @@ export const standing = {
     },
   },
 };
+
+async function countUnread(_: unknown, __: unknown, context: Context): Promise<number> {
+  const [found] = await context.services.database.query<{ count: number }>({
+    name: 'unread-standing',
+    text: `select count(*)::int from ${news} where place > coalesce((select place from starling.standing_marks where user_id = $1), 0)`,
+    values: [viewerOf(context)],
+  });
+  return found!.count;
+}
 
 /** A pass ends with the suspension, and with all that ends sessions. @throws UNAUTHENTICATED */
 async function whoAsks(pass: string | null | undefined, context: Context): Promise<UserId> {

@@ -54,14 +54,16 @@ const openAppeals = table({
   },
 });
 
-/** Where the log has each name and bio, so that a profile can be shown as it was reported. It holds no text. */
+/** Where the log has each name, bio and profile picture, so that a profile can be shown as it was reported. It holds no text. */
 const profileChanges = table({
   name: 'profile_changes',
   columns: { user_id: 'uuid not null', field: 'text not null', place: 'bigint not null' },
   key: ['user_id', 'field', 'place'],
   addedBy: {
     ProfileChanged: (event, { user }) =>
-      (['name', 'bio'] as const).filter((field) => event[field] !== undefined).map((field) => ({ user_id: user, field })),
+      (['name', 'bio', 'avatar', 'header'] as const)
+        .filter((field) => event[field] !== undefined)
+        .map((field) => ({ user_id: user, field })),
   },
   appendedByReplay: true,
 });

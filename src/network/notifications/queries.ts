@@ -18,6 +18,7 @@ import { hasRequested } from '../locks/queries.ts';
 import { isInside, isMeantFor } from '../posts/may-see.ts';
 import { isLimited } from '../moderation/limited.ts';
 import { hasChosen } from '../privacy/table.ts';
+import { isRenewedRequest } from './repeated-requests.ts';
 
 export type NotificationKind =
   | 'FOLLOW'
@@ -80,6 +81,8 @@ const events = (
         actor, case kind when 'FOLLOW' then null else about end as post_id, notified_at from ${live}.notifications
       where recipient = ${recipient} and not undone and not ${hides('notifications.actor')}
         and ${belongs(list, recipient, 'notifications.actor')} ${list === 'MENTIONS' ? `and ${isWritten}` : ''}
+        and (kind <> 'FOLLOW' or not exists (select from ${live}.follow_requests request
+          where (request.follower, request.followee) = (notifications.actor, ${recipient}) and ${isRenewedRequest} offset 0))
         ${exceptGroups ? `and kind || '-' || about <> all(${exceptGroups}::text[])` : ''}
         and (not ${isWritten} or (select ${isInside(recipient, 'told')} from ${live}.posts told where told.id = notifications.about) is not false)
         and not (${isWritten} and ${hasMutedWord(recipient, 'notifications.about')})
@@ -97,6 +100,7 @@ const events = (
             and not ${isHushed(recipient, "'MENTION'", 'posts.id', 'mentions.place')})
           and ${condition}) mentions
       join ${live}.posts on posts.id = mentions.post_id)
+    ${list === 'MENTIONS' ? '' : `union all (${renewedRequests(list, recipient, hides)} and ${condition})`}
     ${list === 'ALL' ? `union all (${newsFor(recipient, hides)} and ${condition})` : ''}
   ) events where ${condition}`;
 
@@ -109,6 +113,11 @@ const newsFor = (recipient: UserSql, hides: (other: UserSql) => string): string 
       and (first.place, first.cause) < (news.place, news.cause) and news.cause not like '#%' offset 0)
     and not exists (select from ${live}.mentions join ${live}.users using (handle)
       where (mentions.post_id, mentions.place, users.id) = (news.post_id, news.place, news.recipient) offset 0)`;
+
+const renewedRequests = (list: NotificationList, recipient: UserSql, hides: (other: UserSql) => string): string => `
+  select place, 'FOLLOW_REQUEST', follower, null::uuid, followed_at from ${live}.follow_requests request
+  where request.followee = ${recipient} and ${isRenewedRequest}
+    and not ${hides('request.follower')} and ${belongs(list, recipient, 'request.follower')}`;
 
 /** Of the recipient `$3`. */
 const listOf = (list: NotificationList, exceptGroups?: '$4'): List => ({

@@ -1,27 +1,23 @@
 import DataLoader from 'dataloader';
 import { connectionOf, pageRange } from '../../gateway/connections.ts';
 import type { PageArguments } from '../../gateway/connections.ts';
-import { sendCommand, viewerOf } from '../../gateway/context.ts';
+import { viewerOf } from '../../gateway/context.ts';
 import { findPost } from '../accounts/names.ts';
 import { createPageLoader } from '../context.ts';
 import type { Context } from '../context.ts';
-import { payloadOf, refused } from '../payloads.ts';
 import { parsePostId } from '../posts/events.ts';
 import type { PostDetails, PostId } from '../posts/events.ts';
 import { postEdge } from '../timelines/entry.ts';
 import type { PostRow } from '../rows.ts';
 import { loadQuoteCount } from './count.ts';
 import { findQuoteStates, readQuotes } from './queries.ts';
+import { revokeHiddenQuotes, revokeQuote } from './revoke.ts';
 
 export const quotes = {
   Mutation: {
-    async revokeQuote(_: unknown, { input }: { input: { id: string; commandId?: string | null } }, context: Context) {
-      viewerOf(context);
-      const post = await findPost(input.id, context);
-      if (!post?.quotedId) return refused(post ? 'not-quoted' : 'post-not-found', 'input', 'id');
-      const result = await sendCommand(context, { type: 'RevokeQuote', postId: post.id, quotedId: post.quotedId }, input.commandId);
-      return { ...payloadOf(result, 'id'), ...(result.accepted && { postId: post.id }) };
-    },
+    revokeQuote: (_: unknown, { input }: { input: { id: string; commandId?: string | null } }, context: Context) =>
+      revokeQuote(context, input.id, input.commandId),
+    revokeHiddenQuotes: (_: unknown, { id }: { id: string }, context: Context) => revokeHiddenQuotes(context, id),
   },
 
   Post: {

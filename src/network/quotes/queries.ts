@@ -39,3 +39,21 @@ const quoting: List = {
 export function readQuotes(session: Session, logId: LogId, viewer: UserId | null, posts: readonly PostId[], range: PageRange) {
   return readPages(session, logId, quoting, entryRows, range, posts, [viewer]);
 }
+
+/** The post of `author` that `quotingId` quotes, even if the quote is already revoked. */
+export async function findOwnQuotedPost(session: Session, author: UserId, quotingId: PostId): Promise<PostId | undefined> {
+  const [found] = await session.query<{ id: PostId }>({
+    text: `select quoted_id as id from ${live}.posts join ${live}.entries on entries.post_id = quoted_id and not reposted
+      where posts.id = $2 and owner_id = $1`,
+    values: [author, quotingId],
+  });
+  return found?.id;
+}
+
+export async function listHiddenQuotes(session: Session, viewer: UserId, quotedId: PostId): Promise<PostId[]> {
+  const found = await session.query<{ id: PostId }>({
+    text: `select posts.id from ${live}.quotes join ${live}.posts on posts.id = quotes.post_id where quotes.quoted_id = $2 and not ${maySee('$1::uuid')}`,
+    values: [viewer, quotedId],
+  });
+  return found.map(({ id }) => id);
+}

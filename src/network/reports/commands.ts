@@ -1,8 +1,8 @@
 import { parsePostId } from '../posts/events.ts';
-import { parseReportId } from './events.ts';
+import { isVersionRange, parseReportId } from './events.ts';
 import { parseUserId } from '../../events/ids.ts';
 import type { PostId } from '../posts/events.ts';
-import type { ReportId } from './events.ts';
+import type { ReportId, VersionRange } from './events.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { Operated } from '../operated.ts';
 import { limits } from '../../limits.ts';
@@ -18,6 +18,7 @@ export type MakeReport = {
   readonly userId: UserId;
   readonly postId?: PostId;
   readonly reason: string;
+  readonly versions?: VersionRange;
 };
 /** Sent by an operator to the actor of who reported. */
 export type CloseReport = { readonly type: 'CloseReport'; readonly reportId: ReportId } & Required<Operated>;
@@ -25,6 +26,7 @@ export type CloseReport = { readonly type: 'CloseReport'; readonly reportId: Rep
 const makeReport: CommandEntry<MakeReport, object, never> = {
   type: 'MakeReport',
   format: 5,
+  newerFormat: ({ versions }) => (versions === undefined ? undefined : 7),
   parse(body) {
     const reportId = parsed(body['reportId'], parseReportId);
     const userId = parsed(body['userId'], parseUserId);
@@ -32,11 +34,13 @@ const makeReport: CommandEntry<MakeReport, object, never> = {
     const reason = parsed(body['reason'], storableText);
     if (!reportId || !userId || reason === undefined || reason.length > limits.reportReasonBytesMax) return undefined;
     if (body['postId'] !== undefined && !postId) return undefined;
-    return { type: 'MakeReport', reportId, userId, ...(postId && { postId }), reason };
+    const { versions } = body;
+    if (versions !== undefined && !isVersionRange(versions)) return undefined;
+    return { type: 'MakeReport', reportId, userId, ...(postId && { postId }), reason, ...(versions !== undefined && { versions }) };
   },
   wish: ({ userId, postId, reason }) => [postId ?? userId, reason],
   topic: ({ reportId }) => reportId,
-  decide: ({ reportId, userId, postId, reason }) => accept({ type: 'ReportMade', reportId, userId, ...(postId && { postId }), reason }),
+  decide: (command) => accept({ ...command, type: 'ReportMade' }),
 };
 
 const closeReport: CommandEntry<CloseReport, object, never> = {

@@ -32,12 +32,21 @@ export interface ReportRow {
 export const isDeleted = (user: string) =>
   `exists (select from ${live}.absences where absences.user_id = ${user} and state <> 'suspended')`;
 
+/** SQL over a row of `reports`: the reporter could read the versions of the post before this place in the log. */
+export const reportCutoff = `least(reports.place, (select edit.place from ${live}.post_edits edit
+  where edit.post_id = reports.post_id and reports.last_version is not null order by edit.place offset reports.last_version limit 1))`;
+
+/** SQL over a row of `picture_uses`: was it the avatar or header image when a still open report about the profile was filed? */
+export const isReportedProfilePicture = `exists (select from ${live}.reports
+  where reports.user_id = picture_uses.shown_by and reports.post_id is null and closed_at is null
+    and reports.place between picture_uses.place and picture_uses.ended)`;
+
 /** A float8 arrives as a number, a bigint as text. */
 const reportColumns = `reports.id, reported_at::float8 as "reportedAt", closed_at::float8 as "closedAt", reason,
   reporter_id as "reporterId", reporter.handle as reporter, reported.handle as "user", ${isDeleted('reported.id')} as "userDeleted",
   reports.post_id as "postId", sent.id is not null as "isMessage",
   coalesce(posts.text, messages.text) as "postText",
-  coalesce((select max(place) from ${live}.post_edits where post_id = reports.post_id and place < reports.place),
+  coalesce((select max(place) from ${live}.post_edits where post_id = reports.post_id and place < ${reportCutoff}),
     created.place, sent.place) as "postPlace",
   array(select distinct uses.id from ${live}.picture_uses uses where shown_by = reports.post_id order by uses.id) as "postPictures"
   from ${live}.reports

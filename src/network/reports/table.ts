@@ -13,6 +13,9 @@ export const reports = table({
     user_id: 'uuid not null',
     // Null where the user as a whole is reported.
     post_id: 'uuid',
+    // The versions of the post that the reporter could read. Null means all that existed.
+    first_version: 'int',
+    last_version: 'int',
     reason: 'text not null',
     closed_at: 'bigint',
     closed_place: 'bigint',
@@ -26,12 +29,14 @@ export const reports = table({
     reports_about: '(user_id, place)',
   },
   addedBy: {
-    ReportMade: ({ reportId, userId, postId, reason }, { user, time }) => ({
+    ReportMade: ({ reportId, userId, postId, versions, reason }, { user, time }) => ({
       id: reportId,
       reported_at: time,
       reporter_id: user,
       user_id: userId,
       post_id: postId ?? null,
+      first_version: versions?.first ?? null,
+      last_version: versions?.last ?? null,
       reason,
       closed_at: null,
       closed_place: null,

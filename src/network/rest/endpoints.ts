@@ -2,7 +2,7 @@ import { limits } from '../../limits.ts';
 import { RestPage } from './endpoint.ts';
 import type { Call, Endpoint, GraphqlData, Input } from './endpoint.ts';
 import { peaceEndpoints } from './peace-endpoints.ts';
-import { findUser, ownHandle } from './people.ts';
+import { findAccount, findUser, ownHandle } from './people.ts';
 import { mediaExample, mediaFields } from './pictures.ts';
 import { trackerEndpoints } from './tracker-endpoints.ts';
 import { lockEndpoints } from '../locks/endpoints.ts';
@@ -215,13 +215,13 @@ function follow(method: 'POST' | 'DELETE', mutation: 'follow' | 'unfollow', says
     answers: userExample,
     async run(call) {
       await ownHandle(call, call.path['follower_id']!);
-      const { handle } = await findUser(call, call.input['followee_id']!, 'handle');
+      const { id, handle } = await findAccount(call, call.input['followee_id']!);
       // The answer comes once lists and feeds have it.
       const data = await call.graphql(
         `mutation ($input: FollowInput!) { ${mutation}(input: $input) { user { viewerRequested ${userFields} } userErrors { code message } } }`,
         { input: { handle, commandId: call.commandId } },
       );
-      return { ...userOf(data[mutation].user), ...(data[mutation].user.viewerRequested && { requested: true }) };
+      return { ...userOf(data[mutation].user ?? { id, handle }), ...(data[mutation].user?.viewerRequested && { requested: true }) };
     },
   };
 }

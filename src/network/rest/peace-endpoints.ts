@@ -1,6 +1,6 @@
 import { Refusal, RestPage } from './endpoint.ts';
 import type { Call, Endpoint, GraphqlData, Input } from './endpoint.ts';
-import { findUser } from './people.ts';
+import { findAccount } from './people.ts';
 
 const user: Input = { says: 'The id or the handle of a user.', required: true, example: 'ada' };
 const word: Input = { says: 'A word, phrase, hashtag or emoji.', required: true, example: 'spoiler' };
@@ -48,7 +48,7 @@ function change(
   const document = `mutation ($input: ${type}!) { done: ${mutation}(input: $input) { position userErrors { code message } } }`;
   async function run(call: Call) {
     const { user_id: other, word: typed } = call.input;
-    const what = other === undefined ? { word: typed } : await findUser(call, other, 'handle');
+    const what = other === undefined ? { word: typed } : { handle: (await findAccount(call, other))['handle'] };
     const { done } = await call.graphql(document, { input: { ...what, ...termOf(call), commandId: call.commandId } });
     // The next request shall see it.
     await call.graphql('query ($position: Position) { viewer(atLeast: $position) { id } }', { position: done.position });

@@ -16,6 +16,13 @@ export async function findUser(call: Call, idOrHandle: string, fields: string, v
   return user as GraphqlData;
 }
 
+/** The id and handle of a user who may be suspended. The mutation decides whether it applies to such a user. @throws {Refusal} */
+export async function findAccount(call: Call, idOrHandle: string): Promise<GraphqlData> {
+  const query = 'query ($user: String!) { account: suspendedAccount(idOrHandle: $user) { id handle } }';
+  const { account } = await call.graphql(query, { user: idOrHandle });
+  return (account as GraphqlData | null) ?? findUser(call, idOrHandle, 'id handle');
+}
+
 /** For what works for oneself alone. @throws {Refusal} when somebody else is named. */
 export async function ownHandle(call: Call, idOrHandle: string): Promise<string> {
   const { viewer } = await call.graphql('{ viewer { id handle } }', {});

@@ -2,7 +2,7 @@ import type { Command } from '../../actors/decider.ts';
 import { comparePositions } from '../../events/position.ts';
 import { sendCommand, viewerOf } from '../../gateway/context.ts';
 import { limits } from '../../limits.ts';
-import { findOther, findPost } from '../accounts/names.ts';
+import { findPost } from '../accounts/names.ts';
 import { waitForAtLeast } from '../context.ts';
 import type { Context } from '../context.ts';
 import { payloadOf, refused } from '../payloads.ts';
@@ -10,6 +10,7 @@ import { parsePostId } from '../posts/events.ts';
 import type { PostId } from '../posts/events.ts';
 import type { AnswerRule } from './events.ts';
 import { findAnswersToHide, loadLine, loadStanding } from './standing.ts';
+import { findActiveOrSuspended } from '../blocks/suspended.ts';
 
 interface Input {
   readonly id: string;
@@ -33,7 +34,7 @@ export const threadMutations = {
 
   async hideAnswersOf(_: unknown, { handle }: { handle: string }, context: Context) {
     const viewerId = viewerOf(context);
-    const authorId = await findOther(handle, context);
+    const authorId = await findActiveOrSuspended(handle, context);
     if (authorId === undefined) return { ...refused('user-not-found', 'handle'), count: 0 };
     await catchUp(context);
     const ids = await findAnswersToHide(context.services.database, viewerId, authorId, limits.commandsTogetherMax);

@@ -108,6 +108,7 @@ const matters: ReadonlySet<EventType> = new Set([
   'PostUnliked',
   'MessageSent',
   'MessageDeleted',
+  ...(['ModerationDecided', 'MeasuresEnded', 'AppealAnswered', 'ReportClosed', 'RoleGiven', 'RoleTaken', 'ResetLinkGiven'] as const),
   'MessageLiked',
   'MessageUnliked',
 ]);

@@ -163,7 +163,7 @@ test('who was edited out of a closed post can report it, and moderators read not
   expect(await cat.act('report', `postId: "${post.id}" author: "ada" reason: "rude"`)).toBeUndefined();
   await edit(post, 'text: "private"');
   const found = await now(dan, `moderation { case(handle: "ada", postId: "${post.id}") { post { text edits { text } } } }`);
-  expect(found.case.post).toEqual({ text: 'harmless', edits: [{ text: 'harmless' }, { text: 'dodo @cat' }] });
+  expect(found.case.post).toEqual({ text: 'dodo @cat', edits: [] });
 });
 
 test('a plain post costs no statement for what it does not have', async () => {

@@ -186,9 +186,9 @@ test.for(['browser', 'shell'])('who is suspended in the %s reads why, appeals on
   const { appeals } = (await ask('mod2', '{ moderation { appeals { words decision { handle appeal } } } }')).moderation;
   expect(appeals.at(-1)).toEqual({ words: 'Sorry', decision: { handle, appeal: 'OPEN' } });
 
-  await act('mod2', 'answerAppeal', { handle, decisionId, granted: true });
+  await act('nora', 'answerAppeal', { handle, decisionId, granted: true });
   const late = await act('mod', 'answerAppeal', { handle, decisionId, granted: false }, 'earlier { by }');
-  expect(late).toMatchObject({ code: 'already-decided', earlier: { by: 'mod2' } });
+  expect(late).toMatchObject({ code: 'already-decided', earlier: { by: 'nora' } });
   expect((await logIn(handle)).code).toBe('ok');
   expect(await errorOf(standing)).toBe('UNAUTHENTICATED');
 });
@@ -200,7 +200,7 @@ test('a declined appeal changes nothing; the suspended can leave, and notes and 
   await act('mod', 'makeNote', { handle, words: 'A private note' });
   const [{ pass }, { lastDecision: decisionId }] = [await logIn(handle), await personOf(handle, 'lastDecision')];
   await act('nobody', 'appeal', { decisionId, pass, words: 'A private plea' });
-  await act('mod', 'answerAppeal', { handle, decisionId, granted: false });
+  await act('mod2', 'answerAppeal', { handle, decisionId, granted: false });
   expect(await codeOf('nobody', 'deleteSuspendedAccount', { pass: 'made up' })).toBe('UNAUTHENTICATED');
   expect(await codeOf('nobody', 'deleteSuspendedAccount', { pass })).toBe('ok');
   const history = [{ kind: 'APPEAL_DECLINED' }, { kind: 'DECISION' }];

@@ -30,6 +30,8 @@ export interface Told {
   readonly postId: PostId | null;
   /** Of the first time. Who likes, unlikes and likes again is announced once. */
   readonly place: string;
+  /** For a follow: the unfollows since it was accepted or the account became private, and the place of the latest follow since then. */
+  renewal?: { unfollows: number; place?: string };
 }
 
 export interface MarksModel {
@@ -46,7 +48,7 @@ export function createMarksModel(network: NetworkModel): MarksModel {
   const state: State = { network, rows, told };
   return {
     rows,
-    toldTo: (recipient) => told.get(recipient)?.values() ?? [],
+    toldTo: (recipient) => [...(told.get(recipient)?.values() ?? [])].map((each) => renewed(network, recipient, each)),
     apply({ stream, commit, events }) {
       const user = userOfStream(stream);
       if (user === undefined || !network.users.has(user)) return;
@@ -66,6 +68,7 @@ interface State {
 function applyEvent(state: State, user: UserId, event: UserEvent, place: string): void {
   const { rows, network } = state;
   const mark = (table: MarkTable, post: PostId) => void (network.posts.has(post) && add(rows[table], post, user, place));
+  trackRenewals(state, user, event, place);
   switch (event.type) {
     case 'AccountDeleted':
       return depart(state, user);
@@ -100,6 +103,24 @@ function applyEvent(state: State, user: UserId, event: UserEvent, place: string)
       return;
     default:
   }
+}
+
+function trackRenewals({ told }: State, user: UserId, event: UserEvent, place: string): void {
+  if (event.type === 'AccountLocked' || event.type === 'FollowerAccepted') {
+    const follows = [...(told.get(user)?.values() ?? [])].filter(({ kind }) => kind === 'FOLLOW');
+    for (const follow of follows)
+      if (event.type === 'AccountLocked' || follow.actor === event.followerId) follow.renewal = { unfollows: 0 };
+  }
+  const other = 'followeeId' in event ? event.followeeId : event.type === 'UserBlocked' ? event.blockedId : undefined;
+  const renewal = other && told.get(other)?.get(`FOLLOW ${user} null`)?.renewal;
+  if (renewal && event.type === 'UserFollowed') renewal.place = place;
+  else if (renewal) renewal.unfollows += 1;
+}
+
+/** While a renewed follow request is pending, its notification has the place of that request. */
+function renewed({ users }: NetworkModel, recipient: UserId, told: Told): Told {
+  const { renewal, actor } = told;
+  return renewal?.place && renewal.unfollows < 2 && users.get(recipient)!.requests?.has(actor) ? { ...told, place: renewal.place } : told;
 }
 
 function isDeleted({ network }: State, user: UserId): boolean {

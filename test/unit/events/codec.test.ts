@@ -38,7 +38,7 @@ const written = (json: string, event: DomainEvent) => [`[1,"${stream}",3,8,${tim
 
 // What version 1 wrote, byte for byte. These lines are never changed: logs that hold such bytes are out there. A new schema version adds its own.
 const version1: Record<
-  EventType | 'a reply' | 'a report of a post' | 'several, with metadata',
+  EventType | 'a reply' | 'a report of a post' | 'a report of an earlier version' | 'several, with metadata',
   readonly [json: string, commit: RecordedCommit]
 > = {
   UserRegistered: [
@@ -241,6 +241,14 @@ const version1: Record<
     words: 'Yes',
   }),
   RoleGiven: written(`["RoleGiven",1,"${otherId}"]`, { type: 'RoleGiven', by: otherId }),
+  'a report of an earlier version': written(`["ReportMade",2,"${reportId}","${otherId}","${postId}","spam",0,1]`, {
+    type: 'ReportMade',
+    reportId,
+    userId: otherId,
+    postId,
+    reason: 'spam',
+    versions: { first: 0, last: 1 },
+  }),
   RoleTaken: written(`["RoleTaken",1,"${otherId}"]`, { type: 'RoleTaken', by: otherId }),
   AdmissionRecorded: written(`["AdmissionRecorded",1,"INVITATION_CREATED","${otherId}",30,9]`, {
     type: 'AdmissionRecorded',

@@ -15,6 +15,7 @@ import { PersonRow } from '../lists/person-row.tsx';
 import { Menu } from '../../parts/menu.tsx';
 import { Empty } from '../views/empty.tsx';
 import { acceptFollower, anyRequest, removeFollower, requests } from './documents.ts';
+import { SuspendedAccounts } from './suspended.tsx';
 import './followers.css';
 
 export function Requests() {
@@ -22,6 +23,7 @@ export function Requests() {
   return (
     <>
       <Head title={t('Follow requests')} hasBack />
+      <SuspendedAccounts among="REQUESTS" />
       <PagedList
         label={t('Follow requests')}
         list={list}

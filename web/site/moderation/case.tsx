@@ -15,7 +15,7 @@ import { Empty } from '../views/empty.tsx';
 import { Asked } from '../views/asked.tsx';
 import type { Reload } from '../views/asked.tsx';
 import { documents } from './documents.ts';
-import type { Case, Person, Role } from './documents.ts';
+import type { Case, Person, ProfilePictures, Role } from './documents.ts';
 import { Decide } from './decide.tsx';
 import { Handle, Quoted, RecordEntry, Who, Words, WordsField } from './parts.tsx';
 
@@ -60,7 +60,7 @@ export function CasePage({ handle, postId }: Named) {
   );
 }
 
-function Reported({ person, post, above, profile, reports }: Case) {
+function Reported({ person, post, above, quoted, profiles, reports }: Case) {
   const strikes = person.history.filter(({ appealable, appeal }) => appealable || (appeal && appeal !== 'GRANTED'));
   return (
     <>
@@ -79,14 +79,32 @@ function Reported({ person, post, above, profile, reports }: Case) {
           <Quoted post={post} />
         </div>
       )}
-      {profile && (
-        <blockquote class="mod-quote">
+      {post?.isQuote && <p class="mod-meta">{quoted ? t('Quoted post') : t('The quoted post is not available.')}</p>}
+      {quoted && <Quoted post={quoted} />}
+      {profiles.map((profile, index) => (
+        <blockquote key={index} class="mod-quote">
           <p class="mod-meta">{t('The profile as it was reported')}</p>
           <Words text={`${profile.name}\n${profile.bio}`} />
+          <Pictures {...profile} />
         </blockquote>
+      ))}
+      {(person.avatar ?? person.header) && (
+        <details class="mod-quote">
+          <summary>{t('Current profile pictures')}</summary>
+          <Pictures {...person} />
+        </details>
       )}
       <Reports title={t('Reports: {count}', { count: reports.length })} reports={reports} />
     </>
+  );
+}
+
+function Pictures({ avatar, header }: ProfilePictures) {
+  return (
+    <div class="mod-row mod-profile-pictures">
+      {avatar && <img src={avatar.url} alt={t('Avatar')} width={160} height={160} loading="lazy" />}
+      {header && <img src={header.url} alt={t('Header image')} width={480} height={160} loading="lazy" />}
+    </div>
   );
 }
 

@@ -16,6 +16,8 @@ const verbs = {
   MESSAGE: 'Send a message',
   WARN: 'Warn',
   DELETE: 'Delete the post',
+  REMOVE_AVATAR: 'Remove avatar',
+  REMOVE_HEADER: 'Remove header image',
   LIMIT: 'Limit',
   SUSPEND: 'Suspend',
   UNLIMIT: 'Lift the limit',
@@ -65,6 +67,9 @@ export function Decide({ found, rules, reload }: { readonly found: Case; readonl
             </label>
           ))}
         </div>
+        {!person.viewerMayChangeSuspension && (
+          <p class="mod-meta">{t('An operator suspended this account, so only an operator can change that.')}</p>
+        )}
         {measures.length > 0 && <Particulars measures={measures} rules={rules} />}
         {person.lastDecision !== knownAtFirst && meanwhile && <RecordEntry entry={meanwhile} where="case" />}
       </Form>
@@ -110,6 +115,11 @@ function Particulars({ measures, rules }: { readonly measures: readonly Measure[
 
 function offeredFor({ person, post }: Case): Measure[] {
   if (person.deleted) return [];
-  const forPost: Measure[] = post && !post.deleted ? ['DELETE'] : [];
-  return ['MESSAGE', 'WARN', ...forPost, person.limited ? 'UNLIMIT' : 'LIMIT', person.suspended ? 'RESTORE' : 'SUSPEND'];
+  const offered: Measure[] = ['MESSAGE', 'WARN'];
+  if (post && !post.deleted) offered.push('DELETE');
+  if (person.avatar) offered.push('REMOVE_AVATAR');
+  if (person.header) offered.push('REMOVE_HEADER');
+  offered.push(person.limited ? 'UNLIMIT' : 'LIMIT');
+  if (person.viewerMayChangeSuspension) offered.push(person.suspended ? 'RESTORE' : 'SUSPEND');
+  return offered;
 }

@@ -1,6 +1,7 @@
-import { effect, signal } from '@preact/signals';
+import { effect, signal, untracked } from '@preact/signals';
 import { to } from '../../base/address.ts';
 import { ask, token } from '../../base/api.ts';
+import { subscribe } from '../../base/live.ts';
 import { t } from '../../base/texts.ts';
 import type { MenuItem } from '../../parts/menu.tsx';
 import { go, place } from '../router.ts';
@@ -10,7 +11,7 @@ import './news.css';
 // All of moderation that every page has. The rest is loaded when it is needed.
 
 export const role = signal<Role>(null);
-/** Cases and appeals. */
+/** Cases, appeals and requests to join. */
 export const waiting = signal(0);
 export const unreadStanding = signal(0);
 
@@ -38,7 +39,18 @@ async function loadNews(): Promise<void> {
 
 effect(() => {
   [role.value, unreadStanding.value, waiting.value, pass.value] = [null, 0, 0, null];
-  if (token.value !== null) void loadNews();
+  if (token.value === null) return undefined;
+  void loadNews();
+  return untracked(() =>
+    subscribe<{ change: { unread: number } }>({
+      query: 'subscription { change: standingChanges { unread } }',
+      onNext({ change: { unread } }) {
+        // The new entry may have given or removed a role.
+        if (unread > unreadStanding.peek()) void loadNews();
+        unreadStanding.value = unread;
+      },
+    }),
+  );
 });
 effect(() => {
   const looking = setInterval(() => void loadNews(), role.value ? 20_000 : 300_000);

@@ -23,7 +23,7 @@ export function Who({ person }: { readonly person: Person }) {
   const { handle, name, role, limited, suspended, deleted } = person;
   return (
     <div class="mod-who">
-      <Avatar handle={handle} />
+      {person.avatar ? <img class="avatar m" src={person.avatar.url} alt="" loading="lazy" /> : <Avatar handle={handle} />}
       <p>
         {name && <b dir="auto">{name}</b>} <Handle of={handle} />
         {role && <span class="mod-tag">{role === 'OPERATOR' ? t('Operator') : t('Moderator')}</span>}
@@ -43,6 +43,7 @@ export function Quoted({ post }: { readonly post: Evidence }) {
         <Handle of={post.handle} /> <Time at={post.createdAt} />
         {post.isMessage && <span class="mod-tag">{t('Private message')}</span>}
         {post.deleted && <span class="mod-tag grave">{post.isMessage ? t('Message deleted') : t('Post deleted')}</span>}
+        {post.url && <a href={to(post.url.slice(post.url.lastIndexOf('/@')))}>{t('View post')}</a>}
       </p>
       <Words text={[post.contentWarning, post.text].filter(Boolean).join('\n')} />
       {post.edits.length > 0 && (
@@ -105,7 +106,7 @@ const appealStates = { OPEN: 'An appeal is waiting.', GRANTED: 'Decision taken b
 
 export function RecordEntry({ entry, where, children }: EntryProps) {
   const { kind, handle, by, rule, until, post, appeal } = entry;
-  const hasDoer = where !== 'standing' && kind !== 'APPEAL' && kind !== 'ENDED';
+  const hasDoer = where !== 'standing' && (by !== null || !isViewer(handle)) && kind !== 'APPEAL' && kind !== 'ENDED';
   return (
     <article class="card mod-card">
       <header>

@@ -13,7 +13,7 @@ import type { Reload } from '../views/asked.tsx';
 import { documents } from './documents.ts';
 import type { Appeal, QueuedCase } from './documents.ts';
 import { casePath, waiting } from './news.tsx';
-import { RecordEntry, Who, Words, WordsField } from './parts.tsx';
+import { Handle, RecordEntry, Who, Words, WordsField } from './parts.tsx';
 import type { Entered } from './parts.tsx';
 
 interface Queued {
@@ -22,26 +22,36 @@ interface Queued {
   readonly appeals: readonly Appeal[];
 }
 
+type Application = Readonly<Record<'id' | 'handle' | 'reason' | 'createdAt', string>>;
+
+interface QueueData {
+  readonly moderation: Queued;
+  readonly applications: readonly Application[];
+}
+
 export function Queue() {
   return (
-    <Asked<{ moderation: Queued }> query={documents.queue} forbidden={t('This page is for moderators')}>
-      {({ moderation }, reload) => <Lists queued={moderation} reload={reload} />}
+    <Asked<QueueData> query={documents.queue} forbidden={t('This page is for moderators')}>
+      {(data, reload) => <Lists {...data} reload={reload} />}
     </Asked>
   );
 }
 
-function Lists({ queued, reload }: { readonly queued: Queued; readonly reload: Reload }) {
+function Lists({ moderation: queued, applications, reload }: QueueData & { readonly reload: Reload }) {
   const { cases, appeals } = queued;
   // The list and the number in the rail keep each other fresh.
   useEffect(() => {
     waiting.value = queued.waiting;
     return waiting.subscribe((count) => void (count !== queued.waiting && reload()));
   }, [queued]);
-  if (queued.waiting === 0) return <Empty title={t('Nothing is waiting')} />;
+  if (queued.waiting === 0 && appeals.length === 0) return <Empty title={t('Nothing is waiting')} />;
   return (
     <>
       {cases.map((each) => (
         <CaseCard key={each.post?.postId ?? each.person.handle} {...each} />
+      ))}
+      {applications.map((application) => (
+        <ApplicationCard key={application.id} {...application} />
       ))}
       {appeals.length > 0 && <h2>{t('Appeals')}</h2>}
       {appeals.map((appeal) => (
@@ -71,6 +81,17 @@ function CaseCard({ person, post, reports }: QueuedCase) {
   );
 }
 
+function ApplicationCard({ handle, reason, createdAt }: Application) {
+  return (
+    <a class="card mod-card" href={to('/settings/joining')}>
+      <p class="mod-meta">
+        <span class="mod-tag">{t('Request to join')}</span> <Handle of={handle} /> <Time at={createdAt} />
+      </p>
+      <Words text={reason} />
+    </a>
+  );
+}
+
 function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readonly reload: Reload }) {
   const [granted, setGranted] = useState<boolean>();
   const { handle, decisionId, measures } = appeal.decision;
@@ -92,14 +113,18 @@ function AppealCard({ appeal, reload }: { readonly appeal: Appeal; readonly relo
         <b>{t('Appeal')}</b> · <Time at={appeal.at} />
         <Words text={appeal.words} />
       </div>
-      <div class="mod-row">
-        <button class="button" type="button" onClick={() => setGranted(true)}>
-          {takeBack}
-        </button>
-        <button class="button" type="button" onClick={() => setGranted(false)}>
-          {keep}
-        </button>
-      </div>
+      {appeal.viewerMayDecide ? (
+        <div class="mod-row">
+          <button class="button" type="button" onClick={() => setGranted(true)}>
+            {takeBack}
+          </button>
+          <button class="button" type="button" onClick={() => setGranted(false)}>
+            {keep}
+          </button>
+        </div>
+      ) : (
+        <p class="mod-meta">{t('Another staff member has to decide this appeal.')}</p>
+      )}
       {granted !== undefined && (
         <Dialog title={t('Appeal')} onClose={() => setGranted(undefined)}>
           <Form submit={granted ? takeBack : keep} onSubmit={answer}>

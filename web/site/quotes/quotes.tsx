@@ -8,6 +8,7 @@ import { quotesOfPost } from '../edits/documents.ts';
 import { PagedList } from '../lists/paged-list.tsx';
 import type { PostDialogProps } from '../post/post-dialog.tsx';
 import { PostRow } from '../post/post.tsx';
+import { HiddenQuotes } from './hidden-quotes.tsx';
 import './quotes.css';
 
 export function QuotesDialog({ id, onClose }: PostDialogProps) {
@@ -23,6 +24,7 @@ export function QuotesDialog({ id, onClose }: PostDialogProps) {
           empty={<p>{t('Nothing yet')}</p>}
         />
       </div>
+      <HiddenQuotes id={id} onDone={onClose} />
     </Dialog>
   );
 }

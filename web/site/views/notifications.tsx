@@ -21,6 +21,7 @@ import { Names } from '../lists/names.tsx';
 import { PagedList } from '../lists/paged-list.tsx';
 import { useKept } from '../lists/use-kept.ts';
 import { RequestsLink } from '../locks/followers.tsx';
+import { ModerationNotices } from '../moderation/notices.tsx';
 import { change, changedAt, choices, loadChoices } from '../peace/choices.ts';
 import { openingQuery } from '../peace/documents.ts';
 import { Peace } from '../peace/peace.tsx';
@@ -87,6 +88,7 @@ export function Notifications() {
         ))}
       </div>
       <RequestsLink />
+      {tab === 'ALL' && <ModerationNotices />}
       {since.value === undefined ? (
         <div class="list-end">
           <Flying />

@@ -10,6 +10,7 @@ import { FollowButton, PersonRow } from '../lists/person-row.tsx';
 import { isViewer } from '../data/viewer.ts';
 import { FollowerMenu } from '../locks/followers.tsx';
 import { Empty } from './empty.tsx';
+import { SuspendedAccounts } from '../locks/suspended.tsx';
 
 interface PersonEdge {
   readonly cursor: string;
@@ -26,6 +27,7 @@ export function PeopleOf({ handle, list }: { readonly handle: string; readonly l
   return (
     <>
       <Head title={title} hasBack />
+      {isViewer(handle) && <SuspendedAccounts key={list} among={list === 'followers' ? 'FOLLOWERS' : 'FOLLOWING'} />}
       <PeopleList query={queries[list]} variables={{ handle }} label={title} mayRemove={list === 'followers' && isViewer(handle)} />
     </>
   );

@@ -28,6 +28,7 @@ import { Empty } from './empty.tsx';
 import './profile.css';
 
 const ListsDialog = lazy(async () => (await import('../chosen/members.tsx')).ListsDialog, { isQuiet: true });
+const SuspendedProfile = lazy(async () => (await import('../locks/suspended.tsx')).SuspendedProfile);
 const EditProfile = lazy(async () => (await import('./edit-profile.tsx')).EditProfile, { isQuiet: true });
 
 export function Profile({ handle }: { readonly handle: string }) {
@@ -37,7 +38,7 @@ export function Profile({ handle }: { readonly handle: string }) {
     return (
       <>
         <Head title={person?.name ?? `@${handle}`} hasBack />
-        {error ? <Empty title={error.message} /> : <Flying />}
+        {error ? <Missing handle={handle} error={error} /> : <Flying />}
       </>
     );
   }
@@ -48,6 +49,11 @@ export function Profile({ handle }: { readonly handle: string }) {
       <PostsOf handle={handle} />
     </>
   );
+}
+
+function Missing({ handle, error }: { readonly handle: string; readonly error: ApiError }) {
+  const empty = <Empty title={error.message} />;
+  return viewer.value && !error.isPassing ? <SuspendedProfile handle={handle}>{empty}</SuspendedProfile> : empty;
 }
 
 function useProfile(handle: string): ApiError | null {

@@ -1,9 +1,10 @@
+import { positionOfNumber } from '../../../events/position.ts';
 import { pins } from '../../pins/api.ts';
 import { quotes } from '../../quotes/api.ts';
 import { reactions } from '../../reactions/api.ts';
 import { threadMutations } from '../../threads/mutations.ts';
 import { originalOf, repostOf } from '../entities/status.ts';
-import { positionOfOwnRepost, postIn } from '../ids.ts';
+import { positionOfOwnRepost, postAt, postIn } from '../ids.ts';
 import { checkMayAddToList, redactStatus } from '../redaction.ts';
 import { route } from '../route.ts';
 import type { Call, Scope } from '../route.ts';
@@ -24,7 +25,7 @@ export const reactionRoutes = [
   route('POST statuses/:id/unpin', 'write:accounts', react(pins.Mutation.unpin, { pinned: false })),
   route('POST statuses/:id/mute', 'write:mutes', react(threadMutations.leaveThread, { muted: true })),
   route('POST statuses/:id/unmute', 'write:mutes', react(threadMutations.rejoinThread, { muted: false })),
-  route('POST statuses/:quoted/quotes/:id/revoke', 'write:statuses', react(quotes.Mutation.revokeQuote, { quote: { state: 'revoked' } })),
+  route('POST statuses/:quoted/quotes/:id/revoke', 'write:statuses', revokeQuote),
 ];
 
 /** `outcome`: what is said where the read model is late. `listScope` opens the list that the post is added to. */
@@ -33,6 +34,19 @@ function react(mutation: Mutation<{ id: string }>, outcome: object, listScope?: 
     const { post, isLate } = await change(mutation, call, listScope);
     return redactStatus({ ...(await originalOf(post, call.context)), ...(isLate && outcome) }, post, call.context);
   };
+}
+
+/** Apps expect a status in the response. If the viewer cannot see the quoting post, they get the quoted one instead. */
+async function revokeQuote(call: Call) {
+  const { context, params } = call;
+  const { logId, readModel } = context.services;
+  if (await postAt(params.required('id'), context)) return react(quotes.Mutation.revokeQuote, { quote: { state: 'revoked' } })(call);
+  const quoted = await postAt(params.required('quoted'), context);
+  // Followers-only posts cannot be quoted, and a write scope must not reveal them.
+  const status = await originalOf(found(quoted?.closed ? null : quoted), context);
+  const id = found(await readModel.postIdAt(found(positionOfNumber(logId, params.required('id')))));
+  await write(context, quotes.Mutation.revokeQuote, { id });
+  return status;
 }
 
 /** Answers with the new entry, which has the original inside. */

@@ -2,10 +2,10 @@ import { blocks } from '../../blocks/api.ts';
 import { follows } from '../../follows/api.ts';
 import { locks } from '../../locks/api.ts';
 import { accountOf, relationshipOf } from '../entities/account.ts';
-import { userIn } from '../ids.ts';
+import { anyUserAt, userIn } from '../ids.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
-import { lacking } from '../transport/refusal.ts';
+import { found, lacking } from '../transport/refusal.ts';
 import { write } from '../write.ts';
 import type { Mutation } from '../write.ts';
 
@@ -31,7 +31,7 @@ export const relationshipRoutes = [
 /** `outcome`: what is said where the read model is late. */
 function change(mutation: Mutation<{ handle: string }>, outcome: object, input: object = {}) {
   return async (call: Call) => {
-    const user = await userIn(call);
+    const user = found(await anyUserAt(call.params.required('id'), call.context));
     const { isLate } = await write(call.context, mutation, { handle: user.handle, ...input });
     return { ...(await relationshipOf(user, call.context)), ...(isLate && outcome) };
   };

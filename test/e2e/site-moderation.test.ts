@@ -1,0 +1,120 @@
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { findBrowser } from '../support/browser.ts';
+import { password } from '../support/lived-in/people.ts';
+import { useModeratedSite } from '../support/moderated-site.ts';
+import type { Member } from '../support/moderated-site.ts';
+import { online } from '../support/people-online.ts';
+import { objectionsOfAxe, openWindows } from '../support/windows.ts';
+import type { Window, Windows } from '../support/windows.ts';
+
+const button = (window: Window, name: string) => window.getByRole('button', { name, exact: true });
+
+async function inspect(window: Window, name: string, part = 'main'): Promise<void> {
+  const folder = process.env['STARLING_SCREENSHOTS'];
+  for (const width of [1280, 390]) {
+    await window.setViewportSize({ width, height: 844 });
+    expect(await window.evaluate('document.documentElement.scrollWidth <= innerWidth')).toBe(true);
+    if (folder) await window.screenshot({ path: `${folder}/moderation-${name}-${width}.png` });
+  }
+  expect([...(await objectionsOfAxe(window, part)), ...window.complaints]).toEqual([]);
+}
+
+describe.skipIf((await findBrowser()) === undefined)('moderation and self-protection on the site (skipped without Chromium)', () => {
+  const { site, join, caseOf, decide } = useModeratedSite();
+  let windows: Windows;
+  beforeAll(async () => void (windows = await openWindows()));
+  afterEach(() => windows.vacate());
+  afterAll(() => windows?.close());
+
+  async function open({ token }: Member, path: string): Promise<Window> {
+    const window = await windows.open();
+    await window.signIn(site.system.urls[0], token);
+    await window.goto(site.system.urls[0] + path);
+    return window;
+  }
+
+  test('a moderator sees a reported avatar and removes it', async () => {
+    const [ada, ben] = [await join(), await join()];
+    await ben.act('updateProfile', `avatar: "${(await ben.upload('avatar')).id}" header: "${(await ben.upload('header')).id}"`);
+    await ada.act('report', `handle: "${ben.handle}" reason: "Offensive avatar"`);
+    const window = await open(site.mod, `/moderation/case?handle=${ben.handle}`);
+    await expect.poll(() => window.evaluate(`document.querySelector('blockquote img[alt=Avatar]')?.naturalWidth > 0`)).toBe(true);
+    await inspect(window, 'profile');
+    await window.getByLabel('Remove avatar').check();
+    await window.getByLabel('Words for the person').fill('Choose another picture.');
+    await button(window, 'Remove avatar').click();
+    await window.getByText('Avatar removed').waitFor();
+    expect((await caseOf(site.mod, ben, 'person { avatar { url } header { url } }')).person).toEqual({
+      avatar: null,
+      header: expect.anything(),
+    });
+  });
+
+  test('a case shows the quoted post and links to the reported one', async () => {
+    const [ada, ben] = [await join(), await join()];
+    const { id, url } = await ben.post('What a fool', { quote: (await ada.post('I like starlings')).id });
+    await ada.act('report', `postId: "${id}" reason: "Insult"`);
+    const window = await open(site.mod, `/moderation/case?handle=${ben.handle}&post=${id}`);
+    await window.getByText('I like starlings').waitFor();
+    await inspect(window, 'quote');
+    await window.getByRole('link', { name: 'View post' }).first().click();
+    await window.waitForURL(url);
+  });
+
+  test('a warning appears in the notifications of an open page', async () => {
+    const ben = await join();
+    const window = await open(ben, '/notifications');
+    await window.getByText('Nothing yet').waitFor();
+    await decide(site.mod, ben, 'WARN');
+    await window.getByText('Please stop.').waitFor();
+    await expect.poll(() => window.title()).toMatch(/^\(1\)/);
+    await inspect(window, 'warning');
+    await window.getByRole('link', { name: 'Warning' }).click();
+    await expect.poll(() => window.title()).not.toMatch(/^\(/);
+  });
+
+  test('a suspended follower can be removed and blocked', async () => {
+    const [ada, ben] = [await join(), await join()];
+    await ben.act('follow', `handle: "${ada.handle}"`);
+    await decide(site.mod, ben, 'SUSPEND');
+    const window = await open(ada, `/@${ada.handle}/followers`);
+    await window.getByText('Suspended accounts').click();
+    await inspect(window, 'followers');
+    await button(window, 'Remove follower').click();
+    await button(window, 'Remove follower').waitFor({ state: 'detached' });
+    expect((await ada.ask('{ viewer { followerCount } }')).viewer.followerCount).toBe(0);
+    await window.follow(`${site.system.urls[0]}/@${ben.handle}`);
+    await window.getByText('This account is suspended.').waitFor();
+    await button(window, 'Block').click();
+    await button(window, 'Unblock').waitFor();
+  });
+
+  test('an author revokes the quotes that she cannot see', async () => {
+    const [ada, ben] = [await join(), await join()];
+    const own = await ada.post('Mine');
+    const { id } = await ben.post('Mockery', { quote: own.id, visibility: 'FOLLOWERS' });
+    const window = await open(ada, new URL(own.url).pathname);
+    await window.locator('main').getByRole('button', { name: /^More/ }).first().click();
+    await window.getByRole('menuitem', { name: 'Who quoted' }).click();
+    await button(window, 'Remove from hidden quotes').waitFor();
+    await inspect(window, 'hidden-quotes', 'dialog');
+    await button(window, 'Remove from hidden quotes').click();
+    await expect.poll(async () => (await ben.ask(`{ post(id: "${id}") { quote { state } } }`)).post.quote.state).toBe('REVOKED');
+  });
+
+  test('the queue lists requests to join, and appeals that need another reviewer', async () => {
+    const ben = await join();
+    await decide(site.mod, ben, 'WARN');
+    await ben.act(
+      'appeal',
+      `decisionId: "${(await caseOf(site.mod, ben, 'person { lastDecision }')).person.lastDecision}" words: "Unfair"`,
+    );
+    await site.root.ask('mutation { setJoining(way: APPROVAL) { userErrors { code } } }');
+    await online(site.system.urls[0], 'visitor').act('register', `handle: "applicant" password: "${password}" reason: "I like birds"`);
+    const window = await open(site.mod, '/moderation');
+    await window.getByText('Another staff member has to decide this appeal.').waitFor();
+    await inspect(window, 'queue');
+    await window.getByRole('link', { name: 'I like birds' }).click();
+    await window.waitForURL('**/settings/joining');
+  });
+});
