@@ -302,4 +302,11 @@ export const joiningTexts = {
     ja: 'お使いのネットワークからの承認待ちの申請が多すぎます。後でやり直すか、招待を依頼してください。',
     ar: 'هناك طلبات انضمام معلّقة كثيرة من شبكتك. حاول لاحقًا أو اطلب دعوة.',
   },
+  'Setting saved: {setting}': {
+    de: 'Einstellung gespeichert: {setting}',
+    es: 'Ajuste guardado: {setting}',
+    fr: 'Réglage enregistré : {setting}',
+    ja: '設定を保存しました: {setting}',
+    ar: 'حُفظ الإعداد: {setting}',
+  },
 } satisfies Texts;

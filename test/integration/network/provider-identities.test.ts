@@ -42,11 +42,11 @@ describe('one identity', () => {
     expect(outcomes.filter((each) => each !== 'identity-taken' && each !== 'login-expired')).toEqual(['ok']);
   });
 
-  test('is linked to one of two accounts that try at once', async () => {
-    const tokens = [await signUp('left'), await signUp('right')];
+  test('is linked to one of eight accounts that try at once', async () => {
+    const tokens = await Promise.all(Array.from({ length: 8 }, (_, n) => signUp(`linker${n}`)));
     const visits = await Promise.all(tokens.map((token) => visit('shared', 'Link', token)));
     const outcomes = await Promise.all(tokens.map((token, n) => outcome(`linkProvider(${visits[n]})`, token)));
-    expect(outcomes.toSorted()).toEqual(['identity-taken', 'ok']);
+    expect(outcomes.filter((each) => each !== 'identity-taken')).toEqual(['ok']);
   });
 
   test('is no sign-in method for a second account that an earlier release linked to it', async () => {

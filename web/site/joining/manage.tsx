@@ -62,7 +62,7 @@ function Sections({ viewerRole, about: { joining }, invitations, applicationCoun
       // An operator who selects "By invitation" and then creates a link expects both to take effect.
       if (chosen !== joining && (chosen === 'INVITED' || chosen === 'APPROVAL')) {
         await setJoining(chosen);
-        say(whoMayJoin[chosen]);
+        say(t('Setting saved: {setting}', { setting: wayNames[chosen] }));
       }
       await createInvitation({ note, uses: Number(uses), days: Number(days) });
     } finally {
