@@ -11,8 +11,11 @@ export const limits = {
   historyPostBytesMax: 128 * 1024,
   /** Words that a user may mute. */
   mutedWordsMax: 200,
-  /** Characters of one. */
+  /** Characters of a muted word, and of the title or a keyword of a filter. */
   mutedWordLengthMax: 100,
+  /** Filters of a user, and the keywords of all of them together: every post that the user reads is compared with each keyword. */
+  filtersMax: 400,
+  filterKeywordsMax: 400,
   /** Hashtags that a user may follow. */
   followedTagsMax: 100,
   /** Lists of a user. */

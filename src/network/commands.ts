@@ -4,7 +4,8 @@ import { passkeys } from './passkeys/commands.ts';
 import { identities } from './identities/commands.ts';
 import { joining } from './joining/commands.ts';
 import { blocks } from './blocks/commands.ts';
-import { filters } from './filters/commands.ts';
+import { wordMutes } from './filters/commands.ts';
+import { filters } from './filters/filter-commands.ts';
 import { followedTags } from './followed-tags/commands.ts';
 import { lists } from './lists/commands.ts';
 import type { ListId } from './lists/events.ts';
@@ -39,6 +40,7 @@ const concerns = [
   posts,
   threads,
   blocks,
+  wordMutes,
   filters,
   followedTags,
   lists,
@@ -66,6 +68,6 @@ declare module '../registered.ts' {
   interface Registered {
     command: NonNullable<ReturnType<Concern['commands'][number]['parse']>>;
     rejection: Concern['rejections'][number];
-    made: { readonly postId?: PostId; readonly listId?: ListId; readonly messageId?: MessageId };
+    made: { readonly postId?: PostId; readonly listId?: ListId; readonly filterId?: string; readonly messageId?: MessageId };
   }
 }

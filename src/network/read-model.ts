@@ -8,6 +8,7 @@ import { findMarks, findReposts } from './reactions/queries.ts';
 import { findMentions, findPostCounts, findPostIdAt, findPosts, findPostsOfAll, findPostsToPush } from './posts/queries.ts';
 import { findRelations, readUserLists } from './follows/queries.ts';
 import { searchPosts } from './search/queries.ts';
+import { findNotificationWarning } from './filters/queries.ts';
 import { searchHashtags } from './search/search-hashtags.ts';
 import { searchUsers } from './search/search-users.ts';
 import { findFollowsBegun } from './locks/queries.ts';
@@ -59,6 +60,7 @@ export function createReadModel(database: Database, logId: LogId) {
     ancestors: readAncestors.bind(null, database, logId),
     threadIds: findThreadIds.bind(null, database),
     thread: readThread.bind(null, database, logId),
+    notificationWarning: findNotificationWarning.bind(null, database),
     searchPosts: searchPosts.bind(null, database, logId),
     searchUsers: searchUsers.bind(null, database, logId),
     searchHashtags: searchHashtags.bind(null, database, logId),

@@ -53,7 +53,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   const health = startDependencyHealth(ports);
   stack.push('dependency health', () => health.close());
   const machineRoom = startMachineRoom(ports, stack);
-  const mutedWords = new MutedWords(database);
+  const mutedWords = new MutedWords(database, ports.clock);
   const rates = startRates(ports, config);
   stack.push('rates', () => rates.stop());
   const messageWatchers = new MessageWatchers(ports);
@@ -111,7 +111,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     if (pictures.storage) stack.push('rebuild of uploads', startRebuildingUploads(ports, pictures.storage.store));
     stack.push('registration mode', await startRegistrationSync(services.registrationMode, ports));
     stack.push('migration of default visibilities', startVisibilityMigration(services));
-    stack.push('ends of mutes', startEndingMutes(ports));
+    stack.push('ends of mutes', startEndingMutes(services));
     stack.push('ends of polls', startEndingPolls(services));
     stack.push('ends of measures', startEnds(services));
   }

@@ -1,6 +1,7 @@
 import { aboutTexts } from './catalogue/about.ts';
 import { accountTexts } from './catalogue/account.ts';
 import { exportTexts } from './catalogue/export.ts';
+import { filtersTexts } from './catalogue/filters.ts';
 import { joiningTexts } from './catalogue/joining.ts';
 import { edits } from './catalogue/edits.ts';
 import { listsTexts } from './catalogue/lists.ts';
@@ -28,6 +29,7 @@ export const catalogue = {
   ...aboutTexts,
   ...accountTexts,
   ...exportTexts,
+  ...filtersTexts,
   ...joiningTexts,
   ...edits,
   ...listsTexts,

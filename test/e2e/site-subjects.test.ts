@@ -3,6 +3,7 @@ import { findBrowser } from '../support/browser.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import { openWindows } from '../support/windows.ts';
 import { edits } from './site/edits.ts';
+import { filters } from './site/filters.ts';
 import { lists } from './site/lists.ts';
 import { messages } from './site/messages.ts';
 import { moderation } from './site/moderation.ts';
@@ -20,6 +21,7 @@ const subjects = {
   'lists and followed hashtags, by keyboard': lists,
   'messages, in two browsers': messages,
   'being left in peace, in a browser': peace,
+  'filters on the site': filters,
   'private accounts': privateAccounts,
   'a talk of three, on phones and a screen': threads,
 };

@@ -35,6 +35,7 @@ export function violations(rules: readonly Rule[], files: readonly SourceFile[])
 export const leaves = [
   'clock',
   'disk',
+  'forms',
   'json',
   'limits',
   'logger',

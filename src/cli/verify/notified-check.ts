@@ -73,7 +73,8 @@ export function createNotifiedCheck({ id: logId, namespace }: EventLog, subscrib
     if (event.type === 'ThreadLeft') left.set(event.postId, (left.get(event.postId) ?? new Set<UserId>()).add(user));
     if (event.type === 'AccountLocked') everPrivate.add(user);
     if (event.type === 'AccountDeleted') deleted.add(user);
-    if (event.type === 'WordMuted' || (event.type === 'PrivacyChosen' && event.choice === 'strangersApart')) filtering.add(user);
+    if (event.type === 'WordMuted' || event.type === 'FilterSaved' || (event.type === 'PrivacyChosen' && event.choice === 'strangersApart'))
+      filtering.add(user);
   }
 
   function visit(event: DomainEvent, actor: UserId, place: string): void {

@@ -98,7 +98,7 @@ export function createPushesCheck(logId: LogId, subscribers: readonly Subscriber
           relations.end(event.blockedId, user, position);
         } else if (event.type === 'UserMuted') relations.mute(user, event.mutedId);
         else if (event.type === 'PostCreated' && !event.inReplyTo && !event.history) create(event.postId, user, position);
-        else if (event.type === 'WordMuted' && subscribed.has(user)) filtering.add(user);
+        else if ((event.type === 'WordMuted' || event.type === 'FilterSaved') && subscribed.has(user)) filtering.add(user);
         else if (event.type === 'PostDeleted') {
           const entry = entries.get(event.postId);
           if (entry) entry.deleted ??= position;

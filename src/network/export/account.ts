@@ -1,5 +1,5 @@
 import { findAddress } from '../addresses/table.ts';
-import { findMutedWords } from '../filters/queries.ts';
+import { listFilters, plainFilter } from '../filters/list-filters.ts';
 import { findFollowedTags } from '../followed-tags/queries.ts';
 import { findLists } from '../lists/queries.ts';
 import { findRelations } from '../follows/queries.ts';
@@ -33,11 +33,13 @@ export async function* account(source: Source): AsyncGenerator<ExportedFile> {
     bookmarks: 'bookmarks.json',
     featured: 'featured.json',
   });
+  const filters = await listFilters(database, user.id);
   yield jsonFile('private.json', {
     email: (await findAddress(database, user.id))?.address ?? null,
     followedTags: (await findFollowedTags(database, user.id)).map(({ name }) => name),
     lists: (await findLists(database, user.id)).map(({ title }) => title),
-    mutedWords: (await findMutedWords(database, user.id)).map(({ word }) => word),
+    mutedWords: filters.filter(({ storedAs }) => storedAs === 'muted word').map(({ title }) => title),
+    filters: filters.filter(({ storedAs }) => storedAs !== 'muted word').map(plainFilter),
   });
 }
 

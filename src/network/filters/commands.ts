@@ -6,7 +6,7 @@ import { patternOf } from './patterns.ts';
 import { parseTimed } from './term.ts';
 import type { Timed } from './term.ts';
 
-interface FiltersState {
+interface MutedWordsState {
   /** When each ends, by `keyOf`. */
   mutedWords: Record<string, number | null> | null;
 }
@@ -14,7 +14,7 @@ interface FiltersState {
 type AboutWord<Type> = { readonly type: Type; readonly word: string } & Timed;
 
 const rejections = ['too-many-muted-words'] as const;
-type Entry<Type extends string> = CommandEntry<AboutWord<Type>, FiltersState, (typeof rejections)[number]>;
+type Entry<Type extends string> = CommandEntry<AboutWord<Type>, MutedWordsState, (typeof rejections)[number]>;
 
 /** Actors and their snapshots hold no text. */
 const keyOf = (word: string): string => hash('sha256', patternOf(word), 'base64url').slice(0, 16);
@@ -45,9 +45,14 @@ const unmuteWord = entry('UnmuteWord', ({ word, due }, { mutedWords }) => {
   return until === undefined || (due !== undefined && due !== until) ? accept() : accept({ type: 'WordUnmuted', word });
 });
 
-const changes: Changes<FiltersState> = {
+const changes: Changes<MutedWordsState> = {
   WordMuted: (state, { word, until }) => ((state.mutedWords ??= {})[keyOf(word)] = until),
   WordUnmuted: (state, { word }) => delete state.mutedWords?.[keyOf(word)],
 };
 
-export const filters = { initial: { mutedWords: null } as FiltersState, rejections, commands: [muteWord, unmuteWord], changes } as const;
+export const wordMutes = {
+  initial: { mutedWords: null } as MutedWordsState,
+  rejections,
+  commands: [muteWord, unmuteWord],
+  changes,
+} as const;

@@ -1,11 +1,13 @@
 import type { Command } from '../../actors/decider.ts';
 import type { Clock } from '../../clock.ts';
 import type { UserId } from '../../events/ids.ts';
-import type { GatewayServices } from '../../gateway/context.ts';
+import type { ClusterView, GatewayServices } from '../../gateway/context.ts';
 import { badUserInput } from '../../gateway/errors.ts';
 import { repeat } from '../../repeat.ts';
 import { isAway } from '../blocks/hidden.ts';
 import { live } from '../live-schema.ts';
+import { isUpgrading } from './during-upgrade.ts';
+import { conversionOf, listFilters } from './list-filters.ts';
 import type { Timed } from './term.ts';
 
 // A mute for a time ends by an event, as if its owner had ended it. So no list and no push looks at a clock, and a replay gives the same rows.
@@ -24,7 +26,7 @@ export function termOf(seconds: number | null | undefined, clock: Clock): Timed 
   return { term: { seconds, until: Math.round(clock.now()) + seconds * 1_000 } };
 }
 
-type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'>;
+type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'> & { readonly cluster: Pick<ClusterView, 'nodes'> };
 
 /** Returns what stops it. */
 export function startEndingMutes(ports: Ports): () => Promise<void> {
@@ -42,13 +44,25 @@ const nextEnds = `
   order by until limit 100`;
 
 /** Returns in how many milliseconds there is more to do. */
-async function endDue({ database, commands, clock }: Ports, signal: AbortSignal): Promise<number> {
+async function endDue(ports: Ports, signal: AbortSignal): Promise<number> {
+  const { database, commands, clock } = ports;
   const ends = await database.query<{ owner: UserId; muted: UserId | null; word: string; until: string }>({ text: nextEnds });
   for (const { owner, muted, word, until } of ends) {
     const due = Number(until);
     if (due > clock.now() || signal.aborted) return Math.max(due - clock.now(), pauseMs);
+    if (muted === null && !isUpgrading(ports)) await convertWordGroups(ports, owner);
     const command: Command = muted === null ? { type: 'UnmuteWord', word, due } : { type: 'UnmuteUser', otherId: muted, due };
     await commands.send(owner, command);
   }
   return ends.length > 0 ? pauseMs : Infinity;
+}
+
+/** A word group would lose its keyword when the muted word ends. The rows of the groups stay, and are ignored from then on. */
+async function convertWordGroups({ database, commands }: Ports, owner: UserId): Promise<void> {
+  let remaining = await listFilters(database, owner);
+  for (const group of remaining.filter(({ storedAs }) => storedAs === 'word group')) {
+    const { answer } = await commands.send(owner, conversionOf(group, remaining));
+    if (answer.outcome === 'accepted') remaining = remaining.filter((each) => each !== group);
+    else if (answer.outcome !== 'rejected') throw new Error(`a filter could not be converted: ${answer.outcome}`);
+  }
 }

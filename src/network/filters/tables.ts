@@ -1,6 +1,8 @@
 import { table } from '../../projections/tables/table.ts';
+import type { EventAbout } from '../../projections/tables/table.ts';
 import { rowsIfPostHas } from '../posts/events.ts';
-import { patternOf, patternOfPost } from './patterns.ts';
+import type { FilterKeywordSaved, FilterSaved } from './events.ts';
+import { patternOf, patternOfKeyword, patternOfPost } from './patterns.ts';
 
 const mutedWords = table({
   name: 'muted_words',
@@ -22,13 +24,63 @@ const mutedWords = table({
   },
 });
 
+const filters = table({
+  name: 'filters',
+  columns: {
+    user_id: 'uuid not null',
+    id: 'text collate "C" not null',
+    place: 'bigint not null',
+    title: 'text not null',
+    action: 'text not null',
+    contexts: 'text[] not null',
+    // Milliseconds since the epoch.
+    expires_at: 'bigint',
+  },
+  key: ['user_id', 'id'],
+  addedBy: { FilterSaved: filterRow },
+  changedBy: { FilterSaved: filterRow },
+  removedBy: {
+    FilterDeleted: ({ filterId }, { user }) => ({ user_id: user, id: filterId }),
+    AccountDeleted: (_, { user }) => ({ user_id: user }),
+  },
+});
+
+function filterRow({ filterId, title, action, contexts, expiresAt }: FilterSaved, { user }: EventAbout) {
+  return { user_id: user, id: filterId, title, action, contexts: contexts.join(' '), expires_at: expiresAt };
+}
+
+const filterKeywords = table({
+  name: 'filter_keywords',
+  columns: {
+    user_id: 'uuid not null',
+    filter_id: 'text collate "C" not null',
+    id: 'text collate "C" not null',
+    place: 'bigint not null',
+    keyword: 'text not null',
+    whole_word: 'boolean not null',
+    pattern: 'text collate "C" not null',
+  },
+  key: ['user_id', 'filter_id', 'id'],
+  addedBy: { FilterKeywordSaved: keywordRow },
+  changedBy: { FilterKeywordSaved: keywordRow },
+  removedBy: {
+    FilterKeywordRemoved: ({ filterId, id }, { user }) => ({ user_id: user, filter_id: filterId, id }),
+    FilterDeleted: ({ filterId }, { user }) => ({ user_id: user, filter_id: filterId }),
+    AccountDeleted: (_, { user }) => ({ user_id: user }),
+  },
+});
+
+function keywordRow({ filterId, id, keyword, wholeWord }: FilterKeywordSaved, { user }: EventAbout) {
+  return { user_id: user, filter_id: filterId, id, keyword, whole_word: wholeWord, pattern: patternOfKeyword({ keyword, wholeWord }) };
+}
+
 /** Of posts that tell somebody, so that SQL leaves muted ones out of notifications and their count. A plain post has no row. */
 const postPatterns = table({
   name: 'post_patterns',
   columns: { post_id: 'uuid not null', place: 'bigint not null', pattern: 'text collate "C" not null' },
   key: ['post_id'],
   addedBy: {
-    PostCreated: rowsIfPostHas(['parent', 'talk', 'quote', 'mention'], ({ postId, text, details }) => ({
+    PostCreated: rowsIfPostHas(['parent', 'talk', 'quote', 'mention', 'poll'], ({ postId, text, details }) => ({
       post_id: postId,
       pattern: patternOfPost({ ...details, text }),
     })),
@@ -38,4 +90,4 @@ const postPatterns = table({
   appendedByReplay: true,
 });
 
-export const filterTables = [mutedWords, postPatterns];
+export const filterTables = [mutedWords, filters, filterKeywords, postPatterns];

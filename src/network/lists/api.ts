@@ -49,7 +49,7 @@ export const lists = {
       const { database, logId } = context.services;
       const range = pageRange(args, 'home', logId);
       const listId = await demandList(args.id, context, args.atLeast);
-      return withoutMutedWords(context, range, async (part) =>
+      return withoutMutedWords(context, 'home', range, async (part) =>
         connectionOf(await readListTimeline(database, logId, viewerOf(context), listId, part), logId, (row) => postEdge('home', row)),
       );
     },

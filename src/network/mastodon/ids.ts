@@ -1,3 +1,4 @@
+import { hash } from 'node:crypto';
 import { viewerOf } from '../../gateway/context.ts';
 import type { UserId } from '../../events/ids.ts';
 import { numberOf, placeText, positionOf, positionOfNumber } from '../../events/position.ts';
@@ -20,6 +21,8 @@ const hexDigits = 14;
 export function numberOfHex(id: string): string {
   return String(start + BigInt(`0x${id.replaceAll('-', '').slice(0, hexDigits)}`));
 }
+
+export const numberOfText = (text: string): string => numberOfHex(hash('sha256', text));
 
 /** What such an id begins with. */
 export function hexOfNumber(number: string): string | undefined {

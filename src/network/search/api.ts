@@ -17,6 +17,7 @@ import { waitForAtLeast } from '../context.ts';
 import { viewerOf } from '../../gateway/context.ts';
 import { withoutMutedWords } from '../filters/muted-words.ts';
 import { patternOf } from '../filters/patterns.ts';
+import { hidesIn, matchRules } from '../filters/rules.ts';
 
 interface SearchArguments extends PageArguments, AtLeast {
   readonly text: string;
@@ -41,7 +42,7 @@ async function findPosts(text: string, kind: CursorKind, range: PageRange, conte
   const { readModel, logId } = context.services;
   const { words, from } = parsePostSearch(text);
   const authors = from.map((typed) => authorOf(typed, context));
-  return withoutMutedWords(context, range, async (part) =>
+  return withoutMutedWords(context, 'public', range, async (part) =>
     connectionOf(await readModel.searchPosts(context.viewerId, { words, authors }, part), logId, (row) => postEdge(kind, row)),
   );
 }
@@ -67,10 +68,10 @@ async function findBest(type: 'USERS' | 'HASHTAGS', text: string, kind: CursorKi
   return connectionOf(pageOfBest(best, range), logId, ({ rank, row }) => new Edge(kind, { logId, commit: rank, index: 0 }, noId, row));
 }
 
-async function findHashtags(text: string, viewerId: UserId | null, { readModel, mutedWords, popular }: Context['services']) {
+async function findHashtags(text: string, viewerId: UserId | null, { readModel, mutedWords, popular, clock }: Context['services']) {
   const { rows, position } = await readModel.searchHashtags(parseHashtagPrefix(text.replaceAll(/\s/g, '')) ?? null, popular);
-  const words = await mutedWords.of(viewerId, position ?? undefined);
-  const isMuted = (written: string) => words.some(({ pattern }) => written.includes(pattern));
+  const rules = await mutedWords.of(viewerId, position ?? undefined);
+  const isMuted = (written: string) => hidesIn('public', matchRules(rules, written, clock.now()));
   return { rows: rows.filter(({ tag }) => !isMuted(patternOf(`#${tag}`))), position };
 }
 

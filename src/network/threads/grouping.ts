@@ -10,6 +10,7 @@ import { postColumns, postRow } from '../rows.ts';
 import type { PostColumns, PostRow } from '../rows.ts';
 import { sharedStatement } from '../shared-statement.ts';
 import type { Facts } from '../timelines/facts.ts';
+import { hidesIn, noRules } from '../filters/rules.ts';
 
 // A page in the order of its talk. Posts that hang together make one group, which stands where the newest of them does. Entries and cursors stay as they are.
 
@@ -38,14 +39,14 @@ export async function groupPage({ edges, pageInfo }: Connection<PostRow>, contex
   for (const edge of edges) add(edge.node, edge);
   const loose = edges.map(({ node }) => node).filter(({ inReplyTo }) => inReplyTo !== null && !posts.has(inReplyTo));
   const { mutedWords } = context.services;
-  const words = loose.length === 0 ? [] : await mutedWords.of(context.viewerId, pageInfo.position);
+  const rules = loose.length === 0 ? noRules : await mutedWords.of(context.viewerId, pageInfo.position);
   const parents = new Map<PostId, PostId | null>();
   const { facts } = context.loaders;
   const above = loose.length === 0 ? [] : await (facts ? recallAbove(loose, facts, context.viewerId) : readAbove(loose, context));
   for (const { id, parentId, brought } of above) {
     parents.set(id, parentId);
     if (!brought || (publicOnly && brought.unlisted)) continue;
-    if (mutedWords.foundIn(brought, context.viewerId, words).length === 0) add(brought, null);
+    if (!hidesIn(publicOnly ? 'public' : 'home', mutedWords.foundIn(brought, context.viewerId, rules))) add(brought, null);
   }
   // So `inReplyTo` needs no statement of its own.
   for (const { node } of facts ? [] : edges)

@@ -23,7 +23,7 @@ export const timelines = {
       const viewerId = viewerOf(context);
       const range = pageRange(args, 'home', logId);
       await waitForAtLeast(context, ['network'], args.atLeast);
-      const page = await withoutMutedWords(context, range, (part) =>
+      const page = await withoutMutedWords(context, 'home', range, (part) =>
         timelinePages.home(viewerId, args.own ?? true, part, asksForCounts(info) && context.loaders),
       );
       // A deleted user may still have a session. An empty page is rare, so only there it costs a statement to find out.
@@ -35,7 +35,7 @@ export const timelines = {
       const { timelinePages, logId } = context.services;
       const range = pageRange(args, 'public', logId);
       await waitForAtLeast(context, ['network'], args.atLeast);
-      return withoutMutedWords(context, range, (part) =>
+      return withoutMutedWords(context, 'public', range, (part) =>
         timelinePages.public(context.viewerId, part, asksForCounts(info) && context.loaders),
       );
     },
@@ -46,7 +46,7 @@ export const timelines = {
       const kind: CursorKind = `tag/${name}`;
       const range = pageRange(args, kind, logId);
       await waitForAtLeast(context, ['network'], args.atLeast);
-      return withoutMutedWords(context, range, async (part) =>
+      return withoutMutedWords(context, 'public', range, async (part) =>
         connectionOf(await readModel.hashtagTimeline(context.viewerId, key, part), logId, (row) => postEdge(kind, row)),
       );
     },

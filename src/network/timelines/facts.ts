@@ -286,6 +286,7 @@ export class Departures {
 
 /** Only frequent ones need to stand here. Who blocks and mutes whom is no fact: the index knows it. */
 const changesNoFact: ReadonlySet<EventType> = new Set([
+  ...(['FilterSaved', 'FilterDeleted', 'FilterKeywordSaved', 'FilterKeywordRemoved'] as const),
   ...(['CommandNoted', 'UserUnblocked', 'UserMuted', 'UserUnmuted', 'MuteTimed', 'WordMuted', 'WordUnmuted'] as const),
   'ListReplyPolicyChanged',
   ...(['TagFollowed', 'TagUnfollowed', 'ListCreated', 'ListRenamed', 'ListDeleted', 'ListMemberAdded', 'ListMemberRemoved'] as const),

@@ -52,7 +52,7 @@ export async function messageAbout(
   const [thread = post.id] = await readModel.threadIds([post.id]);
   return {
     title: t(told.kind === 'MENTION' ? '{name} mentioned you' : told.kind === 'QUOTE' ? '{name} quoted you' : '{name} answered', { name }),
-    body: bodyOf(post, t),
+    body: bodyOf(post, await readModel.notificationWarning(recipient, post), t),
     path: `@${handle}/${numberOf(post.position)}`,
     tag: thread,
     unread: await countUnread(),
@@ -60,7 +60,8 @@ export async function messageAbout(
 }
 
 /** A locked screen shows nothing that stands behind a warning. */
-export function bodyOf(post: PostRow, t: Translate): string {
+export function bodyOf(post: PostRow, filterTitle: string | undefined, t: Translate): string {
+  if (filterTitle !== undefined) return t('Filtered: {title}', { title: filterTitle });
   return post.contentWarning || post.text || t('A picture|{count} pictures', { count: post.media?.length ?? 1 });
 }
 

@@ -101,7 +101,7 @@ export async function startSystem(
   // Its own reads of new posts do not count.
   const { homeTimeline, publicTimeline, userTimelines } = readModel;
   const pages = { ...plainReadModel, homeTimeline, publicTimeline, userTimelines };
-  const mutedWords = new MutedWords(database);
+  const mutedWords = new MutedWords(database, ports.clock);
   const timelines = startTimelines({ ...ports, mutedWords, database: counted, readModel: pages, bytesMax: 2 ** 26, log, caughtUp });
   const services: NetworkServices = {
     ...ports,

@@ -355,7 +355,7 @@ describe('writing', () => {
     expect(await bea.get('/api/v2/filters')).toMatchObject([await bea.get(filter), { title: 'nuts' }]);
     expect([await words(), await ids(bea, 'filters')]).toEqual([
       ['nuts', 'plums'],
-      [nuts.id, plums.id],
+      [plums.id, nuts.id],
     ]);
     for (const path of [filter, `filters/${nuts.id}`]) await bea.delete(path);
     expect([await words(), await bea.get('/api/v2/filters')]).toEqual([[], []]);
@@ -387,7 +387,7 @@ describe("as another's app", () => {
     ['POST statuses', '{"status"', /^400 .*JSON/],
     ['POST statuses', formOf(sample('location.jpg')), /^422 No file/],
     ['POST statuses/1/reblog', { visibility: 'private' }, /^422 This server has no boosts/],
-    ['POST /api/v2/filters', { title: 'a', context: ['home'] }, /^422 .*choose all contexts/],
+    ['POST /api/v2/filters', { title: 'a', context: ['garden'] }, /^422 .*one or more of home/],
     ['PATCH accounts/update_credentials', { fields_attributes: [{ name: 'a' }] }, /^422 This server has no profile fields/],
     ['GET timelines/home?max_id=abc', undefined, /^400 .*digits/],
     ['GET /api/v3/unheard/of', undefined, /^404 This server/],

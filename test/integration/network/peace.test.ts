@@ -96,9 +96,9 @@ describe('muted words', () => {
     expect(await reader.read('unreadNotifications')).toBe(2);
     expect(await reader.read(`post(id: "${muted}") { viewerMutedWords }`)).toEqual({ viewerMutedWords: ['Finale'] });
 
-    const restarted = new MutedWords(system.node.readSide!.database);
+    const restarted = new MutedWords(system.node.readSide!.database, system.node.clock);
     await restarted.load((await system.node.log.tail())!.position);
-    expect(restarted.of(reader.id)).toMatchObject([{ word: 'Finale' }]);
+    expect(restarted.of(reader.id)).toMatchObject({ words: [{ word: 'Finale' }] });
 
     await reader.does('unmuteWord', 'word: "FINALE"');
     expect(await reader.texts('homeTimeline')).toHaveLength(4);
@@ -140,7 +140,7 @@ test('mutes for a time end by themselves, unless they were renewed', async () =>
     now: () => Date.now() + 60_000,
     sleep: (ms: number, signal?: AbortSignal) => systemClock.sleep(ms / 100, signal),
   };
-  onTestFinished(startEndingMutes({ ...system.node, ...system.node.readSide!, clock }));
+  onTestFinished(startEndingMutes({ ...system.node, ...system.node.readSide!, clock, cluster: { nodes: () => [] } }));
   await eventually(async () => (await tired.read('mutedWords { word }')).length === 1, 'the time is up');
   expect(await tired.told()).toEqual(['MENTION loud']);
   expect((await rest(tired, 'GET', '/muted_words')).body).toEqual({ words: [{ word: 'louder' }] });

@@ -73,6 +73,29 @@ const version1: Record<
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["WordMuted",1,"moth",null]]]`,
     recordedOf({ type: 'WordMuted', word: 'moth', until: null }),
   ],
+  FilterSaved: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["FilterSaved",1,"106955278584600341","Weather","warn",["home"],null]]]`,
+    recordedOf({
+      type: 'FilterSaved',
+      filterId: '106955278584600341',
+      title: 'Weather',
+      action: 'warn',
+      contexts: ['home'],
+      expiresAt: null,
+    }),
+  ],
+  FilterDeleted: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["FilterDeleted",1,"106955278584600341"]]]`,
+    recordedOf({ type: 'FilterDeleted', filterId: '106955278584600341' }),
+  ],
+  FilterKeywordSaved: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["FilterKeywordSaved",1,"106955278584600341","145350636688098651","hail",true]]]`,
+    recordedOf({ type: 'FilterKeywordSaved', filterId: '106955278584600341', id: '145350636688098651', keyword: 'hail', wholeWord: true }),
+  ],
+  FilterKeywordRemoved: [
+    `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["FilterKeywordRemoved",1,"106955278584600341","145350636688098651"]]]`,
+    recordedOf({ type: 'FilterKeywordRemoved', filterId: '106955278584600341', id: '145350636688098651' }),
+  ],
   WordUnmuted: [
     `[1,"user-5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10",3,8,1763700000123,null,[["WordUnmuted",1,"moth"]]]`,
     recordedOf({ type: 'WordUnmuted', word: 'moth' }),
@@ -546,6 +569,10 @@ describe('the codec', () => {
       MuteTimed: [],
       WordMuted: ['word'],
       WordUnmuted: ['word'],
+      FilterSaved: ['title'],
+      FilterDeleted: [],
+      FilterKeywordRemoved: [],
+      FilterKeywordSaved: ['keyword'],
       DefaultVisibilityChosen: [],
       RegistrationModeChanged: [],
       PrivacyChosen: [],

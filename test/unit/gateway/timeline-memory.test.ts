@@ -14,6 +14,7 @@ import { homeIn } from '../../../src/network/timelines/pages.ts';
 import { seededRandom } from '../../../src/random.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 import { sized } from '../../support/soak.ts';
+import { systemClock } from '../../../src/clock.ts';
 
 const idOf = (user: number) => `${(Math.imul(user, 0x9e3779b1) >>> 0).toString(16).padStart(8, '0')}-0000-4000-8000-000000000000` as UserId;
 const postIdOf = (post: number) => `post ${post}` as PostId;
@@ -129,7 +130,7 @@ test.each([
 
 function makeKnown(users: readonly number[]) {
   const { index, does, post } = createIndex();
-  const mutedWords = new MutedWords({ query: () => Promise.resolve([]) });
+  const mutedWords = new MutedWords({ query: () => Promise.resolve([]) }, systemClock);
   const tally = new Tally(createManualClock());
   for (const user of users) {
     post(user, user);

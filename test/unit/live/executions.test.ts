@@ -158,6 +158,7 @@ test('every field that depends on the viewer says so, in its name or by a direct
     'Post.to',
     'Post.viewerBeganThread',
     'Post.viewerBookmarked',
+    'Post.viewerFilters',
     'Post.viewerLeftThread',
     'Post.viewerLikes',
     'Post.viewerMayAnswer',

@@ -1,11 +1,14 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { systemClock } from '../../../src/clock.ts';
 import type { Connection } from '../../../src/gateway/connections.ts';
 import type { Context } from '../../../src/network/context.ts';
 import { MutedWords, withoutMutedWords } from '../../../src/network/filters/muted-words.ts';
 import { patternOf, patternOfPost } from '../../../src/network/filters/patterns.ts';
 import type { PostRow } from '../../../src/network/rows.ts';
 import type { PageRange } from '../../../src/projections/pages.ts';
+
+const regionFlag = (code: string) => String.fromCodePoint(0x1f3f4, ...Array.from(Buffer.from(code), (byte) => 0xe0000 + byte), 0xe007f);
 
 test.each([
   ['art', 'modern #Art!', 'a party'],
@@ -15,6 +18,12 @@ test.each([
   ['world cup', 'World-\nCup', 'cup of the world'],
   ['idiot', 'id\u200biot’s', 'idiotic'],
   ['example.org', 'https://www.example.org/a', 'an example'],
+  ['don', "Don's car", 'I don’t know'],
+  ["don't", 'I DON’T', 'Don'],
+  ['homme', "l'homme", 'hommes'],
+  ['🇪🇸', '🇩🇪🇪🇸', '🇩🇪🇸🇪'],
+  ['🌈', 'a 🌈', '🏳\ufe0f\u200d🌈'],
+  [regionFlag('gbsct'), `go ${regionFlag('gbsct')}`, regionFlag('gbeng')],
   ['👍', 'yes👍🏽', '👎'],
   ['ネタバレ', 'これはねたばれです', 'ネタです'],
   ['猫', '黒猫が', '犬'],
@@ -39,12 +48,15 @@ test('page by page, in both directions, every other post comes once, however man
       const pageInfo = { [forwards ? 'hasNextPage' : 'hasPreviousPage']: within.length > wanted };
       return { edges: forwards ? within.slice(0, wanted) : within.slice(-wanted), pageInfo } as unknown as Connection<PostRow>;
     };
-    const mutedWords = new MutedWords({ query: async () => [{ pattern: patternOf('muted') }] } as never);
+    const mutedWords = new MutedWords(
+      { query: async () => [{ words: [{ pattern: patternOf('muted') }], filters: [] }] } as never,
+      systemClock,
+    );
     const context = { viewerId: 'ada', services: { mutedWords } } as Context;
     let range: PageRange = { take: forwards ? 'first' : 'last', count };
     const seen: unknown[] = [];
     for (;;) {
-      const { edges, pageInfo } = await withoutMutedWords(context, range, read);
+      const { edges, pageInfo } = await withoutMutedWords(context, 'home', range, read);
       seen.splice(forwards ? seen.length : 0, 0, ...edges);
       if (!pageInfo.hasNextPage && !pageInfo.hasPreviousPage) break;
       if (!lengths.includes(1_100)) expect(edges).toHaveLength(count);

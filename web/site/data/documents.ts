@@ -2,7 +2,7 @@
 
 export const person = `fragment Person on User { id handle name avatar { previewUrl } locked viewerRequested viewerFollows viewerBlocks viewerMutes }`;
 
-const words = 'text contentWarning sensitive editedAt viewerMutedWords';
+const words = 'text contentWarning sensitive editedAt viewerFilters { title action contexts }';
 
 /** What may change of a post, besides its counts. */
 export const content = `${words} language

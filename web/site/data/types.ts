@@ -39,7 +39,7 @@ export interface Post {
   readonly media: readonly Media[];
   readonly createdAt: string;
   readonly contentWarning: string | null;
-  readonly viewerMutedWords?: readonly string[];
+  readonly viewerFilters?: readonly FilterMatch[];
   readonly sensitive: boolean;
   readonly language: string | null;
   readonly visibility: 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
@@ -62,7 +62,7 @@ export interface Quote {
   readonly post: QuotedPost | null;
 }
 
-export interface QuotedPost extends Pick<Post, 'id' | 'url' | 'createdAt' | 'text' | 'contentWarning' | 'sensitive' | 'editedAt' | 'viewerMutedWords'> {
+export interface QuotedPost extends Pick<Post, 'id' | 'url' | 'createdAt' | 'text' | 'contentWarning' | 'sensitive' | 'editedAt' | 'viewerFilters'> {
   readonly media: readonly Pick<Media, 'previewUrl' | 'description'>[];
   readonly poll?: Pick<Poll, 'ended'> | null;
   readonly author: PersonName;
@@ -118,4 +118,12 @@ export interface Notification {
 export interface Page<E> {
   readonly edges: readonly E[];
   readonly pageInfo: { readonly hasNextPage: boolean; readonly endCursor: string | null; readonly position: string };
+}
+
+export type FilterContext = 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD' | 'ACCOUNT';
+
+export interface FilterMatch {
+  readonly title: string;
+  readonly action: 'WARN' | 'HIDE';
+  readonly contexts: readonly FilterContext[];
 }

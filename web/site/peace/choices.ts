@@ -3,11 +3,26 @@ import { ask, token } from '../../base/api.ts';
 import { forgetKept } from '../data/kept.ts';
 import { mutate } from '../data/mutate.ts';
 import { recount } from '../data/notifications.ts';
+import type { FilterMatch } from '../data/types.ts';
 import { changes, choicesQuery } from './documents.ts';
+
+export interface Keyword {
+  /** Absent until it is saved. */
+  readonly id?: string;
+  readonly keyword: string;
+  readonly wholeWord: boolean;
+}
+
+export interface Filter extends FilterMatch {
+  readonly id: string;
+  readonly expiresAt: string | null;
+  readonly isMutedWord: boolean;
+  readonly keywords: readonly Keyword[];
+}
 
 export interface Choices {
   readonly privacy: { readonly strangersApart: boolean; readonly notSuggested: boolean; readonly hidesReadMarks: boolean };
-  readonly mutedWords: readonly { readonly word: string; readonly until: string | null }[];
+  readonly filters: readonly Filter[];
 }
 
 /** Of the viewer; undefined until they are loaded. */

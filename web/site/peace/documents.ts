@@ -13,7 +13,8 @@ export const notificationsQuery = `query (
 } ${notification}`;
 
 export const choicesQuery = `query ($atLeast: Position) {
-  privacy(atLeast: $atLeast) { strangersApart notSuggested hidesReadMarks } mutedWords(atLeast: $atLeast) { word until }
+  privacy(atLeast: $atLeast) { strangersApart notSuggested hidesReadMarks }
+  filters(atLeast: $atLeast) { id title action contexts expiresAt isMutedWord keywords { id keyword wholeWord } }
 }`;
 
 const mutation = (field: string, input: string) =>
@@ -22,5 +23,7 @@ const mutation = (field: string, input: string) =>
 export const changes = {
   privacy: mutation('changePrivacy', 'ChangePrivacyInput'),
   muteWord: mutation('muteWord', 'MuteWordInput'),
-  unmuteWord: mutation('unmuteWord', 'UnmuteWordInput'),
+  createFilter: mutation('createFilter', 'CreateFilterInput'),
+  updateFilter: mutation('updateFilter', 'UpdateFilterInput'),
+  deleteFilter: mutation('deleteFilter', 'DeleteFilterInput'),
 };

@@ -1,7 +1,7 @@
 import { t } from '../../base/texts.ts';
 
-/** Stands for a post where lists keep it, as threads do. It does not name the word: that is what its reader does not want to see. */
-export function MutedText({ onShow }: { readonly onShow: () => void }) {
+/** Replaces a filtered post until the reader asks to see it. */
+export function MutedText({ warning, onShow }: { readonly warning: string; readonly onShow: () => void }) {
   const show = (event: Event) => {
     // The button goes.
     (event.currentTarget as Element).closest('article')?.focus({ preventScroll: true });
@@ -9,7 +9,7 @@ export function MutedText({ onShow }: { readonly onShow: () => void }) {
   };
   return (
     <p class="post-warning">
-      <span>{t('Has a word that you have muted')}</span>
+      <span>{warning}</span>
       <button type="button" class="button small" onClick={show}>
         {t('Show')}
       </button>

@@ -7,6 +7,7 @@ import { Icon } from '../../parts/icon.tsx';
 import { say } from '../../parts/toast.tsx';
 import { change, choices, loadChoices } from './choices.ts';
 import type { Choices } from './choices.ts';
+import { Filters } from './filters.tsx';
 import { HowLong, secondsOf } from './how-long.tsx';
 import { mutedUntil } from './until.ts';
 import './peace.css';
@@ -34,7 +35,8 @@ export function Peace() {
       />
       <Choice name="notSuggested" label={t('Do not suggest me to others')} />
       <Choice name="hidesReadMarks" label={t('Hide read marks of messages')} hint={t('Then you do not see those of others either.')} />
-      <MutedWords words={choices.value.mutedWords} />
+      <MutedWords words={choices.value.filters.filter(({ isMutedWord }) => isMutedWord)} />
+      <Filters filters={choices.value.filters.filter(({ isMutedWord }) => !isMutedWord)} />
     </div>
   );
 }
@@ -63,9 +65,9 @@ function Choice({ name, label, hint }: { readonly name: keyof Choices['privacy']
   );
 }
 
-function MutedWords({ words }: { readonly words: Choices['mutedWords'] }) {
+function MutedWords({ words }: { readonly words: Choices['filters'] }) {
   const heading = useRef<HTMLHeadingElement>(null);
-  const unmute = (word: string) => change('unmuteWord', { word }).then(() => heading.current?.focus({ preventScroll: true }), complain);
+  const unmute = (id: string) => change('deleteFilter', { id }).then(() => heading.current?.focus({ preventScroll: true }), complain);
   return (
     <>
       <h3 ref={heading} tabIndex={-1}>
@@ -82,8 +84,8 @@ function MutedWords({ words }: { readonly words: Choices['mutedWords'] }) {
         </div>
       </Form>
       <ul aria-live="polite">
-        {words.map(({ word, until }) => (
-          <li key={word}>
+        {words.map(({ id, title: word, expiresAt: until }) => (
+          <li key={id}>
             <span>
               <bdi translate={false}>{word}</bdi>
               <small>{until === null ? t('For good') : mutedUntil(until)}</small>
@@ -92,7 +94,7 @@ function MutedWords({ words }: { readonly words: Choices['mutedWords'] }) {
               class="round-button"
               type="button"
               aria-label={t('{action} {name}', { action: t('Unmute'), name: word })}
-              onClick={() => void unmute(word)}
+              onClick={() => void unmute(id)}
             >
               <Icon name="close" />
             </button>

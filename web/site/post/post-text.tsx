@@ -4,6 +4,7 @@ import { lazy } from '../../parts/lazy.tsx';
 import { Time } from '../../parts/time.tsx';
 import type { Post, QuotedPost } from '../data/types.ts';
 import { useChanges } from '../edits/use-changes.ts';
+import { filterWarningOf } from '../peace/filter-warning.ts';
 import { MutedText } from '../peace/muted-text.tsx';
 import { Gallery } from '../pictures/gallery.tsx';
 import { LongText } from './long-text.tsx';
@@ -19,7 +20,8 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
   const [isWanted, setWanted] = useState(false);
   useChanges(post);
   const isShown = contentWarning === null || isOpen;
-  if (post.viewerMutedWords?.length && !isWanted) return <MutedText onShow={() => setWanted(true)} />;
+  const filtered = filterWarningOf(post.viewerFilters);
+  if (filtered && !isWanted) return <MutedText warning={filtered} onShow={() => setWanted(true)} />;
   const warning = contentWarning ?? (sensitive && media.length > 0 ? t('Marked as sensitive') : null);
   const words = text !== '' && <LongText text={text} language={post.language} />;
   return (
@@ -47,7 +49,8 @@ export function PostText({ post, isFocal = false }: { readonly post: Post; reado
 }
 
 /** A post in words alone, without what it hides. */
-export function gistOf({ contentWarning, text, media, sensitive, viewerMutedWords }: QuotedPost): string {
-  if (viewerMutedWords?.length) return t('Has a word that you have muted');
+export function gistOf({ contentWarning, text, media, sensitive, viewerFilters }: QuotedPost): string {
+  const filtered = filterWarningOf(viewerFilters);
+  if (filtered) return filtered;
   return contentWarning || text || (!sensitive && media[0]?.description) || t('A picture|{count} pictures', { count: media.length });
 }

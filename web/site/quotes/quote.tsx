@@ -6,6 +6,7 @@ import { Time } from '../../parts/time.tsx';
 import { isHidden } from '../data/people.ts';
 import { pathOfPost } from '../data/posts.ts';
 import type { Quote, QuotedPost } from '../data/types.ts';
+import { filterWarningOf } from '../peace/filter-warning.ts';
 import { gistOf } from '../post/post-text.tsx';
 import './quotes.css';
 
@@ -25,8 +26,8 @@ export function QuoteCard({ quote: { state, post } }: { readonly quote: Quote })
 
 /** Without what it hides. */
 export function Quoted({ post }: { readonly post: QuotedPost }) {
-  const { author, createdAt, editedAt, contentWarning, sensitive, viewerMutedWords } = post;
-  const [picture] = sensitive || contentWarning || viewerMutedWords?.length ? [] : post.media;
+  const { author, createdAt, editedAt, contentWarning, sensitive, viewerFilters } = post;
+  const [picture] = sensitive || contentWarning || filterWarningOf(viewerFilters) ? [] : post.media;
   return (
     <>
       <div>

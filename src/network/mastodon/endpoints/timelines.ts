@@ -34,7 +34,7 @@ export async function answerStatuses(call: Call, all: Reader<PostRow>, isTimelin
 function home(call: Call) {
   const { context } = call;
   const read = fromConnection('home', (_, range) =>
-    withoutMutedWords(context, range, (part) => context.services.timelinePages.home(viewerOf(context), true, part, true)),
+    withoutMutedWords(context, 'home', range, (part) => context.services.timelinePages.home(viewerOf(context), true, part, true)),
   );
   return answerStatuses(call, read);
 }
@@ -42,7 +42,7 @@ function home(call: Call) {
 function everybody(call: Call) {
   const { context } = call;
   const read = fromConnection('public', (_, range) =>
-    withoutMutedWords(context, range, (part) => context.services.timelinePages.public(context.viewerId, part, true)),
+    withoutMutedWords(context, 'public', range, (part) => context.services.timelinePages.public(context.viewerId, part, true)),
   );
   return answerStatuses(call, read);
 }

@@ -3,7 +3,7 @@ import { numberOf, placeText } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { entitiesOf } from '../../../words/entities.ts';
 import type { Context } from '../../context.ts';
-import { filters } from '../../filters/api.ts';
+import { matchingFilters } from '../../filters/matches.ts';
 import { live } from '../../live-schema.ts';
 import { posts } from '../../posts/api.ts';
 import { maySee } from '../../posts/may-see.ts';
@@ -15,10 +15,11 @@ import { numberOfPlace } from '../ids.ts';
 import { toMastodonLanguage } from '../languages.ts';
 import { accountOf } from './account.ts';
 import { attachmentOf } from './attachment.ts';
+import { filterResultOf } from './filter.ts';
 import { htmlOf, quoteLineOf } from './html.ts';
 import { pollOf } from './poll.ts';
 import { timeOf, timeOrNull } from './time.ts';
-import { filterResultOf, tagLinkOf } from './words.ts';
+import { tagLinkOf } from './words.ts';
 import { sharedStatement } from '../../shared-statement.ts';
 import type { PostId } from '../../posts/events.ts';
 
@@ -30,12 +31,12 @@ export function statusOf(row: PostRow, context: Context): Promise<object | null>
 export async function originalOf(post: PostRow, context: Context, isQuoted = false) {
   const { viewerId, loaders, asker } = context;
   const { handles, hashtags } = entitiesOf(post.text);
-  const [account, facts, parent, mentions, mutedWords, poll, quoted] = await Promise.all([
+  const [account, facts, parent, mentions, filters, poll, quoted] = await Promise.all([
     accountOf(post.author, context),
     loadFacts(post.id, context),
     post.inReplyTo && loadParent(post.inReplyTo, context),
     handles.length === 0 ? [] : loaders.mentions.load(post.id).then((users) => mentionsOf(users, context)),
-    filters.Post.viewerMutedWords(post, null, context),
+    matchingFilters(post, context),
     post.poll ? pollOf(post, context) : null,
     post.quotedId ? quoteOf(post, context, isQuoted) : null,
   ]);
@@ -75,7 +76,7 @@ export async function originalOf(post: PostRow, context: Context, isQuoted = fal
     bookmarked: marks?.bookmarked,
     muted: marks?.muted,
     pinned: post.author.id === viewerId ? marks?.pinned : undefined,
-    filtered: marks ? mutedWords.map(filterResultOf) : undefined,
+    filtered: marks ? filters.map(filterResultOf) : undefined,
   };
 }
 

@@ -65,7 +65,7 @@ async function ofNotification({ readModel }: Ports, wanted: Wanted, t: Translate
     type: typeOfKind[kind],
     from: actor.id,
     title: t(titles[kind], { name: actor.name }),
-    body: post ? bodyOf(post, t) : `@${actor.handle}`,
+    body: post ? bodyOf(post, await readModel.notificationWarning(wanted.recipient, post), t) : `@${actor.handle}`,
   };
 }
 

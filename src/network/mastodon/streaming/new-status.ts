@@ -1,9 +1,9 @@
 import { createContext } from '../../../gateway/context.ts';
 import type { Context } from '../../context.ts';
-import { filters } from '../../filters/api.ts';
+import { matchingFilters } from '../../filters/matches.ts';
 import type { PostRow } from '../../rows.ts';
 import { statusOf } from '../entities/status.ts';
-import { filterResultOf } from '../entities/words.ts';
+import { filterResultOf } from '../entities/filter.ts';
 
 /** All who are pushed a post get the same row. */
 const made = new WeakMap<PostRow, { readonly root: string; readonly status: Promise<object | null> }>();
@@ -17,6 +17,6 @@ export async function newStatusOf(post: PostRow, context: Context): Promise<obje
   if (differsByReader || post.author.id === viewerId) return statusOf(post, context);
   if (made.get(post)?.root !== asker.publicUrl)
     made.set(post, { root: asker.publicUrl, status: statusOf(post, createContext(services, null, asker) as Context) });
-  const [status, mutedWords] = await Promise.all([made.get(post)!.status, filters.Post.viewerMutedWords(post, null, context)]);
-  return { ...status, ...untouched, filtered: mutedWords.map(filterResultOf) };
+  const [status, filters] = await Promise.all([made.get(post)!.status, matchingFilters(post, context)]);
+  return { ...status, ...untouched, filtered: filters.map(filterResultOf) };
 }

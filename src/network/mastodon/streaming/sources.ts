@@ -1,6 +1,8 @@
 import { numberOf } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
 import { createContext, viewerOf } from '../../../gateway/context.ts';
 import type { LiveStream, Pushed } from '../../../gateway/live/live-stream.ts';
+import { waitForPosition } from '../../context.ts';
 import type { Context } from '../../context.ts';
 import { notificationOf } from '../entities/notification.ts';
 import { statusOf } from '../entities/status.ts';
@@ -48,6 +50,18 @@ export function relayNotifications(listener: Listener): void {
   relay(listener, 'notifications', stream, async ({ notifications: edge }, context) => [
     ['notification', edge && (await notificationOf(edge.node, context))],
   ]);
+}
+
+/** Apps reload their filters on this event, so it waits until the read model has the change. */
+export function relayFilterChanges(listener: Listener): void {
+  const { context, signal } = listener;
+  async function announce(position: Position): Promise<void> {
+    await waitForPosition(context.services, ['network'], position);
+    await listener.room();
+    // The event has no data, but clients may parse the payload of every event.
+    if (!signal.aborted) listener.send('filters_changed', '{}');
+  }
+  context.services.mutedWords.watch(viewerOf(context), signal, (position) => void announce(position).catch(() => listener.broke()));
 }
 
 /** `field`: of the Subscription type, for the metrics. */

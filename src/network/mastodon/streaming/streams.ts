@@ -5,7 +5,7 @@ import { allows } from '../transport/access.ts';
 import type { Params } from '../transport/params.ts';
 import { found, Refusal } from '../transport/refusal.ts';
 import { relayMessages } from './direct.ts';
-import { relayEdits, relayNotifications, relayPosts } from './sources.ts';
+import { relayEdits, relayFilterChanges, relayNotifications, relayPosts } from './sources.ts';
 import type { Listener } from './sources.ts';
 
 /** As frames name it: `["user"]`, `["hashtag", "cats"]`. */
@@ -34,6 +34,7 @@ const streams: Readonly<Record<string, Open>> = {
     const { context } = listener;
     const mayBeNotified = allows(context.session!, 'read:notifications');
     relayPosts(listener, 'homeTimelineChanges', context.services.liveFeed.homeTimelineChanges(viewerOf(context), undefined));
+    relayFilterChanges(listener);
     if (mayBeNotified) relayNotifications(listener);
     await Promise.all([relayEdits(listener), relayMessages(listener, mayBeNotified ? ['notification', 'delete'] : ['delete'])]);
   },

@@ -182,7 +182,9 @@ export class LiveFeed {
         if (!(item instanceof PushedPost)) return false;
         const audience = this.#readLate.has(item) ? this.#audiences.find(timeline) : undefined;
         if (audience !== undefined && !shows(audience, item, log.namespace)) return true;
-        return timeline.kind !== 'user' && mutedWords?.hides(item.entry?.row, timeline.viewerId);
+        return (
+          timeline.kind !== 'user' && mutedWords?.hides(item.entry?.row, timeline.viewerId, timeline.kind === 'public' ? 'public' : 'home')
+        );
       },
       onEnd: () => {
         this.#streams.delete(stream);
