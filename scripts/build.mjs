@@ -25,7 +25,9 @@ cpSync(join(root, 'src'), dist, { recursive: true, filter: (path) => copied.has(
 
 writeFileSync(join(dist, 'build.json'), JSON.stringify({ commit: commitOfSource() }));
 
-const pages = buildPages({ configFile: join(root, 'web', 'vite.config.js'), logLevel: 'warn' }).then(() => compressPages(join(dist, 'web')));
+const pages = buildPages({ configFile: join(root, 'web', 'vite.config.js'), logLevel: 'warn' }).then(() =>
+  compressPages(join(dist, 'web')),
+);
 
 const main = join(dist, 'main.js');
 const programs = {
@@ -37,6 +39,6 @@ const programs = {
 };
 const [inputs] = await Promise.all([bundleModules(programs, bundle), bundleScript(main, bundle), pages]);
 const ofGraphiql = copyGraphiql(join(root, 'node_modules'), join(dist, 'graphiql'));
-const bundled = packagesOf(inputs.map((path) => resolve(path)));
+const bundled = packagesOf(inputs.map((path) => resolve(path)).filter((path) => !path.startsWith(dist)));
 writeFileSync(join(dist, 'licenses.md'), licensesOf([...bundled, ...ofGraphiql]));
 noteBuilt(source);

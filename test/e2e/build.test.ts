@@ -9,10 +9,10 @@ import { makeTempDir } from '../support/temp-dir.ts';
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const sources = ['src', 'web', 'scripts', 'package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];
 
-test('the site is built in a folder with spaces and accents, and a broken site fails the build', { timeout: 300_000 }, async () => {
+test('the site is built whatever the path of the checkout contains, and a broken site fails the build', { timeout: 300_000 }, async () => {
   const folder = await makeTempDir('build');
   onTestFinished(() => folder.remove());
-  const checkout = join(folder.path, 'my projects', 'étourneau');
+  const checkout = join(folder.path, 'node_modules', 'my projects', 'étourneau');
   for (const name of sources) await cp(join(root, name), join(checkout, name), { recursive: true });
   await symlink(join(root, 'node_modules'), join(checkout, 'node_modules'));
   const build = () => promisify(execFile)(process.execPath, ['scripts/build.mjs'], { cwd: checkout });

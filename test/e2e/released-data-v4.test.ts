@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
-import { applyCorrections } from '../released/corrections-v4.ts';
+import { withCorrections } from '../released/corrections-v4.ts';
 import { repeatStep } from '../released/steps.ts';
 import type { Need, Recording, Step } from '../released/steps.ts';
 import { gql } from '../support/graphql-client.ts';
@@ -19,7 +19,6 @@ import { eventually } from '../support/wait-for.ts';
 
 const released = (name: string) => fileURLToPath(new URL(`../released/${name}`, import.meta.url));
 const recording = JSON.parse(await readFile(released('expected-v4.json'), 'utf8')) as Recording;
-applyCorrections(recording.steps);
 
 test.for<[string, Need[]]>([
   ['data-v4.txz', ['provider', 'place', 'database', 'session']],
@@ -34,7 +33,7 @@ test.for<[string, Need[]]>([
     tokens: { ...recording.tokens, ...(!available.includes('session') && (await logInAll(url))) },
   };
   const isPossible = ({ needs = [] }: { needs?: readonly Need[] }) => needs.every((need) => available.includes(need));
-  const steps = recording.steps.filter(isPossible);
+  const steps = withCorrections(recording.steps, available).filter(isPossible);
   expect(steps.length).toBeGreaterThan(150);
   const expected = ({ answer, error }: Step) => normalize(error ? { error } : { answer }, available);
   const actual = async (step: Step) => normalize(await repeatStep(step, target), available);

@@ -3,6 +3,8 @@ import { startBalancer } from '../../src/cli/cluster/balancer.ts';
 import { writeClientRecords } from '../support/client-records.ts';
 import { startLoad } from '../support/load.ts';
 import type { Load } from '../support/load.ts';
+import { appAt } from '../support/mastodon-app.ts';
+import { newApp } from '../support/oauth-app.ts';
 import { startNatsCluster } from '../support/nats-cluster.ts';
 import type { NatsCluster } from '../support/nats-cluster.ts';
 import { startTestPostgres } from '../support/postgres.ts';
@@ -15,7 +17,7 @@ import { eventually } from '../support/wait-for.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import { signUp } from '../support/people-online.ts';
 import type { Online } from '../support/people-online.ts';
-import { postPictures, upload } from '../support/pictures.ts';
+import { formOf, postPictures, sample, upload } from '../support/pictures.ts';
 
 // The released version and this one in one cluster, as real processes, while clients write, read what they wrote, and are pushed. In the end all that they were
 // told is held against the log.
@@ -173,4 +175,38 @@ test.for<[gateway: Version, actors: Version]>([
   }
   // It reads everything that the present one wrote.
   await system.expectSound(load, ['released']);
+});
+
+test('what apps could do in the last release works through a new gateway before the actors are upgraded', async ({ skip }) => {
+  const system = await createSystem('features', 'last', skip);
+  const old = await system.start('released');
+  const { url } = await system.start('present', 'gateway,projections');
+  const client = await newApp(url);
+  const join = async (handle: string) => appAt(url, await client.logIn((await register(url, handle)).token));
+  const [ada, ben] = [await join('ada'), await join('ben')];
+
+  const { id: adaId } = await ada.patch('accounts/update_credentials', { source: { privacy: 'private' } });
+  await ben.post(`accounts/${adaId}/follow`);
+  const poll = { options: ['tea', 'coffee'], expires_in: 3_600 };
+  const question = await ada.post('statuses', { status: 'Which?', poll });
+  await ben.post(`polls/${question.poll.id}/votes`, { choices: [0] });
+  await ada.put(`statuses/${question.id}`, { status: 'Which one?', poll });
+  await ben.post('reports', { account_id: adaId, status_ids: [question.id] });
+  const picture = await ben.post('media', formOf(sample('location.jpg')));
+  const message = await ben.post('statuses', { status: '@ada look', visibility: 'direct', media_ids: [picture.id], sensitive: false });
+  await ada.post('statuses', { status: '@ben nice', visibility: 'direct', in_reply_to_id: message.id });
+  const list = await ben.post('lists', { title: 'Friends', replies_policy: 'list' });
+  await ben.put(`lists/${list.id}`, { title: 'Family', replies_policy: 'list' });
+  await ben.post('filters', { phrase: 'rain', context: ['home', 'notifications', 'public'], whole_word: true });
+
+  // The old node reads all of it.
+  const benOnOldNode = appAt(old.url, ben.token);
+  await expect.poll(() => benOnOldNode.get('filters')).toMatchObject([{ phrase: 'rain' }]);
+  expect(await benOnOldNode.get('lists')).toMatchObject([{ title: 'Family' }]);
+  expect(await benOnOldNode.get('conversations')).toMatchObject([{ last_status: { content: expect.stringContaining('nice') } }]);
+  expect(await benOnOldNode.get(`statuses/${question.id}`)).toMatchObject({
+    content: '<p>Which one?</p>',
+    visibility: 'private',
+    poll: { votes_count: 1 },
+  });
 });

@@ -1,7 +1,8 @@
-import type { Step } from './steps.ts';
+import type { Need, Step } from './steps.ts';
 
-/** Changes the steps in which the release was wrong. The recording itself is never edited. */
-export function applyCorrections(steps: readonly Step[]): void {
+/** Returns the steps with corrections where the release was wrong. The recording itself is never edited. */
+export function withCorrections(recorded: readonly Step[], available: readonly Need[]): readonly Step[] {
+  const steps = structuredClone(recorded);
   const step = (name: string): Step => steps.find((each) => each.name === name)!;
 
   // A post's own pictures can be kept in an edit even after the database was lost.
@@ -9,4 +10,17 @@ export function applyCorrections(steps: readonly Step[]): void {
 
   // A group lists a placeholder for each unavailable member, so that it does not look smaller than it is.
   step('/api/v1/conversations for appOfAda').answer.body[0].accounts.push({ acct: '-' });
+
+  // Mastodon sends this id as a number, and iOS apps reject a string.
+  const subscription = step('/api/v1/push/subscription for appOfAda').answer.body;
+  subscription.id = Number(subscription.id);
+
+  // A direct reply names the message before it.
+  const reply = step('/api/v1/statuses/100000000000141312 for appOfAda').answer.body;
+  Object.assign(reply, { in_reply_to_id: '100000000000140288', in_reply_to_account_id: '100000000000002048' });
+
+  // The pending request to join counts as waiting for moderators.
+  if (available.includes('database')) step('cases for mod').answer.moderation.waiting += 1;
+
+  return steps;
 }

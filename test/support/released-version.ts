@@ -13,7 +13,8 @@ const releases = {
 };
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const cache = join(root, 'node_modules/.cache/starling/released');
+/** Not below `node_modules`, where the build of b93d5a16 mistakes its own files for those of a package. */
+const cache = join(root, '.cache/released');
 const run = promisify(execFile);
 
 /**

@@ -126,7 +126,7 @@ const homes: Readonly<Record<string, RegExp>> = {
   '@fastify/busboy': /^src\/(?:media\/receive|network\/mastodon\/transport\/body)\.ts$/,
   sharp: /^src\/media\/encode\.ts$/,
   blurhash: /^src\/media\/encode\.ts$/,
-  aws4fetch: /^src\/media\/store\/in-s3\.ts$/,
+  aws4fetch: /^src\/media\/store\/s3-client\.ts$/,
   graphql: /^src\/(?:gateway\/|network\/|cli\/load\/subscription\.ts$)/,
   dataloader: /^src\/(?:gateway|network)\//,
   'lru-cache': /^src\//,
