@@ -1,3 +1,5 @@
+import { execFileSync } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { forgetDeleted } from '../../../src/cli/copy/forget.ts';
 import { userIdOf } from '../../../src/events/ids.ts';
@@ -6,6 +8,8 @@ import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
 import { appAt } from '../../support/mastodon-app.ts';
 import { online, signUp } from '../../support/people-online.ts';
 import type { Online } from '../../support/people-online.ts';
+import { download } from '../../support/pictures.ts';
+import { tempDir } from '../../support/temp-dir.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
 import { readAll } from '../../support/whole-log.ts';
@@ -40,6 +44,13 @@ async function changeAccount({ handle }: Online, type: 'SuspendAccount' | 'Resto
   await system.caughtUp();
 }
 
+async function exportMessages({ token }: Online): Promise<object[]> {
+  const path = `${await tempDir('export')}/all.zip`;
+  await writeFile(path, (await download(`${system.urls[0]}/export`, { headers: { authorization: `Bearer ${token}` } })).bytes);
+  const lines = execFileSync('unzip', ['-p', path, 'messages.ndjson'], { encoding: 'utf8' }).trim().split('\n');
+  return lines.map((line) => JSON.parse(line));
+}
+
 test('a group member never receives what was sent during their suspension', async () => {
   const [ann, ben, cem] = await threeUsers();
   const before = await sendDirect(ann, `@${ben.handle} @${cem.handle} hello`);
@@ -54,6 +65,7 @@ test('a group member never receives what was sent during their suspension', asyn
   expect(await app(restored).get('timelines/direct')).toMatchObject([{ id: after.id, in_reply_to_id: null }, { id: before.id }]);
   expect(await query(restored, `message(id: "${secret.id}") { text }`)).toBeNull();
   expect(await app(ben).get('timelines/direct')).toHaveLength(3);
+  expect((await exportMessages(ann))[1]).toMatchObject({ to: [ben.handle] });
 });
 
 test.for(['SuspendAccount', 'DeleteAccount'] as const)('a group still looks like a group after %s', async (type) => {
@@ -84,6 +96,7 @@ test('a direct reply keeps its content warning, which is erased with the message
   const { id } = await sendDirect(ben, `@${ann.handle} No!`, { in_reply_to_id: post.id, spoiler_text: 're: film' });
   expect(await app(ann).get(`statuses/${id}`)).toMatchObject({ spoiler_text: 're: film', sensitive: true });
   expect(await query(ann, `message(id: "${id}") { contentWarning }`)).toEqual({ contentWarning: 're: film' });
+  expect(await exportMessages(ben)).toMatchObject([{ contentWarning: 're: film' }]);
   await app(ben).delete(`statuses/${id}`);
   expect(JSON.stringify(await readAll(await forgetDeleted(system.node.log, job)))).not.toContain('re: film');
 });
