@@ -38,6 +38,8 @@ export const limits = {
   pinsMax: 5,
   /** People who are told of an answer because they are in the talk, besides those whom it answers or mentions. */
   addresseesMax: 20,
+  /** Newest replies of a thread that are searched to find out whether the viewer takes part. This bounds the cost for very long threads. */
+  participationRepliesMax: 500,
   /** Graphemes of a display name. */
   nameGraphemesMax: 50,
   /** Bytes of a display name as UTF-8: 50 graphemes of many combining marks must not become a page. */

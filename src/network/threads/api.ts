@@ -11,7 +11,7 @@ import { findPost } from '../accounts/names.ts';
 import { loadAddressees, othersInTalk } from './addressees.ts';
 import { groupPage } from './grouping.ts';
 import { threadMutations } from './mutations.ts';
-import { loadParticipation } from './participation.ts';
+import { takesPartInThread } from './participation.ts';
 import { readIdsAbove, readIdsBelow } from './queries.ts';
 import { loadLine, loadStanding } from './standing.ts';
 import type { ThreadLine, ThreadStanding } from './standing.ts';
@@ -66,7 +66,7 @@ export const threads = {
     whoMayAnswer: ofThread(({ rule }) => rule.toUpperCase()),
     viewerMayAnswer: ofThread(({ mayAnswer }) => mayAnswer),
     viewerBeganThread: ofThread(({ began }) => began),
-    viewerInThread: async ({ id }: PostRow, _: unknown, context: Context) => (await loadParticipation(id, context)).takesPart,
+    viewerInThread: ({ id }: PostRow, _: unknown, context: Context) => takesPartInThread(id, context),
     viewerLeftThread: ofThread(({ left }) => left),
 
     visibility: ({ closed, unlisted }: PostRow) => (closed ? 'FOLLOWERS' : unlisted ? 'UNLISTED' : 'PUBLIC'),

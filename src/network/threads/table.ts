@@ -30,7 +30,7 @@ const threadLinks = table({
     closed: 'boolean not null',
   },
   key: ['post_id'],
-  indexes: { thread_links_by_parent: '(parent_id, place)', thread_links_by_thread: '(thread_id)' },
+  indexes: { thread_links_by_parent: '(parent_id, place)', thread_links_by_thread: '(thread_id, place)' },
   addedBy: {
     PostCreated: rowsIfPostHas(['parent'], ({ postId, details }, _, parent) => ({
       post_id: postId,
