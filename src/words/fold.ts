@@ -1,3 +1,5 @@
+import { cyrillicApostrophe } from './apostrophe.ts';
+
 // What looks or sounds the same to people who search becomes the same text. It is made here and not by the database, so that its locale does not matter
 // and a replay gives the same rows on every machine.
 
@@ -14,9 +16,6 @@ const plainLetters = new Map(
   ].flatMap((pairs) => [...pairs.matchAll(/(\S+) (\S+)/g)].map(([, letter, plain]) => [letter!, plain!] as const)),
 );
 const plainLetter = new RegExp(`[${[...plainLetters.keys()].join('')}]`, 'gu');
-
-/** In Ukrainian and Belarusian it is a part of the word, and keyboards have several. */
-export const cyrillicApostrophe = String.raw`['\u2019](?<=\p{Script=Cyrillic}.)(?=\p{Script=Cyrillic})`;
 
 /**
  * Marks that people leave out: accents, points of Hebrew, Arabic and Syriac, the dots of Hindi, Punjabi and Catalan, the stroke that makes Arabic words longer, and what

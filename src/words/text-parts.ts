@@ -1,4 +1,4 @@
-import { cyrillicApostrophe } from './fold.ts';
+import { cyrillicApostrophe } from './apostrophe.ts';
 import { domain, link, mayHaveLink, unspaced, withoutPunctuation } from './links.ts';
 import { parseUrl } from './parse-url.ts';
 

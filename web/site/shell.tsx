@@ -4,10 +4,11 @@ import { t } from '../base/texts.ts';
 import { Icon } from '../parts/icon.tsx';
 import type { IconName } from '../parts/icon.tsx';
 import { LanguageButton } from '../parts/language-picker.tsx';
+import { lazy } from '../parts/lazy.tsx';
 import { Toasts } from '../parts/toast.tsx';
 import { site } from './about/site.ts';
 import { Connection } from './connection.tsx';
-import { unread, viewer } from './data/viewer.ts';
+import { unread, viewer, formerViewer } from './data/viewer.ts';
 import { Face } from './pictures/face.tsx';
 import { Nearby } from './lists/nearby.tsx';
 import { unreadMessages } from './messages/news.ts';
@@ -18,8 +19,9 @@ import { ReportDialog } from './post/report.tsx';
 import { write, WritingDialog } from './post/writing.tsx';
 import { place } from './router.ts';
 import { NewRecoveryCode } from './keys/lazy.tsx';
-import { SessionEnded } from './session-ended.tsx';
 import './shell.css';
+
+const SessionEnded = lazy(async () => (await import('./session-ended.tsx')).SessionEnded, { isQuiet: true });
 
 /** What stands around each place. */
 export function Shell({ children }: { readonly children: ComponentChildren }) {
@@ -42,7 +44,7 @@ export function Shell({ children }: { readonly children: ComponentChildren }) {
       <Muting />
       <PostDialog />
       <ReportDialog />
-      <SessionEnded />
+      {formerViewer.value && <SessionEnded />}
       <Connection />
       <Toasts />
     </>

@@ -95,6 +95,7 @@ export function peace(stage: () => Stage): void {
     expect(await lines.count()).toBe(1);
 
     await window.reload();
+    await press(window, 'All');
     await window.getByText('finch followed you').waitFor();
     await post(finch, '@lark and good night');
     await marked.getByText('good night').waitFor();

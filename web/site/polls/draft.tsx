@@ -90,7 +90,6 @@ export function PollOfDraft({ about }: { readonly about: string }) {
 export function DurationOptions() {
   return (
     <>
-      {' '}
       {durations.map(([count, unit]) => (
         <option key={count + unit} value={count * secondsOf[unit]}>
           {count.toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' })}
