@@ -74,20 +74,3 @@ function stretchesOf(parts: readonly string[]): string[] {
 function pairsOf(characters: readonly string[]): string[] {
   return characters.slice(1).map((character, at) => characters[at]! + character);
 }
-
-/** What somebody looks for among posts. */
-export interface PostSearch {
-  /** As `wordsOf` gives them. A post must have all of them. */
-  readonly words: readonly string[];
-  /** Who wrote the posts, as typed behind `from:`. */
-  readonly from: readonly string[];
-}
-
-const fromSomebody = /(?<!\S)from:(\S+)/gi;
-
-export function parsePostSearch(text: string): PostSearch {
-  return {
-    words: searchWordsOf(text.replace(fromSomebody, ' ')),
-    from: [...text.matchAll(fromSomebody)].map(([, typed]) => typed!),
-  };
-}

@@ -119,6 +119,7 @@ describe.skipIf(chromium === undefined)('real apps (skipped without Chromium)', 
       repliesCount: 1,
     });
     expect(await web.evaluate('(async () => await masto.v1.mutes.list())()')).toMatchObject([{ acct: 'bore' }]);
+    await toot('unmute', 'bore');
 
     await site.follow(`${url}/settings`);
     const session = site.getByRole('listitem').filter({ hasText: 'App: Perch' });

@@ -5,7 +5,7 @@ import type { Position } from '../../events/position.ts';
 import { limits } from '../../limits.ts';
 import { readUserLists } from '../../network/follows/queries.ts';
 import { readNotifications } from '../../network/notifications/queries.ts';
-import { wordsOfUser } from '../../network/search/tables.ts';
+import { termsOfPost, wordsOfUser } from '../../network/search/tables.ts';
 import { readHomeTimeline } from '../../network/timelines/home.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { checkClosedPosts } from './closed-check.ts';
@@ -121,8 +121,8 @@ async function compareLists({ live, rebuilt, log, findings }: Comparing, viewer:
 
 async function compareSearch({ live, rebuilt, findings }: Comparing): Promise<void> {
   const indexes = [
-    ['posts', `${networkProjection.schema}.post_words`, 'words', 'words @> $1::text[]'],
-    ['imported posts', `${networkProjection.schema}.history_words`, 'words', 'words @> $1::text[]'],
+    ['posts', `${networkProjection.schema}.post_words`, 'words || poll_words', `${termsOfPost} @> $1::text[]`],
+    ['imported posts', `${networkProjection.schema}.history_words`, 'words || poll_words', `${termsOfPost} @> $1::text[]`],
     [
       'people',
       `${networkProjection.schema}.user_words`,

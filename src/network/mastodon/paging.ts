@@ -5,6 +5,7 @@ import type { Connection, CursorKind, PageArguments } from '../../gateway/connec
 import { limits } from '../../limits.ts';
 import type { Page, PageRange } from '../../projections/pages.ts';
 import type { Call } from './route.ts';
+import { lastPositionBefore, timeOfId } from './time-ids.ts';
 import { Refusal } from './transport/refusal.ts';
 
 /** What was read of a list, newest first. */
@@ -18,6 +19,7 @@ export type Reader<Row> = (range: PageRange) => Promise<Part<Row>>;
 
 export interface Placed {
   readonly position: Position;
+  readonly createdAt?: number;
   readonly entry?: { readonly position: Position };
 }
 
@@ -38,22 +40,33 @@ const positionIn = ({ entry, position }: Placed) => entry?.position ?? position;
 
 /** The page that `max_id`, `since_id`, `min_id` and `limit` ask for, with its header `Link`. */
 export async function answerPage<Row extends Placed>(call: Call, { read, show, size, isTimeline }: Listing<Row>): Promise<object[]> {
-  const [after, above, since] = ['max_id', 'min_id', 'since_id'].map((name) => markOf(name, call));
-  const before = above ?? since;
-  const range: PageRange = {
-    take: above ? 'last' : 'first',
-    count: limitOf(call, size),
-    ...(after && { after }),
-    ...(before && { before }),
-  };
-  const { rows, goesOnAt } = await read(range);
+  const above = call.params.has('min_id');
+  const { rows, goesOnAt } = await (await boundedByIds(read, call))({ take: above ? 'last' : 'first', count: limitOf(call, size) });
   const [newest, oldest] = [rows[0], rows.at(-1)].map((row) => row && positionIn(row));
   const next = above ? oldest : (goesOnAt ?? (isTimeline ? oldest : undefined));
-  const previous = (above && goesOnAt) ?? newest;
+  const previous = (above ? goesOnAt : undefined) ?? newest;
   // In this order: toot finds `next` only at the beginning.
   const links = [next && linkTo(call, 'next', 'max_id', next), previous && linkTo(call, 'prev', 'min_id', previous)].filter(Boolean);
   if (links.length > 0) call.reply.header('link', links.join(', '));
   return present(rows.map((row) => show(row)));
+}
+
+/** Limits a list by the request's `max_id`, and its `min_id` or `since_id`. Each may be an id or a time. @throws {Refusal} */
+export async function boundedByIds<Row extends Placed>(read: Reader<Row>, call: Call): Promise<Reader<Row>> {
+  const {
+    params,
+    context: { services },
+  } = call;
+  const lower = params.has('min_id') ? 'min_id' : 'since_id';
+  const [until, since] = await Promise.all([timeOfId(params.text('max_id'), services), timeOfId(params.text(lower), services)]);
+  const newest = until === undefined ? undefined : await lastPositionBefore(until, services);
+  const after = newest ? { ...newest, index: newest.index + 1 } : markOf('max_id', call);
+  const before = since === undefined ? markOf(lower, call) : await lastPositionBefore(since, services);
+  // Imported history is not ordered by position, so its dates are compared one by one.
+  const isInPeriod = ({ entry, createdAt }: Row) =>
+    entry !== undefined || createdAt === undefined || (createdAt >= (since ?? 0) && createdAt < (until ?? Infinity));
+  const inPeriod = (since ?? until) === undefined ? read : sieved(read, isInPeriod);
+  return (range) => inPeriod({ ...(after && { after }), ...(before && { before }), ...range });
 }
 
 export async function present<Row>(rows: readonly Promise<Row | null | undefined>[]): Promise<Row[]> {

@@ -45,7 +45,7 @@ const copyToPosts = (condition: string): string => `
     select distinct on (post_id) post_id, poll from schema.poll_versions where poll is not null and ${condition} order by post_id, place desc) newest
   where posts.id = newest.post_id and posts.poll <> newest.poll`;
 
-/** Keeps `posts.poll` current. That table cannot declare this itself, because all of its changes must name the same columns. */
+/** Keeps `posts.poll` current. */
 export const copyEditedPolls: Sequel = {
   after: ['PostEdited'],
   statements(schema, commits) {

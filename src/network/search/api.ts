@@ -5,7 +5,7 @@ import type { Best, HashtagRow } from './queries.ts';
 import type { PostRow, UserRow } from '../rows.ts';
 import type { Page, PageRange } from '../../projections/pages.ts';
 import { parseHashtagPrefix } from '../../words/entities.ts';
-import { parsePostSearch, searchWordsOf } from '../../words/search-words.ts';
+import { searchWordsOf } from '../../words/search-words.ts';
 import { Edge, connectionOf, pageRange } from '../../gateway/connections.ts';
 import { postEdge } from '../timelines/entry.ts';
 import type { CursorKind, PageArguments } from '../../gateway/connections.ts';
@@ -18,6 +18,7 @@ import { viewerOf } from '../../gateway/context.ts';
 import { withoutMutedWords } from '../filters/muted-words.ts';
 import { patternOf } from '../filters/patterns.ts';
 import { hidesIn, matchRules } from '../filters/rules.ts';
+import { hasAnyTerm, parsePostSearch } from './parse-search.ts';
 
 interface SearchArguments extends PageArguments, AtLeast {
   readonly text: string;
@@ -39,12 +40,12 @@ export const search = {
 };
 
 async function findPosts(text: string, kind: CursorKind, range: PageRange, context: Context) {
-  const { readModel, logId } = context.services;
-  const { words, from } = parsePostSearch(text);
-  const authors = from.map((typed) => authorOf(typed, context));
-  return withoutMutedWords(context, 'public', range, async (part) =>
-    connectionOf(await readModel.searchPosts(context.viewerId, { words, authors }, part), logId, (row) => postEdge(kind, row)),
-  );
+  const { readModel, logId, clock } = context.services;
+  const { excluded, ...wanted } = parsePostSearch(text, (typed) => authorOf(typed, context), clock.now());
+  const viewer = wanted.inLibrary ? viewerOf(context) : context.viewerId;
+  const read = async (part: PageRange) =>
+    connectionOf(await readModel.searchPosts(viewer, wanted, part), logId, (row) => postEdge(kind, row));
+  return withoutMutedWords(context, 'public', range, read, excluded.length > 0 ? (post) => !hasAnyTerm(post, excluded) : undefined);
 }
 
 /** `from:me` is the viewer, and `from:@me` the user of that handle. Null for what cannot be a handle. */

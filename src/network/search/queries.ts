@@ -5,7 +5,8 @@ import { positionOrNull } from '../../events/position.ts';
 import { textArray } from '../../projections/postgres/database.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { PostColumns, PostRow } from '../rows.ts';
-import { authorWord, spanBits, spansOfPost } from './tables.ts';
+import { spanBits, spansOfPost, termsOfPost } from './tables.ts';
+import { authorWord } from './terms.ts';
 import { hiddenFrom, showsNobodyHidden } from '../blocks/hidden.ts';
 import { entryRows, postColumns, postRow } from '../rows.ts';
 import { live } from '../live-schema.ts';
@@ -32,7 +33,19 @@ export const bestMax = 100;
 /** Where one in this many posts has the words, a page of them is among the newest posts, and the others are not looked at. */
 const newestPerEntry = 25;
 
-const has = 'words @> $4::text[]';
+export interface PostSearch {
+  /** A post must have all of these words and terms. */
+  readonly words: readonly string[];
+  readonly authors: readonly (UserId | null)[];
+  /** A post must have one of these terms. */
+  readonly dates?: readonly string[] | undefined;
+  readonly inLibrary?: boolean;
+}
+
+/** The posts that the viewer wrote, reacted to or is mentioned in. */
+const library = `select id as post_id from ${live}.posts where author_id = $3::uuid
+  ${['likes', 'reposts', 'bookmarks'].map((table) => `union select post_id from ${live}.${table} where user_id = $3::uuid`).join(' ')}
+  union select post_id from ${live}.mentions where handle = (select handle from ${live}.users where id = $3::uuid)`;
 
 /** Who is limited is found by nobody else. */
 const shows = `${showsNobodyHidden('$3::uuid')} and (not ${isLimited('posts.author_id')} or posts.author_id = $3::uuid)`;
@@ -50,28 +63,28 @@ const longSpansMax = 64;
 
 const shortPerLong = 2 ** (spanBits.long - spanBits.short);
 
-const matchesIf = (condition: string) => `
+const matchesIf = (has: string, condition: string) => `
   select place, post_id from ${live}.post_words where ${has} and ${condition} and place < $1 and place > $2 and ${byAuthorsWhoShow}`;
 
 /** The index gives all posts with a word at once, in no order. So it is asked span by span, the newest first, and no further than the page needs. */
-const matches = `
+const matches = (has: string) => `
   with spans as materialized (
     select max(place) >> ${spanBits.long} as latest, min(place) >> ${spanBits.long} as earliest from ${live}.posts where place < $1 and place > $2)
   select of_long.* from spans, generate_series(latest, greatest(earliest, latest - ${longSpansMax - 1}), -1) long, lateral (
-    with few as materialized (${matchesIf(`${spansOfPost} @> array[~long]`)} limit ${sortedMax})
+    with few as materialized (${matchesIf(has, `${spansOfPost} @> array[~long]`)} limit ${sortedMax})
     (select * from few where (select count(*) from few) < ${sortedMax} order by place desc)
     union all
     select of_short.* from generate_series(least((long + 1) * ${shortPerLong} - 1, $1 >> ${spanBits.short}), long * ${shortPerLong}, -1) short,
-      lateral (${matchesIf(`${spansOfPost} @> array[short]`)} order by place desc) of_short
+      lateral (${matchesIf(has, `${spansOfPost} @> array[short]`)} order by place desc) of_short
     where (select count(*) from few) = ${sortedMax}
   ) of_long
   union all (
-    ${matchesIf(`(select earliest <= latest - ${longSpansMax} from spans) and place >> ${spanBits.long} <= (select latest - ${longSpansMax} from spans)`)}
+    ${matchesIf(has, `(select earliest <= latest - ${longSpansMax} from spans) and place >> ${spanBits.long} <= (select latest - ${longSpansMax} from spans)`)}
     order by place desc)`;
 
-/** `$4`: the words. A word that many posts have now is found among the newest, one after the other, and any other by the index. */
-const foundPosts: List = {
-  name: 'found-posts',
+/** `has` is the condition on a row of words. A word that many posts have now is found among the newest, one after the other, and any other by the index. */
+const foundPosts = (has: string, variant: string): List => ({
+  name: `found-posts ${variant}`,
   schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
   // Asked whether any lie before a cursor. The post at the cursor answers that, so it comes first.
@@ -86,12 +99,23 @@ const foundPosts: List = {
       order by place desc limit ${limit})
     select * from newest where (select count(*) from newest) = ${limit}
     union all (
-      select place, post_id, null::uuid from (${matches} offset 0) found
+      select place, post_id, null::uuid from (${matches(has)} offset 0) found
       where (select count(*) from newest) < ${limit} and (select ${shows} from ${live}.posts where posts.id = found.post_id) limit ${limit})`,
-};
+});
+
+/** Starts from the library, which is usually far smaller than the list of all posts with a word. */
+const foundInLibrary = (has: string, variant: string): List => ({
+  name: `found-posts ${variant}`,
+  schema: live,
+  with: `${hiddenFrom('$3::uuid')}, found as materialized (
+    select matching.place, matching.post_id from (${library}) library,
+      lateral (select * from ${live}.post_words where post_id = library.post_id offset 0) matching where ${has}),`,
+  entries: (condition) => `select place, post_id, null::uuid as reposted_by from found
+    where (select ${shows} from ${live}.posts where posts.id = found.post_id) and ${condition}`,
+});
 
 /** Like `foundPosts`: a common word fills the page from the newest rows, and any other is found by the index. */
-function foundHistory({ within, orderBy, limit }: HistoryRange): string {
+function foundHistory(has: string, { within, orderBy, limit }: HistoryRange): string {
   const isShown = `(select ${shows} from ${live}.posts where posts.id = found.post_id)`;
   return `
     with ${hiddenFrom('$3::uuid')},
@@ -115,19 +139,22 @@ export async function searchPosts(
   session: Session,
   logId: LogId,
   viewer: UserId | null,
-  { words, authors }: { readonly words: readonly string[]; readonly authors: readonly (UserId | null)[] },
+  { words, authors, dates, inLibrary = false }: PostSearch,
   range: PageRange,
 ): Promise<Page<PostRow>> {
   const all = [...words, ...authors.map(authorWord)];
   // Every post has all of no words. No post has an empty one.
-  const values = [viewer, textArray(all.length === 0 ? [''] : all)];
+  const values = [viewer, textArray(all.length === 0 && !dates && !inLibrary ? [''] : all), ...(dates ? [textArray(dates)] : [])];
+  const has = `${termsOfPost} @> $4::text[]${dates ? ` and ${termsOfPost} && $5::text[]` : ''}`;
+  const variant = `${dates !== undefined} ${inLibrary}`;
+  const list = (inLibrary ? foundInLibrary : foundPosts)(has, variant);
   const [page] = await readPagesWithHistory(session, logId, range, {
     listCount: 1,
-    regular: async (part) => [await readPage(session, logId, foundPosts, entryRows, part, values)],
+    regular: async (part) => [await readPage(session, logId, list, entryRows, part, values)],
     async history(part) {
       const found = await session.query<PostColumns>({
-        name: `found-history ${part.variant}`,
-        text: foundHistory(part),
+        name: `found-history ${variant} ${part.variant}`,
+        text: foundHistory(inLibrary ? `${has} and post_id in (${library})` : has, part),
         values: [...part.values, ...values],
       });
       return [found.map((columns) => postRow(logId, columns))];

@@ -1,8 +1,9 @@
-import type { UserId } from '../../events/ids.ts';
 import { table } from '../../projections/tables/table.ts';
-import { createdAtOf, isPublic } from '../posts/events.ts';
-import type { PostContent } from '../posts/events.ts';
+import type { EventAbout } from '../../projections/tables/table.ts';
+import { createdAtOf, isPublic, timeOfPost } from '../posts/events.ts';
+import type { PostContent, PostCreated } from '../posts/events.ts';
 import { wordsOf } from '../../words/search-words.ts';
+import { authorWord, dateTerms, propertyTerms } from './terms.ts';
 
 // The words by which posts and people are found. All of one post stand in one row: a row for each word took three times as long to write, and four times
 // the space.
@@ -16,18 +17,28 @@ export const spanBits = { short: 24, long: 29 } as const;
 /** SQL of the two spans of a post, by which the index gives the posts of one time alone. The number of the long one is inverted. */
 export const spansOfPost = `(array[place >> ${spanBits.short}, ~(place >> ${spanBits.long})])`;
 
+const termColumns = {
+  words: 'text[] collate "C" not null',
+  poll_words: 'text[] collate "C" not null',
+  // What no edit changes, such as the date.
+  fixed_terms: 'text[] collate "C" not null',
+} as const;
+
+/** SQL of everything by which a post is found. */
+export const termsOfPost = '(words || poll_words || fixed_terms)';
+
 /** Public posts. An unlisted one is not found. */
 export const postWords = table({
   name: 'post_words',
   columns: {
     post_id: 'uuid not null',
     place: 'bigint not null',
-    words: 'text[] collate "C" not null',
+    ...termColumns,
   },
   key: ['post_id'],
-  indexes: { post_words_by_word: `using gin (words, ${spansOfPost}) ${pendingWords}` },
+  indexes: { post_words_by_word: `using gin (${termsOfPost}, ${spansOfPost}) ${pendingWords}` },
   addedBy: { PostCreated: (post, about) => (post.history ? [] : wordsOfPost(post, about)) },
-  changedBy: { PostEdited: wordsOfPost },
+  changedBy: { PostEdited: editableWords },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
 });
@@ -35,16 +46,16 @@ export const postWords = table({
 /** The same for imported history, which is found after all other posts and ordered by the time it was written. */
 export const historyWords = table({
   name: 'history_words',
-  columns: { post_id: 'uuid not null', place: 'bigint not null', created_at: 'bigint not null', words: 'text[] collate "C" not null' },
+  columns: { post_id: 'uuid not null', place: 'bigint not null', created_at: 'bigint not null', ...termColumns },
   key: ['post_id'],
-  indexes: { history_words_by_word: `using gin (words) ${pendingWords}`, history_words_by_date: '(created_at, place)' },
+  indexes: { history_words_by_word: `using gin (${termsOfPost}) ${pendingWords}`, history_words_by_date: '(created_at, place)' },
   addedBy: {
     PostCreated(post, about) {
-      const rows = post.history ? [wordsOfPost(post, about)].flat() : [];
+      const rows = post.history ? wordsOfPost(post, about) : [];
       return rows.map((row) => ({ created_at: createdAtOf(post.postId, post.history, about.time), ...row }));
     },
   },
-  changedBy: { PostEdited: wordsOfPost },
+  changedBy: { PostEdited: editableWords },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
 });
@@ -79,13 +90,19 @@ export const userWords = table({
   },
 });
 
-/** The author counts as a word of a post, so that `from:` is no case of its own. No text has such a word. */
-export function authorWord(author: UserId | null): string {
-  return `@${author}`;
+/** The columns that an edit changes. It has the poll only if that has changed. */
+function editableWords({ postId, text, details }: PostContent, { user }: EventAbout) {
+  if (!isPublic(details)) return [];
+  const words = [authorWord(user), ...wordsOf(visibleText(text, details)), ...propertyTerms({ ...details, text })].join(' ');
+  return [{ post_id: postId, words, ...(details?.poll && { poll_words: wordsOf(details.poll.options.join(' ')).join(' ') }) }];
 }
 
-function wordsOfPost({ postId, text, details }: PostContent, { user }: { readonly user: UserId }) {
-  return isPublic(details) ? { post_id: postId, words: [authorWord(user), ...wordsOf(visibleText(text, details))].join(' ') } : [];
+function wordsOfPost(post: PostCreated, about: EventAbout) {
+  const { postId, inReplyTo, details, history } = post;
+  const isReply = Boolean(inReplyTo ?? history?.parentUnavailable);
+  const properties = propertyTerms({ isReply, hasPoll: Boolean(details?.poll), hasQuote: Boolean(details?.quote) });
+  const fixed = [...dateTerms(timeOfPost(postId, createdAtOf(postId, history, about.time))), ...properties].join(' ');
+  return editableWords(post, about).map((row) => ({ fixed_terms: fixed, poll_words: '', ...row }));
 }
 
 function visibleText(text: string, details: { readonly contentWarning?: string } | undefined): string {

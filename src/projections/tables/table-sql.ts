@@ -186,7 +186,6 @@ export function createAppend(schema: SchemaName, declared: Table): Append {
   // Rows are completed at the end, when all others are there.
   const { completedBy: _, ...table } = declared;
   const noted = { removed: new Map<string, readonly string[]>(), changed: new Map<string, readonly string[]>() };
-  const key = table.key.join(', ');
   const note = (verb: keyof typeof noted, rows: readonly Row[]) =>
     rowSets(rows).flatMap((set) => {
       const name = `${verb}_${table.name}_${signsOf(table, set.columns)}`;
@@ -205,12 +204,29 @@ export function createAppend(schema: SchemaName, declared: Table): Append {
     ],
     afterLoad: () => [
       ...[...noted.removed].map(([name, columns]) => removeSql(table, columns, `schema.${name} gone`)),
-      ...[...noted.changed].map(([name, columns]) =>
-        changeSql(table, columns, `(select distinct on (${key}) * from schema.${name} order by ${key}, place desc)`),
-      ),
+      ...latestChangesSql(table, noted.changed),
       ...[...noted.removed.keys(), ...noted.changed.keys()].map((name) => `drop table schema.${name}`),
     ],
   };
+}
+
+/** Gives each column its latest noted value. `noted` has the columns of each table of changes; columns that are in the same tables are set together. */
+function latestChangesSql(table: Table, noted: ReadonlyMap<string, readonly string[]>): string[] {
+  const key = table.key.join(', ');
+  const identifying = [...table.key, 'place'];
+  const groups = new Map<string, readonly string[]>();
+  for (const column of Object.keys(table.columns).filter((each) => !identifying.includes(each))) {
+    const sources = [...noted.keys()].filter((name) => noted.get(name)!.includes(column)).join();
+    if (sources !== '') groups.set(sources, [...(groups.get(sources) ?? identifying), column]);
+  }
+  return [...groups].map(([sources, columns]) => {
+    const changes = sources.split(',').map((name) => `select ${columns.join(', ')} from schema.${name}`);
+    return changeSql(
+      table,
+      columns,
+      `(select distinct on (${key}) * from (${changes.join(' union all ')}) changes order by ${key}, place desc)`,
+    );
+  });
 }
 
 export function completeSql({ name, completedBy, completedAfterLoad }: Table): string[] {

@@ -45,7 +45,7 @@ export interface Table<Columns extends ColumnTypes = ColumnTypes, Whole = Row, P
    */
   readonly countedIn?: Readonly<Record<`${string}.${string}`, keyof Columns & string>>;
   /**
-   * For a table with many rows, whose events never add a row that is there already, and whose changes all name the same columns. A replay then adds rows without looking for
+   * For a table with many rows, whose events never add a row that is there already. A replay then adds rows without looking for
    * earlier ones, and makes keys and indexes last: that takes half the time.
    */
   readonly appendedByReplay?: boolean;

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { joinWithApp } from '../../support/app-users.ts';
 import type { AppUser } from '../../support/app-users.ts';
+import { importerFor } from '../../support/imported-history.ts';
 import { formOf, sample, upload } from '../../support/pictures.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
@@ -81,4 +82,25 @@ it('stores line breaks in forms as \\n', async () => {
   await fetch(`${url}/rest/tweet/amy`, { method: 'POST', headers, body: new URLSearchParams({ tweet: sent }) });
   await system.caughtUp();
   expect(await amy.get(`statuses/${(await amy.ids('timelines/home'))[0]}/source`)).toMatchObject({ text: stored });
+});
+
+it('paginates by the ids that clients compute from dates', async () => {
+  const user = await joinWithApp(url, 'diarist');
+  const idAt = (time: string | number) => BigInt(new Date(time).getTime()) << 16n;
+  const daysAgo = (days: number) => Date.now() - days * 86_400_000;
+  const read = async (query: string) =>
+    (await user.get(`accounts/${user.id}/statuses?${query}`)).map(({ content }: { content: string }) => content.slice(3, -4)).join(' ');
+  const [, second] = [await user.say('one'), await user.say('two'), await user.say('three')];
+  expect(await read(`since_id=${idAt(daysAgo(1))}`)).toBe('three two one');
+  expect(await read(`max_id=${idAt(daysAgo(30))}`)).toBe('');
+  expect(await read(`max_id=${idAt(daysAgo(-1))}`)).toBe('three two one');
+  expect(await read(`max_id=${idAt(second.created_at)}`)).toBe('one');
+  expect(await read(`min_id=${idAt(second.created_at)}&limit=1`)).toBe('two');
+  expect(await user.get(`timelines/home?max_id=${idAt(daysAgo(30))}`)).toEqual([]);
+
+  const { post } = importerFor(system, user.handle);
+  await post('recent', daysAgo(7));
+  await post('ancient', '2015-01-01');
+  expect(await read(`max_id=${idAt(daysAgo(30))}`)).toBe('ancient');
+  expect(await read(`since_id=${idAt('2017-01-01')}`)).toBe('three two one recent');
 });

@@ -1,7 +1,8 @@
 import { crc32 } from 'node:zlib';
 import type { PostId } from '../../../src/network/posts/events.ts';
 import type { UserId } from '../../../src/events/ids.ts';
-import { authorWord, partsOfName, wordsOfUser } from '../../../src/network/search/tables.ts';
+import { partsOfName, wordsOfUser } from '../../../src/network/search/tables.ts';
+import { authorWord } from '../../../src/network/search/terms.ts';
 import { textArray } from '../../../src/projections/postgres/database.ts';
 import { wordsOf } from '../../../src/words/search-words.ts';
 import type { Comparing } from './compare-rows.ts';

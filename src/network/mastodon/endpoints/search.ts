@@ -1,3 +1,4 @@
+import type { Position } from '../../../events/position.ts';
 import { limits } from '../../../limits.ts';
 import { readHandle } from '../../accounts/names.ts';
 import { users } from '../../accounts/users-api.ts';
@@ -9,7 +10,7 @@ import { accountOf } from '../entities/account.ts';
 import { statusOf } from '../entities/status.ts';
 import { tagOf } from '../entities/words.ts';
 import { userAt } from '../ids.ts';
-import { fromConnection, limitOf, markOf, present } from '../paging.ts';
+import { boundedByIds, fromConnection, limitOf, present } from '../paging.ts';
 import { isOutsideScopes } from '../redaction.ts';
 import { openRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
@@ -77,17 +78,16 @@ async function findPosts(typed: string, count: number, call: Call): Promise<read
     return post && !isOutsideScopes(post, context) ? [post] : [];
   }
   const author = params.text('account_id');
-  const text = author ? `${typed} from:@${found(await userAt(author, context)).handle}` : typed;
-  const read = readerOf<PostRow>('POSTS', text, context);
-  const before = markOf('min_id', call);
+  const local = typed.replaceAll(/(?<=from:)\S+/g, (handle) => withoutHost(handle, context));
+  const text = author ? `${local} from:@${found(await userAt(author, context)).handle}` : local;
+  const read = await boundedByIds(readerOf<PostRow>('POSTS', text, context), call);
   const rows: PostRow[] = [];
-  let after = markOf('max_id', call);
+  let after: Position | undefined;
   for (let asked = 0; asked < count && (asked === 0 || after); asked += limits.pageSizeMax) {
     const part = await read({
       take: 'first',
       count: Math.min(count, limits.pageSizeMax),
       ...(after && { after }),
-      ...(before && { before }),
     });
     rows.push(...part.rows);
     after = part.goesOnAt;
