@@ -188,7 +188,7 @@ function dataPage(): string {
     '# Data outside the log',
     'This page tells you what you lose with the PostgreSQL database, and what a [backup](operating.md#back-up) restores. Starling rebuilds accounts, posts, follows, direct messages and all other read models from the event log. It cannot rebuild the tables below, or the files of [pictures](pictures.md). `starling replay` leaves both unchanged.',
     table(['data', 'table', 'in a backup'], rows),
-    'Backups leave out short-lived rows, so that a restore neither sends old mail again nor revives a link that was already used.',
+    'Backups leave out short-lived rows, so that a restore neither sends old mail again nor revives a link that was already used. `starling log copy` copies those rows too, because a copy takes over from its source.',
     '## After losing the database',
     'If Starling starts with an empty database on an existing log, it logs a warning, and `starling status` repeats it for a week. To get the tables back, restore a backup or start with the previous database.',
     "If you continue without them, everyone has to log in again, confirm their email address again, and add the server to their apps again. Nothing becomes more public: the registration mode and each user's default post visibility are events. Gateways rebuild the rows of posted pictures from the log and the store, and compute new checksums from the files as they are. Files that were uploaded but never posted remain; `starling verify --media` lists them.",

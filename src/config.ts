@@ -222,6 +222,10 @@ export function readConfig(
   return { ...config, media, siteKey };
 }
 
+export function isSettingGiven(name: SettingName, environment: NodeJS.ProcessEnv = process.env): boolean {
+  return fromEnvironment(environment, name) !== undefined;
+}
+
 function fromEnvironment(environment: NodeJS.ProcessEnv, name: SettingName): string | undefined {
   const text = environment[settings[name].environment];
   if (name === 'port' && text !== undefined && isServiceAddress(text)) return undefined;

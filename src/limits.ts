@@ -110,6 +110,8 @@ export const limits = {
   mediaStoreJobRetryMs: 120_000,
   /** Bytes that pictures leave free on their disk: the log may be there too. */
   mediaFreeBytesMin: 256 * 1024 * 1024,
+  /** Bytes that a backup leaves free on the disk of the data directory: the log and PostgreSQL must be able to grow. */
+  backupFreeBytesMin: 256 * 1024 * 1024,
   /** How long a slow phone may take to send a picture. */
   uploadTimeoutMs: 10 * 60_000,
   /** Uploads under way at one node, and those of one user. */

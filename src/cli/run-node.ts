@@ -5,6 +5,7 @@ import type { Logger } from '../logger.ts';
 import { detectStateLoss } from '../network/state-loss.ts';
 import type { Node } from '../node/node.ts';
 import { loadSavedSessions } from './backup/saved-sessions.ts';
+import { loadCopiedTables } from './copy/copied-tables.ts';
 import { serveControl } from './control/server.ts';
 import { launchNode } from '../node/launch.ts';
 import { createJobs } from './control/jobs.ts';
@@ -33,6 +34,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
     workerProgram: roles.includes('gateway') ? workerProgram : undefined,
     async beforeServing(opened, database, log) {
       await loadSavedSessions(opened, database, logger);
+      await loadCopiedTables(opened, database, config.databaseUrl !== undefined);
       await detectStateLoss(database, log, logger);
     },
   });

@@ -13,6 +13,10 @@ export interface StateTable {
   readonly backup: 'all' | 'none' | { readonly where: string; readonly description: string };
   /** The column that holds the owner's user id, if the cleanup job should delete the rows of deleted accounts. */
   readonly onAccountDeletion: { readonly deleteBy: string } | 'by-feature' | 'keep';
+  /** With `by-feature`: the column that holds the owner's user id. `log copy --forget` leaves out the rows of deleted accounts by it. */
+  readonly owner?: string;
+  /** For rows that have no owner column: they are left out with the row of `table` whose column `key` equals their column `by`. */
+  readonly parent?: { readonly table: string; readonly key: string; readonly by: string };
   /** The column by which the cleanup job finds expired rows: a `timestamptz`, or a `bigint` of milliseconds since the epoch. */
   readonly expiry: { readonly timestamp: string } | { readonly epochMs: string } | 'by-feature' | 'never';
   /** Set if the rows, or rows that they reference, contain log positions. They are invalid beside a copy of the log that has other positions. */
@@ -24,6 +28,7 @@ export const sessionsState: StateTable = {
   description: 'sessions and app authorizations',
   backup: 'all',
   onAccountDeletion: 'by-feature',
+  owner: 'user_id',
   expiry: 'by-feature',
   dependsOnPositions: true,
 };
@@ -195,6 +200,7 @@ export const stateTables: readonly StateTable[] = [
     description: 'Web Push subscriptions',
     backup: { where: `subscription ? 'app'`, description: 'only those of apps; browsers renew theirs' },
     onAccountDeletion: 'by-feature',
+    parent: { table: 'starling.sessions', key: 'token_hash', by: 'token_hash' },
     expiry: 'by-feature',
     dependsOnPositions: true,
   },
@@ -203,6 +209,7 @@ export const stateTables: readonly StateTable[] = [
     description: 'queued Web Push notifications',
     backup: 'none',
     onAccountDeletion: 'by-feature',
+    parent: { table: 'starling.push_subscriptions', key: 'token_hash', by: 'token_hash' },
     expiry: 'by-feature',
     dependsOnPositions: true,
   },
@@ -226,6 +233,7 @@ export const stateTables: readonly StateTable[] = [
     description: 'trackers',
     backup: 'all',
     onAccountDeletion: 'by-feature',
+    owner: 'owner',
     expiry: 'never',
   },
   {
@@ -233,6 +241,7 @@ export const stateTables: readonly StateTable[] = [
     description: 'messages collected by trackers',
     backup: 'all',
     onAccountDeletion: 'by-feature',
+    parent: { table: 'trackers.trackers', key: 'id', by: 'tracker' },
     expiry: 'by-feature',
   },
   {

@@ -78,6 +78,7 @@ export interface Node {
   readonly publicUrl: Config['publicUrl'];
   /** Where pictures are kept. */
   readonly media: Config['media'];
+  readonly siteKeySource: Config['siteKey'];
   readonly clock: Clock;
   readonly random: Random;
   readonly logger: Logger;
@@ -161,7 +162,14 @@ export async function startNode(application: Application, config: Config, option
     ? readSide && (await (await loadingGateway)({ ...node, ...readSide }, config, stack))
     : target && (await workers?.startGateways(target, { ready, metrics: metrics.text, announce: membership.serve }, ports));
   logger.info({ node: id, roles, elapsedMs: clock.now() - startedAt }, 'node started');
-  return { ...node, workerFailed: workers?.failed, url: gateway?.url, publicUrl: config.publicUrl, media: config.media };
+  return {
+    ...node,
+    workerFailed: workers?.failed,
+    url: gateway?.url,
+    publicUrl: config.publicUrl,
+    media: config.media,
+    siteKeySource: config.siteKey,
+  };
 
   async function startReadSide(at: DatabaseTarget): Promise<ReadSide> {
     const opened = await openReadSide(at, readSidePorts(), stack);

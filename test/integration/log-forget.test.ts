@@ -123,7 +123,7 @@ describe('a copy that forgets', () => {
   });
 });
 
-test('a copy has all pictures; one that forgets has those that are shown or reported', async () => {
+test('a copy has all pictures; one that forgets describes those that are shown or reported, and gives the same rows', async () => {
   const writer = createWriter();
   const picture = (n: number) => ({
     id: String(n).repeat(32),
@@ -139,6 +139,7 @@ test('a copy has all pictures; one that forgets has those that are shown or repo
   await by(1, post(1), post(2), post(3), { type: 'ProfileChanged', avatar: picture(4), header: picture(5) });
   await by(1, { type: 'ProfileChanged', avatar: picture(6) }, { type: 'ProfileChanged', avatar: null });
   await by(2, { type: 'ReportMade', reportId: reportIdOf(1), userId: writer.userId(1), postId: postIdOf(3), reason: 'look' });
+  await by(2, { type: 'ProfileChanged', header: picture(0) }, { type: 'ProfileChanged', header: null });
   await by(2, post(7), { type: 'ProfileChanged', avatar: picture(8), header: picture(9) }, { type: 'AccountDeleted' });
   for (const n of [2, 3]) await writer.remove(1, n);
 
@@ -149,8 +150,18 @@ test('a copy has all pictures; one that forgets has those that are shown or repo
     await copyLog(source, target, quiet).finally(() => target.close());
     const copied = await openLmdbLog({ eventTypes, directory, ...ports });
     const text = JSON.stringify(await allOf(copied).finally(() => copied.close()));
-    for (const field of ['id', 'description'] as const) expect(all.filter((n) => text.includes(picture(n)[field]))).toEqual(kept);
+    expect(all.filter((n) => text.includes(picture(n).description))).toEqual(kept);
   }
   await expectInCopy(writer.log, all);
-  await expectInCopy(await forgetDeleted(writer.log, quiet), [1, 3, 5]);
+  const redacted = await forgetDeleted(writer.log, quiet);
+  await expectInCopy(redacted, [1, 3, 5]);
+  const digests = [];
+  for (const log of [writer.log, redacted]) {
+    const { reach, database } = await postgres.project(log);
+    await reach((await log.tail())!.position);
+    await eventually(async () => !(await networkProjection.cleanUp!.isNeeded(database, live)), 'deleted accounts are cleaned up');
+    digests.push(await digestTable(database, live, 'picture_uses'));
+  }
+  expect(digests[1]).toEqual(digests[0]);
+  expect(all.filter((n) => !redacted.forgotten.hasPicture(picture(n).id, undefined))).toEqual([1, 3, 5]);
 });

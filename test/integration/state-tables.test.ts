@@ -38,6 +38,7 @@ test('a table is restored after the tables that it references, and never without
     const [child, parent] = [stateTables[childIndex]!, stateTables[parentIndex]!];
     return (
       childIndex < parentIndex ||
+      (parent.onAccountDeletion !== 'keep' && child.parent?.table !== parent.name) ||
       (child.backup !== 'none' && parent.backup !== 'all') ||
       (parent.dependsOnPositions && !child.dependsOnPositions)
     );
@@ -55,14 +56,24 @@ test('the cleanup policies name columns of the right type', async () => {
   }
 });
 
-test('a restore fills columns that were added since the backup with their defaults', async () => {
+/** Saves the tables, runs the statement, and restores them. */
+async function restoreAfter(statement: string): Promise<void> {
   const directory = await openDataDirectory(await tempDir('state'));
   onTestFinished(() => directory.release());
-  await sql('insert into starling.read_marks select gen_random_uuid(), n from generate_series(1, 5001) n');
   const file = await open(directory.inside(savedSessionsName), 'wx');
   await saveSessions(database, file).finally(() => file.close());
-  await sql('truncate starling.read_marks; alter table starling.read_marks add column added integer not null default 7');
-
+  await sql(statement);
   await loadSavedSessions(directory, database, silentLogger);
+}
+
+test('a restore fills columns that were added since the backup with their defaults', async () => {
+  await sql('insert into starling.read_marks select gen_random_uuid(), n from generate_series(1, 5001) n');
+  await restoreAfter('truncate starling.read_marks; alter table starling.read_marks add column added integer not null default 7');
   expect(await sql('select added, count(*)::int from starling.read_marks group by added')).toEqual([{ added: 7, count: 5001 }]);
+});
+
+test('a restore keeps a JSON null, such as a cleared default language, and Unicode line separators', async () => {
+  await sql(`insert into starling.app_notes values (gen_random_uuid(), 'posting', 'a\u2028b', 'null')`);
+  await restoreAfter('truncate starling.app_notes');
+  expect(await sql('select name, value::text from starling.app_notes')).toEqual([{ name: 'a\u2028b', value: 'null' }]);
 });

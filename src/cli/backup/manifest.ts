@@ -2,17 +2,19 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { siteKeyFile } from '../../disk/site-key-file.ts';
 import type { GiveWay } from '../../pace.ts';
 import { JobFailed } from '../control/protocol.ts';
 
 export const manifestName = 'manifest.json';
 
-/** 2: the file of the sessions has rows of other tables too. 3: pictures. */
-const backupFormat = 3;
+/** 2: the file of the sessions has rows of other tables too. 3: pictures. 4: the site key. */
+const backupFormat = 4;
 
 /** Backups without these can be restored by older versions. */
-export function formatFor(rowsOfOtherTables: number, pictures: number): number {
-  if (pictures > 0) return backupFormat;
+export function formatFor(rowsOfOtherTables: number, pictures: number, hasSiteKey: boolean): number {
+  if (hasSiteKey) return 4;
+  if (pictures > 0) return 3;
   return rowsOfOtherTables > 0 ? 2 : 1;
 }
 
@@ -57,7 +59,7 @@ export async function verifyManifest(folder: string, expected: readonly string[]
   const { createdAt, logId, commits, sessions, files } = manifest;
   const isWhole = [createdAt, logId].every((value) => typeof value === 'string') && [commits, sessions].every(Number.isSafeInteger);
   if (!isWhole || !Array.isArray(files)) throw damaged('its manifest cannot be read');
-  for (const name of expected) {
+  for (const name of manifest.format >= 4 ? [...expected, siteKeyFile] : expected) {
     const wanted = files.find((file) => file?.name === name);
     if (wanted === undefined) throw damaged(`${name} is missing`);
     const found = await digest(join(folder, name)).catch(() => undefined);

@@ -1,17 +1,14 @@
-import { createReadStream } from 'node:fs';
 import { type FileHandle, rm } from 'node:fs/promises';
-import { createInterface } from 'node:readline';
 import type { DataDirectory } from '../../disk/data-directory.ts';
+import { exists } from '../../disk/exists.ts';
 import type { Logger } from '../../logger.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import { insertRows, isOfTable, loadTables, finishTables, saveTables } from './saved-tables.ts';
-import { markStateRestored } from '../../network/state-loss.ts';
-import { restSweeper } from '../../network/media/uploads.ts';
+import { loadRows, readRows, saveTables } from './saved-tables.ts';
 
 // Users would miss their sessions, and these are not in the log. So a backup has them in a file, with a JSON object on each line.
 // A restore leaves that file in the data directory, and the next start puts the sessions into the database.
 
-/** Sessions that a backup reads, or a restore writes, with one statement. */
+/** Sessions that a backup reads with one statement. */
 const sessionsPerStatementMax = 5_000;
 
 export const savedSessionsName = 'sessions.ndjson';
@@ -38,30 +35,8 @@ export async function saveSessions(database: Database, file: FileHandle): Promis
 /** Loads the sessions that a restore left, and removes the file when all are in the database. */
 export async function loadSavedSessions(directory: DataDirectory, database: Database, logger: Logger): Promise<void> {
   const path = directory.inside(savedSessionsName);
-  const lines = createInterface({ input: createReadStream(path), crlfDelay: Infinity });
-  let batch: string[] = [];
-  const others: string[] = [];
-  const flush = async (): Promise<void> => {
-    await insertRows(database, 'starling.sessions', batch);
-    batch = [];
-  };
-  try {
-    for await (const line of lines) {
-      const rows = isOfTable(line) ? others : batch;
-      if (rows.push(line) < sessionsPerStatementMax) continue;
-      // Sessions first: other rows refer to them.
-      if (batch.length > 0) await flush();
-      await loadTables(database, others.splice(0));
-    }
-  } catch (cause) {
-    if ((cause as NodeJS.ErrnoException).code === 'ENOENT') return;
-    throw cause;
-  }
-  if (batch.length > 0) await flush();
-  await loadTables(database, others);
-  await finishTables(database);
-  await restSweeper(database);
-  await markStateRestored(database);
+  if (!(await exists(path))) return;
+  await loadRows(database, readRows(path));
   await rm(path);
   logger.info({}, 'sessions of the backup are back');
 }

@@ -1,9 +1,10 @@
-import { access, open, writeFile } from 'node:fs/promises';
+import { access, open, stat, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import type { Config } from '../../config.ts';
 import { DataDirectoryError } from '../../disk/data-directory-error.ts';
-import { postgresFolder } from '../../disk/data-directory.ts';
+import { logFolder, postgresFolder } from '../../disk/data-directory.ts';
 import { exists } from '../../disk/exists.ts';
+import { readSiteKey, siteKeyFile, writeSiteKey } from '../../disk/site-key-file.ts';
 import { syncPath } from '../../disk/sync-path.ts';
 import type { LmdbEventLog } from '../../events/lmdb/log.ts';
 import { logFileName } from '../../events/lmdb/log.ts';
@@ -16,6 +17,9 @@ import { assertReplaceable, draftOf, pack, refuseToReplace } from '../backup/arc
 import { describeCopy } from '../backup/describe-copy.ts';
 import { createManifest, formatFor, manifestName } from '../backup/manifest.ts';
 import { gatherBeside } from '../backup/partial.ts';
+import { requireSpace } from '../backup/require-space.ts';
+import { copiedTablesName } from '../copy/copied-tables.ts';
+import { readPictureStatus } from '../../network/machine-room/picture-status.ts';
 import { saveSessions, savedSessionsName } from '../backup/saved-sessions.ts';
 import { existingSystem } from '../command.ts';
 import type { CommandContext } from '../command.ts';
@@ -32,17 +36,19 @@ import type { JobContext } from '../control/server.ts';
 
 export const spec: CommandSpec = {
   name: 'backup',
-  summary: 'Write a consistent copy of the event log, the sessions and the pictures into one file, while Starling runs or not.',
+  summary:
+    'Write a consistent copy of the event log, the tables outside it, the pictures and the site key into one file, while Starling runs or not.',
   positionals: [{ name: 'FILE', says: 'where to; a .tar.gz that only its owner can read' }],
   options: { force: { says: 'replace FILE when it exists' }, 'without-media': { says: 'leave out the files of pictures' } },
   settings: ['data', 'logLevel'],
-  environment: ['database', 'media'],
+  environment: ['database', 'media', 'siteKey'],
   meanings: {
-    database: 'the PostgreSQL that has the sessions, where it is not the embedded one; needed while nothing runs',
+    database: 'the PostgreSQL that has the tables, where it is not the embedded one; needed while nothing runs',
     media: 'where the pictures are, if not in the data directory; needed while nothing runs',
   },
   notes: [
-    'Everything else is built again from the log by the first start after a restore.',
+    'The first start after a restore rebuilds the read models from the log. docs/data.md lists the tables that a backup includes.',
+    'The command refuses to begin if the backup would not fit, or would nearly fill the disk of the data directory.',
     'A log on servers is backed up with the tools of its servers: docs/operating.md shows how.',
   ],
 };
@@ -82,6 +88,10 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
   return gatherBeside(file, async (folder) => {
     step('saving sessions');
     const { database } = readSideOf(node);
+    await requireSpace(file, node.directory.path, {
+      logBytes: (await stat(join(node.directory.inside(logFolder), logFileName))).size,
+      pictureBytes: withoutMedia ? 0 : ((await readPictureStatus(database, undefined, node.clock)).stored?.bytes ?? 0),
+    });
     await forgetDeletedOwners(database);
     await deleteLeftovers({ ...node, database });
     const sessionsFile = await open(join(folder, savedSessionsName), 'wx', 0o600);
@@ -91,22 +101,25 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
     await write(join(folder, logFileName), log.backup(join(folder, logFileName), apart?.copy));
     step('listing pictures');
     const { rows, pictures, lacking, more } = await gatherPictures(node, withoutMedia ? undefined : node.media, folder, context);
+    const siteKey = await readSiteKey(node.siteKeySource);
+    if (siteKey !== undefined) await writeSiteKey(folder, siteKey);
+    const saved = [logFileName, savedSessionsName, ...(siteKey === undefined ? [] : [siteKeyFile])];
     step('checking the copy');
     const about = await (apart?.describeCopy ?? describeCopy)(folder);
     const manifest = await (apart?.createManifest ?? createManifest)(
       {
-        format: formatFor(others, rows + pictures),
+        format: formatFor(others, rows + pictures, siteKey !== undefined),
         createdAt: new Date(node.clock.now()).toISOString(),
         ...about,
         sessions,
         ...(pictures > 0 && { pictures }),
       },
-      [join(folder, logFileName), join(folder, savedSessionsName)],
+      saved.map((name) => join(folder, name)),
       giveWay,
     );
     await writeFile(join(folder, manifestName), `${JSON.stringify(manifest, null, 2)}\n`);
     step('packing');
-    const names = [manifestName, logFileName, savedSessionsName];
+    const names = [manifestName, ...saved];
     await write(
       draftOf(folder),
       pack(folder, names, file, { replace, signal: context.signal, more, giveWay, packApart: apart?.packFiles }),
@@ -149,8 +162,8 @@ function embeddedLogOf(node: Node): LmdbEventLog {
 /** Without this check our node would start an empty PostgreSQL: the backup would have no sessions, and look like a good one. */
 async function requireSessions({ databaseUrl, logEngine, dataDirectory }: Config): Promise<void> {
   if (databaseUrl !== undefined || logEngine !== 'lmdb') return;
-  // After a restore the sessions are in a file, until the first start.
-  const places = [postgresFolder, savedSessionsName].map((name) => access(join(dataDirectory, name)));
+  // After a restore or a copy the sessions are in a file, until the first start.
+  const places = [postgresFolder, savedSessionsName, copiedTablesName].map((name) => access(join(dataDirectory, name)));
   await Promise.any(places).catch((cause: unknown) => {
     throw new DataDirectoryError(
       `there is no PostgreSQL in ${dataDirectory}, which would have the sessions: say where it is with DATABASE_URL, or, if it is lost, start Starling once`,

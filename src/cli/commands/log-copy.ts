@@ -1,8 +1,9 @@
-import { readConfig } from '../../config.ts';
+import { isSettingGiven, readConfig } from '../../config.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import type { LogId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import { createLogger } from '../../logger.ts';
+import { describeState } from '../../network/state-tables.ts';
 import { systemRandom } from '../../random.ts';
 import { serverSettings } from '../../settings.ts';
 import { UsageError } from '../terminal/arguments.ts';
@@ -10,44 +11,48 @@ import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import type { CommandContext } from '../command.ts';
 import { compareLogs } from '../copy/compare-logs.ts';
 import type { LogComparison } from '../copy/compare-logs.ts';
-import { copyLog } from '../copy/copy-log.ts';
+import { copySystem } from '../copy/copy-system.ts';
+import type { CopiedSystem } from '../copy/copy-system.ts';
 import { forgetDeleted } from '../copy/forget.ts';
-import type { CopySummary } from '../copy/copy-log.ts';
-import { addressForms, isSameLog, openLogToFill, openLogToRead, parseLogAddress } from '../copy/log-address.ts';
+import { addressForms, isSameLog, openLogToRead, parseLogAddress } from '../copy/log-address.ts';
 import type { LogAddress, LogPorts } from '../copy/log-address.ts';
-import { JobFailed } from '../control/protocol.ts';
 import type { JobContext } from '../control/server.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
-import type { CopiedLog } from '../../events/copy/log-import.ts';
 
 export const spec: CommandSpec = {
   name: 'log',
-  summary: 'Copy a whole event log into another place, or into what an earlier copy has left there.',
+  summary: 'Copy an event log to another place, with the tables outside the log, the pictures and the site key.',
   positionals: [
     { name: 'copy', says: 'the only thing that can be done with a log' },
     { name: 'FROM', says: `${addressForms}; Starling may run on it` },
     { name: 'TO', says: 'the same form; empty, or begun by an earlier copy of FROM' },
   ],
   options: {
-    verify: { says: 'compare the two event by event afterwards' },
+    verify: { says: 'compare the two logs event by event afterwards' },
     forget: {
       says: 'leave out what was written in deleted posts and by deleted accounts, and former avatars and headers, unless an open report names it; TO must be empty',
     },
+    'log-only': { says: 'copy only the log, without tables, pictures and site key' },
     'verify-only': { says: 'compare, and copy nothing; also where Starling runs on TO' },
   },
   settings: ['replicas', 'logLevel'],
-  environment: serverSettings.filter((name) => name !== 'database'),
+  environment: [...serverSettings, 'media', 'siteKey'],
   meanings: {
+    database: 'the database of FROM, if it is not embedded; otherwise, for a TO on servers, the empty database that receives the tables',
+    media:
+      'the picture store of FROM, if it is not in its data directory; otherwise, for a TO on servers, the store that receives the pictures',
+    siteKey: 'the site key of FROM, if it is not in its data directory',
     nats: 'servers of jetstream:SPACE; several with commas between',
     eventStoreDb: 'server of eventstoredb:SPACE, as esdb://HOST:2113?tls=false',
   },
   notes: [
-    'What users delete stays in the log, and in every backup of it. To be rid of it: stop Starling, copy the log with --forget into an empty place, start on the copy, and remove the old log with its backups. Places, ids, handles and times stay, and what an open report names: close it first.',
-    'The files of pictures are not copied: give TO the same STARLING_MEDIA, or the folder media.',
+    'Deleted content stays in the log and in its backups. To erase it: stop Starling, copy the data directory with --forget into an empty one, and start on the copy. If you use DATABASE_URL, start the copy with a new, empty database. Check the copy with "starling verify --media", then remove the old directory, database and backups. Positions, ids, handles and times remain, and so does whatever an open report names: close it first.',
+    `The tables outside the log hold: ${describeState()}. Each run replaces the tables of the previous run. A database that nodes have used is never changed.`,
+    'Anything that could not be copied is listed after "NOT COPIED", with what to do. Keep FROM until you have dealt with these lines.',
     'Interrupted and run again, it goes on. Run again later, it adds what FROM has got since. Until it is complete, nothing starts on TO.',
     'Let only one of the two go on afterwards: where positions are kept, the same position would else name two events.',
     'Positions are kept between data directories and JetStream, so that cursors and read models stay valid. EventStoreDB gives positions of its own.',
-    'Exit code: 0 done, 1 failed or, with --verify, different or missing in TO.',
+    'Exit code: 0 done, also if a part was not copied for lack of a setting; 1 failed or, with --verify, different or missing in TO.',
   ],
 };
 
@@ -63,12 +68,28 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const job: JobContext = { signal: interrupts.signal, report: display.show };
   const { log: whole, dense } = await openLogToRead(source, ports);
   try {
-    const log = given.switches.has('forget') ? await forgetDeleted(whole, job) : whole;
+    const redacted = given.switches.has('forget') ? await forgetDeleted(whole, job) : undefined;
+    const log = redacted ?? whole;
     let upTo = (await log.tail())?.position;
     if (!given.switches.has('verify-only')) {
-      const copied = await copyInto(target, { id: log.id, namespace: log.namespace, dense }, log, ports, job, given.switches.has('forget'));
+      const plan = {
+        from: source,
+        to: target,
+        sourceLogId: log.id,
+        forgotten: redacted?.forgotten,
+        databaseUrl: config.databaseUrl,
+        // The defaults of these two refer to ./data, which may be neither FROM nor TO.
+        media: isSettingGiven('media') ? config.media : undefined,
+        siteKey: config.siteKey && 'hex' in config.siteKey ? config.siteKey.hex : undefined,
+        ports,
+        job,
+      };
+      const copied = await copySystem(log, plan, { dense, logOnly: given.switches.has('log-only') });
       display.finish();
       for (const line of describeCopy(copied, log.id, given.switches.has('forget'))) terminal.print(line);
+      for (const { outcome, message } of copied.parts)
+        terminal.print(outcome === 'done' ? message : `${terminal.bold('NOT COPIED:')} ${message}`);
+      if (copied.parts.some(({ outcome }) => outcome === 'failed')) return 1;
       if (!given.switches.has('verify')) return 0;
       upTo = copied.upTo;
     }
@@ -79,27 +100,6 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   } finally {
     display.finish();
     await whole.close();
-  }
-}
-
-const forgetWantsRoom = 'TO has commits of an earlier copy, which may hold what was deleted since: with --forget, choose an empty place';
-
-type Copied = CopySummary & { readonly id: LogId };
-
-async function copyInto(
-  address: LogAddress,
-  source: CopiedLog,
-  log: EventLog,
-  ports: LogPorts,
-  job: JobContext,
-  forget: boolean,
-): Promise<Copied> {
-  const target = await openLogToFill(address, source, ports);
-  try {
-    if (forget && target.count() > 0) throw new JobFailed('COPY_DIVERGED', forgetWantsRoom);
-    return { ...(await copyLog(log, target, job)), id: target.id };
-  } finally {
-    await target.close();
   }
 }
 
@@ -118,7 +118,7 @@ async function compareWith(
   }
 }
 
-function describeCopy({ copied, commits, id }: Copied, sourceId: LogId, forget: boolean): string[] {
+function describeCopy({ copied, commits, id }: CopiedSystem, sourceId: LogId, forget: boolean): string[] {
   const ids =
     id === sourceId
       ? `Log id and positions are those of FROM (${id}): cursors and read models stay valid.`

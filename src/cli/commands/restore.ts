@@ -6,6 +6,7 @@ import { logFileName, openLmdbLog, renewLogId } from '../../events/lmdb/log.ts';
 import { createLogger } from '../../logger.ts';
 import type { Logger } from '../../logger.ts';
 import { systemRandom } from '../../random.ts';
+import { readSiteKey, siteKeyFile, writeSiteKey } from '../../disk/site-key-file.ts';
 import { syncPath } from '../../disk/sync-path.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { unpack } from '../backup/archive.ts';
@@ -43,7 +44,9 @@ export async function run(given: Arguments, { terminal, clock }: CommandContext)
     const ownMedia = directory.inside('media');
     const media = config.media ?? { folder: ownMedia };
     await Promise.all(
-      [folder, log, ownMedia, directory.inside(savedSessionsName)].map((path) => rm(path, { recursive: true, force: true })),
+      [folder, log, ownMedia, directory.inside(savedSessionsName), directory.inside(siteKeyFile)].map((path) =>
+        rm(path, { recursive: true, force: true }),
+      ),
     );
     await mkdir(folder, { mode: 0o700 });
     let manifest: Manifest;
@@ -51,7 +54,7 @@ export async function run(given: Arguments, { terminal, clock }: CommandContext)
       await unpack(
         resolve(given.positionals[0]!),
         folder,
-        (name) => [manifestName, logFileName, savedSessionsName].includes(name) || isOfPictures(name),
+        (name) => [manifestName, logFileName, savedSessionsName, siteKeyFile].includes(name) || isOfPictures(name),
       );
       manifest = await verifyManifest(folder, [logFileName, savedSessionsName]);
       if (manifest.pictures) await verifyPictures(folder);
@@ -74,6 +77,8 @@ export async function run(given: Arguments, { terminal, clock }: CommandContext)
         { cause },
       );
     }
+    const siteKey = await readSiteKey({ directory: folder });
+    if (siteKey !== undefined) await writeSiteKey(directory.path, siteKey);
     await mkdir(log, { mode: 0o700 });
     await rename(join(folder, savedSessionsName), directory.inside(savedSessionsName));
     await rename(join(folder, logFileName), join(log, logFileName));

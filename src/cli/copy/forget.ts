@@ -7,7 +7,9 @@ import { asReported } from '../../network/messages/events.ts';
 import { userStreamOf } from '../../events/ids.ts';
 import { isOpen } from '../../network/posts/events.ts';
 import type { PostId } from '../../network/posts/events.ts';
-import type { StreamName } from '../../events/ids.ts';
+import type { StreamName, UserId } from '../../events/ids.ts';
+import type { Picture } from '../../network/media/picture.ts';
+import { picturesInEvent } from '../../network/media/pictures-in-event.ts';
 import type { JobContext } from '../control/server.ts';
 import { readCommits } from './read-commits.ts';
 import { faces } from '../../network/accounts/events.ts';
@@ -26,8 +28,15 @@ interface Deleted {
   readonly openReports: ReadonlyMap<ReportId, ReportMade>;
 }
 
+/** What a copy leaves out, for the data outside the log. */
+export interface Forgotten {
+  hasAccount(userId: UserId): boolean;
+  /** True if only redacted events name the picture, or if a deleted account never posted it. Valid once the whole log has been copied. */
+  hasPicture(id: string, owner: UserId | undefined): boolean;
+}
+
 /** The same log without the personal fields of what is deleted by now. Reads the log once. */
-export async function forgetDeleted(log: EventLog, { signal, report }: JobContext): Promise<EventLog> {
+export async function forgetDeleted(log: EventLog, { signal, report }: JobContext): Promise<EventLog & { readonly forgotten: Forgotten }> {
   const last = (await log.tail())?.position.commit ?? 0;
   const posts = new Set<PostId>();
   const accounts = new Set<StreamName>();
@@ -64,9 +73,17 @@ export async function forgetDeleted(log: EventLog, { signal, report }: JobContex
     if (postId) posts.delete(postId);
   }
   const toForget = personalFieldsOf({ posts, accounts, formerFaces, openReports });
-  const forget = (commit: RecordedCommit) => withoutDeleted(commit, toForget);
+  const isPictureForgotten = new Map<string, boolean>();
+  function forget(commit: RecordedCommit): RecordedCommit {
+    const redacted = withoutDeleted(commit, toForget);
+    for (const picture of redacted.events.flatMap(picturesInEvent))
+      if (isPictureForgotten.get(picture.id) !== false) isPictureForgotten.set(picture.id, isPlaceholder(picture));
+    return redacted;
+  }
+  const hasAccount = (userId: UserId) => accounts.has(userStreamOf(userId));
   return {
     ...log,
+    forgotten: { hasAccount, hasPicture: (id, owner) => isPictureForgotten.get(id) ?? (owner !== undefined && hasAccount(owner)) },
     async commitAt(position) {
       const commit = await log.commitAt(position);
       return commit && forget(commit);
@@ -126,9 +143,21 @@ function withoutDeleted(commit: RecordedCommit, toForget: FieldsToForget): Recor
 function without(event: DomainEvent, forgotten: readonly string[]): DomainEvent {
   const fields = Object.entries(event).flatMap(([name, value]) => {
     if (!forgotten.includes(name)) return [[name, value]];
-    // Or its thread would show everybody that there was an answer.
-    if (name === 'details' && isVersion(event) && !isOpen(event.details)) return [[name, { visibility: event.details?.visibility }]];
+    if (name === 'details' && isVersion(event)) {
+      const media = event.details?.media?.map(placeholderFor);
+      // Without its visibility, the thread would show everyone that there was a reply.
+      const details = { ...(!isOpen(event.details) && { visibility: event.details?.visibility }), ...(media && { media }) };
+      return Object.keys(details).length > 0 ? [[name, details]] : [];
+    }
+    if (name === 'media' && event.type === 'MessageSent') return [[name, event.media?.map(placeholderFor)]];
+    // Null records that the picture was removed.
+    if (event.type === 'ProfileChanged' && faces.some((face) => face === name)) return [[name, value && placeholderFor(value as Picture)]];
     return typeof value === 'string' ? [[name, '']] : [];
   });
   return Object.fromEntries(fields) as DomainEvent;
 }
+
+/** Keeps the random id, so that the copy gives the same rows in `picture_uses`, from which the sweeper learns which files to delete. */
+const placeholderFor = ({ id }: Picture): Picture => ({ id, width: 1, height: 1, animated: false, blurhash: '' });
+
+const isPlaceholder = ({ blurhash }: Picture): boolean => blurhash === '';

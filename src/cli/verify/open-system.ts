@@ -54,8 +54,8 @@ async function scratchDatabase(ports: LogPorts, stack: ShutdownStack): Promise<D
 }
 
 /** The PostgreSQL of a data directory. Where it does not run, this starts it and keeps the directory locked. */
-async function ownDatabase(
-  { dataDirectory, logEngine }: Config,
+export async function ownDatabase(
+  { dataDirectory, logEngine }: Pick<Config, 'dataDirectory' | 'logEngine'>,
   ports: LogPorts,
   stack: ShutdownStack,
 ): Promise<DatabaseTarget | undefined> {

@@ -118,8 +118,8 @@ it('a backup is restored when every file is what was saved, and not where one is
   await expect(verified()).rejects.toMatchObject({ code: 'BACKUP_DAMAGED', message: expect.stringContaining('log.mdb is missing') });
   await write('{');
   await expect(verified()).rejects.toMatchObject({ code: 'BACKUP_DAMAGED' });
-  await write(JSON.stringify({ format: 4, otherwise: true }));
-  await expect(verified()).rejects.toMatchObject({ code: 'BACKUP_NEWER', message: expect.stringContaining('reads up to 3') });
+  await write(JSON.stringify({ format: 5, otherwise: true }));
+  await expect(verified()).rejects.toMatchObject({ code: 'BACKUP_NEWER', message: expect.stringContaining('reads up to 4') });
 });
 
 it('sessions are saved whole where the disk takes a part of what is written', async () => {

@@ -1,0 +1,56 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { gql, register } from '../support/graphql-client.ts';
+import { appAt } from '../support/mastodon-app.ts';
+import { startNatsServer } from '../support/nats-server.ts';
+import { startTestPostgres } from '../support/postgres.ts';
+import { releasedProgram } from '../support/released-version.ts';
+import { newDatabaseUrl } from '../support/small-site.ts';
+import { runStarling, startStarling } from '../support/starling-process.ts';
+import { tempDir } from '../support/temp-dir.ts';
+import { eventually } from '../support/wait-for.ts';
+import { readWholeLog } from '../support/whole-log.ts';
+
+test('nodes of two versions share the registration mode and default visibility, which become events after the upgrade', async ({
+  skip,
+}) => {
+  const released = await releasedProgram('last');
+  if ('missing' in released) return skip(released.missing);
+  const [nats, postgres, copy] = await Promise.all([startNatsServer({ jetStream: true }), startTestPostgres(), tempDir('copy')]);
+  onTestFinished(async () => void (await Promise.all([nats.remove(), postgres.stop()])));
+  const env = { NATS_URL: nats.url, DATABASE_URL: await newDatabaseUrl(postgres), STARLING_LOG: 'jetstream' };
+  async function start(program?: string) {
+    const dataDirectory = await tempDir('node');
+    const node = await startStarling({ dataDirectory, env, program });
+    onTestFinished(async () => void (await node.stop()));
+    return { ...node, dataDirectory };
+  }
+  async function recorded() {
+    await runStarling(['log', 'copy', 'jetstream:starling', copy, '--log-only'], { env });
+    const events = (await readWholeLog(copy)).commits.flatMap((commit) => commit.events);
+    return events.filter(({ type }) => type === 'RegistrationModeChanged' || type === 'DefaultVisibilityChosen');
+  }
+
+  const old = await start(released.program);
+  const { token } = await register(old.url, 'ada');
+  const current = await start();
+  await eventually(async () => (await gql(current.url, '{ user(handle: "ada") { id } }')).user, 'the new read model is built');
+  for (const [writer, reader, mode, privacy] of [
+    [current, old, 'closed', 'private'],
+    [old, current, 'invited', 'unlisted'],
+  ] as const) {
+    await runStarling(['registration', mode, '--data', writer.dataDirectory]);
+    await appAt(writer.url, token).patch('accounts/update_credentials', { source: { privacy } });
+    expect((await gql(reader.url, '{ about { joining } }')).about.joining).toBe(mode.toUpperCase());
+    await expect(register(reader.url, 'stranger')).rejects.toThrow(/registration-closed|invitation/);
+    expect(await appAt(reader.url, token).post('statuses', { status: mode })).toMatchObject({ visibility: privacy });
+  }
+  expect(await recorded()).toEqual([]);
+
+  await old.stop();
+  await expect.poll(recorded, { timeout: 90_000, interval: 1_000 }).toEqual(
+    expect.arrayContaining([
+      { type: 'RegistrationModeChanged', mode: 'INVITED' },
+      { type: 'DefaultVisibilityChosen', visibility: 'unlisted', whileLocked: false },
+    ]),
+  );
+}, 240_000);
