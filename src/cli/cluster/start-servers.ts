@@ -3,9 +3,11 @@ import { narrowEnvironment, readProgramSearch } from '../../config.ts';
 import type { Config } from '../../config.ts';
 import { postgresFolder } from '../../disk/data-directory.ts';
 import type { DataDirectory } from '../../disk/data-directory.ts';
+import { ensureSiteKey } from '../../disk/site-key-file.ts';
 import type { Logger } from '../../logger.ts';
 import type { ShutdownStack } from '../../node/shutdown-stack.ts';
 import { startEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
+import { systemRandom } from '../../random.ts';
 import type { Terminal } from '../terminal/terminal.ts';
 import { superviseNatsHealth } from './nats-health.ts';
 import { configureNatsServers } from './nats-servers.ts';
@@ -51,6 +53,7 @@ export async function startSharedServers(
     DATABASE_URL: databaseUrl,
     STARLING_LOG: 'jetstream',
     STARLING_LOG_REPLICAS: String(natsServer.ports.length),
+    STARLING_SITE_KEY: await ensureSiteKey(config.siteKey ?? { directory: directory.path }, systemRandom),
     STARLING_LABEL: config.label,
     STARLING_LOG_LEVEL: config.logLevel,
   };

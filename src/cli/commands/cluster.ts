@@ -7,6 +7,7 @@ import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import type { SettingName } from '../../settings.ts';
 import { startBalancer } from '../cluster/balancer.ts';
 import { assertFree, freePorts } from '../cluster/free-ports.ts';
+import { writeLocalCluster } from '../cluster/local-cluster.ts';
 import { findNatsServer } from '../cluster/nats-server-binary.ts';
 import { countNatsServers } from '../cluster/nats-servers.ts';
 import { openStartedProcesses } from '../cluster/orphans.ts';
@@ -33,6 +34,7 @@ export const spec: CommandSpec = {
     'nats-port': { placeholder: 'PORT', says: 'of the first NATS server, the others follow; 0 takes any free ones (default 4222)' },
   },
   settings,
+  environment: ['siteKey'],
   meanings: { data: 'data directory (default ./data-cluster)' },
   notes: [
     'It brings its own servers, and takes no other settings. nats-server is looked for on PATH, or where STARLING_NATS_SERVER says.',
@@ -42,7 +44,7 @@ export const spec: CommandSpec = {
 };
 
 export async function run(given: Arguments, { terminal, clock, interrupts }: CommandContext): Promise<number> {
-  const { environment, unused } = narrowEnvironment(settings);
+  const { environment, unused } = narrowEnvironment([...settings, 'siteKey']);
   const config = readConfig(given.flags, environment, undefined, { data: './data-cluster' });
   if (unused.length > 0) terminal.say(`not used here, since a cluster brings its own servers: ${unused.join(', ')}`);
   const count = (name: string, otherwise: number): number => wholeNumber(given, name, otherwise, 1, limits.clusterNodesMax);
@@ -67,9 +69,10 @@ export async function run(given: Arguments, { terminal, clock, interrupts }: Com
     const gatewayPorts = await startNodes(counts, { ...servers, directory, demo, operators: demo ? 'everybody' : config.operators });
     const balancer = await startBalancer(config, gatewayPorts);
     stack.push('balancer', () => balancer.close());
+    const address = `http://${config.host.includes(':') ? `[${config.host}]` : config.host}:${balancer.port}`;
+    await writeLocalCluster(directory.path, { url: address, natsUrl: servers.natsUrl, databaseUrl: servers.databaseUrl });
 
     if (await waitUntilReady(gatewayPorts, clock, interrupts.signal)) {
-      const address = `http://${config.host}:${balancer.port}`;
       const lines = [
         '',
         terminal.bold('The cluster is ready'),

@@ -1,6 +1,10 @@
 import { tmpdir } from 'node:os';
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { readConfig } from '../../config.ts';
+import type { Config } from '../../config.ts';
+import { DataDirectoryError } from '../../disk/data-directory-error.ts';
+import { logFolder, requireDataDirectory } from '../../disk/data-directory.ts';
+import { exists } from '../../disk/exists.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import { limits } from '../../limits.ts';
 import { createLogger } from '../../logger.ts';
@@ -9,6 +13,7 @@ import { createShutdownStack } from '../../node/shutdown-stack.ts';
 import { serverSettings } from '../../settings.ts';
 import { section, UsageError } from '../terminal/arguments.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
+import { localClusterSettings } from '../cluster/local-cluster.ts';
 import type { CommandContext } from '../command.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
 import type { Terminal } from '../terminal/terminal.ts';
@@ -43,14 +48,14 @@ export const spec: CommandSpec = {
     'It changes nothing, and Starling may run meanwhile: it takes one core, at low priority. Run it after a crash, a restore, a move or an upgrade. Exit code: 0 sound, 1 something was found.',
     'It rebuilds the read models in temporary tables, which need as much room. With a read-only replica, or a role without the right TEMPORARY, it starts a PostgreSQL for them below TMPDIR.',
     'Its memory does not grow with the log: it sorts on disk, 0.3 KB a commit, in the data directory or else below TMPDIR.',
-    'For a cluster, name the log and the database: --log jetstream with NATS_URL and DATABASE_URL. Without DATABASE_URL it reads the log alone.',
+    'For a cluster, name the log and the database: --log jetstream with NATS_URL and DATABASE_URL. Without DATABASE_URL it reads the log alone. For "starling cluster", --data with its directory or that of a node is enough.',
     'It waits until the rows of deleted accounts are gone. Where Starling does not run, nobody removes them, and it reads the log alone.',
   ],
 };
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
   const { terminal, clock, interrupts } = context;
-  const config = readConfig(given.flags);
+  const config = await readSystemConfig(given);
   const sample = {
     users: wholeNumber(given, 'users', limits.verifyUsersDefault, 0, 9_999_999_999),
     seed: wholeNumber(given, 'seed', 1, 0, 2 ** 32 - 1),
@@ -84,6 +89,19 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
     display.finish();
     await stack.stop();
   }
+}
+
+/** @throws {DataDirectoryError} with the settings that are needed, if --data names a node whose log is on unknown servers. */
+async function readSystemConfig({ flags }: Arguments): Promise<Config> {
+  const config = readConfig(flags);
+  const { logEngine, dataDirectory } = config;
+  if (logEngine !== 'lmdb' || (await exists(join(dataDirectory, logFolder)))) return config;
+  await requireDataDirectory(dataDirectory);
+  const cluster = await localClusterSettings(dataDirectory);
+  if (cluster) return readConfig({ ...cluster, ...flags });
+  throw new DataDirectoryError(
+    `there is no event log in ${dataDirectory}: for a node of a cluster, pass --log and --space, and set NATS_URL and DATABASE_URL as that node has them`,
+  );
 }
 
 async function readRecords({ text }: Arguments, log: EventLog): Promise<Pick<VerifyOptions, 'answers' | 'subscribers'>> {

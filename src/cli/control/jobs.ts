@@ -1,4 +1,5 @@
 import type { Node } from '../../node/node.ts';
+import { findLocalCluster } from '../cluster/local-cluster.ts';
 import type { Job } from './job.ts';
 import type { JobName } from './protocol.ts';
 import type { RunJob } from './server.ts';
@@ -29,5 +30,9 @@ const jobs: Readonly<Record<JobName, () => Promise<Job<unknown>>>> = {
 
 /** The jobs that a running node does for the command line. Each is loaded at its first use. */
 export function createJobs(node: Node): RunJob {
-  return async (request, context) => (await jobs[request.job]()).run(node, request.arguments, context);
+  return async (request, context) => {
+    // In `starling cluster`, links lead to the balancer: the ports of the gateways change with each start.
+    const publicUrl = node.publicUrl ?? (await findLocalCluster(node.directory.path))?.url;
+    return (await jobs[request.job]()).run({ ...node, publicUrl }, request.arguments, context);
+  };
 }
