@@ -329,6 +329,17 @@ export const limits = {
   importLineBytesMax: 1024 * 1024,
   /** Bytes of one post or person in a JSON file: beyond it the file is no list of them, and would fill the memory. */
   importRecordBytesMax: 4 * 1024 * 1024,
+  /** Bytes of an imported ZIP, packed or unpacked. Videos make archives large, and are never read. */
+  importZipBytesMax: 64 * 1024 ** 3,
+  /** Files in an imported ZIP, and the bytes of their names and metadata: this list is kept in memory. */
+  importZipFilesMax: 250_000,
+  importZipDirectoryBytesMax: 64 * 1024 * 1024,
+  /** How many times a ZIP, or a file in it, may expand. ZIP bombs reach 1,000. */
+  importZipRatioMax: 200,
+  /** Unpacked bytes up to which any ratio is harmless. */
+  importZipRatioFromBytes: 16 * 1024 * 1024,
+  /** Estimated bytes of memory for the posts and messages of the archives in one import, which have to be sorted. */
+  importArchiveMemoryBytesMax: 1024 ** 3,
   /** Users whose home timelines `verify` compares by default, and the entries of each. Some users have tens of thousands. */
   verifyUsersDefault: 500,
   verifyEntriesPerUserMax: 1_000,

@@ -92,7 +92,10 @@ describe('import', () => {
     expect(first).toMatchObject({ exitCode: 0, output: expect.stringContaining(`Imported 60 users, ${follows} follows and 150 posts`) });
     const node = await start(sources.dataDirectory);
     const again = await runStarling(importArguments(sources));
-    expect(again).toMatchObject({ exitCode: 0, output: expect.stringContaining(`${60 + follows + 150} of them had been there before`) });
+    expect(again).toMatchObject({
+      exitCode: 0,
+      output: expect.stringContaining(`${follows + 150} of the follows, posts and reactions had been imported before`),
+    });
     expect(await amounts(node.url)).toEqual({ UserRegistered: 60, UserFollowed: follows, PostCreated: 150 });
     expect((await gql(node.url, whole)).user).toMatchObject({ followerCount: 59 });
     expect((await gql(node.url, login, { handle: 'u17' })).login).toEqual({ token: expect.any(String), userErrors: [] });
@@ -108,7 +111,7 @@ describe('import', () => {
     await node.kill();
     expect(await killed).toMatchObject({ exitCode: 1, output: expect.stringContaining('went away before the job ended') });
     const finished = await runStarling(importArguments(sources));
-    expect(finished).toMatchObject({ exitCode: 0, output: expect.stringContaining('had been there before') });
+    expect(finished).toMatchObject({ exitCode: 0, output: expect.stringContaining('already had an account') });
     const again = await start(sources.dataDirectory);
     expect(await amounts(again.url)).toEqual({ UserRegistered: 400, UserFollowed: follows, PostCreated: 1_500 });
   });
@@ -130,7 +133,7 @@ describe('import', () => {
       'the node takes another import',
       60_000,
     );
-    expect(next).toMatchObject({ exitCode: 0, output: expect.stringContaining('had been there before') });
+    expect(next).toMatchObject({ exitCode: 0, output: expect.stringContaining('already had an account') });
   });
 
   test('names the line that is wrong, and imports nothing', async () => {

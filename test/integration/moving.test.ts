@@ -147,7 +147,7 @@ test('lists of Mastodon, saved by a spreadsheet, fill those that are here with w
     'private.json': JSON.stringify({ followedTags: Array.from({ length: limits.followedTagsMax + 1 }, (_, at) => `tag${at}`) }),
     'follows.csv': 'follower,followee\ngus,hal\ngus,ivy\n',
   });
-  expect((await run({ posts })).leftOut).toEqual([leftOut('whose server', 1), leftOut('hashtags beyond', 1), leftOut('--follows', 1)]);
+  expect((await run({ posts })).leftOut).toEqual([leftOut('other servers', 1), leftOut('hashtags beyond', 1), leftOut('--follows', 1)]);
   await run(filesIn(folder));
   expect((await listsOf(gus)).lists).toEqual([{ title: '#1', members: { edges: [{ node: { handle: 'hal' } }] } }]);
 });
@@ -173,7 +173,7 @@ test('messages are refused as posts, and from a folder of another name than thei
   await expect(run({ ...asPosts, postsFormat: 'lines' })).rejects.toThrow('never become posts');
   await expect(run({ messages: dirname(messages) })).rejects.toThrow('name the folder "joe"');
   await expect(run({ ...(await archiveOf('kim', {})), messages, author: 'kim' })).rejects.toThrow('may be another');
-  await expect(run({ messages: `${messages}.zip` })).rejects.toThrow('neither an unpacked export');
+  await expect(run({ messages: `${messages}.zip` })).rejects.toThrow('neither a Starling export');
 });
 
 test('verify finds no fault after all that', async () => {

@@ -138,6 +138,8 @@ const homes: Readonly<Record<string, RegExp>> = {
   '@simplewebauthn/server': /^src\/network\/passkeys\/webauthn\.ts$/,
   'openid-client': /^src\/network\/identities\/provider\.ts$/,
   'web-push': /^src\/network\/web-push\/send\.ts$/,
+  yauzl: /^src\/cli\/import\/folders\/zip\.ts$/,
+  htmlparser2: /^src\/network\/trackers\/sources\/html-text\.ts$/,
   yazl: /^src\/network\/export\/zip\.ts$/,
   tar: /^src\/cli\/backup\/archive\.ts$/,
   pino: /^src\/logger\.ts$/,

@@ -1,12 +1,13 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { csvLine, openKeptFile } from '../../src/cli/track/kept-file.ts';
+import { openKeptFile } from '../../src/cli/track/kept-file.ts';
 import { Matcher, parseKeywords } from '../../src/network/trackers/matcher.ts';
-import { textOfHtml } from '../../src/network/trackers/sources/mastodon.ts';
+import { textOfHtml } from '../../src/network/trackers/sources/html-text.ts';
 import { parseOutsideSources } from '../../src/outside/sources.ts';
 import { belongsTo } from '../../src/network/trackers/sources/web-socket.ts';
 import { tempDir } from '../support/temp-dir.ts';
+import { csvLine } from '../../src/network/export/csv.ts';
 
 describe('keywords', () => {
   test.each([
@@ -56,7 +57,7 @@ test('sources are named by the operator, with the type that follows from the add
 
 test('the HTML of Mastodon becomes text, and nothing else', () => {
   const html = '<p>One &amp; <a href="https://x.example">two</a><br />three</p><p>&lt;script&gt; &#39;</p>';
-  expect(textOfHtml(html)).toBe("One & two\nthree\n\n<script> '");
+  expect(textOfHtml(html)).toBe("One & two (https://x.example)\nthree\n\n<script> '");
 });
 
 test.each([

@@ -8,28 +8,35 @@ import { serverSettings } from '../../settings.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { UsageError } from '../terminal/arguments.ts';
 import { waitUntilReadable } from '../control/as-operator.ts';
-import { aHandle, aNumber, aPath, aText, job, oneOf, optional, wrong } from '../control/job.ts';
+import { aHandle, aNumber, aPath, aSwitch, aText, job, oneOf, optional, wrong } from '../control/job.ts';
 import { JobFailed } from '../control/protocol.ts';
 import type { JobContext } from '../control/server.ts';
 import type { CommandContext } from '../command.ts';
-import { type ImportSummary, importNetwork } from '../import/import-network.ts';
+import { importNetwork } from '../import/import-network.ts';
 import { type Intake, openIntake } from '../import/pictures/intake.ts';
 import { postsFormats } from '../import/posts-format.ts';
 import { pacedCommands } from '../import/sending/paced-commands.ts';
-import { counted } from '../terminal/counted.ts';
-import { duration } from '../terminal/progress.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
+import { withReport } from '../import/report-file.ts';
+import { summaryLines } from '../import/summary-lines.ts';
+import { parseUrl } from '../../words/parse-url.ts';
 
 export const spec: CommandSpec = {
   name: 'import',
-  summary: 'Load a follower network, and posts for it, through the same commands as everybody.',
+  summary: 'Import archives from Twitter/X, Mastodon or Starling, or tables of follows and posts.',
   options: {
-    follows: { placeholder: 'FILE', says: 'who follows whom: a table of follower and followee, as handles or numbers' },
+    follows: {
+      placeholder: 'FILE',
+      says: 'who follows whom: a table of follower and followee, as handles or numbers, or the following_accounts.csv of one person',
+    },
     posts: {
       placeholder: 'FILE',
-      says: 'posts: one a line, a table with a column "text" and, if you like, "author" and "pictures", or tweets.js or outbox.json of an archive',
+      says: 'an archive (ZIP or folder), a folder of archives, a table with a "text" column, or a text file with one post per line',
     },
     author: { placeholder: 'HANDLE', says: 'who wrote the posts, where the file does not say it or has another name' },
+    'followers-only': { says: 'make the account of an archive private and all its posts followers-only; use it for protected tweets' },
+    server: { placeholder: 'HOST', says: 'the server that following_accounts.csv or a Misskey export comes from, such as mastodon.social' },
+    report: { placeholder: 'FILE', says: 'list everything that was left out in this new CSV file' },
     'posts-format': { placeholder: 'FORMAT', says: 'lines or table, for a file that could be either: import asks for it then' },
     reactions: {
       placeholder: 'FILE',
@@ -37,7 +44,7 @@ export const spec: CommandSpec = {
     },
     messages: {
       placeholder: 'FOLDER',
-      says: "an unpacked export of Starling, or a folder of them: each owner's own messages go to those who have the same handles here",
+      says: "a Starling export (ZIP or folder), or a folder of them: each owner's own messages go to those who have the same handles here",
     },
     password: {
       placeholder: 'TEXT',
@@ -52,6 +59,7 @@ export const spec: CommandSpec = {
   settings: ['data', 'log', 'space', 'logLevel', 'label'],
   environment: [...serverSettings, 'media'],
   notes: [
+    `A ZIP may have up to ${limits.importZipBytesMax / 1024 ** 3} GiB. Tweets become public unless the archive shows that the account was protected or you add --followers-only.`,
     'Files come as spreadsheets, editors and programs save them (CSV, tabs, JSON, UTF-8 or UTF-16), plain or gzip. docs/import.md shows the forms.',
     'Number 1117 becomes the user u1117. Posts without an author get one at random, more often someone with many followers.',
     'Pictures go where the running Starling keeps them. If none runs, set STARLING_MEDIA as for its start.',
@@ -75,30 +83,26 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
   const config = readConfig(given.flags);
   const path = (file: string | undefined) => (file === undefined ? undefined : resolve(file));
   const files = { follows: path(follows), posts: path(posts), reactions: path(reactions), messages: path(messages) };
-  const wish = { ...files, postsFormat, author, password, seed, inFlight };
+  // Options that were not given are not sent, because a node of an older release refuses unknown ones.
+  const forArchives = {
+    server: given.text['server'],
+    report: path(given.text['report']),
+    followersOnly: given.switches.has('followers-only') || undefined,
+  };
+  const wish = { ...files, ...forArchives, postsFormat, author, password, seed, inFlight };
   const summary = await context.doJob(importJob, wish, { config, roles: ['actors', 'projections'] });
-  const { terminal } = context;
-  const { users, knownUsers, absent, leftOut } = summary;
-  const came = `${counted(users, 'user')}, ${counted(summary.follows, 'follow')} and ${counted(summary.posts, 'post')}`;
-  terminal.print(`Imported ${came} in ${duration(summary.elapsedMs / 1000)}.`);
-  if (summary.locked)
-    terminal.print(`Private from now on, as in the archive or because of posts for followers: ${counted(summary.locked, 'account')}.`);
-  if (summary.pictures) terminal.print(`Stored ${counted(summary.pictures, 'picture')}.`);
-  if (reactions !== undefined) terminal.print(`They like and repost ${counted(summary.reactions, 'time')}.`);
-  if (absent.length > 0) terminal.print(`Left out, with all that concerns them: ${listed(absent)}.`);
-  for (const { what, count } of leftOut) terminal.print(`Left out: ${what} (${count.toLocaleString('en-US')}).`);
-  const before = knownUsers + summary.repeated;
-  if (before > 0) terminal.print(`${before.toLocaleString('en-US')} of them had been there before and were left as they were.`);
-  const added = Object.entries(summary.added ?? {}).map(([kind, count]) => counted(count, kind));
-  if (added.length > 0) terminal.print(`Added ${added.join(', ')}.`);
-  if (messages !== undefined && !summary.added?.message) terminal.print('No message was added.');
-  if (users > knownUsers && password === undefined)
-    terminal.print('Nobody can log in as the new users yet: "starling user password HANDLE" gives one of them a password.');
+  for (const line of summaryLines(summary, given.text)) context.terminal.print(line);
   return 0;
 }
 
 /** Nodes that run an import. A second one would only fill the mailboxes. */
 const importing = new WeakSet<Node>();
+
+function aHost(value: unknown, name: string): string {
+  const host = parseUrl(`https://${aText(value, name).replace(/^https?:\/\//, '')}`)?.host;
+  if (host === undefined) throw wrong(name, 'must be a host name, such as mastodon.social');
+  return host;
+}
 
 const takes = {
   follows: optional(aPath),
@@ -107,12 +111,15 @@ const takes = {
   author: optional(aHandle),
   reactions: optional(aPath),
   messages: optional(aPath),
+  server: optional(aHost),
+  followersOnly: aSwitch,
+  report: optional(aPath),
   password: optional(aText),
   seed: aNumber(1, 0, 2 ** 32 - 1),
   inFlight: aNumber(limits.importInFlightDefault, 1, limits.importInFlightMax),
 };
 
-export const importJob = job('import', takes, async (node, { password, ...wish }, context) => {
+export const importJob = job('import', takes, async (node, { password, report, ...wish }, context) => {
   if ((wish.follows ?? wish.posts ?? wish.messages) === undefined) throw wrong('follows', 'is needed, or "posts"');
   if (importing.has(node)) throw new JobFailed('BUSY', 'another import is running: wait for its end');
   importing.add(node);
@@ -126,17 +133,10 @@ export const importJob = job('import', takes, async (node, { password, ...wish }
   const { readSide } = node;
   const readModels = readSide && (() => waitUntilReadable(node, context).then(() => readSide.database));
   try {
-    const summary = await importNetwork(
-      { ...wish, passwordHash: password === undefined ? noPassword : await hashPassword(password) },
-      {
-        commands: pacedCommands(node),
-        pace: node.pace,
-        namespace: node.log.namespace,
-        clock: node.clock,
-        openIntake: open,
-        readModels,
-        ...context,
-      },
+    const request = { ...wish, passwordHash: password === undefined ? noPassword : await hashPassword(password) };
+    const ports = { commands: pacedCommands(node), pace: node.pace, namespace: node.log.namespace, clock: node.clock, readModels };
+    const summary = await withReport(report, (writeReport) =>
+      importNetwork(request, { ...ports, openIntake: open, writeReport, ...context }),
     );
     await waitUntilProjected(node, context);
     return summary;
@@ -166,14 +166,4 @@ async function waitUntilProjected(node: Node, context: JobContext): Promise<void
       500,
     );
   }
-}
-
-/** People who are named in the result: with more, the list would push away all else. */
-const listedMax = 100;
-
-/** `carla (suspended), dan (deleted)` */
-function listed(absent: ImportSummary['absent']): string {
-  const names = absent.slice(0, listedMax).map(({ handle, absence }) => `${handle} (${absence})`);
-  const more = absent.length - names.length;
-  return `${names.join(', ')}${more > 0 ? ` and ${more.toLocaleString('en-US')} more` : ''}`;
 }

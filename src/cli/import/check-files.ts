@@ -1,13 +1,15 @@
-import { dirname } from 'node:path';
-import { isOpen } from '../../network/posts/events.ts';
 import { limits } from '../../limits.ts';
+import { isOpen } from '../../network/posts/events.ts';
+import { startReading } from './archive/reading.ts';
 import type { FollowsFile } from './follows-file.ts';
 import { openFollows } from './follows-format.ts';
+import type { LeftOut } from './left-out.ts';
 import { createOrderCheck } from './links.ts';
+import { findFollowingFile, type Following, readFollowing } from './personal/following-file.ts';
 import { type ArchivedMessage, readMessages } from './personal/messages-file.ts';
 import { countNotTaken } from './personal/not-taken.ts';
 import { type CheckContext, nobody, type Population, readPopulation } from './population.ts';
-import { hasAuthors, hasIds, type LeftOut, type PostsFile, readPosts } from './posts-file.ts';
+import { hasAuthors, hasIds, type PostsFile, readPosts } from './posts-file.ts';
 import { openPosts, type PostsFormat } from './posts-format.ts';
 import { openReactions, type ReactionsFile, readReactions } from './reactions-file.ts';
 import { ImportFileError } from './text/import-file-error.ts';
@@ -22,13 +24,19 @@ export interface ImportFiles {
   readonly author?: FileUser | undefined;
   /** Who likes and reposts what. */
   readonly reactions?: string | undefined;
-  /** An unpacked export, or a folder of them. */
+  /** The server that personal files come from, if they do not name it. */
+  readonly server?: string | undefined;
+  /** Makes an archive's account private, and all its posts followers-only. */
+  readonly followersOnly?: boolean | undefined;
+  /** An export, or a folder of them. */
   readonly messages?: string | undefined;
 }
 
 /** All files, read to the end and found to be in order. */
 export interface CheckedFiles {
   readonly follows: FollowsFile | undefined;
+  /** Instead of `follows`, if that file lists the accounts that one person follows. */
+  readonly following: Following | undefined;
   readonly population: Population;
   readonly posts: PostsFile | undefined;
   readonly postCount: number;
@@ -46,11 +54,13 @@ export interface CheckedFiles {
 
 /** @throws {ImportFileError} */
 export async function checkFiles(files: ImportFiles, context: CheckContext): Promise<CheckedFiles> {
-  const follows = files.follows === undefined ? undefined : await openFollows(files.follows);
+  const reading = startReading(context);
+  const followingFile = files.follows === undefined ? undefined : await findFollowingFile(files.follows, context.signal);
+  const follows = files.follows === undefined || followingFile ? undefined : await openFollows(files.follows);
   const population = follows === undefined ? nobody : await readPopulation(follows, context);
   const known = { naming: follows?.naming, users: population.users };
-  const posts =
-    files.posts === undefined ? undefined : await openPosts(files.posts, { format: files.postsFormat, writer: files.author }, known);
+  const options = { format: files.postsFormat, writer: files.author, server: files.server, followersOnly: files.followersOnly };
+  const posts = files.posts === undefined ? undefined : await openPosts(files.posts, options, known, reading);
   if (files.reactions !== undefined && (posts === undefined || !hasIds(posts)))
     throw new ImportFileError(files.reactions, undefined, 'names posts by their ids: a posts file with a column "id" is needed beside it');
   const naming = follows?.naming ?? (posts?.format === 'table' ? posts.naming : 'handles');
@@ -67,21 +77,37 @@ export async function checkFiles(files: ImportFiles, context: CheckContext): Pro
         )
       : new ImportFileError(follows.path, undefined, 'has no users who could be authors of the posts');
   const { count: reactionCount, unknown } = reactions === undefined ? { count: 0, unknown: 0 } : await checkReactions(reactions, checking);
-  const account = posts?.format === 'archive' ? posts.account : undefined;
-  if (account && !population.has(account.owner)) checking.newcomers.add(account.owner);
-  if (account?.locked) checking.closedAuthors.add(account.owner);
-  const messages = files.messages === undefined ? undefined : await readMessages(files.messages, files, context);
+  const archive = posts?.format === 'archive' ? posts : undefined;
+  const notTaken: LeftOut[] = [];
+  for (const { owner, locked, network, folder } of archive?.accounts ?? []) {
+    if (!population.has(owner)) checking.newcomers.add(owner);
+    // Anybody could follow an open account on its old server too, so its followers-only posts reach no wider audience here.
+    if (locked === false) checking.closedAuthors.delete(owner);
+    if (locked) checking.closedAuthors.add(owner);
+    if (network === 'activitypub' || network === 'starling')
+      notTaken.push(...(await countNotTaken(folder, files.messages !== undefined, context)));
+  }
+  const only = archive?.accounts.length === 1 ? archive.accounts[0] : undefined;
+  const origin = { owner: files.author ?? only?.owner, server: files.server ?? only?.server };
+  const following = followingFile && (await readFollowing(followingFile, origin, reading));
+  if (following) checking.newcomers.add(following.owner);
+  const messages = files.messages === undefined ? undefined : await readMessages(files.messages, files, reading);
+  // The archive may contain the same file.
+  const listed = new Set(following && archive?.leftOut.map(({ what, item }) => `${what} ${item}`));
+  const otherMedia = 'videos, remote media and other attachments that cannot be imported';
   const leftOut = [
-    ...(posts?.format === 'archive' ? posts.leftOut : []),
-    ...(account ? [...account.leftOut, ...(await countNotTaken(dirname(posts!.path), messages !== undefined))] : []),
+    ...(archive?.leftOut ?? []),
+    ...notTaken,
+    ...(following?.leftOut.filter(({ what, item }) => !listed.has(`${what} ${item}`)) ?? []),
     ...(messages?.leftOut ?? []),
-    ...(media.others > 0
-      ? [{ what: 'films, web addresses and other media that cannot be taken from beside the file', count: media.others }]
-      : []),
+    ...(archive?.posts.map(({ otherMedia: count = 0, url, id }) => ({ what: otherMedia, count, item: url ?? id })) ?? [
+      { what: otherMedia, count: media.others },
+    ]),
     ...(unknown > 0 ? [{ what: 'likes and reposts of posts that the posts file does not have', count: unknown }] : []),
   ];
   return {
     follows,
+    following,
     population,
     posts,
     postCount,
@@ -114,7 +140,8 @@ async function checkPosts(
   let isSomeoneKnown = false;
   for await (const batch of readPosts(posts)) {
     signal.throwIfAborted();
-    tell(batch.length);
+    // The records of an archive were counted when it was opened.
+    if (posts.format !== 'archive') tell(batch.length);
     count += batch.length;
     if (count > limits.importPostsMax)
       throw new ImportFileError(posts.path, undefined, `more than ${limits.importPostsMax} posts: import it in several parts`);

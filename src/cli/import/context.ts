@@ -1,6 +1,7 @@
 import type { Pace } from '../../pace.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { Progress } from '../control/protocol.ts';
+import type { LeftOut } from './left-out.ts';
 import type { Intake } from './pictures/intake.ts';
 import type { Sender } from './sending/send-commands.ts';
 
@@ -11,5 +12,7 @@ export interface ImportContext extends Sender {
   readonly readModels?: (() => Promise<Session>) | undefined;
   /** Called if posts or messages name pictures. */
   readonly openIntake?: () => Promise<Intake | undefined>;
+  /** Receives every item that was left out or needs attention. The summary has only counts and examples. */
+  readonly writeReport?: ((items: readonly LeftOut[]) => Promise<void>) | undefined;
   report(progress: Progress): void;
 }

@@ -1,22 +1,25 @@
-import type { Wanted } from '../../actors/command-client.ts';
-import type { Command } from '../../actors/decider.ts';
-import type { CommandId, UserId } from '../../events/ids.ts';
-import type { PostId } from '../../network/posts/events.ts';
-import { type AbsentUser, createAbsent } from './sending/absent.ts';
+import { withWholeThreads } from './archive/threads.ts';
 import { createCommandIds, withAuthors } from './authors.ts';
 import { checkFiles, type ImportFiles } from './check-files.ts';
 import type { ImportContext } from './context.ts';
 import { readFollows } from './follows-file.ts';
-import { type ImportedPosts, type LinkedPost, withLinks } from './linked-posts.ts';
+import { postsPhase } from './import-posts.ts';
+import { examplesByReason, type LeftOut, sumByReason } from './left-out.ts';
+import { type ImportedPosts, withLinks } from './linked-posts.ts';
+import { findEarlierImports } from './personal/earlier-imports.ts';
 import { importAccount } from './personal/import-account.ts';
 import { importEdits } from './personal/import-edits.ts';
 import { importMessages } from './personal/import-messages.ts';
+import { importProfile } from './personal/import-profile.ts';
+import { importBlocksAndMutes, importFollowing, importMutualFollows } from './personal/import-relations.ts';
 import { Tally } from './personal/tally.ts';
 import { PictureImport } from './pictures/import-pictures.ts';
-import { hasAuthors, hasIds, type LeftOut, type PostsFile, readPosts } from './posts-file.ts';
+import { type PostsFile, readPosts } from './posts-file.ts';
 import { type Reaction, readReactions } from './reactions-file.ts';
+import { type AbsentUser, createAbsent } from './sending/absent.ts';
 import { type Phase, type PhaseResult, runPhase } from './sending/run-phase.ts';
-import { createUserIds, type FileUser, handleOf } from './users.ts';
+import { wanted } from './sending/send-commands.ts';
+import { createUserIds, handleOf } from './users.ts';
 
 export interface ImportRequest extends ImportFiles {
   /** Of the one password that all of them get, or one that no password fits. */
@@ -44,6 +47,12 @@ export interface ImportSummary {
   readonly absent: readonly AbsentUser[];
   /** What the files have besides, and was not imported. */
   readonly leftOut: readonly LeftOut[];
+  /** Posts that the operator should review. */
+  readonly warnings?: readonly LeftOut[];
+  /** The first items of `leftOut` and `warnings`, by their `what`. */
+  readonly examples?: Readonly<Record<string, readonly string[]>>;
+  /** Tweets were imported without a restriction, although an archive does not always show that they had one. */
+  readonly hasPublicTweets?: true;
   readonly elapsedMs: number;
 }
 
@@ -66,8 +75,11 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
   });
   const { follows, population, postCount, reactions, reactionCount, newcomers, closedAuthors, leftOut } = files;
   const readLinked = (file: PostsFile, ids: ImportedPosts) => withLinks(withAuthors(readPosts(file), population, request.seed), ids);
-  const pictures = files.hasPictures ? new PictureImport(files.posts!, { ...context, intake: await context.openIntake?.() }) : undefined;
-  const posts = pictures ? await pictures.check(readLinked(files.posts!, new Map())) : files.posts;
+  const earlier = files.posts?.format === 'archive' ? await findEarlierImports(files.posts, context) : undefined;
+  let posts = earlier?.archive ?? files.posts;
+  const pictures = files.hasPictures ? new PictureImport(posts!, { ...context, intake: await context.openIntake?.() }) : undefined;
+  if (pictures) posts = await pictures.check(readLinked(posts!, new Map()));
+  if (posts?.format === 'archive') posts = withWholeThreads(posts);
   const users = newcomers.length === 0 ? population.users : [...population.users, ...newcomers];
 
   const idOf = createUserIds(namespace);
@@ -100,6 +112,12 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
       wantedOf: ({ follower, followee }) =>
         wanted(commandIdOf('follow', handleOf(follower), handleOf(followee)), { type: 'FollowUser', followeeId: idOf(followee) }),
     });
+  const tally = new Tally(context);
+  const accounts = earlier?.archive.accounts.filter(({ owner }) => !absent.has(owner)) ?? [];
+  await importMutualFollows(accounts, request.follows === undefined, tally, context);
+  if (files.following) await importFollowing(files.following, tally, context);
+  // Blocks come before the posts that they protect.
+  for (const account of accounts) await importBlocksAndMutes(account, tally, context);
   // Otherwise anybody could follow them, and read what was written for others.
   if (closedAuthors.size > 0)
     await send({
@@ -114,28 +132,9 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
   if (posts !== undefined) {
     const read = readLinked(posts, imported);
     const linked = pictures?.store(read, (author) => (absent.has(author) ? undefined : idOf(author))) ?? read;
-    const isOrdered = hasAuthors(posts) || hasIds(posts);
-    posted = await send<LinkedPost>({
-      name: 'posts',
-      total: posts.format === 'archive' ? posts.posts.length : postCount,
-      // Posts of known authors answer each other: they are begun in the order of the file.
-      ...(isOrdered ? { items: oneByOne(linked), aheadMax: 1 } : { items: linked }),
-      userOf: ({ author }) => author,
-      otherOf: ({ reposted }) => reposted?.author,
-      wantedOf(post) {
-        // What answers a post that was left out is a post like any other, as where the file does not have it.
-        const answered = absent.has(post.answered?.author) ? undefined : post.answered;
-        const quote = post.quoted && !absent.has(post.quoted.author) && { postId: post.quoted.postId, authorId: idOf(post.quoted.author) };
-        return postCommand(
-          { ...post, answered, ...(quote && { details: { ...post.details, quote } }) },
-          closedAuthors.has(post.author),
-          commandIdOf,
-          idOf,
-        );
-      },
-      ...(hasIds(posts) && { inTurn: createTurns() }),
-      ...(pictures && { isDone: ({ postId }) => pictures.written.has(postId), isSlow: ({ details }) => details?.media !== undefined }),
-    });
+    posted = await send(
+      postsPhase(posts, linked, { total: postCount, idOf, commandIdOf, absent, closedAuthors, written: pictures?.written }),
+    );
   }
   let reacted = nothing;
   if (reactions !== undefined)
@@ -150,74 +149,39 @@ export async function importNetwork(request: ImportRequest, context: ImportConte
         return wanted(commandIdOf(kind, postId), { type, postId, authorId: idOf(author) });
       },
     });
-  const tally = new Tally(context);
-  if (posts?.format === 'archive' && posts.account && !absent.has(posts.account.owner)) {
-    await importEdits(posts, imported, tally, context);
-    await importAccount(posts.account, tally, context);
+  if (posts?.format === 'archive') await importEdits(posts, tally, context);
+  for (const account of accounts) {
+    await importAccount(account, imported, tally, context);
+    await importProfile(account, tally, context);
   }
   if (files.messages.length > 0) await importMessages(files.messages, tally, context);
+  const allLeftOut = [...leftOut, ...(pictures?.leftOut ?? []), ...tally.leftOut];
+  const warnings = earlier?.warnings ?? [];
+  await context.writeReport?.([...warnings, ...allLeftOut]);
+  const { follow: personalFollows = 0, ...added } = tally.added;
   return {
     users: users.length - away,
-    follows: followed.done,
+    follows: followed.done + personalFollows,
     posts: posted.done,
     ...(pictures && { pictures: pictures.stored }),
     ...(closedAuthors.size > 0 && { locked: closedAuthors.size }),
-    ...(Object.keys(tally.added).length > 0 && { added: tally.added }),
+    ...(Object.keys(added).length > 0 && { added }),
     reactions: reacted.done,
     knownUsers: registered.known - away,
     repeated: followed.known + posted.known + reacted.known,
     absent: absent.list(),
-    leftOut: summed([...leftOut, ...(pictures?.leftOut ?? []), ...tally.leftOut]),
+    leftOut: sumByReason(allLeftOut),
+    ...(warnings.length > 0 && { warnings: sumByReason(warnings) }),
+    ...(warnings.length + allLeftOut.length > 0 && { examples: examplesByReason([...warnings, ...allLeftOut]) }),
+    ...(accounts.some(({ network, locked }) => network === 'twitter' && !locked) && { hasPublicTweets: true }),
     elapsedMs: clock.monotonicMs() - begun,
   };
-}
-
-function summed(leftOut: readonly LeftOut[]): LeftOut[] {
-  const counts = new Map<string, number>();
-  for (const { what, count } of leftOut) if (count > 0) counts.set(what, (counts.get(what) ?? 0) + count);
-  return [...counts].map(([what, count]) => ({ what, count }));
 }
 
 /** Users that are read ahead at once: millions would hold up everybody. */
 const batchMax = 4_096;
 
 const nothing: PhaseResult = { done: 0, known: 0 };
-
-/** A post, or the repost of one. What answers a post that the file does not have is a post like any other. */
-function postCommand(
-  post: LinkedPost,
-  saysWhatIsClosed: boolean,
-  commandIdOf: ReturnType<typeof createCommandIds>,
-  idOf: (user: FileUser) => UserId,
-): Wanted {
-  const { postId, answered, reposted } = post;
-  const content = {
-    type: 'CreatePost',
-    postId,
-    text: post.text,
-    ...(post.details && { details: post.details }),
-    ...(saysWhatIsClosed && { closed: false }),
-  } as const;
-  if (reposted !== undefined)
-    return wanted(commandIdOf('repost', reposted.postId), { type: 'Repost', postId: reposted.postId, authorId: idOf(reposted.author) });
-  // An older Starling has imported the same post without its quote or poll, which is another wish.
-  const key = (post.details?.quote ?? post.details?.poll) ? `${postId} whole` : postId;
-  if (answered === undefined) return wanted(commandIdOf('post', key), content);
-  const inReplyTo = { postId: answered.postId, authorId: idOf(answered.author) };
-  return wanted(commandIdOf('answer', key), { ...content, inReplyTo });
-}
-
-/** Posts are begun in the order of the file. An answer waits for the end of what it answers, which another actor writes. */
-function createTurns(): NonNullable<Phase<LinkedPost>['inTurn']> {
-  const underWay = new Map<PostId, Promise<void>>();
-  return async (posts, send) => {
-    const own = new Set(posts.map(({ postId }) => postId));
-    const before = posts.flatMap(({ answered, reposted }) => [answered, reposted].flatMap((post) => post?.postId ?? []));
-    const sending = Promise.all(before.flatMap((id) => (own.has(id) ? [] : (underWay.get(id) ?? [])))).then(send);
-    for (const id of own) underWay.set(id, sending);
-    await sending.finally(() => own.forEach((id) => underWay.delete(id)));
-  };
-}
 
 async function* ofKnownPosts(batches: AsyncIterable<readonly Reaction[]>, imported: ImportedPosts) {
   for await (const batch of batches)
@@ -229,13 +193,4 @@ async function* ofKnownPosts(batches: AsyncIterable<readonly Reaction[]>, import
 
 async function* inBatches<T>(items: readonly T[]): AsyncGenerator<readonly T[]> {
   for (let from = 0; from < items.length; from += batchMax) yield items.slice(from, from + batchMax);
-}
-
-async function* oneByOne<T>(batches: AsyncIterable<readonly T[]>): AsyncGenerator<readonly T[]> {
-  for await (const batch of batches) for (const item of batch) yield [item];
-}
-
-/** The ids derive from the content, so the log needs no note of commands that changed nothing. */
-function wanted(commandId: CommandId, command: Command): Wanted {
-  return { commandId, clientChose: false, command };
 }

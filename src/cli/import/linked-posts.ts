@@ -16,6 +16,10 @@ export interface LinkedPost extends ImportedPost {
   readonly details: PostDetails | undefined;
   readonly pictures: readonly NamedPicture[] | undefined;
   readonly line: number | undefined;
+  readonly editedAt: number | undefined;
+  /** An earlier import is known to have written it. */
+  readonly exists: boolean;
+  readonly isReply: boolean;
   /** Undefined where the file does not have that post. */
   readonly answered: ImportedPost | undefined;
   readonly quoted: ImportedPost | undefined;
@@ -29,14 +33,27 @@ export async function* withLinks(
 ): AsyncGenerator<readonly LinkedPost[]> {
   for await (const batch of batches) {
     yield batch.map((post) => {
-      const { id, answers, reposts, author, fingerprint, text, time, details, pictures, line } = post;
-      const postId = importedPostId(handleOf(author), fingerprint, time);
+      const { id, answers, reposts, author, fingerprint, text, time, details, pictures, line, editedAt, existingId } = post;
+      const postId = existingId ?? importedPostId(handleOf(author), fingerprint, time);
       const [answered, reposted, quoted] = [answers, reposts, post.quotes].map((other) =>
         other === undefined ? undefined : imported.get(other),
       );
       // Who likes a repost likes the post.
       if (id !== undefined) imported.set(id, reposted ?? { postId, author });
-      return { author, text, details, pictures: reposted ? undefined : pictures, line, postId, answered, reposted, quoted };
+      return {
+        author,
+        text,
+        details,
+        pictures: reposted ? undefined : pictures,
+        line,
+        editedAt,
+        exists: existingId !== undefined,
+        isReply: answers !== undefined,
+        postId,
+        answered,
+        reposted,
+        quoted,
+      };
     });
   }
 }

@@ -23,7 +23,7 @@ export interface Links {
 
 const ofPost = '(?: ?(?:status|tweet|post|message|toot))?';
 const idName = /^(?:(?:post|tweet|status|message|toot) )?id(?: str)?$/;
-const answersName = new RegExp(`^(?:in reply to|reply to|replied to|parent)${ofPost}(?: id)?(?: str)?$`);
+const answersName = new RegExp(`^(?:in reply to|reply to|replied to|reply(?= id)|parent)${ofPost}(?: id)?(?: str)?$`);
 const repostsName = new RegExp(`^(?:retweeted|retweet of|reposted|repost of|reblog of|reblogged)${ofPost}(?: id)?(?: str)?$`);
 const quotesName = new RegExp(`^(?:quoted|quote of)${ofPost}(?: id)?(?: str)?$`);
 

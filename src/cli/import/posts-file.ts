@@ -1,17 +1,19 @@
 import { isStorable } from '../../actors/decider.ts';
-import type { Handle } from '../../events/ids.ts';
-import { rejectionOfPostText } from '../../network/posts/commands.ts';
-import type { PostDetails } from '../../network/posts/events.ts';
 import { limits } from '../../limits.ts';
+import { rejectionOfPostText } from '../../network/posts/commands.ts';
+import type { PostDetails, PostId } from '../../network/posts/events.ts';
+import type { LeftOut } from './left-out.ts';
 import { type LinkColumns, type Links, parseLinks } from './links.ts';
+import type { ArchivedAccount } from './personal/archived-account.ts';
 import { parsePictures, type PictureColumns, type PicturesOfPost } from './pictures/columns.ts';
+import { type DetailColumns, parseDetailCells } from './post-details.ts';
 import { ImportFileError } from './text/import-file-error.ts';
+import { isHeaderAgain, type Layout, readRows, whyOtherHeader } from './text/layout.ts';
 import { readLines } from './text/lines.ts';
 import { unescaped, withoutParagraphs } from './text/markup.ts';
 import { isMissingText } from './text/missing.ts';
 import { isBlank, oneColumn, type Row } from './text/rows.ts';
 import { type FileUser, type Naming, parseUser, whyNoUser } from './users.ts';
-import { isHeaderAgain, type Layout, readRows, whyOtherHeader } from './text/layout.ts';
 
 export interface Post extends Links, PicturesOfPost {
   readonly text: string;
@@ -25,9 +27,24 @@ export interface Post extends Links, PicturesOfPost {
   readonly details?: PostDetails;
   /** Of a row with pictures. */
   readonly line?: number;
+  /** The id that an earlier import gave it. */
+  readonly existingId?: PostId;
 }
 
-/** Posts, one a line as it stands there, the cells of a table, or what an archive has of one person. */
+export interface ArchivePost extends Post {
+  readonly id: string;
+  readonly author: FileUser;
+  /** Names it in the list of what is left out, if its id is not a URL. */
+  readonly url?: string;
+  /** Why it is not imported. */
+  readonly leftOut?: string;
+  /** Earlier releases read this format as a table, and derived the post's id from this text. */
+  readonly tableKey?: string;
+  /** Earlier releases imported only its beginning. */
+  readonly isLongTweet?: true;
+}
+
+/** Posts, one a line as it stands there, the cells of a table, or personal archives. */
 export type PostsFile = PostLines | PostsTable | PostsArchive;
 
 interface Texts {
@@ -45,8 +62,7 @@ export interface PostsTable extends Texts {
   readonly layout: Layout;
   /** Columns. */
   readonly text: number;
-  /** Says who may see a post, as in Mastodon's API; -1 where there is none. */
-  readonly visibility: number;
+  readonly details?: DetailColumns | undefined;
   readonly author: number | undefined;
   readonly naming: Naming;
   readonly links?: LinkColumns | undefined;
@@ -60,30 +76,14 @@ export interface PostsTable extends Texts {
 export interface PostsArchive {
   readonly path: string;
   readonly format: 'archive';
+  /** See `PostHistory`. */
+  readonly isHistory: boolean;
   /** The oldest first. */
-  readonly posts: readonly Post[];
-  readonly account?: ArchivedAccount;
-  /** What it has besides, and cannot be imported. */
+  readonly posts: readonly ArchivePost[];
+  /** The posts that are not imported. */
+  readonly omitted: readonly ArchivePost[];
+  readonly accounts: readonly ArchivedAccount[];
   readonly leftOut: readonly LeftOut[];
-}
-
-/** What the files beside an `outbox.json` say of its owner. */
-export interface ArchivedAccount {
-  readonly owner: FileUser;
-  /** The handle on the network that it comes from. */
-  readonly formerName: string;
-  readonly locked: boolean;
-  /** Members by the titles. */
-  readonly lists: ReadonlyMap<string, ReadonlySet<Handle>>;
-  readonly tags: readonly string[];
-  readonly leftOut: readonly LeftOut[];
-}
-
-/** Posts of a file that are not imported, for the operator. */
-export interface LeftOut {
-  readonly count: number;
-  /** In the plural, such as "posts that are only a picture". */
-  readonly what: string;
 }
 
 /** Do the posts have ids, by which answers, reposts and likes name them? */
@@ -151,10 +151,6 @@ async function* readPostRows(file: PostsTable): AsyncGenerator<readonly Post[]> 
   }
 }
 
-/** In the words of Mastodon, Pleroma and Misskey. */
-const forFollowers = /^(?:private|followers)$/i;
-const forChosenPeople = /^(?:direct|limited|list|specified)$/i;
-
 /** The post in a row, what is wrong with it, or undefined where the row has none. */
 function parseRow(row: Row, file: PostsTable): Post | string | undefined {
   const { layout, naming, writer } = file;
@@ -162,10 +158,10 @@ function parseRow(row: Row, file: PostsTable): Post | string | undefined {
   if (isHeaderAgain(row, layout.header)) return whyOtherHeader(row, layout.header!);
   // One word may well be a post, so it has to be spelled just as the header is.
   if (layout.separator === oneColumn && row[0]!.trim() === layout.header?.[0]!.trim()) return undefined;
-  const visibility = row[file.visibility]?.trim() ?? '';
-  if (forChosenPeople.test(visibility)) return `this post is "${visibility}", and everybody would see it here: remove such posts`;
-  const closed = forFollowers.test(visibility) && ({ details: { visibility: 'followers' } } as const);
-  if (closed && !hasAuthors(file)) return 'this post is for followers, and the file does not say whose: name them with --author HANDLE';
+  const details = file.details && parseDetailCells(row, file.details);
+  if (typeof details === 'string') return details;
+  if (details?.visibility === 'followers' && !hasAuthors(file))
+    return 'this post is for followers, and the file does not say whose: name them with --author HANDLE';
   const width = (file.pictures ?? file).layout.header?.length ?? 1;
   if (!isBlank(row.slice(width)))
     return `the row has ${row.length} cells instead of ${width}: a text with a separator in it needs quotation marks around it`;
@@ -182,14 +178,14 @@ function parseRow(row: Row, file: PostsTable): Post | string | undefined {
   if (typeof links === 'string') return links;
   // A text is the same post with pictures and without. No text holds a NUL.
   const key = alone?.map(({ name }) => `\0${name}`).join('') ?? cell;
-  const post = { text, ...(text !== key && { key }), ...links, ...media, ...closed };
+  const post = { text, ...(text !== key && { key }), ...links, ...media, ...(details && { details }) };
   if (file.author === undefined) return { ...post, author: writer };
   const author = parseUser(row[file.author], naming);
   return author === undefined ? whyNoUser(row[file.author], naming) : { ...post, author };
 }
 
 /** What keeps a text from being a post, or undefined. */
-export function whyNoPost(text: string): string | undefined {
+function whyNoPost(text: string): string | undefined {
   if (!isStorable(text)) return 'holds a NUL character or half an emoji, which no post can';
   const rejection = rejectionOfPostText(text);
   if (rejection === undefined) return undefined;

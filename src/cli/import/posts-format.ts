@@ -1,7 +1,9 @@
-import { openArchive } from './archive/archive.ts';
-import { holdsMessages } from './personal/messages-file.ts';
+import { type ArchiveOptions, openArchive } from './archive/archive.ts';
+import { type Reading, startReading } from './archive/reading.ts';
 import { linkColumns, parseFileId } from './links.ts';
+import { holdsMessages } from './personal/messages-file.ts';
 import { findPictureColumns } from './pictures/columns.ts';
+import { findDetailColumns, withDetailFields } from './post-details.ts';
 import type { PostLines, PostsFile, PostsTable } from './posts-file.ts';
 import { ImportFileError } from './text/import-file-error.ts';
 import { columnName, findHeader, findRecords, isNote, type Layout, readRows, separators, wholeName, withSpaces } from './text/layout.ts';
@@ -20,10 +22,8 @@ export const postsFormats = ['lines', 'table'] as const;
 export type PostsFormat = (typeof postsFormats)[number];
 
 /** What the operator says about the file. */
-export interface PostsOptions {
+export interface PostsOptions extends ArchiveOptions {
   readonly format?: PostsFormat | undefined;
-  /** Who wrote all posts. */
-  readonly writer?: FileUser | undefined;
 }
 
 /** Of the follows file, if there is one. */
@@ -33,14 +33,19 @@ export interface KnownUsers {
 }
 
 /** @throws {ImportFileError} when the file can be read in two ways and `format` does not say which one is meant */
-export async function openPosts(path: string, { format, writer }: PostsOptions, known: KnownUsers): Promise<PostsFile> {
-  const beginning = await readBeginning(path);
-  if (holdsMessages(beginning))
+export async function openPosts(
+  path: string,
+  options: PostsOptions,
+  known: KnownUsers,
+  reading: Reading = startReading({ signal: new AbortController().signal, count: () => undefined }),
+): Promise<PostsFile> {
+  const { format, writer } = options;
+  const archive = format === undefined ? await openArchive(path, { ...options, naming: known.naming }, reading) : undefined;
+  if (archive !== undefined) return archive;
+  if (holdsMessages(await readBeginning(path)))
     throw new ImportFileError(path, undefined, 'has private messages, which never become posts: name its folder with --messages');
-  if (format === undefined) {
-    const archive = await openArchive(path, beginning, writer);
-    if (archive !== undefined) return archive;
-  }
+  if (options.followersOnly)
+    throw new ImportFileError(path, undefined, 'is not an archive: instead of --followers-only, use a table with a "visibility" column');
   const file = { ...(await openTexts(path, format, known)), writer };
   if (writer !== undefined && file.format === 'table' && file.author !== undefined)
     throw new ImportFileError(path, undefined, 'says itself who wrote the posts: leave out --author, or that column');
@@ -75,7 +80,7 @@ const unread = { writer: undefined };
 async function openTexts(path: string, format: PostsFormat | undefined, known: KnownUsers): Promise<PostLines | PostsTable> {
   if (format === 'lines') return { path, format, ...unread };
   const records = await findRecords(path);
-  if (records !== undefined) return tableOf(path, records, known.naming);
+  if (records !== undefined) return tableOf(path, withDetailFields(records), known.naming);
   for await (const { text } of readText(path)) {
     const layout = findHeader(text, isHeader, isQuotedHeader(text) ? withSpaces : separators);
     if (layout !== undefined) return tableOf(path, layout, known.naming);
@@ -97,7 +102,6 @@ async function openTexts(path: string, format: PostsFormat | undefined, known: K
     format: 'table',
     layout,
     text: 0,
-    visibility: -1,
     author: undefined,
     naming: known.naming ?? 'handles',
     areEscaped: false,
@@ -151,7 +155,7 @@ function tableOf(path: string, layout: Layout, known: Naming | undefined): Posts
     format: 'table',
     layout,
     text,
-    visibility: names.indexOf('visibility'),
+    details: findDetailColumns(header),
     author,
     naming,
     links: linkColumns(header),

@@ -3,6 +3,7 @@ import type { FileHandle } from 'node:fs/promises';
 import type { Message } from '../../network/trackers/message.ts';
 import { UsageError } from '../terminal/arguments.ts';
 import { jsonDocument } from '../terminal/users-text.ts';
+import { csvLine } from '../../network/export/csv.ts';
 
 /** Where kept messages are written. */
 export interface KeptFile {
@@ -51,13 +52,4 @@ async function lookInto(file: FileHandle): Promise<{ beginning: string; isWhole:
   const { bytesRead } = await file.read(first, 0, first.length, 0);
   await file.read(last, 0, 1, size - 1);
   return { beginning: first.toString('utf8', 0, bytesRead), isWhole: last[0] === 0x0a };
-}
-
-/**
- * What looks like a formula gets an apostrophe in front, so that spreadsheets show it and do not calculate. Some split a line at semicolons or tabs,
- * whatever the quotes say: then a cell may begin anywhere behind one of these, or on a new line of the text. No formula begins with `-)`.
- */
-export function csvLine(cells: readonly string[]): string {
-  const formulas = /(?<=^|[\r\n\t;])(?=(?:[^\S\r\n\t]|")*[=+\-@＝＋－＠](?!\)))/gu;
-  return `${cells.map((cell) => `"${cell.replaceAll(formulas, "'").replaceAll('"', '""')}"`).join(',')}\r\n`;
 }

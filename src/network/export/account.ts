@@ -3,12 +3,15 @@ import { listFilters, plainFilter } from '../filters/list-filters.ts';
 import { findFollowedTags } from '../followed-tags/queries.ts';
 import { findLists } from '../lists/queries.ts';
 import { findRelations } from '../follows/queries.ts';
+import { isAway } from '../blocks/hidden.ts';
+import { live } from '../live-schema.ts';
 import { html } from '../site/html.ts';
 import { linkedText } from '../site/linked-text.ts';
 import { pageOf } from './pages.ts';
 import { activityStreams } from './part.ts';
 import type { ExportedFile, Source } from './part.ts';
 import { imageOf, imageTagOf } from './pictures.ts';
+import { findHiddenReplies } from './posts.ts';
 
 /** Nothing in it opens the account. What is private stands apart, since `actor.json` is handed to other networks. */
 export async function* account(source: Source): AsyncGenerator<ExportedFile> {
@@ -34,12 +37,24 @@ export async function* account(source: Source): AsyncGenerator<ExportedFile> {
     featured: 'featured.json',
   });
   const filters = await listFilters(database, user.id);
+  const mutedWords = filters.filter(({ storedAs }) => storedAs === 'muted word');
+  const lists = await findLists(database, user.id);
+  const timedMutes = await database.query<{ handle: string; until: number }>({
+    text: `select handle, until::float8 from ${live}.mute_ends join ${live}.users on users.id = muted where muter = $1 and not ${isAway('users.id')}`,
+    values: [user.id],
+  });
   yield jsonFile('private.json', {
     email: (await findAddress(database, user.id))?.address ?? null,
     followedTags: (await findFollowedTags(database, user.id)).map(({ name }) => name),
-    lists: (await findLists(database, user.id)).map(({ title }) => title),
-    mutedWords: filters.filter(({ storedAs }) => storedAs === 'muted word').map(({ title }) => title),
+    lists: lists.map(({ title }) => title),
+    listReplyPolicies: Object.fromEntries(lists.map(({ title, replyPolicy }) => [title, replyPolicy])),
+    mutedWords: mutedWords.map(({ title }) => title),
     filters: filters.filter(({ storedAs }) => storedAs !== 'muted word').map(plainFilter),
+    mutedWordsUntil: Object.fromEntries(
+      mutedWords.flatMap(({ title, expiresAt }) => (expiresAt === null ? [] : [[title, new Date(expiresAt)]])),
+    ),
+    mutedAccountsUntil: Object.fromEntries(timedMutes.map(({ handle, until }) => [handle, new Date(until)])),
+    hiddenReplies: await findHiddenReplies(source),
   });
 }
 

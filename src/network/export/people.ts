@@ -37,6 +37,8 @@ export async function* people(source: Source): AsyncGenerator<ExportedFile> {
     name: 'following_accounts.csv',
     content: linesOf(following(), line(',true,false,'), 'Account address,Show boosts,Notify on new posts,Languages'),
   };
+  // An import uses it to confirm that a private account had approved a follower.
+  yield { name: 'followers.csv', content: linesOf(followers(), line(''), 'Account address') };
   yield { name: 'blocked_accounts.csv', content: linesOf(blocked(), line('')) };
   yield { name: 'muted_accounts.csv', content: linesOf(muted(), line(',true'), 'Account address,Hide notifications') };
   // For `starling import --follows`.

@@ -1,5 +1,6 @@
 import { numberOf, positionOf } from '../../events/position.ts';
 import { textParts } from '../../words/text-parts.ts';
+import { isAway } from '../blocks/hidden.ts';
 import { maySee } from '../posts/may-see.ts';
 import { live } from '../live-schema.ts';
 import type { Picture } from '../media/picture.ts';
@@ -35,6 +36,8 @@ interface Post extends Entry {
   readonly closed: boolean;
   readonly media: Picture[] | null;
   readonly edited_at: number | null;
+  readonly is_reply: boolean;
+  readonly reply_rule: string | null;
   readonly poll: Poll | null;
   readonly tally: Tally | null;
   readonly quoted: [handle: string, place: string] | null;
@@ -46,6 +49,8 @@ const otherColumns = 'author.handle as other_handle, other.place as other_place'
 const ownPosts = `select post.id, post.place, post.created_at::float8 as time, ${otherColumns},
     post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media::json,
     post.edited_at::float8, post.poll::json, case when post.poll is not null then ${tallyOf('post.id', '$1')} end as tally,
+    post.in_reply_to is not null or post.parent_unavailable as is_reply,
+    (select rule from ${live}.answer_rules rules where thread_id = post.id order by rules.place desc limit 1) as reply_rule,
     (select array[author.handle, other.place::text] from ${live}.quotes join ${other} on other.id = quotes.quoted_id
       where post.quoted_id is not null and quotes.post_id = post.id) as quoted
   from ${live}.posts post left join ${other} on other.id = post.in_reply_to where post.author_id = $1`;
@@ -78,6 +83,16 @@ export async function* marks(source: Source): AsyncGenerator<ExportedFile> {
   yield collectionOf('bookmarks.json', read('bookmarks'), link);
   yield collectionOf('featured.json', read('pins', 'other.created_at'), link);
   yield { name: 'bookmarks.csv', content: linesOf(read('bookmarks'), link) };
+}
+
+/** The URLs of the replies that the user has hidden, so that they stay hidden when both people's exports are imported. */
+export async function findHiddenReplies(source: Source): Promise<string[]> {
+  const rows = await source.database.query<{ handle: string; place: string }>({
+    text: `select handle, posts.place from ${live}.hidden_answers join ${live}.posts on posts.id = post_id
+      join ${live}.users on users.id = author_id where user_id = $1 and hides and not ${isAway('users.id')} order by posts.place`,
+    values: [source.user.id],
+  });
+  return rows.map(({ handle, place }) => urlOf(source, handle, place));
 }
 
 /** Those that were imported keep the time when they were written. */
@@ -121,6 +136,9 @@ function activityOf(source: Source, entry: Post | Entry): object {
     attributedTo: actor,
     ...sent,
     inReplyTo: otherUrlOf(source, entry),
+    // ActivityStreams has no terms for these two. The first marks a reply whose parent is unavailable.
+    ...(entry.is_reply && entry.other_place === null && { isReply: true }),
+    ...(entry.reply_rule !== null && { whoMayReply: entry.reply_rule }),
     ...(entry.edited_at !== null && { updated: new Date(entry.edited_at).toISOString() }),
     ...(entry.quoted && { quote: urlOf(source, ...entry.quoted) }),
     ...(entry.tally && questionOf(entry.poll!, entry.tally)),

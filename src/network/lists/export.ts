@@ -1,3 +1,4 @@
+import { csvCell } from '../export/csv.ts';
 import { batchesOf, linesOf } from '../export/part.ts';
 import type { ExportedFile, Source } from '../export/part.ts';
 import { live } from '../live-schema.ts';
@@ -12,5 +13,5 @@ export function* lists(source: Source): Generator<ExportedFile> {
       cross join lateral (select place, member_id ${presentMembersOf('$1', 'lists.id')}) listed
       join ${live}.users on users.id = member_id where lists.owner_id = $1`,
   );
-  yield { name: 'lists.csv', content: linesOf(members, ({ title, handle }) => `"${title.replaceAll('"', '""')}",${handle}@${host}`) };
+  yield { name: 'lists.csv', content: linesOf(members, ({ title, handle }) => `${csvCell(title)},${handle}@${host}`) };
 }

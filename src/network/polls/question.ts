@@ -1,5 +1,4 @@
 import { isRecord } from '../../json.ts';
-import { isFitPoll } from './poll.ts';
 import type { Poll } from './poll.ts';
 import { resultOf } from './queries.ts';
 import type { Tally } from './queries.ts';
@@ -17,7 +16,7 @@ export function questionOf(poll: Poll, tally: Tally): object {
   return { type: 'Question', [multiple ? 'anyOf' : 'oneOf']: notes, endTime, ...(ended && { closed: endTime }), votersCount: voterCount };
 }
 
-/** Undefined for what is none, or could not be one here. `written`: when; one without an end has ended then. */
+/** Undefined if there is no poll. The result may exceed the limits of `isFitPoll`. A poll without an end time ends when it was `written`. */
 export function pollOfQuestion(
   { oneOf, anyOf, endTime, closed, votersCount }: Readonly<Record<string, unknown>>,
   written: number,
@@ -25,11 +24,13 @@ export function pollOfQuestion(
   const [single, several] = [[oneOf].flat().filter(isRecord), [anyOf].flat().filter(isRecord)];
   const notes = several.length > 0 ? several : single;
   const votes = notes.map(({ replies }) => (isRecord(replies) ? Number(replies['totalItems'] ?? 0) : 0));
-  const poll: Poll = {
+  if (notes.length === 0) return undefined;
+  const voters = Number(votersCount ?? votes.reduce((sum, count) => sum + count, 0));
+  const hidesTotals = notes.some(({ replies }) => isRecord(replies) && replies['totalItems'] === null);
+  return {
     options: notes.map(({ name }) => (typeof name === 'string' ? name.trim() : '')),
     endsAt: Date.parse(String(endTime ?? closed)) || written,
     ...(several.length > 0 && { multiple: true }),
-    imported: { votes, voters: Number(votersCount ?? votes.reduce((sum, count) => sum + count, 0)) },
+    ...(hidesTotals ? { hidesTotals } : { imported: { votes, voters } }),
   };
-  return isFitPoll(poll) ? poll : undefined;
 }

@@ -116,8 +116,8 @@ test.each([
 
 test('a column whose files are not there is counted, and its posts do not come again with them', async () => {
   const table = 'text,media\none,https://example.org/a.jpg\ntwo,a.jpg\nthree,film.mp4\nfour,NA\n';
-  expect(await run(await write(table, {}), 'dan')).toMatchObject({ posts: 4, leftOut: [leftOut('web addresses', 3)] });
-  expect(await run(await write(table), 'dan')).toMatchObject({ repeated: 4, leftOut: [leftOut('web addresses', 2), leftOut('before', 1)] });
+  expect(await run(await write(table, {}), 'dan')).toMatchObject({ posts: 4, leftOut: [leftOut('remote media', 3)] });
+  expect(await run(await write(table), 'dan')).toMatchObject({ repeated: 4, leftOut: [leftOut('remote media', 2), leftOut('before', 1)] });
 });
 
 test('the repeated header of one column is no post', async () => {
@@ -139,7 +139,7 @@ const tweetFiles = { 'tweets_media/1-Ab.jpg': photo, 'tweets_media/2-Ab.jpg': ph
 
 test('an archive of Twitter brings the pictures that it has', async () => {
   const file = await write(tweets, tweetFiles);
-  const lacking = [leftOut('films', 1), leftOut('damaged', 1), leftOut('only a picture', 1)];
+  const lacking = [leftOut('videos', 1), leftOut('damaged', 1), leftOut('only a picture', 1)];
   expect(await run(file, 'fay')).toMatchObject({ pictures: 2, leftOut: lacking });
   expect(await run(file, 'fay')).toMatchObject({ pictures: 0, repeated: 3 });
   expect(await postsOf('fay')).toMatchObject([{ text: 'look', media: [{}] }, { text: '', sensitive: true, media: [{}] }, { media: [] }]);

@@ -102,7 +102,7 @@ test('a moderator reads it once a reader has reported it, and nothing closed abo
   await expect.poll(read).toEqual({ post: { text: 'rude' }, above: [] });
 });
 
-test('it stays closed through an export and an import, which locks the account', async () => {
+test('it stays closed through an export and an import, which locks the account unless it was open', async () => {
   const folder = await tempDir('closed');
   const archive = await download(`${system.urls[0]}/export`, { headers: { authorization: `Bearer ${wren.token}` } });
   await writeFile(join(folder, 'all.zip'), archive.bytes);
@@ -118,7 +118,7 @@ test('it stays closed through an export and an import, which locks the account',
     );
     await system.caughtUp();
     const { user } = await friend.ask(`{ user(handle: "${author}") { locked postCount posts { edges { node { text } } } } }`);
-    expect(user).toEqual({ locked: true, postCount, posts: { edges: [{ node: { text: 'so' } }] } });
+    expect(user).toEqual({ locked: author === 'tabled', postCount, posts: { edges: [{ node: { text: 'so' } }] } });
   }
 });
 

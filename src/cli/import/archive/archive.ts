@@ -1,69 +1,94 @@
-import { readdir } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
-import { readAccount } from '../personal/account-files.ts';
-import { type PostsArchive, whyNoPost } from '../posts-file.ts';
+import { basename } from 'node:path';
+import { checkOwner, findArchives } from '../folders/find-archives.ts';
+import type { Folder } from '../folders/folder.ts';
+import { openFolder, parentFolder } from '../folders/open-folder.ts';
+import type { PostsArchive } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
-import { readRecords } from '../text/records.ts';
-import { type FileUser, parseUser } from '../users.ts';
-import { type ArchivedPost, type ArchiveKind, tooLong } from './archived-post.ts';
-import { outbox } from './outbox.ts';
-import { twitter } from './twitter.ts';
+import { readBeginning } from '../text/lines.ts';
+import { readRecords, recordPathOf } from '../text/records.ts';
+import { type FileUser, handleOf, type Naming, parseUser, quote } from '../users.ts';
+import type { Archive } from './archived-post.ts';
+import { mergeArchives, type OwnedArchive } from './merge.ts';
+import { readOutboxArchive } from './outbox.ts';
+import type { Reading } from './reading.ts';
+import { isStatusOrNote, readStatuses, usernameIn } from './statuses.ts';
+import { hasTweets, readTwitterArchive } from './twitter.ts';
 
-// What a network hands out to one person who asks for their data. It says when each post was written and what it answers. Posts of others are not in it.
+export interface ArchiveOptions {
+  /** The local user who gets the posts, whatever the archive says. */
+  readonly writer?: FileUser | undefined;
+  /** The server that the files come from. */
+  readonly server?: string | undefined;
+  readonly followersOnly?: boolean | undefined;
+  /** How the follows table names users, if there is one. */
+  readonly naming?: Naming | undefined;
+}
 
-/** Undefined for a file that is no archive. `writer`: who gets the posts, if the operator says so. @throws {ImportFileError} */
-export async function openArchive(path: string, beginning: string, writer: FileUser | undefined): Promise<PostsArchive | undefined> {
-  const kind = [twitter, outbox].find(({ begins }) => begins(beginning));
-  if (kind === undefined) return undefined;
-  const found: ArchivedPost[] = [];
-  const leftOut = new Map<string, number>();
-  let name: string | undefined;
-  const beside: readonly string[] = await readdir(dirname(path)).catch(() => []);
-  for (const file of await partsOf(path)) {
-    for await (const { records } of readRecords(file, kind.path)) {
-      for (const record of records) {
-        const read = kind.read(record, beside);
-        if (read === undefined) continue;
-        name ??= kind.nameOf(record);
-        // Nobody can mend what another network has taken.
-        const what = typeof read === 'string' || read.text === '' || whyNoPost(read.text) === undefined ? read : tooLong;
-        if (typeof what === 'string') leftOut.set(what, (leftOut.get(what) ?? 0) + 1);
-        else found.push(what);
-      }
-    }
+const noPosts = 'has no posts: a Twitter/X archive has them in data/tweets.js, and a Mastodon or Starling archive in outbox.json';
+
+/**
+ * Reads a personal archive: its ZIP, its unpacked folder, its main file, or a directory of several archives. Undefined for any other file.
+ * It changes nothing, and needs neither a node nor a terminal. @throws {ImportFileError}
+ */
+export async function openArchive(path: string, options: ArchiveOptions, reading: Reading): Promise<PostsArchive | undefined> {
+  const root = await openFolder(path, reading.signal);
+  const archives = root ? await readFolder(root, options, reading) : await readFile(path, options, reading);
+  return archives && mergeArchives(path, archives, options.followersOnly ?? false);
+}
+
+async function readFolder(root: Folder, options: ArchiveOptions, reading: Reading): Promise<OwnedArchive[]> {
+  if (root.names.some((name) => ['[Content_Types].xml', 'content.xml', 'Index'].includes(name)))
+    throw new ImportFileError(root.path, undefined, 'is a workbook: save the sheet as "CSV UTF-8", and import that file');
+  const found = await findArchives(root, reading.signal);
+  if (found.length === 0) throw new ImportFileError(root.path, undefined, `${noPosts}. To import a table, name the unpacked file itself`);
+  if (found.length > 1 && options.writer !== undefined)
+    throw new ImportFileError(root.path, undefined, 'contains several archives, which name their owners: leave out --author');
+  const archives: OwnedArchive[] = [];
+  for (const each of found) {
+    const { folder } = each;
+    const outbox = folder.file('outbox.json');
+    if (outbox === undefined && !hasTweets(folder)) throw new ImportFileError(folder.path, undefined, noPosts);
+    const read = outbox ? await readOutboxArchive(folder, outbox, reading, options.server) : await readTwitterArchive(folder, reading);
+    const archive = withOwner(read, folder.path, options);
+    if (found.length > 1) checkOwner(each, handleOf(archive.owner));
+    archives.push(archive);
   }
-  // Who only reads has lists all the same.
-  const mayBeEmpty = basename(path) === 'outbox.json' && beside.includes(outbox.about);
-  if (found.length === 0 && leftOut.size === 0 && !mayBeEmpty)
-    throw new ImportFileError(
-      path,
-      undefined,
-      'has no posts: in an archive of Twitter they are in data/tweets.js, in one of Mastodon in outbox.json',
-    );
-  const author = writer ?? parseUser((await nameBeside(path, kind)) ?? name, 'handles');
-  if (author === undefined)
-    throw new ImportFileError(path, undefined, `does not say whose posts these are: leave ${kind.about} beside it, or say --author HANDLE`);
-  const posts = found.toSorted(inOrder).map((post) => ({ ...post, author, key: post.id }));
-  const account = kind === outbox && { account: await readAccount(dirname(path), author) };
-  return { path, format: 'archive', posts, ...account, leftOut: [...leftOut].map(([what, count]) => ({ what, count })) };
+  return archives;
 }
 
-/** Those of a thread may have the same second. Later ids are greater, as numbers. */
-function inOrder(one: ArchivedPost, other: ArchivedPost): number {
-  return one.time! - other.time! || one.id.length - other.id.length || (one.id < other.id ? -1 : 1);
-}
-
-/** Twitter cuts a long archive into `tweets.js`, `tweets-part1.js` and so on. */
-async function partsOf(path: string): Promise<readonly string[]> {
-  const [, stem] = /^(tweets?)\.js$/.exec(basename(path)) ?? [];
-  if (stem === undefined) return [path];
-  const parts = (await readdir(dirname(path))).filter((name) => name.startsWith(`${stem}-part`) && name.endsWith('.js'));
-  return [path, ...parts.toSorted().map((name) => join(dirname(path), name))];
-}
-
-async function nameBeside(path: string, { about, nameIn }: ArchiveKind): Promise<string | undefined> {
-  const file = join(dirname(path), about);
-  if (!(await readdir(dirname(path))).includes(about)) return undefined;
-  for await (const { records } of readRecords(file, about.endsWith('.js') ? '$.*' : '$')) return nameIn(records[0]!);
+async function readFile(path: string, options: ArchiveOptions, reading: Reading): Promise<OwnedArchive[] | undefined> {
+  const beginning = await readBeginning(path);
+  if (beginning === '' && /\.js(?:on)?$/i.test(path)) throw new ImportFileError(path, undefined, 'is empty: download it again');
+  const recordPath = recordPathOf(beginning);
+  if (recordPath === undefined) return undefined;
+  const folder = await parentFolder(path);
+  const isTwitter = /^\s*window\.YTD\./.test(beginning);
+  if (isTwitter || recordPath === '$.orderedItems.*') {
+    const archive = isTwitter
+      ? await readTwitterArchive(folder, reading, path)
+      : await readOutboxArchive(folder, path, reading, options.server);
+    // Someone who never posted may still have lists.
+    const mayBeEmpty = basename(path) === 'outbox.json' && folder.names.includes('actor.json');
+    if (archive.posts.length === 0 && !mayBeEmpty) throw new ImportFileError(path, undefined, noPosts);
+    return [withOwner(archive, path, options)];
+  }
+  for await (const { records } of readRecords(path, recordPath)) {
+    // Statuses are read as a table if their authors are to be numbered or drawn at random.
+    const hasOwner = options.writer !== undefined || (options.naming !== 'numbers' && usernameIn(records[0]!) !== undefined);
+    if (!hasOwner || !isStatusOrNote(records[0]!)) return undefined;
+    const archives = await readStatuses(folder, path, recordPath, reading, options.server);
+    if (archives.length > 1 && options.writer !== undefined)
+      throw new ImportFileError(path, undefined, 'contains posts of several authors: leave out --author');
+    return archives.map((archive) => withOwner(archive, path, options));
+  }
   return undefined;
+}
+
+function withOwner(archive: Archive, path: string, { writer }: ArchiveOptions): OwnedArchive {
+  const { username, network } = archive;
+  const owner = writer ?? parseUser(username && `@${username}`, 'handles');
+  if (owner !== undefined) return { ...archive, owner };
+  const advice = network === 'api' ? '' : `leave ${network === 'twitter' ? 'account.js' : 'actor.json'} beside it, or `;
+  const why = username ? `${quote(username)} is not a valid handle here: ` : `does not say whose posts these are: ${advice}`;
+  throw new ImportFileError(path, undefined, `${why}say --author HANDLE`);
 }

@@ -1,32 +1,62 @@
+import { isRecord } from '../../../json.ts';
 import { limits } from '../../../limits.ts';
 import { parseCaption } from '../../../network/media/api.ts';
 import { type Caption, isFocus } from '../../../network/media/picture.ts';
+import { isFitPoll, type Poll } from '../../../network/polls/poll.ts';
+import type { LeftOut } from '../left-out.ts';
+import type { AccountData, Origin } from '../personal/archived-account.ts';
 import type { PicturesOfPost } from '../pictures/columns.ts';
-import type { LeftOut, Post } from '../posts-file.ts';
-import type { JsonRecord, RecordPath } from '../text/records.ts';
+import type { ArchivePost } from '../posts-file.ts';
+import type { JsonRecord } from '../text/records.ts';
 
 /** A post as an archive has it. The ids are those of the network that it comes from. */
-export type ArchivedPost = Omit<Post, 'author' | 'key'> & { readonly id: string };
-
-export interface ArchiveKind {
-  /** By how the file begins. */
-  readonly begins: (beginning: string) => boolean;
-  readonly path: RecordPath;
-  /** The post in a record, or what is left out. Undefined for what is none. `beside`: what its folder holds. */
-  readonly read: (record: JsonRecord, beside: readonly string[]) => ArchivedPost | LeftOut['what'] | undefined;
-  /** The file beside it that says whose archive it is, and where that name is. */
-  readonly about: string;
-  readonly nameIn: (about: JsonRecord) => string | undefined;
-  /** The name that the posts themselves have. */
-  readonly nameOf: (record: JsonRecord) => string | undefined;
+export interface ArchivedPost extends Omit<ArchivePost, 'author' | 'key'> {
+  /** Added to the text if the quoted post is not imported. Null if it is unknown. */
+  readonly quoteUrl?: string | null;
+  /** The parts of this post that cannot be imported. */
+  readonly lost?: readonly string[];
 }
 
-// What is left out, and why. Nobody can mend what another network has handed out.
+/** What the reader of a format returns for one person. */
+export interface Archive extends Origin {
+  readonly username: string | undefined;
+  /** Includes the posts that are left out, because threads pass through them. */
+  readonly posts: readonly ArchivedPost[];
+  readonly account: AccountData;
+  readonly leftOut: readonly LeftOut[];
+}
 
-export const repost = 'reposts, whose posts the archive does not have';
-export const pictureAlone = 'posts that are only a picture or a film';
-/** Also where half of an emoji was cut off. */
-export const tooLong = 'posts that are longer than a post may be here, or damaged';
+/** Why a post is left out. Nobody can correct what another network exported, so none of these stops the import. */
+export const reasons = {
+  repost: 'reposts',
+  direct: 'direct posts and posts for an audience that Starling does not have',
+  circle: 'Twitter Circle tweets and replies to them',
+  outdated: 'earlier versions of edited tweets',
+  mediaOnly: 'posts that are only a picture or video that could not be imported',
+  tooLong: 'posts that are too long',
+  unreadable: 'posts with a damaged id, date or text',
+} as const;
+
+export function forFollowers(post: ArchivedPost): ArchivedPost {
+  return { ...post, details: { ...post.details, visibility: 'followers' } };
+}
+
+/** A poll that exceeds Starling's limits, or has no question, is kept as text. */
+export function withPoll(post: ArchivedPost, poll: Poll | undefined): ArchivedPost {
+  if (poll === undefined) return post;
+  if (isFitPoll(poll) && post.text !== '')
+    return {
+      ...post,
+      details: { ...post.details, poll },
+      ...(poll.hidesTotals && { lost: ['votes in polls whose totals were still hidden'] }),
+    };
+  const options = poll.options.map((option, at) => `- ${option}${poll.imported ? ` (${poll.imported.votes[at]})` : ''}`);
+  return {
+    ...post,
+    text: `${post.text}\n\n${options.join('\n')}`.trim(),
+    lost: ['polls that do not fit here, whose options were kept as text'],
+  };
+}
 
 interface Attachment {
   /** Of its file; undefined for all but pictures. */
@@ -58,4 +88,26 @@ function captionOf({ description, focus }: Attachment): Caption {
 
 export function stringOf(value: unknown): string | undefined {
   return typeof value === 'string' ? value : undefined;
+}
+
+/** Milliseconds since the epoch. Undefined for a time that does not fit the 48 bits of a post id. */
+export function timeOf(value: unknown): number | undefined {
+  const time = Date.parse(stringOf(value) ?? '');
+  return time >= 0 && time < 2 ** 48 ? time : undefined;
+}
+
+/** The object at a path of field names, or an empty one. */
+export function recordIn(value: unknown, ...path: readonly string[]): JsonRecord {
+  const found = path.reduce((outer, name) => (isRecord(outer) ? outer[name] : undefined), value);
+  return isRecord(found) ? found : {};
+}
+
+export function listIn(value: unknown, name: string): readonly JsonRecord[] {
+  const list = recordIn(value)[name];
+  return Array.isArray(list) ? list.filter(isRecord) : [];
+}
+
+/** Later posts have greater ids, as numbers. */
+export function compareIds(one: string, other: string): number {
+  return one.length - other.length || (one < other ? -1 : 1);
 }

@@ -1,52 +1,65 @@
-import type { PostDetails } from '../../../network/posts/events.ts';
-import { pollOfQuestion } from '../../../network/polls/question.ts';
 import { isRecord } from '../../../json.ts';
-import { textOfHtml } from '../../../network/trackers/sources/mastodon.ts';
+import { pollOfQuestion } from '../../../network/polls/question.ts';
+import type { PostDetails } from '../../../network/posts/events.ts';
+import { textOfHtml } from '../../../network/trackers/sources/html-text.ts';
+import { parseUrl } from '../../../words/parse-url.ts';
+import type { Folder } from '../folders/folder.ts';
+import { readAccount } from '../personal/account-files.ts';
+import type { PicturesOfPost } from '../pictures/columns.ts';
+import { type Audience, detailsOf } from '../post-details.ts';
+import type { InputFile } from '../text/input-file.ts';
 import type { JsonRecord } from '../text/records.ts';
-import { whyNoPost } from '../posts-file.ts';
-import { type ArchiveKind, pictureAlone, picturesOf, repost, stringOf, tooLong } from './archived-post.ts';
+import { type Archive, type ArchivedPost, picturesOf, reasons, recordIn, stringOf, timeOf, withPoll } from './archived-post.ts';
+import { type Reading, readObject, recordsOf } from './reading.ts';
 
-// `outbox.json` of Mastodon and others: an OrderedCollection of ActivityPub, with a `Create` for each post and an `Announce` for each repost.
+// `outbox.json` of Mastodon, Starling and others is an OrderedCollection of ActivityPub, with a `Create` for each post and an `Announce` for each repost.
 
-/** How posts for everybody are addressed. */
-const everybody = ['https://www.w3.org/ns/activitystreams#Public', 'as:Public', 'Public'];
+const publicAddresses = new Set<unknown>(['https://www.w3.org/ns/activitystreams#Public', 'as:Public', 'Public']);
 
-export const outbox: ArchiveKind = {
-  begins: (beginning) => /^\s*\{/.test(beginning) && beginning.includes('"orderedItems"'),
-  path: '$.orderedItems.*',
-  about: 'actor.json',
-  nameIn: ({ preferredUsername }) => stringOf(preferredUsername),
-  nameOf: ({ actor }) => /\/(?:users\/|@)(\w+)$/.exec(String(actor))?.[1],
-  read({ type, actor, object, published }, beside) {
-    if (type === 'Announce') return repost;
-    if (type !== 'Create' || !isRecord(object)) return undefined;
-    const { id, content, inReplyTo: answers } = object;
-    const time = Date.parse(String(object['published'] ?? published));
-    if (typeof id !== 'string' || typeof content !== 'string' || Number.isNaN(time)) return undefined;
-    const addressees = [object['to'], object['cc']].flat();
-    if (!isFor(addressees) && !addressees.includes(`${String(actor)}/followers`)) return 'posts that were for single people';
-    const text = textOfHtml(withAddresses(content));
-    const media = mediaOf(object, beside);
-    if (text === '' && !media.pictures) return pictureAlone;
-    const poll = pollOfQuestion(object, time);
-    const quotes = stringOf(object['quote'] ?? object['quoteUrl'] ?? object['quoteUri']);
-    const details = { ...detailsOf(object), ...(poll && { poll }) };
-    if (details.contentWarning !== undefined && whyNoPost(details.contentWarning) !== undefined) return tooLong;
-    const editedAt = Date.parse(String(object['updated']));
-    return {
-      id,
-      text,
-      time,
-      ...(editedAt > time && { editedAt }),
-      ...media,
-      ...(quotes && { quotes }),
-      ...(Object.keys(details).length > 0 && { details }),
-      ...(typeof answers === 'string' && { answers }),
-    };
-  },
-};
+/** `givenServer` overrides the server that the archive names. @throws {ImportFileError} */
+export async function readOutboxArchive(folder: Folder, file: InputFile, reading: Reading, givenServer?: string): Promise<Archive> {
+  const actor = await readObject(folder.file('actor.json'));
+  let actorId = stringOf(actor['id']);
+  const posts: ArchivedPost[] = [];
+  for await (const activity of recordsOf([file], '$.orderedItems.*', reading)) {
+    actorId ??= stringOf(activity['actor']);
+    const post = parseActivity(activity, folder, stringOf(actor['followers']));
+    if (post !== undefined) posts.push(reading.keep(file, post));
+  }
+  const server = givenServer ?? parseUrl(actorId ?? '')?.host;
+  const username = stringOf(actor['preferredUsername']) ?? /\/(?:users\/|@)(\w+)$/.exec(actorId ?? '')?.[1];
+  const network = folder.names.includes('private.json') ? 'starling' : 'activitypub';
+  return { folder, network, server, username, posts, ...(await readAccount(folder, actor, server, reading)) };
+}
 
-export function mediaOf({ attachment }: JsonRecord, beside: readonly string[]) {
+function parseActivity(activity: JsonRecord, folder: Folder, followersUrl: string | undefined): ArchivedPost | undefined {
+  const { type, actor, object, published } = activity;
+  if (type === 'Announce') return { id: '', url: idOf(object) ?? '', text: '', leftOut: reasons.repost };
+  if (type !== 'Create') return undefined;
+  const note = recordIn(activity, 'object');
+  const [id, time] = [idOf(object), timeOf(note['published'] ?? published)];
+  if (id === undefined || time === undefined || !isRecord(object)) return { id: id ?? '', text: '', leftOut: reasons.unreadable };
+  const parent = idOf(note['inReplyTo']) ?? (note['isReply'] === true ? `${id}#unavailable-parent` : undefined);
+  const placed = { id, time, ...(parent && { answers: parent }) };
+  const audience = audienceOf(note, [followersUrl, `${idOf(actor)}/followers`]);
+  if (audience === undefined) return { ...placed, text: '', leftOut: reasons.direct };
+
+  const translations = Object.entries(recordIn(note, 'contentMap'));
+  const language = translations.length === 1 ? translations[0]![0] : undefined;
+  const quotes = idOf(note['quote'] ?? note['quoteUrl'] ?? note['quoteUri']);
+  const editedAt = timeOf(note['updated']) ?? 0;
+  const post: ArchivedPost = {
+    ...placed,
+    text: textOfHtml(stringOf(note['content'] ?? translations[0]?.[1]) ?? '', { qualifyMentions: true }),
+    details: { ...detailsOf(audience, note['summary'], note['sensitive'], language), ...replyRuleOf(note) },
+    ...mediaOf(note, folder.names),
+    ...(editedAt > time && { editedAt }),
+    ...(quotes && { quotes, quoteUrl: quotes }),
+  };
+  return withPoll(post, pollOfQuestion(note, time));
+}
+
+export function mediaOf({ attachment }: JsonRecord, beside: readonly string[]): PicturesOfPost {
   // Some servers write their bucket or their own folders before the path that the file has in the archive.
   const prefix = beside.includes('media_attachments') ? /^.*\/(?=media_attachments\/)|^\// : /^\//;
   return picturesOf(
@@ -64,26 +77,19 @@ export function mediaOf({ attachment }: JsonRecord, beside: readonly string[]) {
   );
 }
 
-function isFor(addressees: unknown): boolean {
-  return [addressees].flat().some((each) => everybody.includes(String(each)));
+function audienceOf({ to, cc }: JsonRecord, followersUrls: readonly unknown[]): Audience | undefined {
+  if ([to].flat().some((each) => publicAddresses.has(each))) return 'public';
+  if ([cc].flat().some((each) => publicAddresses.has(each))) return 'unlisted';
+  return [to, cc].flat().some((each) => each !== undefined && followersUrls.includes(each)) ? 'followers' : undefined;
 }
 
-function detailsOf({ summary, sensitive, contentMap, to, cc }: JsonRecord): PostDetails {
-  const [language = '', ...others] = isRecord(contentMap) ? Object.keys(contentMap) : [];
-  return {
-    ...(typeof summary === 'string' && summary.trim() !== '' && { contentWarning: summary.trim() }),
-    ...(sensitive === true && { sensitive: true }),
-    ...(/^[a-z]{2,3}(?:-\w{2,8}){0,3}$/i.test(language) && others.length === 0 && { language }),
-    ...(!isFor(to) && { visibility: isFor(cc) ? 'unlisted' : 'followers' }),
-  };
+/** Starling exports this field. An unknown rule means the narrowest. */
+function replyRuleOf({ whoMayReply: rule }: JsonRecord): PostDetails {
+  if (typeof rule !== 'string' || rule === 'everybody') return {};
+  return { answers: rule === 'followed' || rule === 'mentioned' ? rule : 'nobody' };
 }
 
-/** Mastodon shows `@ada` for somebody of any server, who is another one here. */
-function withAddresses(html: string): string {
-  return html.replace(/<a\b([^>]*)>(.*?)<\/a>/gs, (link, attributes: string, inner: string) => {
-    const name = textOfHtml(inner);
-    const host = /\bhref="https?:\/\/([^/"]+)/.exec(attributes)?.[1];
-    const isMention = /\bclass="[^"]*\bmention\b/.test(attributes) && /^@\w+$/.test(name);
-    return isMention && host !== undefined ? `${name}@${host}` : link;
-  });
+/** A reference is either an id or the object itself. */
+function idOf(reference: unknown): string | undefined {
+  return stringOf(isRecord(reference) ? reference['id'] : reference);
 }

@@ -1,81 +1,135 @@
-import { isRecord } from '../../../json.ts';
+import { basename } from 'node:path';
+import type { Folder } from '../folders/folder.ts';
+import { type LeftOut, leftOutItem } from '../left-out.ts';
+import { emptyAccount, type Profile } from '../personal/archived-account.ts';
+import { type InputFile, pathOf } from '../text/input-file.ts';
 import { unescaped } from '../text/markup.ts';
 import type { JsonRecord } from '../text/records.ts';
-import { whyNoPost } from '../posts-file.ts';
-import { type ArchiveKind, pictureAlone, picturesOf, repost, stringOf } from './archived-post.ts';
+import { type Archive, type ArchivedPost, compareIds, forFollowers, listIn, reasons, recordIn, stringOf } from './archived-post.ts';
+import { LongTweets, parseNote } from './long-tweets.ts';
+import { countRecords, type Reading, readObject, recordsOf } from './reading.ts';
+import { parseTweet, tweetUrl, versionsOf } from './tweet.ts';
 
-// `data/tweets.js`, in older archives `tweet.js`: `window.YTD.tweets.part0 = [ { "tweet": { "full_text": … } }, … ]`.
+// Each file of an archive of Twitter/X is a script: `window.YTD.tweets.part0 = [ { "tweet": { … } }, … ]`. A large one continues in
+// `tweets-part1.js` and so on.
 
-export const twitter: ArchiveKind = {
-  begins: (beginning) => /^\s*window\.YTD\./.test(beginning),
-  path: '$.*',
-  about: 'account.js',
-  nameIn: ({ account }) => (isRecord(account) ? stringOf(account['username']) : undefined),
-  nameOf: () => undefined,
-  read({ tweet }, beside) {
-    if (!isRecord(tweet)) return undefined;
-    const {
-      id_str: id,
-      full_text: raw,
-      created_at: createdAt,
-      in_reply_to_status_id_str: answers,
-      entities,
-      extended_entities: more,
-    } = tweet;
-    const time = Date.parse(String(createdAt));
-    if (typeof id !== 'string' || typeof raw !== 'string' || Number.isNaN(time)) return undefined;
-    // They are cut after 140 characters.
-    if (/^RT @\w+:/.test(raw)) return repost;
-    const short = withoutPictures(unescaped(raw), [entities, more]).trim();
-    const media = mediaOf(id, more ?? entities, beside);
-    const isSensitive = media.pictures !== undefined && tweet['possibly_sensitive'] === true;
-    if (short === '' && !media.pictures) return pictureAlone;
-    const whole = withAddresses(short, entities);
-    const text = whyNoPost(whole) === undefined ? whole : short;
-    // A quote is a tweet that ends with the address of another.
-    const quotes = /https:\/\/(?:twitter|x)\.com\/\w+\/status\/(\d+)(?:\?\S*)?$/.exec(whole)?.[1];
-    return {
-      id,
-      ...(quotes && { quotes }),
-      text,
-      time,
-      ...media,
-      ...(isSensitive && { details: { sensitive: true } }),
-      ...(typeof answers === 'string' && { answers }),
-    };
-  },
+const tweetsFile = 'tweets?';
+const notImported = {
+  like: 'likes of tweets',
+  'following|block|mute': 'follows, blocks and mutes, which Twitter lists without handles',
+  'direct-messages?(?:-group)?': 'direct message conversations on Twitter',
+  article: 'articles on X',
 };
 
-/** A file is named after its tweet and the end of its address. Of films, that address is a still. */
-function mediaOf(id: string, entities: unknown, beside: readonly string[]) {
-  const folder = beside.includes('tweet_media') ? 'tweet_media' : 'tweets_media';
-  return picturesOf(
-    listIn(entities, 'media').flatMap(({ type, media_url_https: secure, media_url: plain, ext_alt_text: description }) => {
-      const file = stringOf(secure ?? plain)
-        ?.split('/')
-        .at(-1);
-      return file === undefined ? [] : { name: type === 'photo' ? `${folder}/${id}-${file}` : undefined, description };
-    }),
-  );
+/** `named` is the file that the operator named instead of the whole archive. @throws {ImportFileError} */
+export async function readTwitterArchive(folder: Folder, reading: Reading, named?: string): Promise<Archive> {
+  const read = (stem: string) => recordsOf(partsOf(folder, stem), '$.*', reading);
+  const longTweets = new LongTweets();
+  for await (const record of read('note-tweet')) longTweets.add(reading.keep(folder.path, parseNote(record)));
+
+  const posts = new Map<string, ArchivedPost>();
+  const lastVersions = new Map<string, string>();
+  async function addTweets(records: AsyncIterable<JsonRecord>, leftOut?: string): Promise<void> {
+    for await (const record of records) {
+      // Archives of 2019 have no wrapper.
+      const tweet = 'tweet' in record ? recordIn(record, 'tweet') : record;
+      const post = parseTweet(tweet, folder, longTweets);
+      if (post === undefined) continue;
+      posts.set(post.id, reading.keep(folder.path, leftOut ? { ...post, leftOut } : post));
+      const versions = versionsOf(tweet);
+      // Only a version that the archive contains can replace the earlier ones.
+      for (const id of versions.slice(0, Math.max(0, versions.indexOf(post.id))))
+        if (compareIds(lastVersions.get(id) ?? id, post.id) < 0) lastVersions.set(reading.keep(folder.path, id), post.id);
+    }
+  }
+  const isWhole = named === undefined || /^tweets?\.js$/.test(basename(named));
+  await addTweets(isWhole ? read(tweetsFile) : recordsOf([named], '$.*', reading));
+  await addTweets(read('twitter-circle-tweet'), reasons.circle);
+  if (isWhole) await addTweets(read('community-tweet'), 'tweets in Communities, whose audience the archive does not record');
+
+  const leftOut = [...(isWhole ? await missingParts(folder) : []), ...longTweets.unmatched()];
+  for (const [stem, what] of Object.entries(notImported))
+    leftOut.push({ what, count: await countRecords(partsOf(folder, stem), '$.*', reading) });
+  const account = recordIn(await lastOf(read('account')), 'account');
+  const profile = profileOf(account, recordIn(await lastOf(read('profile')), 'profile'));
+  const locked = await isProtected(read('protected-history'));
+  leaveOutCircleReplies(posts);
+  return {
+    folder,
+    network: 'twitter',
+    server: 'twitter.com',
+    username: stringOf(account['username']),
+    posts: [...posts.values()].map((post) => withLastVersions(locked ? forFollowers(post) : post, lastVersions)),
+    account: { ...emptyAccount, profile, ...(locked && { locked }) },
+    leftOut,
+  };
 }
 
-/** With the links that were shortened, and with names that nobody here has: `@ada` may be somebody else. */
-function withAddresses(text: string, entities: unknown): string {
-  let whole = text;
-  for (const { url, expanded_url: address } of listIn(entities, 'urls'))
-    if (typeof url === 'string' && typeof address === 'string') whole = whole.replaceAll(url, () => address);
-  const names = new Set(listIn(entities, 'user_mentions').map(({ screen_name: name }) => String(name).toLowerCase()));
-  return whole.replace(/(?<![\w@/])@(\w+)(?![\w@])/g, (found, name: string) =>
-    names.has(name.toLowerCase()) ? `${found}@twitter.com` : found,
-  );
+export function hasTweets(folder: Folder): boolean {
+  return partsOf(folder, tweetsFile).length > 0;
 }
 
-function withoutPictures(text: string, entities: readonly unknown[]): string {
-  const pictures = entities.flatMap((each) => listIn(each, 'media')).map(({ url }) => String(url));
-  return pictures.reduce((rest, url) => rest.replaceAll(url, ''), text);
+function partsOf(folder: Folder, stem: string): InputFile[] {
+  const pattern = new RegExp(String.raw`^(?:${stem})(?:-part\d+)?\.js$`);
+  return folder.names.flatMap((name) => (pattern.test(name) ? (folder.file(name) ?? []) : []));
 }
 
-function listIn(entities: unknown, name: string): readonly JsonRecord[] {
-  const list = isRecord(entities) ? entities[name] : undefined;
-  return Array.isArray(list) ? list.filter(isRecord) : [];
+/** Very large archives are delivered as several ZIP files. */
+async function missingParts(folder: Folder): Promise<LeftOut[]> {
+  const manifest = await readObject(folder.file('manifest.js')).catch(() => ({}));
+  const present = new Set(partsOf(folder, tweetsFile).map((file) => basename(pathOf(file))));
+  return ['tweets', 'tweet']
+    .flatMap((type) => listIn(recordIn(manifest, 'dataTypes', type), 'files'))
+    .map(({ fileName }) => basename(stringOf(fileName) ?? ''))
+    .filter((name) => !present.has(name))
+    .map((name) => leftOutItem('files of tweets that the archive lists but lacks: unpack all its ZIP files into one folder', name));
+}
+
+async function isProtected(history: AsyncIterable<JsonRecord>): Promise<boolean> {
+  let [protectedAt, unprotectedAt] = [-1, 0];
+  for await (const record of history) {
+    const { action, protectedAt: at } = recordIn(record, 'protectedHistory');
+    const time = Date.parse(stringOf(at) ?? '');
+    // An unknown action or time means the narrower audience.
+    if (stringOf(action)?.toLowerCase() === 'unprotect') unprotectedAt = Math.max(unprotectedAt, time || 0);
+    else protectedAt = Math.max(protectedAt, time || Infinity);
+  }
+  return protectedAt >= unprotectedAt;
+}
+
+/** A reply to a Circle tweet was visible only to that Circle. */
+function leaveOutCircleReplies(posts: Map<string, ArchivedPost>): void {
+  for (const post of [...posts.values()].toSorted((a, b) => compareIds(a.id, b.id)))
+    if (posts.get(post.answers ?? '')?.leftOut === reasons.circle) posts.set(post.id, { ...post, leftOut: reasons.circle });
+}
+
+/** Each version of an edited tweet has its own record and id. */
+function withLastVersions(post: ArchivedPost, lastVersions: ReadonlyMap<string, string>): ArchivedPost {
+  const [answers, quotes] = [post.answers, post.quotes].map((id) => lastVersions.get(id ?? ''));
+  return {
+    ...(lastVersions.has(post.id) && { leftOut: reasons.outdated }),
+    ...post,
+    url: tweetUrl(post.id),
+    ...(answers && { answers }),
+    ...(quotes && { quotes }),
+  };
+}
+
+function profileOf({ accountId, accountDisplayName }: JsonRecord, profile: JsonRecord): Profile {
+  function picture(url: unknown): string | undefined {
+    const file = stringOf(url)?.split('/').at(-1);
+    return file && `profile_media/${stringOf(accountId)}-${file}${file.includes('.') ? '' : '.jpg'}`;
+  }
+  return {
+    name: stringOf(accountDisplayName) ?? '',
+    bio: unescaped(stringOf(recordIn(profile, 'description')['bio']) ?? ''),
+    avatar: picture(profile['avatarMediaUrl']),
+    header: picture(profile['headerMediaUrl']),
+  };
+}
+
+async function lastOf(records: AsyncIterable<JsonRecord>): Promise<JsonRecord | undefined> {
+  let last: JsonRecord | undefined;
+  for await (const record of records) last = record;
+  return last;
 }

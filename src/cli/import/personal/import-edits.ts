@@ -3,7 +3,6 @@ import { live } from '../../../network/live-schema.ts';
 import type { Picture } from '../../../network/media/picture.ts';
 import { entitiesOf } from '../../../words/entities.ts';
 import type { ImportContext } from '../context.ts';
-import type { ImportedPosts } from '../linked-posts.ts';
 import type { PostsArchive } from '../posts-file.ts';
 import type { Tally } from './tally.ts';
 
@@ -20,22 +19,32 @@ interface PostHere {
 
 const select = `select author_id as author, text, content_warning as warning, sensitive, media::json,
     case when closed then 'followers' when unlisted then 'unlisted' end as visibility,
-    coalesce(edit_count, 0)::int as edits, coalesce(edited_at, created_at)::float8 as "changedAt"
+    coalesce(edit_count, 0)::int as edits, coalesce(edited_at, case when history then 0 else created_at end)::float8 as "changedAt"
   from ${live}.posts where id = $1`;
 
-/** An archive has the last version of each post. If that is later than the one of an earlier import, it is an edit. Pictures and readers stay. */
-export async function importEdits({ posts }: PostsArchive, imported: ImportedPosts, tally: Tally, context: ImportContext): Promise<void> {
-  const edited = posts.filter(({ editedAt }) => editedAt !== undefined);
+/** Updates posts of an earlier import that were edited later in the archive than here, and completes long tweets that were cut. */
+export async function importEdits({ posts }: PostsArchive, tally: Tally, context: ImportContext): Promise<void> {
+  for (const { id, url, time, editedAt = 0 } of posts)
+    if (editedAt > time!) tally.leaveOutItem('histories of edited posts, since the archive has only the last version', url ?? id);
+  const edited = posts.filter(({ existingId, editedAt, isLongTweet }) => existingId && (editedAt ?? isLongTweet));
   if (edited.length === 0) return;
-  tally.leaveOut('histories of edited posts, since the archive has only the last version', edited.length);
   const database = await context.readModels?.();
   if (database === undefined) return;
-  for (const { id, text, editedAt, details: { contentWarning, language, sensitive } = {} } of edited) {
-    const { postId } = imported.get(id!)!;
+  for (const {
+    id,
+    url,
+    existingId,
+    text,
+    time,
+    editedAt = time!,
+    isLongTweet,
+    details: { contentWarning, language, sensitive } = {},
+  } of edited) {
+    const postId = existingId!;
     const [here] = await database.query<PostHere>({ text: select, values: [postId] });
     if (here === undefined || (here.text === text && here.warning === (contentWarning ?? null))) continue;
-    if (editedAt! <= here.changedAt) {
-      tally.leaveOut('edits from before the post was imported or last edited here');
+    if (editedAt <= here.changedAt && !(isLongTweet && here.edits === 0)) {
+      tally.leaveOutItem('edits from before the post was imported or last edited here', url ?? id);
       continue;
     }
     const details = {
@@ -47,6 +56,12 @@ export async function importEdits({ posts }: PostsArchive, imported: ImportedPos
     };
     const asked = String(editedAt);
     const edit = { postId, number: here.edits + 1, text, details, formerHandles: entitiesOf(here.text).handles };
-    await tally.send('edit', here.author, `${postId}:${asked}`, { type: 'EditPost', ...edit, asked, changesNothing: false });
+    await tally.send(
+      'edit',
+      here.author,
+      `${postId}:${asked}`,
+      { type: 'EditPost', ...edit, asked, changesNothing: false, history: { editedAt } },
+      url ?? id,
+    );
   }
 }

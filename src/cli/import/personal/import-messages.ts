@@ -7,7 +7,6 @@ import { conversationWith, mayWrite } from '../../../network/messages/conversati
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { ImportContext } from '../context.ts';
-import { findPicture } from '../pictures/files.ts';
 import type { Intake } from '../pictures/intake.ts';
 import type { ArchivedMessage } from './messages-file.ts';
 import type { Tally } from './tally.ts';
@@ -50,11 +49,11 @@ async function whyNotSent(database: Session, from: UserId, to: readonly UserId[]
   return mayWrite(await conversationWith(database, from, to)) ? undefined : 'messages that a block stands against';
 }
 
-async function takePictures({ path, pictures }: ArchivedMessage, owner: UserId, intake: Intake | undefined, tally: Tally) {
+async function takePictures({ folder, pictures }: ArchivedMessage, owner: UserId, intake: Intake | undefined, tally: Tally) {
   const media: Picture[] = [];
   for (const { name, ...caption } of pictures) {
     try {
-      if (intake) media.push(await intake.take(owner, await findPicture(path, name), caption));
+      if (intake) media.push(await intake.take(owner, await folder.findPicture(name), caption));
       else tally.leaveOut('pictures of messages, since this node has no STARLING_MEDIA');
     } catch (error) {
       if (!(error instanceof MediaRefused) || error.code === 'media-unavailable') throw error;

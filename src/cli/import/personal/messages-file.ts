@@ -1,27 +1,28 @@
-import { existsSync } from 'node:fs';
-import { readdir } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { isStorable } from '../../../actors/decider.ts';
 import { type Handle, parseHandle } from '../../../events/ids.ts';
 import { limits } from '../../../limits.ts';
 import type { MessageDetails, MessageId } from '../../../network/messages/events.ts';
 import { mediaOf } from '../archive/outbox.ts';
+import { type Reading, readObject } from '../archive/reading.ts';
 import { createFingerprints, importedPostId } from '../authors.ts';
+import { checkOwner, findArchives } from '../folders/find-archives.ts';
+import type { Folder } from '../folders/folder.ts';
+import { openFolder } from '../folders/open-folder.ts';
+import type { LeftOut } from '../left-out.ts';
 import type { NamedPicture } from '../pictures/files.ts';
-import type { CheckContext } from '../population.ts';
-import type { LeftOut } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
+import type { InputFile } from '../text/input-file.ts';
 import { type JsonRecord, readRecords } from '../text/records.ts';
 import { type FileUser, handleOf } from '../users.ts';
-import { readObject } from './account-files.ts';
 
 // An export has both sides of a conversation, and its owner can change it. So each one speaks for its owner alone. A conversation stands in the order
 // of the log, so the exports of several people are merged by time.
 
 export interface ArchivedMessage {
   readonly id: MessageId;
-  /** Of its file. */
-  readonly path: string;
+  /** The export that contains its pictures. */
+  readonly folder: Folder;
   readonly time: number;
   readonly from: Handle;
   readonly to: readonly Handle[];
@@ -43,14 +44,14 @@ export function holdsMessages(beginning: string): boolean {
   return /^\s*[[{]/.test(beginning) && [/"conversation"\s*:/, /"from"\s*:/, /"to"\s*:\s*\[/].every((field) => field.test(beginning));
 }
 
-/** `named`: an unpacked export, or a folder of them. `author` is the handle here of the owner of a single one. @throws {ImportFileError} */
+/** `named`: an export, packed or unpacked, or a folder of them. `author` is the handle here of the owner of a single one. @throws {ImportFileError} */
 export async function readMessages(
   named: string,
   { author: writer, posts }: { readonly author?: FileUser | undefined; readonly posts?: string | undefined },
-  context: CheckContext,
+  context: Reading,
 ): Promise<ArchivedMessages> {
-  const folder = basename(named) === fileName ? dirname(named) : named;
-  if (writer !== undefined && posts !== undefined && dirname(posts) !== folder)
+  const path = basename(named) === fileName ? dirname(named) : named;
+  if (writer !== undefined && posts !== undefined && posts !== path && dirname(posts) !== path)
     throw new ImportFileError(
       named,
       undefined,
@@ -58,20 +59,20 @@ export async function readMessages(
     );
   const sent: ArchivedMessage[] = [];
   const [own, received] = [new Set<string>(), new Set<string>()];
-  for (const { path, owner } of await findExports(folder, writer)) {
+  for (const { folder, file, owner } of await findExports(path, writer, context.signal)) {
     const from = writer === undefined ? owner : handleOf(writer);
     const fingerprintOf = createFingerprints();
-    for await (const { records, lineOf } of readRecords(path, '$')) {
+    for await (const { records, lineOf } of readRecords(file, '$')) {
       context.signal.throwIfAborted();
       context.count(records.length);
       for (const [at, record] of records.entries()) {
         const message = parseMessage(record);
-        if (typeof message === 'string') throw new ImportFileError(path, lineOf(at), `${message}: mend or remove this line`);
+        if (typeof message === 'string') throw new ImportFileError(file, lineOf(at), `${message}: mend or remove this line`);
         // Without `to`, which loses those who leave from one export to the next.
         const fingerprint = fingerprintOf(JSON.stringify([record['conversation'], message.from, message.time, message.text]));
         const id = importedPostId(`message of ${from}`, fingerprint, message.time) as string as MessageId;
-        (message.from === owner ? own : received).add(fingerprint.toString('latin1'));
-        if (message.from === owner) sent.push({ ...message, id, path, from });
+        (message.from === owner ? own : received).add(context.keep(file, fingerprint.toString('base64')));
+        if (message.from === owner) sent.push({ ...context.keep(file, message), id, folder, from });
       }
     }
   }
@@ -83,22 +84,24 @@ export async function readMessages(
   };
 }
 
-async function findExports(folder: string, writer: FileUser | undefined) {
-  const isExport = (each: string) => [fileName, 'actor.json'].some((name) => existsSync(join(each, name)));
-  const inside = (await readdir(folder).catch(() => [])).toSorted().map((name) => join(folder, name));
-  const folders = isExport(folder) ? [folder] : inside.filter(isExport);
-  const wrong = (path: string, what: string) => new ImportFileError(path, undefined, what);
-  if (folders.length === 0) throw wrong(folder, `is neither an unpacked export, with ${fileName} and actor.json, nor a folder of them`);
-  if (!isExport(folder) && writer !== undefined) throw wrong(folder, 'is a folder of exports, which name their owners: leave out --author');
-  const found: { path: string; owner: Handle }[] = [];
-  for (const each of folders.filter((one) => existsSync(join(one, fileName)))) {
-    const about = join(each, 'actor.json');
-    const owner = handleIn((await readObject(about))['preferredUsername']);
-    if (owner === undefined) throw wrong(about, 'has no handle as "preferredUsername": unpack the export again');
-    // The operator knows who handed it in. The file could claim to be anybody's.
-    if (each !== folder && basename(each).toLowerCase() !== owner)
-      throw wrong(each, `says that it is the export of ${owner}: if that is true, name the folder "${owner}"`);
-    found.push({ path: join(each, fileName), owner });
+async function findExports(path: string, writer: FileUser | undefined, signal: AbortSignal) {
+  const root = await openFolder(path, signal);
+  const archives = root ? await findArchives(root, signal) : [];
+  const exports = archives.filter(({ folder }) => folder.file(fileName) ?? folder.file('actor.json'));
+  if (exports.length === 0)
+    throw new ImportFileError(path, undefined, `is neither a Starling export, with ${fileName} and actor.json, nor a folder of them`);
+  if (exports[0]!.entry !== undefined && writer !== undefined)
+    throw new ImportFileError(path, undefined, 'is a folder of exports, which name their owners: leave out --author');
+  const found: { folder: Folder; file: InputFile; owner: Handle }[] = [];
+  for (const each of exports) {
+    const { folder } = each;
+    const file = folder.file(fileName);
+    if (file === undefined) continue;
+    const owner = handleIn((await readObject(folder.file('actor.json')))['preferredUsername']);
+    if (owner === undefined)
+      throw new ImportFileError(folder.path, undefined, 'has no actor.json with a "preferredUsername": download the export again');
+    checkOwner(each, owner);
+    found.push({ folder, file, owner });
   }
   return found;
 }
@@ -112,7 +115,7 @@ function parseMessage({
   sensitive,
   from: sender,
   to: others,
-}: JsonRecord): Omit<ArchivedMessage, 'id' | 'path'> | string {
+}: JsonRecord): Omit<ArchivedMessage, 'id' | 'folder'> | string {
   const time = typeof at === 'string' && /^\d{4}-.+(?:Z|[+-]\d\d:\d\d)$/.test(at) ? Date.parse(at) : NaN;
   if (!(time >= 0)) return '"at" is no time, such as "2026-01-31T12:00:00Z"';
   const from = handleIn(sender);

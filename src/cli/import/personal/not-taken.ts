@@ -1,31 +1,17 @@
-import { join } from 'node:path';
-import type { LeftOut } from '../posts-file.ts';
-import { readLines } from '../text/lines.ts';
-import { readObject } from './account-files.ts';
+import { countRecords } from '../archive/reading.ts';
+import type { Folder } from '../folders/folder.ts';
+import type { LeftOut } from '../left-out.ts';
+import type { CheckContext } from '../population.ts';
 
-const marks = 'likes, bookmarks, pins and votes, which name posts of the other network';
-const people = 'blocks and mutes, which their owner has to set again';
-
-/** Counts what else stands beside an `outbox.json`. These files are not needed, so one that is missing or damaged stops nothing. */
-export function countNotTaken(folder: string, takesMessages: boolean): Promise<LeftOut[]> {
-  const count = async (name: string, what: string, counter: (path: string) => Promise<number>) => ({
-    what,
-    count: await counter(join(folder, name)).catch(() => 0),
-  });
-  return Promise.all([
-    ...['likes', 'bookmarks', 'featured', 'votes'].map((name) => count(`${name}.json`, marks, countItems)),
-    ...['blocked', 'muted'].map((name) => count(`${name}_accounts.csv`, people, (path) => countLines(path, '@'))),
-    ...(takesMessages ? [] : [count('messages.ndjson', 'messages, which only --messages FOLDER takes', (path) => countLines(path, '{'))]),
-  ]);
-}
-
-async function countItems(path: string): Promise<number> {
-  const { orderedItems } = await readObject(path);
-  return Array.isArray(orderedItems) ? orderedItems.length : 0;
-}
-
-async function countLines(path: string, sign: string): Promise<number> {
-  let count = 0;
-  for await (const { lines } of readLines(path)) count += lines.filter((line) => line.includes(sign)).length;
-  return count;
+/** Counts what else lies next to an `outbox.json`. These files are not needed, so one that is missing or damaged stops nothing. */
+export async function countNotTaken(folder: Folder, takesMessages: boolean, context: CheckContext): Promise<LeftOut[]> {
+  const files = (...names: string[]) => names.flatMap((name) => folder.file(name) ?? []);
+  const reactions = await countRecords(files('likes.json', 'bookmarks.json', 'votes.json'), '$.orderedItems.*', context);
+  return [
+    { what: 'likes, bookmarks and votes', count: reactions },
+    {
+      what: 'direct messages, which only --messages imports',
+      count: takesMessages ? 0 : await countRecords(files('messages.ndjson'), '$', context),
+    },
+  ];
 }

@@ -1,3 +1,4 @@
+import { dirname } from 'node:path';
 import { limits } from '../../../limits.ts';
 import { parseCaption } from '../../../network/media/api.ts';
 import { type Layout, readRows, wholeName } from '../text/layout.ts';
@@ -39,7 +40,7 @@ export async function findPictureColumns(path: string, table: Layout): Promise<P
 async function namesAFile(path: string, layout: Layout, column: number): Promise<boolean> {
   for await (const { rows } of readRows(path, layout))
     for (const name of rows.flatMap((row) => namesIn(row[column])))
-      if (isPictureName(name) && (await findPicture(path, name).catch(() => false))) return true;
+      if (isPictureName(name) && (await findPicture(dirname(path), name).catch(() => false))) return true;
   return false;
 }
 

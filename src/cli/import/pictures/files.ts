@@ -1,18 +1,20 @@
 import { access, constants, realpath, stat } from 'node:fs/promises';
-import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
+import { isAbsolute, relative, resolve, sep } from 'node:path';
 import { limits } from '../../../limits.ts';
 import { MediaRefused } from '../../../media/picture.ts';
 import type { Caption } from '../../../network/media/picture.ts';
+import type { Folder } from '../folders/folder.ts';
 
 /** A picture as a table or an archive names it. */
 export interface NamedPicture extends Caption {
   /** From the folder of that file. */
   readonly name: string;
+  /** The archive that contains it. Absent for a table. */
+  readonly folder?: Folder;
 }
 
 /** The real path of a picture. Tables come from strangers, and what they name is published: so it has to be in their folder. @throws {MediaRefused} */
-export async function findPicture(postsPath: string, name: string): Promise<string> {
-  const folder = dirname(postsPath);
+export async function findPicture(folder: string, name: string): Promise<string> {
   const named = inside(folder, resolve(folder, name.replaceAll('\\', '/')));
   const real = await realpath(named).catch(() => refuse('There is no such file beside the table. Between two names stands a "|".'));
   const found = await stat(inside(await realpath(folder), real));

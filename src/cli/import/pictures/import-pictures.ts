@@ -1,14 +1,18 @@
+import { dirname } from 'node:path';
 import type { UserId } from '../../../events/ids.ts';
 import { MediaRefused } from '../../../media/picture.ts';
 import type { Picture } from '../../../network/media/picture.ts';
 import type { PostId } from '../../../network/posts/events.ts';
+import { isVisible } from '../../../visible-text.ts';
 import type { Progress } from '../../control/protocol.ts';
-import { pictureAlone } from '../archive/archived-post.ts';
+import { reasons } from '../archive/archived-post.ts';
+import { type LeftOut, leftOutItem } from '../left-out.ts';
 import type { LinkedPost } from '../linked-posts.ts';
-import type { LeftOut, PostsFile } from '../posts-file.ts';
+import type { PostsFile } from '../posts-file.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
+import type { InputFile } from '../text/input-file.ts';
 import type { FileUser } from '../users.ts';
-import { findPicture } from './files.ts';
+import { findPicture, type NamedPicture } from './files.ts';
 import type { Intake } from './intake.ts';
 
 // A picture is decoded twice: to check it before anything is written, and to store it right before its post is sent. So an import needs no
@@ -21,6 +25,11 @@ interface Context {
   readonly signal: AbortSignal;
   report(progress: Progress): void;
 }
+
+type LocatedPicture = NamedPicture & { readonly line: number | undefined };
+
+/** Two archives may use the same name. */
+const keyOf = ({ folder, name }: NamedPicture): string => (folder ? `${folder.path}/${name}` : name);
 
 const noPlace = 'import through a running gateway (--data), or set STARLING_MEDIA and DATABASE_URL as the gateways have them';
 
@@ -44,23 +53,24 @@ export class PictureImport {
     const { intake, signal, report } = this.#context;
     if (intake === undefined && file.format !== 'archive')
       throw new ImportFileError(file.path, undefined, `names pictures, and this node has no place for them: ${noPlace}`);
-    const lines = await this.#findNew(posts);
-    if (intake === undefined) return this.#without(new Set(lines.keys()), 'pictures, since this node has no STARLING_MEDIA or no database');
+    const pictures = await this.#findNew(posts);
+    if (intake === undefined)
+      return this.#without(new Set(pictures.keys()), 'pictures, since this node has no STARLING_MEDIA or no database');
 
     const refused = new Set<string>();
-    const attempt = (name: string, work: Promise<unknown>) =>
+    const attempt = (picture: LocatedPicture, work: Promise<unknown>) =>
       work.catch((error: unknown) => {
         const isOfFile = error instanceof MediaRefused && error.code !== 'media-unavailable';
-        if (!isOfFile || file.format !== 'archive') throw this.#failure(error, name, lines.get(name));
-        refused.add(name);
+        if (!isOfFile || file.format !== 'archive') throw this.#failure(error, picture.name, picture.line);
+        refused.add(keyOf(picture));
       });
     // A wrong name is told at once, not after minutes of decoding.
-    for (const name of lines.keys()) if (!signal.aborted) await attempt(name, findPicture(file.path, name));
-    const names = [...lines.keys()].filter((name) => !refused.has(name));
-    for (const [at, name] of names.entries()) {
+    for (const picture of pictures.values()) if (!signal.aborted) await attempt(picture, this.#find(picture));
+    const found = [...pictures.values()].filter((picture) => !refused.has(keyOf(picture)));
+    for (const [at, picture] of found.entries()) {
       signal.throwIfAborted();
-      await attempt(name, findPicture(file.path, name).then(intake.check));
-      report({ phase: 'checking the pictures', done: at + 1, total: names.length, unit: 'pictures' });
+      await attempt(picture, this.#find(picture).then(intake.check));
+      report({ phase: 'checking the pictures', done: at + 1, total: found.length, unit: 'pictures' });
     }
     return this.#without(refused, 'pictures that the archive lacks, or that are damaged or too large');
   }
@@ -83,10 +93,11 @@ export class PictureImport {
 
   async #take({ pictures = [], line }: LinkedPost, owner: UserId): Promise<Picture[]> {
     const media: Picture[] = [];
-    for (const { name, ...caption } of pictures) {
+    for (const picture of pictures) {
+      const { name, folder: _, ...caption } = picture;
       this.#context.signal.throwIfAborted();
       try {
-        media.push(await this.#context.intake!.take(owner, await findPicture(this.#file.path, name), caption));
+        media.push(await this.#context.intake!.take(owner, await this.#find(picture), caption));
       } catch (error) {
         throw this.#failure(error, name, line);
       }
@@ -96,8 +107,8 @@ export class PictureImport {
   }
 
   /** The pictures of posts that are not written yet, each with the first line that names it. */
-  async #findNew(posts: Posts): Promise<ReadonlyMap<string, number | undefined>> {
-    const lines = new Map<string, number | undefined>();
+  async #findNew(posts: Posts): Promise<ReadonlyMap<string, LocatedPicture>> {
+    const found = new Map<string, LocatedPicture>();
     let tooLate = 0;
     for await (const batch of posts) {
       this.#context.signal.throwIfAborted();
@@ -108,20 +119,24 @@ export class PictureImport {
         unwritten.delete(id);
       }
       for (const { pictures = [], line } of unwritten.values())
-        for (const { name } of pictures) if (!lines.has(name)) lines.set(name, line);
+        for (const picture of pictures) if (!found.has(keyOf(picture))) found.set(keyOf(picture), { ...picture, line });
     }
     this.leftOut.push({ what: 'pictures of posts that were imported without them before', count: tooLate });
-    return lines;
+    return found;
   }
 
-  #without(names: ReadonlySet<string>, what: string): PostsFile {
+  #find({ folder, name }: NamedPicture): Promise<InputFile> {
+    return folder ? folder.findPicture(name) : findPicture(dirname(this.#file.path), name);
+  }
+
+  #without(keys: ReadonlySet<string>, what: string): PostsFile {
     const file = this.#file;
-    if (file.format !== 'archive') return file;
-    const posts = file.posts
-      .map((post) => ({ ...post, pictures: post.pictures?.filter(({ name }) => !names.has(name)) ?? [] }))
-      .filter(({ text, pictures }) => text !== '' || pictures.length > 0);
-    this.leftOut.push({ what, count: names.size }, { what: pictureAlone, count: file.posts.length - posts.length });
-    return { ...file, posts };
+    if (file.format !== 'archive' || keys.size === 0) return file;
+    const posts = file.posts.map((post) => ({ ...post, pictures: post.pictures?.filter((picture) => !keys.has(keyOf(picture))) ?? [] }));
+    const empty = new Set(posts.filter(({ text, pictures }) => !isVisible(text) && pictures.length === 0));
+    for (const key of keys) this.leftOut.push(leftOutItem(what, key));
+    for (const { url, id } of empty) this.leftOut.push(leftOutItem(reasons.mediaOnly, url ?? id));
+    return { ...file, posts: posts.filter((post) => !empty.has(post)), omitted: [...file.omitted, ...empty] };
   }
 
   #failure(cause: unknown, name: string, line: number | undefined): unknown {

@@ -1,21 +1,22 @@
-import { copyFile } from 'node:fs/promises';
+import { copyFile, writeFile } from 'node:fs/promises';
 import type { UserId } from '../../../events/ids.ts';
 import { createMetrics } from '../../../metrics.ts';
 import { live } from '../../../network/live-schema.ts';
-import type { Caption, Picture } from '../../../network/media/picture.ts';
+import type { Caption, Picture, Purpose } from '../../../network/media/picture.ts';
 import { type Sender, startPictures } from '../../../network/media/pictures.ts';
 import type { PostId } from '../../../network/posts/events.ts';
 import type { Node } from '../../../node/node.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
+import type { InputFile } from '../text/input-file.ts';
 
 /** What an import needs of a node for pictures. */
 export interface Intake {
   /** Those of these posts that were ever written, and whether with pictures. */
   findWritten(ids: readonly PostId[]): Promise<readonly { readonly id: PostId; readonly hasPictures: boolean }[]>;
   /** Keeps nothing. @throws {MediaRefused} */
-  check(path: string): Promise<void>;
+  check(file: InputFile): Promise<void>;
   /** Ready for a command. @throws {MediaRefused} @throws {MediaStoreUnavailable} */
-  take(owner: UserId, path: string, caption: Caption): Promise<Picture>;
+  take(owner: UserId, file: InputFile, caption: Caption, purpose?: Purpose): Promise<Picture>;
   close(): Promise<void>;
 }
 
@@ -33,9 +34,9 @@ export async function openIntake(node: Node): Promise<Intake | undefined> {
           from ${live}.entries where post_id = any($1::uuid[]) and not reposted`,
         values: [plainArray(ids)],
       }),
-    check: (path) => pictures.check(senderOf(path, {})),
-    async take(owner, path, caption) {
-      const picture = await pictures.takeFromOperator(owner, senderOf(path, caption));
+    check: (file) => pictures.check(senderOf(file, {})),
+    async take(owner, file, caption, purpose) {
+      const picture = await pictures.takeFromOperator(owner, senderOf(file, caption, purpose));
       await pictures.uploads.claim(owner, picture.id);
       return picture;
     },
@@ -43,6 +44,11 @@ export async function openIntake(node: Node): Promise<Intake | undefined> {
   };
 }
 
-function senderOf(path: string, caption: Caption): Sender {
-  return { send: (to) => copyFile(path, to).then(() => ({ purpose: 'post', ...caption })) };
+function senderOf(file: InputFile, caption: Caption, purpose: Purpose = 'post'): Sender {
+  return {
+    async send(to) {
+      await (typeof file === 'string' ? copyFile(file, to) : writeFile(to, file.read()));
+      return { purpose, ...caption };
+    },
+  };
 }

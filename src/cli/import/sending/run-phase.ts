@@ -4,10 +4,10 @@ import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../limits.ts';
 import { fullSpeed, type Pace } from '../../../pace.ts';
 import type { Progress } from '../../control/protocol.ts';
+import type { FileUser } from '../users.ts';
 import type { Absent } from './absent.ts';
 import { forEachInLanes } from './lanes.ts';
 import { type Sender, type Sent, sendCommands } from './send-commands.ts';
-import type { FileUser } from '../users.ts';
 
 /** Lines that an import reads ahead, to find users who are not busy: of posts a few megabytes, and 128 at the most. */
 const importAheadMax = 16_384;
@@ -30,6 +30,8 @@ export interface Phase<T> {
   /** Worth a report of its own. */
   readonly isSlow?: (item: T) => boolean;
   readonly aheadMax?: number;
+  /** Commands in one message, if they are too large for the usual number. */
+  readonly togetherMax?: number;
   /** Holds a command back until those that it builds on are in the log. */
   readonly inTurn?: (items: NonEmpty<T>, send: () => Promise<void>) => Promise<void>;
   /** What is asked of a user whose command was carried out before. */
@@ -86,7 +88,7 @@ export async function runPhase<T>(phase: Phase<T>, context: PhaseContext): Promi
   tell();
   await forEachInLanes(present(), {
     keyOf: userOf,
-    togetherMax: () => (pace.isGentle() ? gentleTogetherMax : limits.commandsTogetherMax),
+    togetherMax: () => Math.min(phase.togetherMax ?? Infinity, pace.isGentle() ? gentleTogetherMax : limits.commandsTogetherMax),
     inFlightMax,
     aheadMax,
     signal,

@@ -1,9 +1,9 @@
 import type { CommandClient, Wanted } from '../../../actors/command-client.ts';
+import type { Command, Rejection } from '../../../actors/decider.ts';
 import type { Answer } from '../../../actors/messages.ts';
-import type { Rejection } from '../../../actors/decider.ts';
 import type { Clock } from '../../../clock.ts';
 import type { NonEmpty } from '../../../events/event-log.ts';
-import type { UserId } from '../../../events/ids.ts';
+import type { CommandId, UserId } from '../../../events/ids.ts';
 import { JobFailed } from '../../control/protocol.ts';
 import type { Absence } from './absent.ts';
 
@@ -43,12 +43,13 @@ export async function sendCommands(sender: Sender, userId: UserId, all: NonEmpty
     const [first, ...others] = left;
     if (first === undefined) break;
     if (last !== undefined) {
+      if (last.outcome === 'unavailable' && last.reason === 'upgrade-in-progress' && first.command.type === 'ImportPost') break;
       // A log on servers is away for seconds when one of them dies.
       await clock.sleep(last.outcome === 'overloaded' ? last.retryAfterMs : importRetryMs, signal);
       signal.throwIfAborted();
     }
     const answers = await commands.sendAll(userId, [first, ...others]);
-    left = left.filter((wanted, at) => {
+    left = left.filter((each, at) => {
       const answer = answers[at]!;
       if (answer.outcome !== 'accepted' && answer.outcome !== 'rejected') return (last = answer);
       const whyAway = answer.outcome === 'rejected' ? absences[answer.rejection] : undefined;
@@ -56,7 +57,7 @@ export async function sendCommands(sender: Sender, userId: UserId, all: NonEmpty
         refused++;
         absence = whyAway;
       } else if (answer.outcome === 'rejected' && leavesOut?.(answer.rejection)) refused++;
-      else if (wasKnown(wanted, answer)) known++;
+      else if (wasKnown(each, answer)) known++;
       return false;
     });
   }
@@ -67,16 +68,28 @@ export async function sendCommands(sender: Sender, userId: UserId, all: NonEmpty
 /** Everybody was registered first, so who is not found was deleted. */
 const absences: { readonly [Reason in Rejection]?: Absence } = { 'account-suspended': 'suspended', 'user-not-found': 'deleted' };
 
+/** The content of these commands may differ between two imports of the same thing: a text was edited, or a mute has less time left. */
+const mayDiffer = new Set<Command['type']>([
+  'CreatePost',
+  'EditPost',
+  'CreateList',
+  'MuteUser',
+  'MuteWord',
+  'UpdateProfile',
+  'ChangeFaces',
+]);
+
 function wasKnown({ command }: Wanted, answer: Answer & { outcome: 'accepted' | 'rejected' }): boolean {
   if (answer.outcome === 'accepted') return answer.repeated;
   // After some days an actor has forgotten the command. The user is there all the same.
   if (command.type === 'RegisterUser' && answer.rejection === 'handle-taken') return true;
-  // The author has edited it on the other network since, or an earlier version read the file in another way.
-  if (command.type === 'CreatePost' && answer.rejection === 'command-id-reused') return true;
+  if (mayDiffer.has(command.type) && answer.rejection === 'command-id-reused') return true;
   throw new JobFailed('REFUSED', `the system refused a command of the import (${command.type}): ${answer.rejection}`);
 }
 
 function noAnswer(last: Answer | undefined): JobFailed {
+  if (last?.outcome === 'unavailable' && last.reason === 'upgrade-in-progress')
+    return new JobFailed('NO_ANSWER', 'some nodes still run an older release: finish the upgrade, then run the import again');
   if (last?.outcome === 'unavailable' && last.reason === 'log-unavailable') {
     return new JobFailed(
       'LOG_UNAVAILABLE',
@@ -87,4 +100,9 @@ function noAnswer(last: Answer | undefined): JobFailed {
     'NO_ANSWER',
     `a command found no answer (${last?.outcome}) in ${importTriesMax} tries: import again; it goes on where it was`,
   );
+}
+
+/** The ids derive from the content, so the log needs no note of commands that changed nothing. */
+export function wanted(commandId: CommandId, command: Command): Wanted {
+  return { commandId, clientChose: false, command };
 }

@@ -3,6 +3,7 @@ import { pipeline } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { createGunzip } from 'node:zlib';
 import { ImportFileError } from './import-file-error.ts';
+import type { InputFile } from './input-file.ts';
 
 /** Of one read. The first is handed on whole, since it shows the format. */
 const blockBytes = 64 * 1024;
@@ -10,7 +11,6 @@ const blockBytes = 64 * 1024;
 const pieceBytes = 8 * 1024;
 
 const gzip = Buffer.from([0x1f, 0x8b]);
-const unpack = 'unpack it, and import the file in it that has the posts: data/tweets.js from Twitter, outbox.json from Mastodon';
 const markup = 'a page or a graph (HTML or XML), not text: save its rows as a table (CSV)';
 /** What people take for a text, by how it begins, with the cure. */
 const others: readonly (readonly [beginning: string, at: number, what: string])[] = [
@@ -18,9 +18,9 @@ const others: readonly (readonly [beginning: string, at: number, what: string])[
   [
     'PK\u0003\u0004',
     0,
-    `a workbook or an archive, not text: save the sheet as "CSV UTF-8", and import that file; or if it is an archive, ${unpack}`,
+    `a workbook or an archive, not text: save the sheet as "CSV UTF-8", and import that file; or if it is an archive, name it with --posts and without --posts-format`,
   ],
-  ['ustar', 257, `an archive, not text: ${unpack}`],
+  ['ustar', 257, 'a tar archive, not text: unpack it, and import the folder'],
   ['\u00d0\u00cf\u0011\u00e0', 0, 'a workbook or an archive, not text: save the sheet as "CSV UTF-8", and import that file'],
   ['%PDF-', 0, 'a PDF, not text: save the table or the text that it was made of'],
   ['<?xml', 0, markup],
@@ -30,7 +30,8 @@ const others: readonly (readonly [beginning: string, at: number, what: string])[
 ];
 
 /** Reads a file a block at a time, plain or gzip, which its first bytes tell apart. @throws {ImportFileError} */
-export async function* readBytes(file: string): AsyncGenerator<Buffer> {
+export async function* readBytes(file: InputFile): AsyncGenerator<Buffer> {
+  if (typeof file !== 'string') return yield* checked(file, file.read());
   const found = await stat(file);
   // Before it is opened: opening a pipe that nobody writes to holds a thread of the node for ever.
   if (!found.isFile() && !found.isDirectory())
@@ -57,7 +58,7 @@ export async function* readBytes(file: string): AsyncGenerator<Buffer> {
   }
 }
 
-async function* checked(file: string, blocks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+async function* checked(file: InputFile, blocks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let isFirst = true;
   for await (const block of blocks) {
     const found = isFirst ? others.find(([beginning, at]) => block.toString('latin1', at, at + beginning.length) === beginning) : undefined;

@@ -1,8 +1,10 @@
+import { type InputFile, pathOf } from './input-file.ts';
+
 /** A file that cannot be imported. The message names the file and, where there is one, the line. */
 export class ImportFileError extends Error {
   readonly code = 'IMPORT_FILE';
   override readonly name = 'ImportFileError';
-  constructor(file: string, line: number | undefined, what: string, options?: ErrorOptions) {
-    super(`${file}${line === undefined ? '' : `:${line}`}: ${what}`, options);
+  constructor(file: InputFile, line: number | undefined, what: string, options?: ErrorOptions) {
+    super(`${pathOf(file)}${line === undefined ? '' : `:${line}`}: ${what}`, options);
   }
 }

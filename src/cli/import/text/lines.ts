@@ -3,6 +3,7 @@ import { limits } from '../../../limits.ts';
 import { readBytes } from './bytes.ts';
 import { toLineFeeds, toUtf8 } from './encoding.ts';
 import { ImportFileError } from './import-file-error.ts';
+import type { InputFile } from './input-file.ts';
 
 /** Some whole lines in a row, with a line feed between them. */
 export interface TextBlock {
@@ -12,7 +13,7 @@ export interface TextBlock {
 }
 
 /** The first characters of a file, some thousands of them. @throws {ImportFileError} */
-export async function readBeginning(file: string): Promise<string> {
+export async function readBeginning(file: InputFile): Promise<string> {
   try {
     for await (const block of toUtf8(readBytes(file))) return new TextDecoder().decode(block);
   } catch (cause) {
@@ -22,7 +23,7 @@ export async function readBeginning(file: string): Promise<string> {
 }
 
 /** Reads text as people save it, plain or gzip, a block at a time. @throws {ImportFileError} */
-export async function* readText(file: string): AsyncGenerator<TextBlock> {
+export async function* readText(file: InputFile): AsyncGenerator<TextBlock> {
   let line = 1;
   let rest: Buffer = Buffer.alloc(0);
   let isMarked = false;
@@ -59,14 +60,14 @@ export interface LineBatch {
 }
 
 /** @throws {ImportFileError} */
-export async function* readLines(file: string): AsyncGenerator<LineBatch> {
+export async function* readLines(file: InputFile): AsyncGenerator<LineBatch> {
   for await (const { firstLine, text } of readText(file)) yield { firstLine, lines: text.split('\n') };
 }
 
 /** The byte-order mark. */
 const mark = '\uFEFF';
 
-function decodeLines(file: string, firstLine: number, block: Buffer): string {
+function decodeLines(file: InputFile, firstLine: number, block: Buffer): string {
   try {
     const text = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(block);
     return text.includes('\r') ? text.replace(/\r(?=\n|$)/g, '') : text;
@@ -96,7 +97,7 @@ function count(block: Buffer, end: number): number {
 }
 
 /** What went wrong with the file, in words. `line`: the first one that was not read. */
-export function explain(file: string, line: number, cause: unknown): unknown {
+export function explain(file: InputFile, line: number, cause: unknown): unknown {
   const { code } = cause as NodeJS.ErrnoException;
   const near = `after about line ${line - 1}`;
   const wrong = (what: string) => new ImportFileError(file, undefined, what, { cause });

@@ -1,4 +1,4 @@
-import { textOfHtml } from '../../../network/trackers/sources/mastodon.ts';
+import { textOfHtml } from '../../../network/trackers/sources/html-text.ts';
 
 // Twitter gives "&" as "&amp;", also in tables that others have made of its posts. Mastodon gives a post as paragraphs of HTML.
 
@@ -26,5 +26,5 @@ export function unescaped(text: string): string {
 
 /** The text of a post that is a piece of HTML; any other as it is. */
 export function withoutParagraphs(text: string): string {
-  return paragraphs.test(text) ? textOfHtml(text) : text;
+  return paragraphs.test(text) ? textOfHtml(text, { qualifyMentions: true }) : text;
 }

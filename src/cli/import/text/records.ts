@@ -4,6 +4,7 @@ import { limits } from '../../../limits.ts';
 import { readBytes } from './bytes.ts';
 import { toUtf8 } from './encoding.ts';
 import { ImportFileError } from './import-file-error.ts';
+import type { InputFile } from './input-file.ts';
 import { explain } from './lines.ts';
 
 /** An object of JSON. */
@@ -38,7 +39,7 @@ class TokenizerOfIds extends Tokenizer {
 }
 
 /** Reads a JSON file a block at a time: an archive may be larger than what the memory holds. @throws {ImportFileError} */
-export async function* readRecords(file: string, path: RecordPath): AsyncGenerator<RecordBatch> {
+export async function* readRecords(file: InputFile, path: RecordPath): AsyncGenerator<RecordBatch> {
   const parser = createParser(path);
   let line = 1;
   let read = 0;
@@ -81,8 +82,10 @@ function createParser(path: RecordPath) {
   };
   parser.onValue = ({ value }) => {
     lastEnd = at;
-    if (!isRecord(value)) return;
-    found.records.push(value);
+    // A collection may list an object by its id alone.
+    const record = path === '$.orderedItems.*' && typeof value === 'string' ? { id: value } : value;
+    if (!isRecord(record)) return;
+    found.records.push(record);
     found.ends.push(at);
   };
   return {

@@ -1,6 +1,7 @@
 import Papa from 'papaparse';
 import { limits } from '../../../limits.ts';
 import { ImportFileError } from './import-file-error.ts';
+import type { InputFile } from './input-file.ts';
 import { readText } from './lines.ts';
 
 export type Row = readonly string[];
@@ -16,7 +17,7 @@ export interface RowBatch {
 export const oneColumn = Papa.UNIT_SEP;
 
 /** @throws {ImportFileError} */
-export async function* readCells(file: string, separator: string): AsyncGenerator<RowBatch> {
+export async function* readCells(file: InputFile, separator: string): AsyncGenerator<RowBatch> {
   let rest = '';
   let restLine = 1;
   for await (const { firstLine, text } of readText(file)) {
@@ -47,7 +48,7 @@ export function isBlank(row: Row): boolean {
   return row.every((cell) => cell.trim() === '');
 }
 
-function parseBatch(file: string, separator: string, firstLine: number, block: string): RowBatch {
+function parseBatch(file: InputFile, separator: string, firstLine: number, block: string): RowBatch {
   const text = separator === ' ' ? squeezed(block) : block;
   // Without quotation marks there is nothing to parse. A list of follows is read in half the time so.
   if (!text.includes('"')) return { rows: text.split('\n').map((line) => line.split(separator)), lineOf: (row) => firstLine + row };
@@ -75,7 +76,7 @@ function endOfRows(block: string): number {
   return end;
 }
 
-function unclosed(file: string, line: number): ImportFileError {
+function unclosed(file: InputFile, line: number): ImportFileError {
   return new ImportFileError(file, line, 'a quotation mark opens a cell here, and none closes it');
 }
 

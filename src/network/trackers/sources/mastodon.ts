@@ -4,6 +4,7 @@ import { BatchBuilder, StreamRefused } from '../message.ts';
 import type { Message, Source } from '../message.ts';
 import { storableTime } from '../storable.ts';
 import { isRefusal, readFrames } from './web-socket.ts';
+import { textOfHtml } from './html-text.ts';
 
 /** Servers ping every 30 seconds. */
 const silentMs = 90_000;
@@ -69,20 +70,4 @@ function messageOf(status: Frame | undefined, host: string, now: number): Messag
 
 function textOf(value: unknown): string {
   return typeof value === 'string' ? value : '';
-}
-
-const entities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", nbsp: ' ' };
-
-/** Mastodon sends little more than paragraphs, line breaks and links. */
-export function textOfHtml(html: string): string {
-  return html
-    .replaceAll(/<br\s*\/?>/gi, '\n')
-    .replaceAll(/<\/p>\s*<p[^>]*>/gi, '\n\n')
-    .replaceAll(/<[^>]*>/g, '')
-    .replaceAll(/&(?:#(\d{1,7})|#x([\da-f]{1,6})|(\w+));/gi, (all, decimal?: string, hex?: string, name?: string) => {
-      if (name !== undefined) return entities[name.toLowerCase()] ?? all;
-      const code = decimal === undefined ? Number.parseInt(hex!, 16) : Number(decimal);
-      return code > 0 && code <= 0x10_ff_ff ? String.fromCodePoint(code) : '';
-    })
-    .trim();
 }

@@ -1,0 +1,73 @@
+import { type LeftOut, leftOutItem } from '../left-out.ts';
+import { unescaped } from '../text/markup.ts';
+import type { JsonRecord } from '../text/records.ts';
+import { listIn, recordIn, stringOf, timeOf } from './archived-post.ts';
+
+// `tweets.js` has only the first 280 characters of a long tweet. The whole text is a "note" in `note-tweet.js`. Their ids differ, so they are
+// matched by time and beginning.
+
+export interface Note {
+  readonly id: string;
+  readonly time: number;
+  readonly text: string;
+  readonly links: readonly (readonly [short: unknown, expanded: unknown])[];
+}
+
+/** A note and its tweet are not always stored in the same second. The nearest comes first. */
+const secondOffsets = [0, -1, 1, -2, 2, -3, 3];
+/** A tweet of this length may have been cut even without an ellipsis. */
+const cutLengthMin = 100;
+const comparedLengthMax = 4_000;
+/** The cut may damage the last characters. */
+const cutMargin = 5;
+const leadingMentions = /^(?:@\w+\s+)*/;
+
+export function parseNote(record: JsonRecord): Note {
+  const note = recordIn(record, 'noteTweet');
+  return {
+    id: stringOf(note['noteTweetId']) ?? '',
+    time: timeOf(note['createdAt']) ?? 0,
+    text: unescaped(stringOf(recordIn(note, 'core')['text']) ?? ''),
+    links: listIn(note['core'], 'urls').map(({ shortUrl, expandedUrl }) => [shortUrl, expandedUrl]),
+  };
+}
+
+export class LongTweets {
+  readonly #bySecond = new Map<number, Note[]>();
+  readonly #matched = new Set<Note>();
+
+  add(note: Note): void {
+    const second = Math.floor(note.time / 1000);
+    if (!this.#bySecond.has(second)) this.#bySecond.set(second, []);
+    this.#bySecond.get(second)!.push(note);
+  }
+
+  /** The note that completes a tweet, including the mentions that Twitter puts before a reply. */
+  find(tweet: string, time: number): Note | undefined {
+    const near = secondOffsets.flatMap((offset) => this.#bySecond.get(Math.floor(time / 1000) + offset) ?? []);
+    if (near.length === 0) return undefined;
+    const shown = comparable(tweet);
+    const beginning = shown.length >= cutLengthMin ? shown.slice(0, -cutMargin) : shown.replace(/…$/, '');
+    const fitting = near.filter(({ text }) => (beginning === shown ? comparable(text) === shown : comparable(text).startsWith(beginning)));
+    const note = fitting.find((each) => !this.#matched.has(each)) ?? fitting[0];
+    if (note === undefined || beginning === '') return undefined;
+    this.#matched.add(note);
+    return { ...note, text: leadingMentions.exec(tweet)![0] + note.text.replace(leadingMentions, '') };
+  }
+
+  /** These may belong to deleted tweets, so they are never imported by themselves. */
+  unmatched(): LeftOut[] {
+    return [...this.#bySecond.values()]
+      .flat()
+      .filter((note) => !this.#matched.has(note))
+      .map(({ id }) => leftOutItem('texts in note-tweet.js that match no tweet', id));
+  }
+}
+
+/** The two files shorten the same link differently. */
+function comparable(text: string): string {
+  return text
+    .slice(0, comparedLengthMax)
+    .replace(leadingMentions, '')
+    .replaceAll(/https?:\/\/[^\s…]+|\s+/g, '');
+}

@@ -1,0 +1,31 @@
+/** Something in the files that was not imported. */
+export interface LeftOut {
+  /** In the plural, such as "posts that are only a picture". */
+  readonly what: string;
+  readonly count: number;
+  /** The URL, id or name of a single item. */
+  readonly item?: string;
+}
+
+export function leftOutItem(what: string, item: string): LeftOut {
+  return { what, count: 1, item };
+}
+
+/** One entry for each reason. */
+export function sumByReason(leftOut: readonly LeftOut[]): LeftOut[] {
+  const counts = new Map<string, number>();
+  for (const { what, count } of leftOut) if (count > 0) counts.set(what, (counts.get(what) ?? 0) + count);
+  return [...counts].map(([what, count]) => ({ what, count }));
+}
+
+const examplesMax = 3;
+const exampleLengthMax = 200;
+
+/** The first items of each reason. They come from a stranger's file, so control characters are removed. */
+export function examplesByReason(leftOut: readonly LeftOut[]): Record<string, string[]> {
+  const examples: Record<string, string[]> = {};
+  for (const { what, item } of leftOut)
+    if (item !== undefined && (examples[what] ??= []).length < examplesMax)
+      examples[what].push(item.slice(0, exampleLengthMax).replaceAll(/[\p{Cc}\p{Bidi_Control}]/gu, ' '));
+  return examples;
+}

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest';
+import { startReading } from '../../../src/cli/import/archive/reading.ts';
+import { examplesByReason, leftOutItem, sumByReason } from '../../../src/cli/import/left-out.ts';
+import { summaryLines } from '../../../src/cli/import/summary-lines.ts';
+
+test('the summary says what existed before, and names examples without control characters', () => {
+  const items = ['a\u001B[2J', 'b', 'c', 'd'].map((item) => leftOutItem('videos', item));
+  const counts = { users: 1, knownUsers: 1, follows: 0, posts: 3, repeated: 2, reactions: 0, absent: [], elapsedMs: 0 };
+  expect([...summaryLines({ ...counts, leftOut: sumByReason(items), examples: examplesByReason(items) }, {})].slice(1)).toEqual([
+    '1 user already had an account.',
+    '2 of the follows, posts and reactions had been imported before.',
+    'Left out: videos (4).',
+    '  a [2J',
+    '  b',
+    '  c',
+    'For the full list, run the import again with --report FILE.',
+  ]);
+});
+
+test('archives that exceed the memory limit together are refused', () => {
+  const reading = startReading({ signal: new AbortController().signal, count: () => undefined }, 2 ** 20);
+  reading.keep('ada.zip', 'x'.repeat(300_000));
+  expect(() => reading.keep('ben.zip', 'x'.repeat(300_000))).toThrow('ben.zip: the import would need more than 1 MiB');
+});
