@@ -19,8 +19,12 @@ export function withCorrections(recorded: readonly Step[], available: readonly N
   const reply = step('/api/v1/statuses/100000000000141312 for appOfAda').answer.body;
   Object.assign(reply, { in_reply_to_id: '100000000000140288', in_reply_to_account_id: '100000000000002048' });
 
-  // The pending request to join counts as waiting for moderators.
-  if (available.includes('database')) step('cases for mod').answer.moderation.waiting += 1;
+  // A request to join now counts as waiting. The appeal against this moderator's own decision no longer does.
+  const { moderation } = step('cases for mod').answer;
+  moderation.waiting += (available.includes('database') ? 1 : 0) - 1;
+
+  // This post was edited after the report and then deleted. Nobody reported the later version, so moderators cannot read it.
+  moderation.cases[0].post.edits = [];
 
   return steps;
 }
