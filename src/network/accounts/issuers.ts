@@ -50,12 +50,19 @@ function termOf(user: string, role: string): string {
  * A change of `--operators` leaves no event, so a starting gateway deletes what the change has revoked.
  * An empty list is more likely a forgotten flag: the operators' links and invitations are then refused, but kept.
  */
-export async function applyOperatorChanges({ database, operators }: Pick<GatewayServices, 'database' | 'operators'>): Promise<void> {
+export async function applyOperatorChanges({
+  database,
+  operators,
+  logger,
+}: Pick<GatewayServices, 'database' | 'operators' | 'logger'>): Promise<void> {
   if (operators.named.length === 0) return;
   const byFormerOperator = `issuer_role = 'OPERATOR' and issuer_id <> all($1::uuid[])`;
-  await database.query({
-    text: `with invitations as (delete from starling.invitations where ${byFormerOperator})
-      delete from starling.links where (${byFormerOperator}) or (ends_on_promotion and user_id = any($1::uuid[]))`,
+  const [revoked] = await database.query<{ invitations: number; links: number }>({
+    text: `with invitations as (delete from starling.invitations where ${byFormerOperator} returning 1),
+        links as (delete from starling.links where (${byFormerOperator}) or (ends_on_promotion and user_id = any($1::uuid[])) returning 1)
+      select (select count(*)::integer from invitations) as invitations, (select count(*)::integer from links) as links`,
     values: [operators.named],
   });
+  if (revoked && revoked.invitations + revoked.links > 0)
+    logger.warn(revoked, 'invitations or account links were revoked because --operators has changed: every gateway needs the same list');
 }

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { silentLogger } from '../../../src/logger.ts';
 import { makeFreshData } from '../../support/fresh-data.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';
 import type { TempDir } from '../../support/temp-dir.ts';
@@ -157,6 +158,7 @@ describe('reset links and invitations', () => {
     const links = [(await withUndoLink('heir')).link, await resetLink('heir', boss), await resetLink('member', deputy)];
     await sql(`insert into starling.invitations values ('abc', 'from an earlier release', 1, '{}', 0, $1)`, Number.MAX_SAFE_INTEGER);
     const codes = [await invite(deputy), await invite(boss), 'abc'];
+    const warn = vi.spyOn(silentLogger, 'warn');
     await restart();
     expect(await Promise.all(codes.map(isInvitation))).toEqual([false, false, true]);
     for (const operators of ['boss,heir', 'boss,deputy']) {
@@ -164,5 +166,7 @@ describe('reset links and invitations', () => {
       expect(await Promise.all(codes.map(isInvitation))).toEqual([false, true, true]);
       expect(await Promise.all(links.map(isLink))).toEqual([false, false, false]);
     }
+    expect(warn).toHaveBeenCalledWith({ invitations: 1, links: 3 }, expect.stringContaining('--operators'));
+    warn.mockRestore();
   });
 });
