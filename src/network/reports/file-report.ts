@@ -86,7 +86,8 @@ async function withReadableVersions(subject: Required<Omit<Subject, 'versions'>>
   const query = { postId: subject.postId, authorId: subject.userId, readerId: reader.id, readerHandle: reader.handle };
   const access = await findPastAccess(services.evidenceLog, query);
   if (access === undefined) return undefined;
-  // During a rolling upgrade, older nodes cannot store the versions, but reporting has to keep working.
+  if (access.coversAllVersions) return subject;
+  // During a rolling upgrade, older nodes cannot store the versions. Reporting the post would reveal all of them, so the account is reported.
   const canStoreVersions = services.cluster.understands?.(reportEvents.ReportMade.generation) ?? true;
-  return canStoreVersions && !access.coversAllVersions ? { ...subject, versions: access.versions } : subject;
+  return canStoreVersions ? { ...subject, versions: access.versions } : { userId: subject.userId };
 }

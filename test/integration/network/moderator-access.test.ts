@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
 import { live } from '../../../src/network/live-schema.ts';
 import { isReportedProfilePicture } from '../../../src/network/reports/queries.ts';
@@ -64,6 +64,18 @@ describe('text that nobody reported', () => {
     expect((await caseOf(mod, ada, evidence, id)).post).toMatchObject({ text: 'hi @mod', edits: [] });
     await report(mod, ada, id);
     expect((await caseOf(mod, ada, evidence, id)).post).toMatchObject({ text: 'hi @mod', edits: [{ text: 'hi @mod' }] });
+  });
+
+  test('beside an older node (simulated), a partly readable post is reported as its account', async ({ onTestFinished }) => {
+    const [ada, { mod, system }] = [await join(), site];
+    const { id } = await ada.post('hi @mod', followersOnly);
+    await ada.act('editPost', `id: "${id}" text: "secret"`);
+    const { membership } = system.node;
+    const older = { ...membership.understood(), events: 4 };
+    const spy = vi.spyOn(membership, 'understood').mockReturnValue(older);
+    onTestFinished(() => spy.mockRestore());
+    expect(await report(mod, ada, id)).toBe('ok');
+    expect(await caseOf(mod, ada, `${evidence} reports { by }`, id)).toEqual({ post: null, reports: [{ by: 'mod' }] });
   });
 
   test('following after a deletion does not allow a report', async () => {
