@@ -244,6 +244,8 @@ export const limits = {
   logInAttemptsPerAddressMax: 100,
   /** Reports of one user within the same window: who finds a dozen accounts that spam can say so, and nobody buries the operators. */
   reportsPerUserMax: 30,
+  /** The newest commits that the first start reads to tell whether the data predates rate limits. Reading a whole large log would delay the start. */
+  upgradeScanCommits: 20_000,
   /** Accounts opened from one address within the same window: a school behind one address fits, a flood does not. */
   registrationsPerAddressMax: 1_000,
   /** Accounts that one invitation opens, and days that it lasts: a link that leaks does bounded harm. */

@@ -9,8 +9,14 @@ const defaults = {
   /** Posts to one person who neither follows the writer nor has written back within the hour. */
   unanswered: [30, 10],
   follows: [400, 100],
-  /** Until somebody answers in a conversation, they count as `mentions` and `unanswered` too. */
+  /** They also count as `unanswered` for each recipient who has not written in the conversation, and as `mentions` until anyone has. */
   messages: [1_200, 300],
+  /** Pictures, including avatars and header images. Unless it is set, it rises with `posts`. */
+  uploads: [1_200, 120],
+  /** Profile changes. A bot may update its name every minute. */
+  profile: [300, 150],
+  /** All other commands, such as likes, because each one stays in the log for ever. This allows one per second. */
+  commands: [3_600, 1_200],
 } satisfies Record<string, Rate>;
 export type RateName = keyof typeof defaults;
 
@@ -40,7 +46,14 @@ export function parseRates(text: string): RateSettings | 'off' {
       rates.perHour[name] = [Number(usual), lower];
     } else throw new Error(`"${part}" is no rate: write on, off, or some of ${defaultRatesText}`);
   }
+  if (rates.perHour.uploads === defaults.uploads) rates.perHour.uploads = uploadsFor(rates.perHour.posts);
   return rates;
 }
 
 const isRateName = (name: string): name is RateName => Object.hasOwn(defaults, name);
+
+/** An operator who allows more posts expects their pictures to be accepted too. */
+function uploadsFor(posts: Rate): Rate {
+  const scaled = (index: 0 | 1) => Math.round(defaults.uploads[index] * Math.max(1, posts[index] / defaults.posts[index]));
+  return [scaled(0), scaled(1)];
+}

@@ -9,6 +9,8 @@ import { loadCopiedTables } from './copy/copied-tables.ts';
 import { serveControl } from './control/server.ts';
 import { launchNode } from '../node/launch.ts';
 import { createJobs } from './control/jobs.ts';
+import { systemClock } from '../clock.ts';
+import { exists } from '../disk/exists.ts';
 
 /** A node in this process, with its data directory and control socket. */
 export interface OwnNode {
@@ -36,6 +38,11 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
       await loadSavedSessions(opened, database, logger);
       await loadCopiedTables(opened, database, config.databaseUrl !== undefined);
       await detectStateLoss(database, log, logger);
+      const { updateUpgradeExemption } = await import('../network/rates/upgrade.ts');
+      const circumstances = { ratesAreSet: config.rates !== undefined, hasPictureStore: await exists(opened.inside('media/incoming')) };
+      await updateUpgradeExemption({ database, log, clock: systemClock }, circumstances).catch((error: unknown) =>
+        logger.warn({ error: String(error) }, 'could not check whether accounts predate rate limits: the next start tries again'),
+      );
     },
   });
   try {

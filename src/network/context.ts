@@ -55,6 +55,8 @@ export interface NetworkServices extends GatewayServices {
   readonly messageWatchers: MessageWatchers;
   readonly standingWatchers: StandingWatchers;
   readonly pictures: Pictures;
+  /** Runs an upload by the viewer, and counts it if it succeeds. @throws RATE_LIMITED */
+  readonly limitUpload: <Result>(context: Context, upload: () => Promise<Result>) => Promise<Result>;
   readonly readMarks: ReadMarks;
   /** Has what was reported, also after it was changed or deleted. */
   readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt' | 'read'>;

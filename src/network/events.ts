@@ -18,6 +18,7 @@ import { threadEvents } from './threads/events.ts';
 import { reactionEvents } from './reactions/events.ts';
 import { moderationEvents } from './moderation/events.ts';
 import { messageEvents } from './messages/events.ts';
+import { rateEvents } from './rates/events.ts';
 import { reportEvents } from './reports/events.ts';
 import { machineEvents } from '../events/event-types.ts';
 import type { EventOf, EventTypes } from '../events/event-types.ts';
@@ -44,6 +45,7 @@ const userEvents = {
   ...threadEvents,
   ...reactionEvents,
   ...reportEvents,
+  ...rateEvents,
   ...messageEvents,
   ...moderationEvents,
   ...pinEvents,

@@ -22,7 +22,7 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
     await app.register(exportRoutes(services));
     addManifestRoute(app, services.about);
     await addRestRoutes(app, { services, answerOperation, admit, ready });
-    await app.register(mediaRoutes(services));
+    await app.register(mediaRoutes(services, askerOf));
     const forApps = [...oauthRoutes, ...instanceRoutes, ...wellKnownRoutes, ...pushRoutes, ...eventStreamRoutes(app, services.siblings)];
     await app.register(mastodonRoutes(services, { admit, askerOf }, forApps));
     await addSiteRoutes(app, { folder: site, about: services.about, ask: answerOperation, admit, publicUrl: services.publicUrl, mediaUrl });

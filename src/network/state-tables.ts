@@ -152,6 +152,13 @@ export const stateTables: readonly StateTable[] = [
     dependsOnPositions: true,
   },
   {
+    name: 'starling.rate_limit_upgrade',
+    description: 'the rate limit exemption of accounts that predate rate limits',
+    backup: 'all',
+    onAccountDeletion: 'keep',
+    expiry: 'never',
+  },
+  {
     name: 'starling.passes',
     description: 'temporary access of suspended users to their account status',
     backup: 'none',

@@ -23,6 +23,8 @@ import { keptModerationTables, moderationTables } from './moderation/tables.ts';
 import { replies, threadTables } from './threads/table.ts';
 import { conversationMarksTable } from './messages/marks.ts';
 import { messageTables } from './messages/tables.ts';
+import { rateLimitExemptions } from './rates/exemptions.ts';
+import { rateLimitUpgradeTable } from './rates/upgrade.ts';
 import { reports } from './reports/table.ts';
 import { historyWords, postWords, userWords } from './search/tables.ts';
 import { accessColumns } from './accounts/access-columns.ts';
@@ -81,6 +83,7 @@ const tables = [
   notifications,
   unfollows,
   reports,
+  rateLimitExemptions,
   ...messageTables,
   ...moderationTables,
   entries,
@@ -121,6 +124,7 @@ export const keptTables = [
   joiningTables,
   appNotesTable,
   keptModerationTables,
+  rateLimitUpgradeTable,
   trackerTables,
   addressesTable,
   mailTables,

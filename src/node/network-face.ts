@@ -91,6 +91,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     timelinePages,
     mutedWords,
     gate: rates.gate,
+    limitUpload: rates.limitUpload,
     suggested: config.suggested,
     popular: new Popular(database, ports.clock),
     machineRoom,

@@ -9,6 +9,7 @@ import { locksTexts } from './catalogue/locks.ts';
 import { keysTexts } from './catalogue/keys.ts';
 import { mailTexts } from './catalogue/mail.ts';
 import { messagesTexts } from './catalogue/messages.ts';
+import { caseTexts } from './catalogue/cases.ts';
 import { moderationTexts } from './catalogue/moderation.ts';
 import { oauthTexts } from './catalogue/oauth.ts';
 import { peaceTexts } from './catalogue/peace.ts';
@@ -38,6 +39,7 @@ export const catalogue = {
   ...mailTexts,
   ...messagesTexts,
   ...moderationTexts,
+  ...caseTexts,
   ...oauthTexts,
   ...peaceTexts,
   ...peopleTexts,

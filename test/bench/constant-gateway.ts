@@ -65,6 +65,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     sessions,
     pictures: {} as NetworkServices['pictures'],
     messageWatchers: {} as NetworkServices['messageWatchers'],
+    limitUpload: (_, upload) => upload(),
     standingWatchers: {} as NetworkServices['standingWatchers'],
     webPush: {} as NetworkServices['webPush'],
     readMarks: createReadMarks(database),

@@ -89,6 +89,19 @@ describe.skipIf((await findBrowser()) === undefined)('moderation and self-protec
     await button(window, 'Unblock').waitFor();
   });
 
+  test('a message can be reported after its sender has blocked the recipient', async () => {
+    const [ada, ben] = [await join(), await join()];
+    await ben.act('sendMessage', `to: ["${ada.handle}"] text: "A threat"`);
+    await ben.act('block', `handle: "${ada.handle}"`);
+    const window = await open(ada, `/messages/with?people=${ben.handle}`);
+    await window.getByText('A threat').last().hover();
+    await window.locator('main').getByRole('button', { name: /^More/ }).last().click();
+    await window.getByRole('menuitem', { name: 'Report' }).click();
+    await window.getByLabel('What is wrong?').fill('Threat');
+    await button(window, 'Report').click();
+    await expect.poll(() => caseOf(site.mod, ben, 'otherReports { reason }')).toEqual({ otherReports: [{ reason: 'Threat' }] });
+  });
+
   test('an author revokes the quotes that she cannot see', async () => {
     const [ada, ben] = [await join(), await join()];
     const own = await ada.post('Mine');

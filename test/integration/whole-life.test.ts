@@ -152,6 +152,7 @@ async function doEverything({ node }: WholeSystem, person: (typeof people)[numbe
   for (const type of ['AnswerAppeal', 'EndMeasures', 'RecordResetLink'] as const) await does(type, { ...decided, granted: false });
   await does('RecordAdmission', { kind: 'APPLICATION_APPROVED', by: other, count: null, until: null });
   for (const moderator of [true, false]) await does('SetRole', { by: other, moderator });
+  await does('SetRateLimitExemption', { exempt: true, byOperator: true });
 
   if (person === people[0]) return;
   if (person === people[2]) await does('MakeReport', { reportId: newId(), userId: me, reason: 'rude' }, friend);

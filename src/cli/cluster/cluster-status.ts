@@ -13,6 +13,7 @@ import { network } from '../../node/network.ts';
 import { describeFailure } from '../../network/health/describe.ts';
 import {
   dependencyFailuresOf,
+  exemptionsOf,
   logStatusOf,
   nodeStatusOf,
   problemsOf,
@@ -24,7 +25,7 @@ import type { NodeStatus, ReadModelStatus, StatusReport } from '../control/statu
 import { readPictureStatus } from '../../network/machine-room/picture-status.ts';
 
 /** A cluster, seen from outside. */
-export interface ClusterReport extends Pick<StatusReport, 'pictures' | 'dependencyFailures'> {
+export interface ClusterReport extends Pick<StatusReport, 'pictures' | 'rateLimitExemptions' | 'dependencyFailures'> {
   /** There is no problem. */
   readonly healthy: boolean;
   /** What is wrong, in sentences. */
@@ -78,6 +79,7 @@ export async function readClusterStatus(
       nodes,
       projections,
       pictures,
+      rateLimitExemptions: await exemptionsOf(database),
       dependencyFailures,
     };
   } finally {

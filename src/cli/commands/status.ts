@@ -123,6 +123,14 @@ function describePictures({ stored, store, away }: PictureStatus): string {
   return `${amount}, in ${store}${away === null ? '' : ', which is AWAY'}`;
 }
 
+function describeExemptions({ rateLimitExemptions }: Pick<StatusReport, 'rateLimitExemptions'>): string[] {
+  const { accounts = [], createdBefore } = rateLimitExemptions ?? {};
+  const rows: [string, string][] = [];
+  if (accounts.length > 0) rows.push(['by an operator', accounts.join(', ')]);
+  if (createdBefore) rows.push(['by the upgrade', `accounts created before ${createdBefore}, until you set --rates`]);
+  return rows.length > 0 ? section('Exempt from rate limits', rows) : [];
+}
+
 function nameOfHolder(nodes: readonly NodeStatus[], id: string): string {
   return nodes.find((node) => node.id === id)?.name ?? id;
 }
@@ -158,6 +166,7 @@ function table(rows: readonly (readonly [string, string])[], report: Omit<Cluste
       ? section('Nodes', nodes)
       : ['', 'no node is heard: does one run, and is the space (--space, STARLING_SPACE) the same?']),
     ...(projections ? section('Read models', projections) : ['', 'DATABASE_URL does not say where the read models are']),
+    ...describeExemptions(report),
     '',
     ...verdict(report),
   ].slice(1);

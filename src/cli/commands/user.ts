@@ -141,6 +141,35 @@ export const passwordJob = job(
   },
 );
 
+const exempt: CommandModule = {
+  spec: {
+    ...systemSettings,
+    name: 'user exempt',
+    summary: 'Exempt an account, such as a bot, from the hourly rate limits.',
+    positionals: [{ name: 'HANDLE', says: 'the account to exempt' }],
+    options: { remove: { says: 'apply the rate limits to this account again' }, ...jsonOption },
+    notes: ['The change takes effect at once. "starling status" lists the exempt accounts.'],
+  },
+  async run(given, context) {
+    const user = await context.doJob(
+      exemptJob,
+      { handle: given.positionals[0], remove: given.switches.has('remove') },
+      await moderated(given),
+    );
+    return answer(
+      given,
+      context,
+      user,
+      user.exempt ? `${user.handle} is exempt from rate limits.` : `Rate limits apply to ${user.handle}.`,
+    );
+  },
+};
+
+export const exemptJob = job('exempt-user', { handle: aHandle, remove: aSwitch }, async (node, wanted, context) => {
+  const command = { type: 'SetRateLimitExemption', exempt: !wanted.remove, byOperator: true } as const;
+  return { ...(await send(node, wanted.handle, command, context)), exempt: command.exempt };
+});
+
 const suspend: CommandModule = {
   spec: {
     ...systemSettings,
@@ -195,7 +224,7 @@ export const deleteUserJob = changeJob('delete-user', { type: 'DeleteAccount', b
 export const group: CommandGroup = {
   name: 'user',
   summary: 'See who is there, open accounts, give passwords, suspend and delete.',
-  actions: { list, create, password: givePassword, link, suspend, restore, export: exportUser, delete: remove },
+  actions: { list, create, password: givePassword, link, exempt, suspend, restore, export: exportUser, delete: remove },
 };
 
 /** `says`: what is so afterwards. */

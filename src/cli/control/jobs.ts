@@ -20,6 +20,7 @@ const jobs: Readonly<Record<JobName, () => Promise<Job<unknown>>>> = {
   'create-user': async () => (await import('../commands/user.ts')).createUserJob,
   password: async () => (await import('../commands/user.ts')).passwordJob,
   'reset-link': async () => (await import('../commands/user-link.ts')).linkJob,
+  'exempt-user': async () => (await import('../commands/user.ts')).exemptJob,
   'suspend-user': async () => (await import('../commands/user.ts')).suspendJob,
   'restore-user': async () => (await import('../commands/user.ts')).restoreJob,
   'delete-user': async () => (await import('../commands/user.ts')).deleteUserJob,

@@ -19,6 +19,7 @@ export const jobNames = [
   'create-user',
   'password',
   'reset-link',
+  'exempt-user',
   'suspend-user',
   'restore-user',
   'delete-user',

@@ -15,6 +15,8 @@ import type { Job } from './job.ts';
 import type { JobContext } from './server.ts';
 import { readPictureStatus } from '../../network/machine-room/picture-status.ts';
 import type { PictureStatus } from '../../network/machine-room/picture-status.ts';
+import { readExemptions } from '../../network/rates/exemptions.ts';
+import type { Exemptions } from '../../network/rates/exemptions.ts';
 
 /** Time in which `status` counts commands, to show a rate. */
 const statusSampleMs = 250;
@@ -42,6 +44,8 @@ export interface StatusReport {
   readonly projections: readonly ReadModelStatus[];
   /** Null without a database; nodes of older versions say nothing. */
   readonly pictures?: PictureStatus | null;
+  /** Null without a database. Older nodes omit this field. */
+  readonly rateLimitExemptions?: Exemptions | null;
   /** External systems whose most recent use failed, on any gateway. Older nodes omit this field. */
   readonly dependencyFailures?: readonly DependencyFailure[];
 }
@@ -126,6 +130,7 @@ async function statusOf(node: Node, context: JobContext): Promise<StatusReport> 
     nodes,
     projections,
     pictures,
+    rateLimitExemptions: await exemptionsOf(node.readSide?.database),
     dependencyFailures,
   };
 }
@@ -162,6 +167,11 @@ export async function dependencyFailuresOf(database: Session | undefined, pictur
   const isSuperseded = ({ dependency, part }: DependencyFailure) =>
     dependency === 'storage' && pictures?.store && (part === 'downloads' || pictures.away !== null);
   return failures.filter((failure) => !isSuperseded(failure));
+}
+
+export async function exemptionsOf(database: Session | undefined): Promise<Exemptions | null> {
+  // The database of an older release lacks the tables.
+  return database ? readExemptions(database).catch(() => null) : null;
 }
 
 function problemOf({ name, stoppedBy, waitsFor, heldBy, lagEvents }: ReadModelStatus): string | undefined {

@@ -1,6 +1,8 @@
 import DataLoader from 'dataloader';
 import type { FastifyInstance, FastifyPluginAsync, FastifyReply } from 'fastify';
-import type { NetworkServices } from '../context.ts';
+import type { Context, NetworkServices } from '../context.ts';
+import { createContext } from '../../gateway/context.ts';
+import type { Routes } from '../../gateway/http/server.ts';
 import { apiError, statusOf } from '../../gateway/errors.ts';
 import { publicUrlOf } from '../../gateway/http/asker.ts';
 import { waitForLogTail } from '../context.ts';
@@ -15,30 +17,33 @@ import { asEvidence } from '../moderation/evidence.ts';
 import { forRedraft, parseCaption } from './api.ts';
 import { crops, isPictureId } from './picture.ts';
 import type { Purpose } from './picture.ts';
+import { takeUpload } from './take-upload.ts';
 
-const retryAfterSeconds = 5;
+type AskerOf = Parameters<Routes>[1]['askerOf'];
+
+const retryAfterMsDefault = 5_000;
 
 /** `POST /media` takes a picture, and `GET /media/ID/original` and `/small` serve it. */
-export function mediaRoutes(services: NetworkServices): FastifyPluginAsync {
+export function mediaRoutes(services: NetworkServices, askerOf: AskerOf): FastifyPluginAsync {
   return async (app) => {
     // The route reads the body itself, once it knows who sends it.
     app.removeAllContentTypeParsers();
     app.addContentTypeParser('*', (_, __, done) => done(null));
     answerRefusals(app, services);
-    addUpload(app, services);
+    addUpload(app, services, askerOf);
     addFiles(app, services);
   };
 }
 
-function addUpload(app: FastifyInstance, { sessions, pictures, metrics, publicUrl }: NetworkServices): void {
+function addUpload(app: FastifyInstance, services: NetworkServices, askerOf: AskerOf): void {
+  const { sessions, pictures, publicUrl } = services;
   app.post('/media', { config: { slowBody: true } }, async ({ raw, headers }, reply) => {
     const session = await findSession(sessions, headers.authorization);
     if (session === null) throw apiError('UNAUTHENTICATED');
-    const picture = await pictures.take(session.userId, {
+    const picture = await takeUpload(createContext(services, session, askerOf(raw)) as Context, {
       send: async (path) => parseFields(await receiveForm(raw, path)),
       isWaiting: () => !reply.raw.destroyed,
     });
-    metrics.mediaUploads.inc({ outcome: 'taken' });
     const { id, description = null, focus = null } = picture;
     const link = (variant: Variant) =>
       `${pictures.urlOf(id, variant, publicUrlOf(raw, publicUrl))}?signature=${pictures.signatures.sign(id)}`;
@@ -97,20 +102,26 @@ function addFiles(app: FastifyInstance, services: NetworkServices): void {
 function answerRefusals(app: FastifyInstance, { clock, logger, metrics, maskError }: NetworkServices): void {
   const rarely = createRarely(clock);
 
-  function describe(error: Error & { code?: string }): { status: number; code: string; message: string; cause?: unknown } {
+  function describe(error: Error & { code?: string }): {
+    status: number;
+    code: string;
+    message: string;
+    cause?: unknown;
+    retryAfterMs?: unknown;
+  } {
     if (error instanceof MediaRefused) return error;
     if (error instanceof MediaStoreUnavailable) return new MediaRefused('media-unavailable', undefined, { cause: error.message });
     if (error.code === 'FST_ERR_CTP_INVALID_MEDIA_TYPE') return new MediaRefused('media-form-invalid');
     const { message, extensions } = maskError(error);
     const code = String(extensions?.['code']);
-    return { status: code === 'NOT_CAUGHT_UP' ? 503 : statusOf(code), code, message };
+    return { status: code === 'NOT_CAUGHT_UP' ? 503 : statusOf(code), code, message, retryAfterMs: extensions?.['retryAfterMs'] };
   }
 
   app.setErrorHandler((error: Error, { method }, reply): FastifyReply => {
-    const { status, code, message, cause } = describe(error);
+    const { status, code, message, cause, retryAfterMs = retryAfterMsDefault } = describe(error);
     if (cause !== undefined) rarely((skipped) => logger.warn({ error: cause, skipped }, 'a picture could not be stored or read'));
     if (method === 'POST') metrics.mediaUploads.inc({ outcome: code });
-    if (status === 503 || status === 429) reply.header('retry-after', retryAfterSeconds);
+    if (status === 503 || status === 429) reply.header('retry-after', Math.ceil(Number(retryAfterMs) / 1_000));
     if (status === 401) reply.header('www-authenticate', 'Bearer');
     return reply.code(status).header('cache-control', 'no-store').send({ error: { code, message } });
   });

@@ -22,7 +22,12 @@ export interface MessagesState {
  */
 const standings = ['answered', 'unanswered', 'closed'] as const;
 
-type SendMessage = Omit<MessageSent, 'type'> & { readonly type: 'SendMessage'; readonly standing: (typeof standings)[number] };
+type SendMessage = Omit<MessageSent, 'type'> & {
+  readonly type: 'SendMessage';
+  readonly standing: (typeof standings)[number];
+  /** The recipients who have not written in the conversation. Only the gateway's rate limits use this. */
+  readonly silentRecipients?: readonly UserId[];
+};
 type DeleteMessage = { readonly type: 'DeleteMessage'; readonly messageId: MessageId };
 type LikeMessage = { readonly type: 'LikeMessage'; readonly messageId: MessageId; readonly senderId: UserId };
 type UnlikeMessage = { readonly type: 'UnlikeMessage'; readonly messageId: MessageId };

@@ -55,6 +55,7 @@ export const messageMutations = {
       to: conversation.otherIds,
       text: normalizeText(text, context),
       standing,
+      silentRecipients: conversation.reachable.filter((user) => !conversation.heard.includes(user)),
       ...(media.length > 0 && { media }),
       ...parseDetails(input, context),
     } as const;

@@ -1,16 +1,15 @@
 import type { Command } from '../../actors/decider.ts';
-import { userIdOf } from '../../events/ids.ts';
-import type { Handle, UserId } from '../../events/ids.ts';
-import type { CommandGate, CommandResult } from '../../gateway/context.ts';
+import { viewerOf } from '../../gateway/context.ts';
+import type { CommandGate, CommandResult, GatewayContext } from '../../gateway/context.ts';
 import { apiError, hasCode } from '../../gateway/errors.ts';
 import { alone } from '../../gateway/siblings.ts';
 import type { Siblings } from '../../gateway/siblings.ts';
-import { limits } from '../../limits.ts';
 import { defaultRates } from '../../rate-settings.ts';
 import type { RateName, RateSettings } from '../../rate-settings.ts';
-import { entitiesOf } from '../../words/entities.ts';
-import type { Context } from '../context.ts';
-import { ratedTypes } from './commands.ts';
+import type { Context, NetworkServices } from '../context.ts';
+import { chargeOf, chargesOf, isRateLimited, withoutBystanders } from './charges.ts';
+import type { Charge } from './charges.ts';
+import { isExempt } from './exemptions.ts';
 import { startReports } from './reports.ts';
 import type { ReportPorts } from './reports.ts';
 import { Tally } from './tally.ts';
@@ -23,25 +22,34 @@ interface Settings {
   readonly publicUrl?: string | undefined;
 }
 
-interface Charge {
-  readonly rate: RateName;
-  readonly key: string;
-  readonly amount: number;
-  /** Who is written to. */
-  readonly to?: UserId;
+interface Rates {
+  readonly gate?: CommandGate;
+  readonly limitUpload: NetworkServices['limitUpload'];
+  stop(): Promise<void>;
 }
 
 /** What may allow more than every account may do. */
 interface Standing {
   readonly isNew: boolean;
+  readonly exempt: boolean;
   /** For each charge: does its `to` follow the account? */
   readonly followedBy: readonly boolean[];
 }
 
 interface Bill {
-  readonly user: UserId;
   readonly charges: readonly Charge[];
   readonly standing?: Standing;
+}
+
+interface Refusal {
+  readonly message: string;
+  readonly retryAfterMs: number;
+}
+
+/** With a `refusal`, nothing was counted. Otherwise, all charges were counted except the `dropped` ones. */
+interface Verdict {
+  readonly refusal?: Refusal;
+  readonly dropped: readonly Charge[];
 }
 
 const refusals: Record<RateName, (max: number) => string> = {
@@ -50,15 +58,15 @@ const refusals: Record<RateName, (max: number) => string> = {
   unanswered: (max) => `Your account may write ${max} times an hour to somebody who neither follows nor answers you.`,
   messages: (max) => `Your account may send ${max} messages an hour.`,
   follows: (max) => `Your account may follow ${max} people an hour.`,
+  uploads: (max) => `Your account may upload ${max} pictures an hour.`,
+  profile: (max) => `Your account may change its profile ${max} times an hour.`,
+  commands: (max) => `Your account may perform ${max} actions an hour.`,
 };
 
 const thisMachine = /^(?:(?:::ffff:)?127\.|::1$)/;
 
-export function startRates(
-  ports: ReportPorts & { readonly siblings?: Siblings },
-  { rates, publicUrl }: Settings,
-): { gate?: CommandGate; stop(): Promise<void> } {
-  if (rates === 'off') return { stop: async () => undefined };
+export function startRates(ports: ReportPorts & { readonly siblings?: Siblings }, { rates, publicUrl }: Settings): Rates {
+  if (rates === 'off') return { limitUpload: (_, upload) => upload(), stop: async () => undefined };
   const { perHour, newDays } = rates ?? defaultRates;
   // Who tries Starling out, or measures it, is no spammer. With a public address a proxy on this machine may speak for everybody.
   const sparesThisMachine = rates === undefined && publicUrl === undefined;
@@ -66,42 +74,24 @@ export function startRates(
   const { siblings = alone } = ports;
   // A node with several gateways is the only node.
   const reports = siblings.count === 1 ? startReports(ports, tally) : undefined;
-  const waitMs = ({ rate, key, amount }: Charge, isNew: boolean) => tally.waitMs(key, amount, perHour[rate][isNew ? 1 : 0]);
 
-  // Counted before it is sent, and in one place, or a thousand at once would all fit. Without a standing, the account is taken to be new.
-  const countOrRefuse = siblings.inFirst('count rates', ({ user, charges, standing }: Bill) => {
-    const { isNew = true, followedBy } = standing ?? {};
-    const binding = charges.filter(({ to }, index) => !(to && followedBy && (followedBy[index] || tally.has(pairOf(to, user)))));
-    const longest = binding.toSorted((a, b) => waitMs(b, isNew) - waitMs(a, isNew))[0]!;
-    const retryAfterMs = waitMs(longest, isNew);
-    if (retryAfterMs > 0) return { retryAfterMs, may: refusals[longest.rate](perHour[longest.rate][isNew ? 1 : 0]) };
-    for (const { key, amount } of charges) tally.add(key, amount);
-    return undefined;
-  });
+  // Counted before it is sent, and in one place, or a thousand at once would all fit.
+  const countOrRefuse = siblings.inFirst('count rates', (bill: Bill) => count(tally, perHour, bill));
   const takeBack = siblings.inFirst('take rates back', (charges: readonly Charge[]) => {
     for (const { key, amount } of charges) tally.takeBack(key, amount);
   });
 
-  async function standingOf(user: UserId, charges: readonly Charge[], { loaders }: Context): Promise<Standing> {
-    const follows = async ({ to }: Charge) => to !== undefined && (await loaders.relations.load(to)).followedBy;
-    const [row, followedBy] = await Promise.all([loaders.users.load(user), Promise.all(charges.map(follows))]);
-    return { isNew: newDays > 0 && (row === null || ports.clock.now() - row.createdAt < newDays * 86_400_000), followedBy };
+  async function admit(context: Context, charges: readonly Charge[]): Promise<Verdict> {
+    const verdict = await countOrRefuse({ charges });
+    return verdict.refusal ? countOrRefuse({ charges, standing: await standingOf(context, charges, newDays, ports.clock.now()) }) : verdict;
   }
 
-  async function sendRated(context: Context, user: UserId, command: Command, send: (command: Command) => Promise<CommandResult>) {
-    const charges = chargesOf(command, user, context.services.namespace);
-    let refusal = await countOrRefuse({ user, charges });
-    refusal &&= await countOrRefuse({ user, charges, standing: await standingOf(user, charges, context) });
-    if (refusal) {
-      const result = await send(Object.assign({ overRate: true }, command));
-      if (result.accepted || result.rejection !== 'too-fast') return result;
-      const { may, retryAfterMs } = refusal;
-      throw apiError('RATE_LIMITED', `${may} Try again in ${Math.ceil(retryAfterMs / 60_000)} min.`, { retryAfterMs });
-    }
+  /** Runs an admitted action. Its charges are refunded unless it took effect, or may have. */
+  async function settle<Result>(charges: readonly Charge[], run: () => Promise<Result>, tookEffect: (result: Result) => boolean) {
     let counts = false;
     try {
-      const result = await send(command);
-      counts = result.accepted && !result.repeated;
+      const result = await run();
+      counts = tookEffect(result);
       return result;
     } catch (error) {
       counts = hasCode(error, 'TIMEOUT');
@@ -112,35 +102,62 @@ export function startRates(
     }
   }
 
+  async function sendRated(context: Context, command: Command, send: (command: Command) => Promise<CommandResult>) {
+    const charges = chargesOf(command, viewerOf(context), context.services.namespace);
+    const { refusal, dropped } = await admit(context, charges);
+    if (refusal === undefined) return settle(except(dropped, charges), () => send(withoutBystanders(command, dropped)), isNewlyAccepted);
+    const result = await send(Object.assign({ overRate: true }, command));
+    if (result.accepted || result.rejection !== 'too-fast') return result;
+    throw errorOf(refusal);
+  }
+
+  const appliesTo = ({ viewerId, asker }: GatewayContext) => viewerId !== null && !(sparesThisMachine && thisMachine.test(asker.address));
+
   return {
-    gate(context, command, send) {
-      const { viewerId, asker } = context;
-      const isFree = viewerId === null || !ratedTypes.has(command.type) || (sparesThisMachine && thisMachine.test(asker.address));
-      return isFree ? send(command) : sendRated(context as Context, viewerId, command, send);
+    gate: (context, command, send) =>
+      appliesTo(context) && isRateLimited(command.type) ? sendRated(context as Context, command, send) : send(command),
+    async limitUpload(context, upload) {
+      if (!appliesTo(context)) return upload();
+      const charges = [chargeOf('uploads', viewerOf(context))];
+      const { refusal } = await admit(context, charges);
+      if (refusal) throw errorOf(refusal);
+      return settle(charges, upload, () => true);
     },
     stop: async () => reports?.stop(),
   };
 }
 
-const pairOf = (from: UserId, to: UserId): string => `${from} ${to}`;
+/** Without a standing, the strictest limits apply and any excess is refused, so that the caller looks the standing up. */
+function count(tally: Tally, perHour: RateSettings['perHour'], { charges, standing }: Bill): Verdict {
+  const maxOf = ({ rate }: Charge) => perHour[rate][(standing?.isNew ?? true) ? 1 : 0];
+  const waitMs = (charge: Charge) => tally.waitMs(charge.key, charge.amount, maxOf(charge));
+  const isWaived = ({ waivedBy = [] }: Charge, index: number) =>
+    standing?.followedBy[index] === true || waivedBy.some((key) => tally.has(key));
+  const exceeded = standing?.exempt ? [] : charges.filter((charge, index) => waitMs(charge) > 0 && !isWaived(charge, index));
+  const dropped = standing ? exceeded.filter(({ isBystander }) => isBystander) : [];
+  const [longest] = except(dropped, exceeded).toSorted((a, b) => waitMs(b) - waitMs(a));
+  if (longest) return { refusal: { message: refusals[longest.rate](maxOf(longest)), retryAfterMs: waitMs(longest) }, dropped };
+  for (const { key, amount } of except(dropped, charges)) tally.add(key, amount);
+  return { dropped };
+}
 
-function chargesOf(command: Command, user: UserId, namespace: string): Charge[] {
-  const charge = (rate: RateName, amount = 1) => ({ rate, key: `${rate} ${user}`, amount });
-  const unanswered = (to: UserId): Charge => ({ rate: 'unanswered', key: pairOf(user, to), amount: 1, to });
-  if (command.type === 'SendMessage') {
-    const { to, standing } = command;
-    return [charge('messages'), ...(standing === 'answered' ? [] : [charge('mentions', to.length), ...to.map(unanswered)])];
-  }
-  if (command.type !== 'CreatePost' && command.type !== 'EditPost') return [charge(command.type === 'FollowUser' ? 'follows' : 'posts')];
-  // A longer text is refused anyway.
-  const { handles } = entitiesOf(command.text.slice(0, limits.postBytesMax));
-  const told = new Set(handles.map((handle) => userIdOf(handle as Handle, namespace)));
-  if (command.type === 'EditPost') for (const handle of command.formerHandles) told.delete(userIdOf(handle as Handle, namespace));
-  const post = command.type === 'CreatePost' ? command : undefined;
-  for (const other of [post?.inReplyTo, post?.details?.quote]) if (other?.authorId) told.add(other.authorId);
-  told.delete(user);
-  // The others in a talk do not count. But who answers only their own posts would reach them again and again with one mention.
-  const listeners = (post?.inReplyTo?.authorId === user && post.details?.to) || [];
-  const each = [...new Set([...told, ...listeners])].map(unanswered);
-  return [charge('posts'), ...(told.size > 0 ? [charge('mentions', told.size)] : []), ...each];
+async function standingOf(context: Context, charges: readonly Charge[], newDays: number, now: number): Promise<Standing> {
+  const [user, { loaders, services }] = [viewerOf(context), context];
+  const follows = async ({ to }: Charge) => to !== undefined && (await loaders.relations.load(to)).followedBy;
+  const [row, exempt, followedBy] = await Promise.all([
+    loaders.users.load(user),
+    isExempt(services.database, user),
+    Promise.all(charges.map(follows)),
+  ]);
+  return { isNew: newDays > 0 && (row === null || now - row.createdAt < newDays * 86_400_000), exempt, followedBy };
+}
+
+function except(dropped: readonly Charge[], charges: readonly Charge[]): Charge[] {
+  return charges.filter(({ key }) => !dropped.some((other) => other.key === key));
+}
+
+const isNewlyAccepted = (result: CommandResult): boolean => result.accepted && !result.repeated;
+
+function errorOf({ message, retryAfterMs }: Refusal): Error {
+  return apiError('RATE_LIMITED', `${message} Try again in ${Math.ceil(retryAfterMs / 60_000)} min.`, { retryAfterMs });
 }

@@ -142,6 +142,27 @@ export const peaceTexts = {
     ja: 'あなたをフォローしておらず返信もない相手への投稿は、1時間に{max}回までです。{minutes}分後にもう一度お試しください。',
     ar: 'حد الكتابة في الساعة إلى من لا يتابعك ولا يرد عليك هو {max}. حاول مجددًا بعد {minutes} د.',
   },
+  'Your account may upload {max} pictures an hour. Try again in {minutes} min.': {
+    de: 'Dein Konto darf pro Stunde {max} Bilder hochladen. Versuch es in {minutes} Min. wieder.',
+    es: 'Tu cuenta puede subir {max} imágenes por hora. Inténtalo de nuevo en {minutes} min.',
+    fr: 'Ton compte peut envoyer {max} images par heure. Réessaie dans {minutes} min.',
+    ja: '画像のアップロードは1時間に{max}枚までです。{minutes}分後にもう一度お試しください。',
+    ar: 'حد رفع الصور لحسابك في الساعة هو {max}. حاول مجددًا بعد {minutes} د.',
+  },
+  'Your account may change its profile {max} times an hour. Try again in {minutes} min.': {
+    de: 'Dein Konto darf das Profil {max}-mal pro Stunde ändern. Versuch es in {minutes} Min. wieder.',
+    es: 'Tu cuenta puede cambiar su perfil {max} veces por hora. Inténtalo de nuevo en {minutes} min.',
+    fr: 'Ton compte peut modifier son profil {max} fois par heure. Réessaie dans {minutes} min.',
+    ja: 'プロフィールの変更は1時間に{max}回までです。{minutes}分後にもう一度お試しください。',
+    ar: 'حد تعديلات الملف الشخصي لحسابك في الساعة هو {max}. حاول مجددًا بعد {minutes} د.',
+  },
+  'Your account may perform {max} actions an hour. Try again in {minutes} min.': {
+    de: 'Dein Konto darf pro Stunde {max} Aktionen ausführen. Versuch es in {minutes} Min. wieder.',
+    es: 'Tu cuenta puede realizar {max} acciones por hora. Inténtalo de nuevo en {minutes} min.',
+    fr: 'Ton compte peut effectuer {max} actions par heure. Réessaie dans {minutes} min.',
+    ja: '操作は1時間に{max}回までです。{minutes}分後にもう一度お試しください。',
+    ar: 'حد الإجراءات لحسابك في الساعة هو {max}. حاول مجددًا بعد {minutes} د.',
+  },
   'Your account may follow {max} people an hour. Try again in {minutes} min.': {
     de: 'Dein Konto darf pro Stunde {max} Leuten folgen. Versuch es in {minutes} Min. wieder.',
     es: 'Tu cuenta puede seguir a {max} personas por hora. Inténtalo de nuevo en {minutes} min.',

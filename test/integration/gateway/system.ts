@@ -127,6 +127,7 @@ export async function startSystem(
     sessions: options.sessions?.(sessions) ?? sessions,
     pictures: await startPictures({ ...ports, log, database }, {}),
     messageWatchers: {} as NetworkServices['messageWatchers'],
+    limitUpload: (_, upload) => upload(),
     standingWatchers: {} as NetworkServices['standingWatchers'],
     webPush: { push: async () => undefined, publicKey: async () => '', ownServices: [], wake() {}, async close() {} },
     readMarks: createReadMarks(counted),

@@ -272,6 +272,7 @@ const version1: Record<
     reason: 'spam',
     versions: { first: 0, last: 1 },
   }),
+  RateLimitExemptionSet: written('["RateLimitExemptionSet",1,true]', { type: 'RateLimitExemptionSet', exempt: true }),
   RoleTaken: written(`["RoleTaken",1,"${otherId}"]`, { type: 'RoleTaken', by: otherId }),
   AdmissionRecorded: written(`["AdmissionRecorded",1,"INVITATION_CREATED","${otherId}",30,9]`, {
     type: 'AdmissionRecorded',

@@ -13,7 +13,12 @@ function account(flags: Parameters<typeof readConfig>[0], address: string) {
   const transport = { publish: () => undefined, subscribe: async () => async () => undefined } as never;
   const { gate } = startRates({ transport, space: 'test', clock, random: seededRandom(1), logger: silentLogger }, readConfig(flags, {}));
   const row = { createdAt: clock.now() };
-  const context = { viewerId: 'ada', asker: { address }, services: {}, loaders: { users: { load: async () => row } } } as never;
+  const context = {
+    viewerId: 'ada',
+    asker: { address },
+    services: { database: { query: async () => [] } },
+    loaders: { users: { load: async () => row } },
+  } as never;
   const send = async (command: object) => ({ accepted: !('overRate' in command), rejection: 'too-fast' }) as never;
   async function flood(): Promise<number> {
     const all = await Promise.allSettled(Array.from({ length: 500 }, async () => gate?.(context, { type: 'FollowUser' } as never, send)));
@@ -48,4 +53,12 @@ test.each([
 
 test.each(['likes=3', 'posts=0', 'posts=5/9', 'posts', 'constructor=1'])('--rates %s is refused', (rates) => {
   expect(() => readConfig({ rates }, {})).toThrow(`--rates: "${rates}"`);
+});
+
+test.each([
+  ['posts=5', [1_200, 120]],
+  ['posts=3000/600', [12_000, 1_200]],
+  ['posts=3000,uploads=9', [9, 9]],
+])('--rates %s allows %j uploads', (rates, uploads) => {
+  expect(readConfig({ rates }, {}).rates).toMatchObject({ perHour: { uploads } });
 });

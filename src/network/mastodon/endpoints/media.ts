@@ -10,6 +10,7 @@ import type { MediaInput } from '../../media/api.ts';
 import { isPictureId } from '../../media/picture.ts';
 import type { Picture, Purpose } from '../../media/picture.ts';
 import { wasUsed } from '../../media/uploads.ts';
+import { takeUpload } from '../../media/take-upload.ts';
 import { live } from '../../live-schema.ts';
 import { userErrorMessages } from '../../payloads.ts';
 import { attachmentOf, redraftAttachmentOf } from '../entities/attachment.ts';
@@ -40,14 +41,12 @@ export const mediaRoutes = [
 export function takePictures(purposes: Readonly<Record<string, Purpose>>): NonNullable<Route['takeFile']> {
   return async (name, file, context) => {
     if (!Object.hasOwn(purposes, name)) throw invalid(`Send a picture as "${Object.keys(purposes).join('" or "')}".`);
-    const { pictures, metrics } = context.services;
-    const { id } = await pictures.take(viewerOf(context), {
+    const { id } = await takeUpload(context, {
       async send(path) {
         await pipeline(file, createWriteStream(path, { mode: 0o600 })).catch((cause: Error) => Promise.reject(diskFailure(cause)));
         return { purpose: purposes[name]! };
       },
     });
-    metrics.mediaUploads.inc({ outcome: 'taken' });
     return id;
   };
 }

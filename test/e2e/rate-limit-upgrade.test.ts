@@ -1,0 +1,76 @@
+import { execFile } from 'node:child_process';
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import { expect, test } from 'vitest';
+import { freshData } from '../support/fresh-data.ts';
+import { gqlAnswer, register } from '../support/graphql-client.ts';
+import { tokenOf } from '../support/lived-in/log-in.ts';
+import { password } from '../support/lived-in/people.ts';
+import { quietJob } from '../support/moderated-site.ts';
+import { tempDir } from '../support/temp-dir.ts';
+import { startWholeSystem } from '../support/whole-system.ts';
+import type { WholeSystem } from '../support/whole-system.ts';
+
+const pathOf = (path: string) => fileURLToPath(new URL(path, import.meta.url));
+const starling = async (...words: string[]) =>
+  (await promisify(execFile)(process.execPath, [pathOf('../../bin/starling.js'), ...words])).stdout;
+
+async function restore(backup: string): Promise<string> {
+  const data = join(await tempDir('rates'), 'data');
+  await starling('restore', backup, '--data', data);
+  return data;
+}
+
+async function withSystem<Result>(
+  settings: { data: string; rates?: string },
+  use: (system: WholeSystem) => Promise<Result>,
+): Promise<Result> {
+  const system = await startWholeSystem({ ...settings, publicUrl: 'https://starling.example' });
+  try {
+    await system.caughtUp();
+    return await use(system);
+  } finally {
+    await system.stop();
+  }
+}
+
+/** Mentions one stranger more often than any account may by default. */
+async function isLimited({ urls: [url] }: WholeSystem, handle: string): Promise<boolean> {
+  const token = await tokenOf(url, handle);
+  const mention = () => gqlAnswer(url, 'mutation { createPost(input: { text: "@stranger" }) { position } }', {}, token);
+  const responses = await Promise.all(Array.from({ length: 31 }, mention));
+  return responses.some(({ errors }) => errors[0]?.extensions?.code === 'RATE_LIMITED');
+}
+
+test('accounts that predate rate limits stay exempt through a backup, until --rates is set', { timeout: 240_000 }, async () => {
+  const upgraded = await restore(pathOf('../released/backup-v2.tar.gz'));
+  const backup = join(await tempDir('rates-backup'), 'backup.tar.gz');
+  await withSystem({ data: upgraded }, async (system) => {
+    await system.runJob({ job: 'password', arguments: { handle: 'ada', password } }, quietJob);
+    for (const handle of ['newcomer', 'bot']) await register(system.urls[0], handle, password);
+    expect([await isLimited(system, 'ada'), await isLimited(system, 'newcomer')]).toEqual([false, true]);
+    await starling('user', 'exempt', 'bot', '--data', upgraded);
+    expect(await starling('status', '--data', upgraded)).toMatch(/Exempt from rate limits.*bot.*accounts created before.*--rates/s);
+    await starling('backup', backup, '--data', upgraded);
+  });
+  const data = await restore(backup);
+  const whoIsLimited = (system: WholeSystem) => Promise.all(['ada', 'newcomer', 'bot'].map((handle) => isLimited(system, handle)));
+  for (const _ of ['restored', 'restarted']) expect(await withSystem({ data }, whoIsLimited)).toEqual([false, true, false]);
+  expect(await withSystem({ data, rates: 'on' }, whoIsLimited)).toEqual([true, true, false]);
+});
+
+test('data of a release with rate limits exempts nobody', async () => {
+  const data = await restore(pathOf('../released/backup-v4.tar.gz'));
+  await rm(join(data, 'media'), { recursive: true });
+  const status = await withSystem({ data }, (system) => system.runJob({ job: 'status', arguments: {} }, quietJob));
+  expect(status).toMatchObject({ rateLimitExemptions: { createdBefore: null } });
+});
+
+test('a new site that loses its database exempts nobody', async () => {
+  const data = await freshData('rates-new');
+  await withSystem({ data }, ({ urls }) => register(urls[0], 'ada', password));
+  await rm(join(data, 'postgres'), { recursive: true });
+  expect(await withSystem({ data }, (system) => isLimited(system, 'ada'))).toBe(true);
+});
