@@ -15,7 +15,9 @@ describe.skipIf((await findBrowser()) === undefined)('timelines on the site (ski
   let url: string;
   let ada: Online, ben: Online, cyd: Online;
 
-  const texts = (page = window) => expect.poll(() => page.locator('article .post-text').allTextContents(), { timeout: 10_000 });
+  async function expectPosts(page: Window, texts: readonly string[]): Promise<void> {
+    await expect.poll(() => page.locator('article .post-text').allTextContents(), { timeout: 10_000 }).toEqual(texts);
+  }
   const button = (name: string) => window.getByRole('button', { name, exact: true });
 
   beforeAll(async () => {
@@ -38,7 +40,7 @@ describe.skipIf((await findBrowser()) === undefined)('timelines on the site (ski
   test('"Everyone" and the front page group replies below their posts, but show no unlisted one', async () => {
     const visitor = await windows.open({});
     await Promise.all([window.follow(`${url}/everyone`), visitor.goto(url)]);
-    for (const page of [window, visitor]) await texts(page).toEqual(['Question', 'Reply', 'Thanks', 'Unrelated']);
+    for (const page of [window, visitor]) await expectPosts(page, ['Question', 'Reply', 'Thanks', 'Unrelated']);
   });
 
   test('the reply policy of a list is chosen in its menu', async () => {
@@ -47,14 +49,14 @@ describe.skipIf((await findBrowser()) === undefined)('timelines on the site (ski
     await ada.act('addToList', `id: "${list.id}", handle: "ben"`);
     await system.caughtUp();
     await window.follow(`${url}/lists/${list.id}`);
-    await texts().toEqual(['Question']);
+    await expectPosts(window, ['Question']);
     await button('More about Quay').click();
     await window.getByRole('menuitem', { name: 'Replies in this list' }).click({ timeout: 10_000 });
     expect(await window.getByLabel('Show replies to').inputValue()).toBe('LIST');
     await window.getByLabel('Show replies to').selectOption('Anyone you follow');
     expect(await objectionsOfAxe(window, 'dialog')).toEqual([]);
     await button('Save').click();
-    await texts().toEqual(['Question', 'Reply', 'Thanks']);
+    await expectPosts(window, ['Question', 'Reply', 'Thanks']);
   });
 
   test('the counter counts a link as 23 characters', async () => {

@@ -145,7 +145,12 @@ export const endpoints: readonly Endpoint[] = [
     says: 'Writes something. Tweets for followers come with "visibility". With pictures in "media_ids" it needs no text.',
     signedIn: true,
     input: {
-      tweet: { says: '1 to 500 characters, unless there are "media_ids".', required: true, unless: 'media_ids', example: 'Hello, sky' },
+      tweet: {
+        says: '1 to 500 characters, unless there are "media_ids". A link counts as at most 23.',
+        required: true,
+        unless: 'media_ids',
+        example: 'Hello, sky',
+      },
       media_ids: { says: `Up to ${limits.mediaPerPostMax} ids that POST /media gave.`, isList: true, example: mediaExample.id },
       ...talkInput,
     },

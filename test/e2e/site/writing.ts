@@ -99,13 +99,17 @@ export function writing(stage: () => Stage): void {
 
   test('where a post of a thread is refused, it and the rest can be edited', async () => {
     await page.getByRole('textbox', { name: 'What is going on?' }).fill('First');
-    // Few characters, but too many bytes.
-    for (const text of ['👩‍👩‍👧‍👧'.repeat(400), 'Third']) {
+    // The composer sends nothing that is too long, so the text grows on its way to the server.
+    await page.route('**/graphql', (route) =>
+      route.continue({ postData: route.request().postData()?.replace('Refused', 'x'.repeat(501)) }),
+    );
+    for (const text of ['Refused', 'Third']) {
       await button('Continue as a thread from here').click();
       await page.keyboard.insertText(text);
     }
     await press('Control+Enter');
     await button('Edit').click();
+    await page.unroute('**/graphql');
     await page.getByRole('dialog').getByRole('textbox').first().fill('Second');
     await press('Control+Enter');
     const query = '{ viewer { posts(replies: true, first: 1) { edges { node { text ancestors { text } } } } } }';

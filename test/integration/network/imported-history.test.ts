@@ -167,6 +167,15 @@ test('a reply to an unavailable post stays a reply, and keeps its dates and its 
   expect(await cyd.act('editPost', `id: "${postId}", text: "${'x'.repeat(501)}"`)).toBe('post-too-long');
 });
 
+test('trackers skip history', async () => {
+  const { tracker } = (await ben.ask('mutation { launchTracker(input: { track: ["gull"] }) { tracker { id } } }')).launchTracker;
+  await importerFor(system, 'cyd').post('old gull', '2010');
+  await cyd.post('new gull');
+  const tracked = async () => textsOf((await ask(ben, `tracker(id: "${tracker.id}") { messages { ${edges} } }`)).messages.edges);
+  await eventually(async () => (await tracked()).includes('new gull'), 'the tracker');
+  expect(await tracked()).toEqual(['new gull']);
+});
+
 test('verify and a replay agree with the live tables', async () => {
   const job = { signal: new AbortController().signal, report: () => undefined };
   const { log, readSide } = system.node;
