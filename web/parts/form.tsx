@@ -47,9 +47,10 @@ export function Form({ submit, kind = 'main', onSubmit, children }: FormProps) {
 
 const soon = new Intl.RelativeTimeFormat(locale);
 
-function sentenceOf({ code, message, retryAfterMs = 0 }: ApiError): string {
+function sentenceOf({ message, retryAfterMs = 0 }: ApiError): string {
   const minutes = Math.ceil(retryAfterMs / 60_000);
-  return code === 'RATE_LIMITED' && minutes > 0
+  // Other rate limits have messages that name their cause.
+  return message === t('Too many attempts. Try again later.') && minutes > 0
     ? t('Too many attempts. Try again {when}.', { when: soon.format(minutes, 'minute') })
     : message;
 }

@@ -4,6 +4,7 @@ import { hashPassword } from '../../gateway/sessions/passwords.ts';
 import { isDeletedAccount, listAccounts, similarHandles } from '../../network/accounts/operator-queries.ts';
 import type { Command } from '../../actors/decider.ts';
 import { parseName } from '../../network/accounts/names.ts';
+import { createAbout } from '../../network/about/about.ts';
 import { forgetAddress, revokeUndoLinks } from '../../network/addresses/confirm.ts';
 import type { Node } from '../../node/node.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
@@ -136,7 +137,7 @@ export const passwordJob = job(
       return send(node, handle, { type: 'ChangePassword', ...given }, context);
     }
     const user = await send(node, handle, { type: 'ResetWaysIn', kept: [], keepsIdentity: false, ...given }, context);
-    await forgetAddress(readSideOf(node).database, user.id);
+    await forgetAddress(readSideOf(node).database, user.id, (await createAbout(node).read()).name);
     return user;
   },
 );

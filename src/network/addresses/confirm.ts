@@ -6,6 +6,8 @@ import { allowAttempt } from '../accounts/check-password.ts';
 import { waitForLogTail } from '../context.ts';
 import type { NetworkServices } from '../context.ts';
 import { countMail } from '../mail/allowance.ts';
+import { enqueue } from '../mail/queue.ts';
+import { compose } from '../mail/letter.ts';
 import type { WriteLetter } from '../mail/letter.ts';
 import { dropLinks, findOpenLinks, makeLink, takeLink } from '../mail/links.ts';
 import type { Link } from '../mail/links.ts';
@@ -88,12 +90,16 @@ export function revokeUndoLinks(database: Database, userId: UserId): Promise<voi
   });
 }
 
-/** Without a mail, and with all links: the address may be a thief's. */
-export function forgetAddress(database: Database, userId: UserId): Promise<void> {
+/** Removes the address and all links. The address may be an intruder's, so its notice has no undo link. A gateway sends it from the queue. */
+export function forgetAddress(database: Database, userId: UserId, siteName: string): Promise<void> {
   return database.transaction({}, async (session) => {
     await lockAddress(session, userId);
+    const old = await findAddress(session, userId);
     await storeAddress(session, userId, null);
     await dropLinks(session, userId, ['confirm', 'reset', 'undo']);
+    if (old === undefined) return;
+    const { message } = compose(addressChanged(old.handle), old.language, { name: siteName, url: '' });
+    await enqueue(session, { userId, address: old.address, message }, limits.mailKeptMs);
   });
 }
 

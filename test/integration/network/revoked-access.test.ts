@@ -170,3 +170,11 @@ describe('reset links and invitations', () => {
     warn.mockRestore();
   });
 });
+
+test('an address that an operator removes is notified, without a link', async () => {
+  await smtp.giveAddress(url(), await signUp('rescued'), 'rescued@old.example');
+  await job('password', { handle: 'rescued', password, endOtherWays: true });
+  // Another mail wakes the sender, which otherwise polls slowly.
+  await smtp.giveAddress(url(), await signUp('bystander'), 'bystander@old.example');
+  expect(await smtp.next('rescued@old.example')).toMatchObject({ text: expect.stringContaining('no longer uses this address'), links: [] });
+});
