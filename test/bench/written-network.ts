@@ -30,7 +30,7 @@ export function writeNetwork(size: WrittenSize): string[] {
     fill(users, userRows),
     fill(userWords, `select id, n, array[handle], array[given, family] from people`),
     fill(posts, postRows),
-    fill(postWords, `select id, place, ('@' || author) || words from written`),
+    fill(postWords, `select id, place, ('@' || author) || words, '{}', ${dateTerms} from written`),
     fill(hashtags, `select words[1], id, place from written where tagged`),
     ...[follows, users, userWords, posts, postWords, hashtags].map(({ name }) => `vacuum (analyze) schema.${name}`),
     'drop table people, written; checkpoint',
@@ -49,6 +49,9 @@ function fill(table: Table, rows: string): string {
     key,
   ].join('; ');
 }
+
+/** As `dateTerms` of the search makes them. */
+const dateTerms = `string_to_array(to_char(to_timestamp(at / 1000) at time zone 'UTC', ':YYYY :YYYY-FMMM :YYYY-FMMM-FMDD'), ' ')`;
 
 const idOf = (number: string) => `(select array_agg(id order by n) from people)[${number}]`;
 

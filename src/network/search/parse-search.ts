@@ -21,14 +21,15 @@ export function parsePostSearch(text: string, authorOf: (typed: string) => UserI
     ...valuesOf(`${sign}is`).map((value) => `is:${value}`),
     ...valuesOf(`${sign}language`).map((value) => languageTerm(canonicalLanguage(value))),
   ];
+  const authors = (sign: '' | '-') => valuesOf(`${sign}from`).map(authorOf);
   const days = (name: string, offset: number) => valuesOf(name).map((value) => parseDay(value) + offset * dayMs);
   const starts = [...days('after', 1), ...days('during', 0)];
   const ends = [...days('before', 0), ...days('during', 1)];
   const nextYear = Date.UTC(new Date(now + dayMs).getUTCFullYear() + 1, 0);
   return {
     words: [...searchWordsOf(text.replace(operator, ' ')), ...properties('').map((term) => term.replaceAll(/[^\w:]/g, '_'))],
-    authors: valuesOf('from').map(authorOf),
-    excluded: [...properties('-'), ...valuesOf('-from').map((typed) => authorWord(authorOf(typed)))],
+    authors: authors(''),
+    excluded: [...properties('-'), ...authors('-').map(authorWord)],
     dates: starts.length + ends.length > 0 ? periodTerms(Math.max(0, ...starts), Math.min(nextYear, ...ends)) : undefined,
     inLibrary: valuesOf('in').includes('library'),
   };
