@@ -342,6 +342,8 @@ export const limits = {
   importZipRatioFromBytes: 16 * 1024 * 1024,
   /** Estimated bytes of memory for the posts and messages of the archives in one import, which have to be sorted. */
   importArchiveMemoryBytesMax: 1024 ** 3,
+  /** The share of the JavaScript heap that they may take, if that is less: the node needs the rest for serving. */
+  importArchiveHeapShareMax: 0.25,
   /** Users whose home timelines `verify` compares by default, and the entries of each. Some users have tens of thousands. */
   verifyUsersDefault: 500,
   verifyEntriesPerUserMax: 1_000,

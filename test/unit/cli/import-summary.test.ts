@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startReading } from '../../../src/cli/import/archive/reading.ts';
+import { memoryBudget, startReading } from '../../../src/cli/import/archive/reading.ts';
 import { examplesByReason, leftOutItem, sumByReason } from '../../../src/cli/import/left-out.ts';
 import { summaryLines } from '../../../src/cli/import/summary-lines.ts';
 
@@ -21,4 +21,8 @@ test('archives that exceed the memory limit together are refused', () => {
   const reading = startReading({ signal: new AbortController().signal, count: () => undefined }, 2 ** 20);
   reading.keep('ada.zip', 'x'.repeat(300_000));
   expect(() => reading.keep('ben.zip', 'x'.repeat(300_000))).toThrow('ben.zip: the import would need more than 1 MiB');
+});
+
+test('the memory limit shrinks with the heap', () => {
+  expect([640, 8_192].map((mebibytes) => memoryBudget(mebibytes * 2 ** 20) / 2 ** 20)).toEqual([160, 1_024]);
 });

@@ -1,3 +1,4 @@
+import { getHeapStatistics } from 'node:v8';
 import { limits } from '../../../limits.ts';
 import type { CheckContext } from '../population.ts';
 import { ImportFileError } from '../text/import-file-error.ts';
@@ -13,7 +14,12 @@ export interface Reading extends CheckContext {
 /** An estimate for the objects and map entries around a value. */
 const overheadBytes = 512;
 
-export function startReading(context: CheckContext, bytesMax: number = limits.importArchiveMemoryBytesMax): Reading {
+/** In bytes. The import may run in a node that is serving requests, and must not exhaust its heap. */
+export function memoryBudget(heapBytesMax: number): number {
+  return Math.min(limits.importArchiveMemoryBytesMax, heapBytesMax * limits.importArchiveHeapShareMax);
+}
+
+export function startReading(context: CheckContext, bytesMax: number = memoryBudget(getHeapStatistics().heap_size_limit)): Reading {
   let bytes = 0;
   return {
     ...context,
@@ -21,7 +27,11 @@ export function startReading(context: CheckContext, bytesMax: number = limits.im
       const json = JSON.stringify(value);
       bytes += overheadBytes + 2 * json.length;
       if (bytes > bytesMax)
-        throw new ImportFileError(file, undefined, `the import would need more than ${bytesMax / 2 ** 20} MiB of memory: split it up`);
+        throw new ImportFileError(
+          file,
+          undefined,
+          `the import would need more than ${Math.floor(bytesMax / 2 ** 20)} MiB of memory: import fewer posts at once${bytesMax < limits.importArchiveMemoryBytesMax ? ", or raise the node's --max-old-space-size" : ''}`,
+        );
       // The parser builds strings from pieces, which a copy releases.
       return JSON.parse(json) as typeof value;
     },
