@@ -20,6 +20,7 @@ import type { Online } from '../../support/people-online.ts';
 import { download, upload } from '../../support/pictures.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
+import { postsOn } from '../../support/archives.ts';
 
 let system: WholeSystem;
 let ada: Online, bob: Online, cat: Online, dan: Online;
@@ -251,7 +252,7 @@ test('polls and quotes come out of an export, and into an import', async () => {
   expect(JSON.parse(readFileSync(join(folder, 'dan/votes.json'), 'utf8')).orderedItems).toMatchObject([{ choices: ['no'] }]);
   expect(readFileSync(posts, 'utf8')).toContain('"updated"');
   await system.runJob({ job: 'import', arguments: { posts, author: 'eve' } }, context);
-  expect(await nodes(ada, 'publicTimeline(first: 1)', 'text quote { post { author { handle } poll { options { voteCount } } } }')).toEqual([
+  expect((await postsOn(ada, 'eve', 'text quote { post { author { handle } poll { options { voteCount } } } }')).slice(-1)).toEqual([
     { text: 'do vote', quote: { post: { author: { handle: 'eve' }, poll: { options: [{ voteCount: 0 }, { voteCount: 1 }] } } } },
   ]);
 });
