@@ -94,11 +94,10 @@ describe.skipIf((await findBrowser()) === undefined)('moderation and self-protec
     await ben.act('sendMessage', `to: ["${ada.handle}"] text: "A threat"`);
     await ben.act('block', `handle: "${ada.handle}"`);
     const window = await open(ada, `/messages/with?people=${ben.handle}`);
-    await window.getByText('A threat').last().hover();
-    await window.locator('main').getByRole('button', { name: /^More/ }).last().click();
-    await window.getByRole('menuitem', { name: 'Report' }).click();
-    await window.getByLabel('What is wrong?').fill('Threat');
+    await window.getByText('A threat').last().click();
     await button(window, 'Report').click();
+    await window.getByLabel('What is wrong?').fill('Threat');
+    await window.getByRole('dialog').getByRole('button', { name: 'Report' }).click();
     await expect.poll(() => caseOf(site.mod, ben, 'otherReports { reason }')).toEqual({ otherReports: [{ reason: 'Threat' }] });
   });
 

@@ -2,6 +2,7 @@ import type { Clock } from '../../clock.ts';
 import { generationOf } from '../../events/codec.ts';
 import { LogUnavailable } from '../../events/event-log.ts';
 import type { EventLog } from '../../events/event-log.ts';
+import { userOfStream } from '../../events/ids.ts';
 import { limits } from '../../limits.ts';
 import type { KeptTables } from '../../projections/migrate.ts';
 import type { Session } from '../../projections/postgres/database.ts';
@@ -49,18 +50,21 @@ export async function updateUpgradeExemption(
   });
 }
 
-async function predatesRateLimits(log: EventLog): Promise<boolean> {
+export async function predatesRateLimits(log: EventLog): Promise<boolean> {
   const tail = (await log.tail())?.position;
   if (tail === undefined) return false;
   const recent = { ...tail, commit: tail.commit - limits.upgradeScanCommits, index: 0 };
   // Not every log numbers its commits consecutively.
   const after = recent.commit > 0 && (await log.commitAt(recent)) ? recent : 'start';
+  // In a new cluster, another node may already have recorded the start of a run.
+  let hasUsers = false;
   const done = new AbortController();
   try {
     for await (const batch of log.subscribe(after, done.signal)) {
       const events = batch.flatMap((commit) => commit.events);
       if (events.some((event) => generationOf(event, eventTypes) >= firstGenerationWithRateLimits)) return false;
-      if (batch.at(-1)!.commit >= tail.commit) return true;
+      hasUsers ||= batch.some(({ stream }) => userOfStream(stream) !== undefined);
+      if (batch.at(-1)!.commit >= tail.commit) return hasUsers;
     }
     throw new LogUnavailable('the log was closed while it was read');
   } finally {
