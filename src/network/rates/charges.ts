@@ -41,6 +41,8 @@ const staffCommands: ReadonlySet<string> = new Set<Command['type']>([
 const countedSeparately: ReadonlySet<string> = new Set<Command['type']>([
   'MuteUser',
   'MuteWord',
+  'CreateFilter',
+  'UpdateFilter',
   'RemoveFollower',
   'HideAnswer',
   'LeaveThread',
