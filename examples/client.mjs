@@ -60,6 +60,6 @@ live.subscribe(
       console.log('pushed:', data.homeTimeline.node.text);
     },
     error: console.error,
-    complete: () => live.dispose(),
+    complete: () => void live.dispose(),
   },
 );

@@ -8,6 +8,7 @@ describe('readConfig', () => {
     expect(readConfig({}, {}, false)).toEqual({
       dataDirectory: resolve('data'),
       dataDirectoryGiven: false,
+      siteKey: { directory: resolve('data') },
       pushServices: [],
       media: { folder: resolve('data', 'media') },
       roles: ['gateway', 'actors', 'projections'],

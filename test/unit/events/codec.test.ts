@@ -533,6 +533,7 @@ describe('the codec', () => {
     expect(personal).toEqual({
       ProfileChanged: ['name', 'bio', 'avatar', 'header'],
       ReportMade: ['reason'],
+      RateLimitExemptionSet: [],
       ModerationDecided: ['words'],
       MeasuresEnded: [],
       AccountLimited: [],
