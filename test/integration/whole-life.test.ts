@@ -72,7 +72,7 @@ async function look(system: WholeSystem, token: string | undefined) {
   const { log, readSide } = system.node;
   const { faults, looked } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 10, seed: 1 } }, quiet);
   expect(looked).toHaveProperty('read models');
-  const query = `{ about { name } email { address } mutedWords { word } followedTags lists { title } standing { history { kind words } }
+  const query = `{ about { name } email { address } mutedWords { word } filters { title keywords { keyword } } followedTags lists { title } standing { history { kind words } }
     homeTimeline { edges { node { text visibility } } } notifications { edges { node { kind } } } }`;
   return { faults: faults.flatMap(({ examples }) => examples), seen: await gql(system.urls[1], query, {}, token) };
 }
@@ -101,6 +101,13 @@ async function doEverything({ node }: WholeSystem, person: (typeof people)[numbe
   const term = { seconds: 3_600, until: later };
   for (const type of ['MuteWord', 'UnmuteWord', 'MuteWord'] as const) await does(type, { word: secret });
   for (const type of ['FollowTag', 'UnfollowTag', 'FollowTag'] as const) await does(type, { tag: secret });
+  for (const filterId of ['100000000000000001', '100000000000000002']) {
+    const keywords = ['100000000000000003', '100000000000000004'].map((id) => ({ id, keyword: secret, wholeWord: true }));
+    const filter = { id: filterId, title: secret, action: 'warn', contexts: ['home'], expiresAt: null, keywords };
+    await does('CreateFilter', { filter, replacedWords: [], inputHash: filterId });
+    await does('UpdateFilter', { filterId, settings: null, savedKeywords: [], removedKeywordIds: [keywords[0]!.id], inputHash: filterId });
+  }
+  await does('DeleteFilter', { filterId: '100000000000000001' });
   await does('MuteUser', { otherId: me, term }, friend);
   await does('UpdateProfile', { bio: said });
   for (const visibility of ['unlisted', 'followers']) await does('ChooseDefaultVisibility', { visibility, whileLocked: false });

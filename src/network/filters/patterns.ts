@@ -37,7 +37,7 @@ export const stablePatternOf = (text: string): string => spaced(patternOf(text),
 export interface Written {
   readonly text: string;
   readonly contentWarning?: string | null;
-  readonly poll?: { readonly options: readonly string[] };
+  readonly poll?: { readonly options: readonly string[] } | undefined;
   readonly media?: readonly { readonly description?: string }[];
 }
 

@@ -38,10 +38,11 @@ const hasKeywordIn = (written: string): string => `exists (select from ${keyword
 /** SQL of a boolean: does a muted word or a filter hide notifications about this post? Most users have neither, which is checked once per statement. */
 export function hasMutedWord(viewer: UserSql, post: `${string}.${string}`): string {
   const muted = `select from ${live}.muted_words where muted_words.user_id = ${viewer}`;
+  const written = 'concat(post_patterns.pattern, poll_patterns.pattern)';
   const hiding = `select from ${notificationFilters(viewer)} and filters.action = 'hide'`;
   return `((exists (${muted}) or exists (${hiding})) and coalesce((
-    select exists (${muted} and strpos(post_patterns.pattern, muted_words.pattern) > 0) or exists (${hiding} and ${hasKeywordIn('post_patterns.pattern')})
-    from ${live}.post_patterns where post_patterns.post_id = ${post}
+    select exists (${muted} and strpos(${written}, muted_words.pattern) > 0) or exists (${hiding} and ${hasKeywordIn(written)})
+    from ${live}.post_patterns left join ${live}.poll_patterns using (post_id) where post_patterns.post_id = ${post}
       and (select author_id from ${live}.posts filtered where filtered.id = post_patterns.post_id) <> ${viewer}), false))`;
 }
 

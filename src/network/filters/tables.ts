@@ -1,6 +1,7 @@
 import { table } from '../../projections/tables/table.ts';
 import type { EventAbout } from '../../projections/tables/table.ts';
 import { rowsIfPostHas } from '../posts/events.ts';
+import type { PostContent } from '../posts/events.ts';
 import type { FilterKeywordSaved, FilterSaved } from './events.ts';
 import { patternOf, patternOfKeyword, patternOfPost } from './patterns.ts';
 
@@ -82,12 +83,25 @@ const postPatterns = table({
   addedBy: {
     PostCreated: rowsIfPostHas(['parent', 'talk', 'quote', 'mention', 'poll'], ({ postId, text, details }) => ({
       post_id: postId,
-      pattern: patternOfPost({ ...details, text }),
+      pattern: patternOfPost({ ...details, text, poll: undefined }),
     })),
-    PostEdited: ({ postId, text, details }) => ({ post_id: postId, pattern: patternOfPost({ ...details, text }) }),
+    PostEdited: ({ postId, text, details }) => ({ post_id: postId, pattern: patternOfPost({ ...details, text, poll: undefined }) }),
   },
   removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
 });
 
-export const filterTables = [mutedWords, filters, filterKeywords, postPatterns];
+const pollPatternOf = ({ postId, details }: PostContent) =>
+  details?.poll ? { post_id: postId, pattern: patternOfPost({ text: '', poll: details.poll }) } : [];
+
+/** Poll options have their own row, because an edit repeats them only if it changes them. */
+const pollPatterns = table({
+  name: 'poll_patterns',
+  columns: { post_id: 'uuid not null', place: 'bigint not null', pattern: 'text collate "C" not null' },
+  key: ['post_id'],
+  addedBy: { PostCreated: pollPatternOf },
+  changedBy: { PostEdited: pollPatternOf },
+  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+});
+
+export const filterTables = [mutedWords, filters, filterKeywords, postPatterns, pollPatterns];

@@ -245,3 +245,14 @@ it('exports filters, and rebuilds them from the log', async () => {
   expect(filters).toMatchObject([{ id, title: 'Topic', action: 'hide', contexts: ['home'], keywords: [{ keyword: 'smog' }] }]);
   expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, job))).not.toMatch(/"outcome":"(?!equal)/);
 });
+
+it('keeps hiding the notification about a poll with a filtered option after its text is edited', async () => {
+  const reader = await newReader();
+  await addFilter(reader, 'anchovies');
+  const [status, poll] = [`@reader${readers} Pizza?`, { options: ['anchovies', 'olives'], expires_in: 3_600 }];
+  const { id } = await author.post('statuses', { status, poll });
+  await author.put(`statuses/${id}`, { status: `${status} Tonight!`, poll });
+  expect(await reader.get('notifications')).toEqual([]);
+  await author.put(`statuses/${id}`, { status, poll: { ...poll, options: ['capers', 'olives'] } });
+  expect(await reader.get('notifications')).toMatchObject([{ type: 'mention' }]);
+});
