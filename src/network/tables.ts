@@ -16,7 +16,6 @@ import { unfollows } from './notifications/repeated-requests.ts';
 import { postNews } from './notifications/post-news.ts';
 import { postEdits } from './edits/table.ts';
 import { pollTables } from './polls/tables.ts';
-import { copyEditedPolls } from './polls/versions.ts';
 import { quotes } from './quotes/table.ts';
 import { bookmarks, likes, reposts } from './reactions/tables.ts';
 import { keptModerationTables, moderationTables } from './moderation/tables.ts';
@@ -101,7 +100,7 @@ export const networkProjection = projectionOf({
   formerSchemas: ['network', 'network2', 'network3', 'network4'],
   version: tablesVersion,
   tables,
-  sequels: [movingOfFollows, copyEditedPolls],
+  sequels: [movingOfFollows],
   cleanUp: departuresOf(tables),
 });
 

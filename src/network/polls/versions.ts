@@ -1,7 +1,4 @@
 import { hash } from 'node:crypto';
-import { plainArray } from '../../projections/postgres/database.ts';
-import type { Sequel } from '../../projections/tables/projection-of.ts';
-import { inSchema } from '../../projections/tables/table-sql.ts';
 import { table } from '../../projections/tables/table.ts';
 import { rowsIfPostHas } from '../posts/events.ts';
 import type { PostContent } from '../posts/events.ts';
@@ -39,20 +36,3 @@ export const rewordingsOf = (schema: string, post: string): string => `
   select place from (
     select *, lag(question) over (order by place) as former_question from ${schema}.poll_versions where post_id = ${post}) edit
   where question <> former_question or edit.poll::jsonb -> 'options' <> ${pollBefore(schema, 'edit')} -> 'options'`;
-
-const copyToPosts = (condition: string): string => `
-  update schema.posts set poll = newest.poll from (
-    select distinct on (post_id) post_id, poll from schema.poll_versions where poll is not null and ${condition} order by post_id, place desc) newest
-  where posts.id = newest.post_id and posts.poll <> newest.poll`;
-
-/** Keeps `posts.poll` current. */
-export const copyEditedPolls: Sequel = {
-  after: ['PostEdited'],
-  statements(schema, commits) {
-    const ids = commits.flatMap(({ events }) =>
-      events.flatMap((event) => (event.type === 'PostEdited' && event.details?.poll ? event.postId : [])),
-    );
-    return ids.length === 0 ? [] : [{ text: inSchema(copyToPosts('post_id = any($1::uuid[])'), schema), values: [plainArray(ids)] }];
-  },
-  afterLoad: copyToPosts('true'),
-};

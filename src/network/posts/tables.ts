@@ -81,6 +81,7 @@ export const posts = table({
       media: details?.media ? JSON.stringify(details.media) : null,
       edited_at: history?.editedAt ?? time,
       edit_count: number,
+      ...(details?.poll && { poll: JSON.stringify(details.poll) }),
     }),
   },
   removedBy: {
