@@ -26,5 +26,8 @@ export function withCorrections(recorded: readonly Step[], available: readonly N
   // This post was edited after the report and then deleted. Nobody reported the later version, so moderators cannot read it.
   moderation.cases[0].post.edits = [];
 
+  // As on their account status page, moderators do not learn who made a decision about them.
+  for (const entry of step('record for mod').answer.moderation.record) if (entry.handle === 'mod') entry.by = null;
+
   return steps;
 }

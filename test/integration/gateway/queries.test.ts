@@ -278,7 +278,10 @@ describe('statements', () => {
     expect([user.a, user.b]).not.toContainEqual(undefined);
     expect(user.a).toEqual(user.c);
     expect(user.b.edges).toEqual([{ node: { text: 'post 3' } }]);
-    expect(system.takeStatements()).toHaveLength(3);
+    // The last page of a profile also looks for imported history.
+    const statements = system.takeStatements();
+    expect(statements).toHaveLength(4);
+    expect(statements).toContain('user-history true last');
   });
 
   test('for lists of users and several users by handle do not grow with them', async () => {

@@ -172,9 +172,12 @@ describe('reset links and invitations', () => {
 });
 
 test('an address that an operator removes is notified, without a link', async () => {
-  await smtp.giveAddress(url(), await signUp('rescued'), 'rescued@old.example');
-  await job('password', { handle: 'rescued', password, endOtherWays: true });
+  await smtp.giveAddress(url(), await signUp('displaced'), 'displaced@old.example');
+  await job('password', { handle: 'displaced', password, endOtherWays: true });
   // Another mail wakes the sender, which otherwise polls slowly.
-  await smtp.giveAddress(url(), await signUp('bystander'), 'bystander@old.example');
-  expect(await smtp.next('rescued@old.example')).toMatchObject({ text: expect.stringContaining('no longer uses this address'), links: [] });
+  await smtp.giveAddress(url(), await signUp('next_member'), 'next_member@old.example');
+  expect(await smtp.next('displaced@old.example')).toMatchObject({
+    text: expect.stringContaining('no longer uses this address'),
+    links: [],
+  });
 });
