@@ -15,10 +15,6 @@ export function withCorrections(recorded: readonly Step[], available: readonly N
   const subscription = step('/api/v1/push/subscription for appOfAda').answer.body;
   subscription.id = Number(subscription.id);
 
-  // A direct reply names the message before it.
-  const reply = step('/api/v1/statuses/100000000000141312 for appOfAda').answer.body;
-  Object.assign(reply, { in_reply_to_id: '100000000000140288', in_reply_to_account_id: '100000000000002048' });
-
   // A request to join now counts as waiting. The appeal against this moderator's own decision no longer does.
   const { moderation } = step('cases for mod').answer;
   moderation.waiting += (available.includes('database') ? 1 : 0) - 1;

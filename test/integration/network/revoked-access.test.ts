@@ -172,11 +172,11 @@ describe('reset links and invitations', () => {
 });
 
 test('an address that an operator removes is notified, without a link', async () => {
-  await smtp.giveAddress(url(), await signUp('displaced'), 'displaced@old.example');
-  await job('password', { handle: 'displaced', password, endOtherWays: true });
+  await smtp.giveAddress(url(), await signUp('wiped_out'), 'wiped_out@old.example');
+  await job('password', { handle: 'wiped_out', password, endOtherWays: true });
   // Another mail wakes the sender, which otherwise polls slowly.
   await smtp.giveAddress(url(), await signUp('next_member'), 'next_member@old.example');
-  expect(await smtp.next('displaced@old.example')).toMatchObject({
+  expect(await smtp.next('wiped_out@old.example')).toMatchObject({
     text: expect.stringContaining('no longer uses this address'),
     links: [],
   });
