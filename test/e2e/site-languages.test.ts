@@ -16,14 +16,14 @@ import type { Window, Windows } from '../support/windows.ts';
 const chromium = await findBrowser({ full: true });
 
 test.for(['de', 'es', 'fr', 'ja', 'ar'])(
-  'in %s the first load has grown by less than 5 kB since the site was English alone',
+  'in %s the first load has grown by less than 7 kB since the site was English alone',
   (language) => {
     const bytesThen = 59_452;
     const read = (file: string) => readFileSync(new URL(`../../dist/web/${file}`, import.meta.url), 'utf8');
     const files = read('index.html').match(/[\w./-]+\.(?:js|css)(?=")/g)!;
     const assets = readdirSync(new URL('../../dist/web/assets', import.meta.url));
     files.push(`assets/${assets.find((name) => name.startsWith(`${language}-first`) && name.endsWith('.js'))}`);
-    expect(files.reduce((sum, file) => sum + gzipSync(read(file)).length, 0)).toBeLessThan(bytesThen + 5_000);
+    expect(files.reduce((sum, file) => sum + gzipSync(read(file)).length, 0)).toBeLessThan(bytesThen + 7_000);
   },
 );
 

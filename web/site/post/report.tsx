@@ -1,18 +1,16 @@
 import { signal } from '@preact/signals';
-import { lazy } from '../../parts/lazy.tsx';
+import { t } from '../../base/texts.ts';
+import { Dialog } from '../../parts/dialog.tsx';
+import { Form } from '../../parts/form.tsx';
+import { say } from '../../parts/toast.tsx';
+import { mutations } from '../data/documents.ts';
+import { mutate } from '../data/mutate.ts';
+import { neverSuggest } from '../peace/suggestions.ts';
 
 type About =
   | { readonly messageId: string; readonly author: string }
   | { readonly postId: string; readonly author: string }
   | { readonly handle: string };
-
-export interface ReportFormProps {
-  readonly about: About;
-  readonly title: string;
-  readonly onClose: () => void;
-}
-
-const ReportForm = lazy<ReportFormProps>(async () => (await import('./report-form.tsx')).ReportForm, { isQuiet: true });
 
 const reporting = signal<{ readonly about: About; readonly title: string } | null>(null);
 
@@ -22,5 +20,24 @@ export function report(about: About, title: string): void {
 }
 
 export function ReportDialog() {
-  return reporting.value && <ReportForm {...reporting.value} onClose={() => (reporting.value = null)} />;
+  const { value } = reporting;
+  if (!value) return null;
+  const close = () => (reporting.value = null);
+  const send = async ({ reason }: Readonly<Record<string, string>>) => {
+    await mutate(mutations.report, { ...value.about, reason });
+    neverSuggest('messageId' in value.about ? { handle: value.about.author } : value.about);
+    close();
+    say(t('Thank you. Those who run this place will look at it.'));
+  };
+  return (
+    <Dialog title={value.title} onClose={close}>
+      <Form submit={t('Report')} onSubmit={send}>
+        <label class="field">
+          <span>{t('What is wrong?')}</span>
+          <textarea class="input" name="reason" dir="auto" rows={4} required />
+          <small>{t('Only those who run this place read it.')}</small>
+        </label>
+      </Form>
+    </Dialog>
+  );
 }
