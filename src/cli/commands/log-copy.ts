@@ -126,7 +126,8 @@ function describeCopy({ copied, commits, id }: CopiedSystem, sourceId: LogId, fo
   const what =
     copied === 0 ? `Complete: all ${count(commits)} commits are there.` : `Copied ${count(copied)} commits; ${count(commits)} are there.`;
   const again = forget ? 'if it runs, stop it, and copy once more into an empty place' : 'stop it, and run this command once more';
-  return [what, ids, `Whatever is written to FROM from now on is not in the copy: ${again} before TO takes over.`];
+  const erased = forget ? ['Deleted content was left out, except what open reports name. --verify compares everything else.'] : [];
+  return [what, ...erased, ids, `Whatever is written to FROM from now on is not in the copy: ${again} before TO takes over.`];
 }
 
 function describeComparison({ commits, events, different, missing, added, first }: LogComparison): string[] {
