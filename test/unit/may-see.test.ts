@@ -2,6 +2,9 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 const withoutRule = {
+  'edits/history.ts': 'counts the versions of a post that the viewer already sees',
+  'filters/queries.ts': 'compares the author with the viewer, and returns no post',
+  'mastodon/time-ids.ts': 'turns a time into a page boundary, and returns no post',
   'accounts/operator-queries.ts': 'the author of a post, for the command line',
   'edits/queries.ts': 'about posts that the loader gives, or has given',
   'export/pictures.ts': 'the user’s own',
