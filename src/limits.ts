@@ -302,7 +302,7 @@ export const limits = {
   deliveryBackoffMsMin: 1_000,
   mailBackoffMsMax: 5 * 60_000,
   pushBackoffMsMax: 3_600_000,
-  /** The longest `Retry-After` that is respected, so that one wrong header cannot disable a destination for good. */
+  /** The longest `Retry-After` that is respected, so that one wrong header cannot disable a destination permanently. */
   deliveryRetryAfterMsMax: 24 * 3_600_000,
   /** How long a destination's failures are remembered after the latest one: some users are rarely notified. */
   deliveryFailuresKeptMs: 30 * 24 * 3_600_000,

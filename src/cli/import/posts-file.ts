@@ -44,7 +44,7 @@ export interface ArchivePost extends Post {
   readonly isLongTweet?: true;
 }
 
-/** Posts, one a line as it stands there, the cells of a table, or personal archives. */
+/** A text file with one post per line, a table, or personal archives. */
 export type PostsFile = PostLines | PostsTable | PostsArchive;
 
 interface Texts {

@@ -15,7 +15,7 @@ export function parseListTitle(text: string): string | undefined {
   return title.length <= limits.listTitleLengthMax && isVisible(title) ? title : undefined;
 }
 
-/** Whom a member's reply must address to appear in a list, in Mastodon's terms: someone the owner follows, a member, or nobody else. */
+/** A list shows replies to users whom its owner follows, to its members, or to nobody else. The names are Mastodon's. */
 export const replyPolicies = ['followed', 'list', 'none'] as const;
 export type ReplyPolicy = (typeof replyPolicies)[number];
 export const defaultReplyPolicy: ReplyPolicy = 'list';

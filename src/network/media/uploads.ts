@@ -45,7 +45,7 @@ export const insertMissingUploads = (condition: string): string => `insert into 
   select id, owner, case purpose when 'message' then 'post' else purpose end, 'claimed' from ${live}.picture_uses
   where ${condition} and not exists (select from starling.uploads where uploads.id = picture_uses.id) order by id on conflict do nothing`;
 
-/** Who gets the files: everybody, or who has a signed link. `claimed`: the same, but a post with it may be on its way to the read model. `redraft`: only its owner. */
+/** The files are public, or need a signed link. `claimed` needs one too, but a post with it may be on its way to the read model. `redraft` is for the owner alone. */
 export type Access = 'public' | 'signed' | 'claimed' | 'redraft' | 'none';
 
 export type Uploads = ReturnType<typeof createUploads>;

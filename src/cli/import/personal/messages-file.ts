@@ -67,7 +67,7 @@ export async function readMessages(
       context.count(records.length);
       for (const [at, record] of records.entries()) {
         const message = parseMessage(record);
-        if (typeof message === 'string') throw new ImportFileError(file, lineOf(at), `${message}: mend or remove this line`);
+        if (typeof message === 'string') throw new ImportFileError(file, lineOf(at), `${message}: fix or remove this line`);
         // Without `to`, which loses those who leave from one export to the next.
         const fingerprint = fingerprintOf(JSON.stringify([record['conversation'], message.from, message.time, message.text]));
         const id = importedPostId(`message of ${from}`, fingerprint, message.time) as string as MessageId;

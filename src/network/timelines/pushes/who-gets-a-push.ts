@@ -51,7 +51,7 @@ function notificationsOf(event: DomainEvent, userId: UserId, position: Position,
   }
 }
 
-/** Who is answered, quoted, mentioned or in the talk, each once. History notifies nobody. */
+/** The users who are replied to, quoted, mentioned or part of the thread, each once. History notifies nobody. */
 export function addresseesOf({ text, inReplyTo, details, history }: PostCreated, namespace: string): UserId[] {
   if (history) return [];
   const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
