@@ -4,7 +4,7 @@
 import { execFileSync } from 'node:child_process';
 import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { findNatsServer, natsServerCache } from '../src/cli/cluster/nats-server-binary.ts';
+import { findNatsServer, natsServerCache } from '../src/operations/cluster/nats-server-binary.ts';
 import { versionMin, versionMinReplicated } from '../src/events/jetstream/server-version.ts';
 
 /** Debian's next release: those that are out keep the version that they came with. */

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { commands } from '../src/cli/command-line.ts';
 import type { CommandSpec } from '../src/cli/terminal/arguments.ts';
-import { limits } from '../src/limits.ts';
+import { limits } from '../src/config/limits.ts';
 import { stateTables } from '../src/network/state-tables.ts';
-import { settings } from '../src/settings.ts';
-import type { Setting } from '../src/settings.ts';
+import { settings } from '../src/config/settings.ts';
+import type { Setting } from '../src/config/settings.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -148,7 +148,7 @@ function limitsPage(): string {
   const parts: string[] = [];
   let rows: string[][] = [];
   let [title, comment] = ['', ''];
-  const source = readFileSync(join(root, 'src/limits.ts'), 'utf8').replaceAll(/\/\*\*[^/]*\*\//g, (text) =>
+  const source = readFileSync(join(root, 'src/config/limits.ts'), 'utf8').replaceAll(/\/\*\*[^/]*\*\//g, (text) =>
     text.replaceAll(/\s*\n\s*(?:\*(?!\/))?\s*/g, ' '),
   );
   const endTable = () => {
@@ -173,7 +173,7 @@ function limitsPage(): string {
   endTable();
   return page(
     '# Limits',
-    'What is refused, and from where on? These are no settings. [`src/limits.ts`](../src/limits.ts) has their reasons, and the rest.',
+    'What is refused, and from where on? These are no settings. [`src/config/limits.ts`](../src/config/limits.ts) has their reasons, and the rest.',
     ...parts,
   );
 }

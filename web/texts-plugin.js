@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { normalizePath } from 'vite';
-import { translationsOf, translatorOf } from '../src/texts/catalogue.ts';
-import { languageNames } from '../src/texts/text.ts';
+import { translationsOf, translatorOf } from '../src/i18n/catalogue.ts';
+import { languageNames } from '../src/i18n/text.ts';
 
 const prefix = 'virtual:texts';
 const languages = Object.keys(languageNames);

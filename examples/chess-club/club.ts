@@ -13,7 +13,7 @@ type Join = { readonly type: 'Join'; readonly name: string };
 type Joined = { readonly type: 'Joined'; readonly name: string };
 type Player = ActorState & { isMember: boolean };
 
-declare module '../../src/registered.ts' {
+declare module '../../src/platform/registered.ts' {
   interface Registered {
     command: Join;
     event: Joined;

@@ -1,5 +1,5 @@
-import { readConfig } from '../../src/config.ts';
-import { createLogger } from '../../src/logger.ts';
+import { readConfig } from '../../src/config/config.ts';
+import { createLogger } from '../../src/platform/logger.ts';
 import { launchNode } from '../../src/node/launch.ts';
 import { club } from './club.ts';
 

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import type { DomainEvent, UserEvent } from '../events/event-types.ts';
-import type { RegisteredAs } from '../registered.ts';
+import type { RegisteredAs } from '../platform/registered.ts';
 import type { UserId } from '../events/ids.ts';
 
 // WHO DECIDES, as two pure functions: `decide` says what a command of a user comes to, `evolve` what an event changes for later decisions.

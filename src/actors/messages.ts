@@ -3,11 +3,11 @@ import type { Position } from '../events/position.ts';
 import type { Command, CommandFormats, Decider, Made, Rejection } from './decider.ts';
 import type { NonEmpty } from '../events/event-log.ts';
 import { parseCommandId, parseUserId } from '../events/ids.ts';
-import { limits } from '../limits.ts';
+import { limits } from '../config/limits.ts';
 import type { Message } from '../transport/transport.ts';
 import { entryOf, parsed } from './decider.ts';
-import { isRecord } from '../json.ts';
-import type { Clock } from '../clock.ts';
+import { isRecord } from '../platform/json.ts';
+import type { Clock } from '../platform/clock.ts';
 
 /** A command on its way to the actor of `userId`. */
 export interface CommandEnvelope {

@@ -1,6 +1,6 @@
-import { systemClock } from '../clock.ts';
-import { ConfigError, unknownVariables } from '../config.ts';
-import { readVersion } from '../version.ts';
+import { systemClock } from '../platform/clock.ts';
+import { ConfigError, unknownVariables } from '../config/config.ts';
+import { readVersion } from '../platform/version.ts';
 import { UsageError, helpText, hint, parseArguments, section, unknownVariableText } from './terminal/arguments.ts';
 import type { CommandContext, CommandGroup, CommandModule } from './command.ts';
 import { watchInterrupts } from './terminal/interrupts.ts';

@@ -1,9 +1,9 @@
-import type { Clock } from '../clock.ts';
-import { readConfig } from '../config.ts';
-import type { Config } from '../config.ts';
-import { requireDataDirectory } from '../disk/data-directory.ts';
-import { serverSettings } from '../settings.ts';
-import type { Role } from '../settings.ts';
+import type { Clock } from '../platform/clock.ts';
+import { readConfig } from '../config/config.ts';
+import type { Config } from '../config/config.ts';
+import { requireDataDirectory } from '../platform/disk/data-directory.ts';
+import { serverSettings } from '../config/settings.ts';
+import type { Role } from '../config/settings.ts';
 import type { Job } from './control/job.ts';
 import type { ControlRequest } from './control/protocol.ts';
 import type { Arguments, CommandSpec } from './terminal/arguments.ts';

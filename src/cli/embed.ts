@@ -1,6 +1,6 @@
 import type { Starling, StarlingSettings } from '../../bin/embed.d.ts';
-import { readConfig } from '../config.ts';
-import { createLogger } from '../logger.ts';
+import { readConfig } from '../config/config.ts';
+import { createLogger } from '../platform/logger.ts';
 
 // What programs get that import the package `starling`, to run it inside their own process. `bin/embed.d.ts` describes it for them.
 

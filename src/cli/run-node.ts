@@ -1,16 +1,16 @@
-import { ConfigError } from '../config.ts';
-import type { Config } from '../config.ts';
-import type { Role } from '../settings.ts';
-import type { Logger } from '../logger.ts';
+import { ConfigError } from '../config/config.ts';
+import type { Config } from '../config/config.ts';
+import type { Role } from '../config/settings.ts';
+import type { Logger } from '../platform/logger.ts';
 import { detectStateLoss } from '../network/state-loss.ts';
 import type { Node } from '../node/node.ts';
-import { loadSavedSessions } from './backup/saved-sessions.ts';
-import { loadCopiedTables } from './copy/copied-tables.ts';
+import { loadSavedSessions } from '../operations/backup/saved-sessions.ts';
+import { loadCopiedTables } from '../operations/log-copy/copied-tables.ts';
 import { serveControl } from './control/server.ts';
 import { launchNode } from '../node/launch.ts';
 import { createJobs } from './control/jobs.ts';
-import { systemClock } from '../clock.ts';
-import { exists } from '../disk/exists.ts';
+import { systemClock } from '../platform/clock.ts';
+import { exists } from '../platform/disk/exists.ts';
 
 /** A node in this process, with its data directory and control socket. */
 export interface OwnNode {
@@ -38,7 +38,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
       await loadSavedSessions(opened, database, logger);
       await loadCopiedTables(opened, database, config.databaseUrl !== undefined);
       await detectStateLoss(database, log, logger);
-      const { updateUpgradeExemption } = await import('../network/rates/upgrade.ts');
+      const { updateUpgradeExemption } = await import('../network/instance/rate-limits/upgrade.ts');
       const circumstances = { ratesAreSet: config.rates !== undefined, hasPictureStore: await exists(opened.inside('media/incoming')) };
       await updateUpgradeExemption({ database, log, clock: systemClock }, circumstances).catch((error: unknown) =>
         logger.warn({ error: String(error) }, 'could not check whether accounts predate rate limits: the next start tries again'),

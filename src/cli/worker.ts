@@ -1,5 +1,5 @@
 // A worker process of `starling start` begins here. Node ends it when the main process is gone.
-import { collectLargeHeapRarely } from '../machine-memory.ts';
+import { collectLargeHeapRarely } from '../platform/machine-memory.ts';
 
 // Terminals and supervisors signal all processes at once. The main process stops us in order.
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => undefined);

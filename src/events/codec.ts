@@ -1,4 +1,4 @@
-import { limits } from '../limits.ts';
+import { limits } from '../config/limits.ts';
 import type { DomainEvent, EventDefinition, EventType, EventTypes } from './event-types.ts';
 import { LogCorrupt } from './event-log.ts';
 import type { NewCommit, NonEmpty, RecordedCommit, StreamHead } from './event-log.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { DomainEvent } from './event-types.ts';
 import type { CommandId, LogId, StreamName } from './ids.ts';
 import type { Position } from './position.ts';
-import { limits } from '../limits.ts';
+import { limits } from '../config/limits.ts';
 import { lastPositionOf } from './position.ts';
 
 // WHAT THE LOG PROMISES. The log is the truth: read models and the memory of actors are made of it, and can be made again.

@@ -1,5 +1,5 @@
 import type { RunId } from './ids.ts';
-import type { RegisteredAs } from '../registered.ts';
+import type { RegisteredAs } from '../platform/registered.ts';
 
 /** Stands in a user's stream: it happened to the owner of the stream. */
 export type UserEvent = RegisteredAs<'event', never> | CommandNoted;

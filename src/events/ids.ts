@@ -1,7 +1,7 @@
 import { v4 as uuidV4, v5 as uuidV5, v7 as uuidV7 } from 'uuid';
-import type { Clock } from '../clock.ts';
-import { limits } from '../limits.ts';
-import type { Random } from '../random.ts';
+import type { Clock } from '../platform/clock.ts';
+import { limits } from '../config/limits.ts';
+import type { Random } from '../platform/random.ts';
 
 declare const brand: unique symbol;
 export type Branded<Base, Name extends string> = Base & { readonly [brand]: Name };

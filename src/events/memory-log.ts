@@ -1,4 +1,4 @@
-import type { Random } from '../random.ts';
+import type { Random } from '../platform/random.ts';
 import { createCommitFeed, elementsFrom, takeBatch } from './commit-feed.ts';
 import type { SizedCommit } from './commit-feed.ts';
 import { encodeCommit, recordedCommitOf } from './codec.ts';

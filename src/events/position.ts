@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { limits } from '../limits.ts';
+import { limits } from '../config/limits.ts';
 import { parseLogId } from './ids.ts';
 import type { LogId } from './ids.ts';
 

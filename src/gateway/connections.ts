@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import type { LogId } from '../events/ids.ts';
 import type { Position } from '../events/position.ts';
-import { limits } from '../limits.ts';
+import { limits } from '../config/limits.ts';
 import type { Page, PageRange } from '../projections/pages.ts';
 import { apiError, badUserInput } from './errors.ts';
 import type { GatewayServices } from './context.ts';

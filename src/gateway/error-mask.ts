@@ -1,12 +1,12 @@
 import { GraphQLError } from 'graphql';
 import type { GraphQLFormattedError } from 'graphql';
-import type { Clock } from '../clock.ts';
+import type { Clock } from '../platform/clock.ts';
 import { LogUnavailable } from '../events/event-log.ts';
-import type { Logger } from '../logger.ts';
-import type { Metrics } from '../metrics.ts';
+import type { Logger } from '../platform/logger.ts';
+import type { Metrics } from '../platform/metrics.ts';
 import { DatabaseUnavailable } from '../projections/postgres/database.ts';
 import { isMissingTable } from '../projections/postgres/failures.ts';
-import type { Random } from '../random.ts';
+import type { Random } from '../platform/random.ts';
 import { apiError, badUserInput, isErrorCode, retryAfterMs } from './errors.ts';
 import { limitReached } from './graphql/documents.ts';
 import { createOutageLog } from './outage-log.ts';

@@ -1,5 +1,5 @@
 import { GraphQLError } from 'graphql';
-import { limits } from '../limits.ts';
+import { limits } from '../config/limits.ts';
 
 /** When to try again after OVERLOADED, unless an actor named a better time. */
 export const retryAfterMs = 1_000;

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { lowerPriority } from '../disk/process-priority.ts';
+import { lowerPriority } from '../platform/disk/process-priority.ts';
 import type { Job, Outcome } from './decoder.ts';
 import { encode } from './encode.ts';
 import { MediaRefused } from './picture.ts';

@@ -1,8 +1,8 @@
 import { fork } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
-import type { Clock } from '../clock.ts';
-import { limits } from '../limits.ts';
-import { Semaphore } from '../semaphore.ts';
+import type { Clock } from '../platform/clock.ts';
+import { limits } from '../config/limits.ts';
+import { Semaphore } from '../platform/semaphore.ts';
 import { MediaRefused } from './picture.ts';
 import type { Encoded, RefusalCode, Size } from './picture.ts';
 

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { encode as blurhashOf } from 'blurhash';
 import sharp from 'sharp';
 import type { Metadata, Sharp, WebpOptions } from 'sharp';
-import { limits } from '../limits.ts';
+import { limits } from '../config/limits.ts';
 import { composeApng, parseApng } from './apng.ts';
 import type { Apng } from './apng.ts';
 import { MediaRefused } from './picture.ts';

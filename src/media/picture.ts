@@ -1,4 +1,4 @@
-import { limits } from '../limits.ts';
+import { limits } from '../config/limits.ts';
 
 export interface Size {
   readonly width: number;

@@ -1,10 +1,10 @@
 import { mkdir, mkdtemp, readdir, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Clock } from '../clock.ts';
-import { freeBytes } from '../disk/disk-space.ts';
-import { exists } from '../disk/exists.ts';
-import { limits } from '../limits.ts';
+import type { Clock } from '../platform/clock.ts';
+import { freeBytes } from '../platform/disk/disk-space.ts';
+import { exists } from '../platform/disk/exists.ts';
+import { limits } from '../config/limits.ts';
 import type { StoreAddress } from './store/address.ts';
 import { diskFailure, fileStoreAt, openFileStore } from './store/in-files.ts';
 import { openS3Store } from './store/in-s3.ts';

@@ -1,6 +1,6 @@
-import type { Clock } from '../clock.ts';
-import { isRecord } from '../json.ts';
-import type { Metrics } from '../metrics.ts';
+import type { Clock } from '../platform/clock.ts';
+import { isRecord } from '../platform/json.ts';
+import type { Metrics } from '../platform/metrics.ts';
 import { metersSubject } from '../transport/transport.ts';
 import type { Message, Stop, Transport } from '../transport/transport.ts';
 

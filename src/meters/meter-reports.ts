@@ -1,5 +1,5 @@
-import type { Clock } from '../clock.ts';
-import { isRecord } from '../json.ts';
+import type { Clock } from '../platform/clock.ts';
+import { isRecord } from '../platform/json.ts';
 import { metersSubject } from '../transport/transport.ts';
 import type { Message, Stop, Transport } from '../transport/transport.ts';
 

@@ -1,32 +1,32 @@
-import { account, refusalOf } from './accounts/commands.ts';
-import { waysIn } from './accounts/ways-in.ts';
-import { passkeys } from './passkeys/commands.ts';
-import { identities } from './identities/commands.ts';
-import { joining } from './joining/commands.ts';
-import { blocks } from './blocks/commands.ts';
-import { wordMutes } from './filters/commands.ts';
-import { filters } from './filters/filter-commands.ts';
-import { followedTags } from './followed-tags/commands.ts';
-import { lists } from './lists/commands.ts';
-import type { ListId } from './lists/events.ts';
-import { privacy } from './privacy/commands.ts';
-import { heedingRates, rates } from './rates/commands.ts';
-import { follows } from './follows/commands.ts';
-import { locks } from './locks/commands.ts';
-import { posts } from './posts/commands.ts';
-import { edits } from './edits/commands.ts';
-import { polls } from './polls/commands.ts';
-import { quotes } from './quotes/commands.ts';
-import { threads } from './threads/commands.ts';
-import { reactions } from './reactions/commands.ts';
-import { moderation } from './moderation/commands.ts';
-import { messages } from './messages/commands.ts';
-import type { MessageId } from './messages/events.ts';
-import { reports } from './reports/commands.ts';
+import { account, refusalOf } from './identity/accounts/commands.ts';
+import { waysIn } from './identity/accounts/ways-in.ts';
+import { passkeys } from './identity/passkeys/commands.ts';
+import { identities } from './identity/oidc/commands.ts';
+import { joining } from './identity/registration/commands.ts';
+import { blocks } from './graph/blocks/commands.ts';
+import { wordMutes } from './graph/filters/commands.ts';
+import { filters } from './graph/filters/filter-commands.ts';
+import { followedTags } from './graph/followed-tags/commands.ts';
+import { lists } from './feeds/lists/commands.ts';
+import type { ListId } from './feeds/lists/events.ts';
+import { privacy } from './identity/privacy/commands.ts';
+import { heedingRates, rates } from './instance/rate-limits/commands.ts';
+import { follows } from './graph/follows/commands.ts';
+import { locks } from './graph/follow-requests/commands.ts';
+import { posts } from './content/posts/commands.ts';
+import { edits } from './content/edits/commands.ts';
+import { polls } from './content/polls/commands.ts';
+import { quotes } from './content/quotes/commands.ts';
+import { threads } from './content/threads/commands.ts';
+import { reactions } from './content/reactions/commands.ts';
+import { moderation } from './moderation/cases/commands.ts';
+import { messages } from './messaging/direct-messages/commands.ts';
+import type { MessageId } from './messaging/direct-messages/events.ts';
+import { reports } from './moderation/reports/commands.ts';
 import type { ActorState } from '../actors/decider.ts';
 import { deciderOf } from '../actors/decider.ts';
-import type { PostId } from './posts/events.ts';
-import { pins } from './pins/commands.ts';
+import type { PostId } from './content/posts/events.ts';
+import { pins } from './content/pins/commands.ts';
 
 /** What users can do. */
 const concerns = [
@@ -64,7 +64,7 @@ type AllOf<Union> = (Union extends unknown ? (each: Union) => void : never) exte
 
 export const decider = deciderOf<UserState>(concerns.map(heedingRates), refusalOf);
 
-declare module '../registered.ts' {
+declare module '../platform/registered.ts' {
   interface Registered {
     command: NonNullable<ReturnType<Concern['commands'][number]['parse']>>;
     rejection: Concern['rejections'][number];

@@ -1,26 +1,32 @@
-import { readListHandOver } from './lists/timeline.ts';
+import { readListHandOver } from './feeds/lists/timeline.ts';
 import type { LogId } from '../events/ids.ts';
 import type { Database } from '../projections/postgres/database.ts';
-import { findGoneEntries, readHomeChangesHandOver, readHomeHandOver, readPublicHandOver, readUserHandOver } from './timelines/hand-over.ts';
-import { readHomeTimeline } from './timelines/home.ts';
-import { countNotifications, findNotifications, readNotifications } from './notifications/queries.ts';
-import { findMarks, findReposts } from './reactions/queries.ts';
-import { findMentions, findPostCounts, findPostIdAt, findPosts, findPostsOfAll, findPostsToPush } from './posts/queries.ts';
-import { findRelations, readUserLists } from './follows/queries.ts';
-import { searchPosts } from './search/queries.ts';
-import { findNotificationWarning } from './filters/queries.ts';
-import { searchHashtags } from './search/search-hashtags.ts';
-import { searchUsers } from './search/search-users.ts';
-import { findFollowsBegun } from './locks/queries.ts';
-import { findClosedAnswers, findThreadIds, readAncestors, readThread } from './threads/queries.ts';
-import { readHashtagTimeline, readMarkedPosts, readPublicTimeline, readReplies, readUserTimelines } from './timelines/queries.ts';
-import { findCredentials, findUserByHandle, findUsersById } from './accounts/queries.ts';
+import {
+  findGoneEntries,
+  readHomeChangesHandOver,
+  readHomeHandOver,
+  readPublicHandOver,
+  readUserHandOver,
+} from './feeds/timelines/hand-over.ts';
+import { readHomeTimeline } from './feeds/timelines/home.ts';
+import { countNotifications, findNotifications, readNotifications } from './feeds/notifications/queries.ts';
+import { findMarks, findReposts } from './content/reactions/queries.ts';
+import { findMentions, findPostCounts, findPostIdAt, findPosts, findPostsOfAll, findPostsToPush } from './content/posts/queries.ts';
+import { findRelations, readUserLists } from './graph/follows/queries.ts';
+import { searchPosts } from './feeds/search/queries.ts';
+import { findNotificationWarning } from './graph/filters/queries.ts';
+import { searchHashtags } from './feeds/search/search-hashtags.ts';
+import { searchUsers } from './feeds/search/search-users.ts';
+import { findFollowsBegun } from './graph/follow-requests/queries.ts';
+import { findClosedAnswers, findThreadIds, readAncestors, readThread } from './content/threads/queries.ts';
+import { readHashtagTimeline, readMarkedPosts, readPublicTimeline, readReplies, readUserTimelines } from './feeds/timelines/queries.ts';
+import { findCredentials, findUserByHandle, findUsersById } from './identity/accounts/queries.ts';
 import { findRunsById, readRuns, readTotals } from '../projections/statistics/queries.ts';
 import { projections } from './tables.ts';
 import { positionsOf } from '../projections/runner/checkpoints.ts';
-import type { WantedPost } from './posts/queries.ts';
-import { findHomesWith, findLastEdited } from './edits/queries.ts';
-import { findToldOfPost } from './notifications/post-news.ts';
+import type { WantedPost } from './content/posts/queries.ts';
+import { findHomesWith, findLastEdited } from './content/edits/queries.ts';
+import { findToldOfPost } from './feeds/notifications/post-news.ts';
 
 // The queries that several subjects share. Rows are plain and immutable; times are milliseconds since the epoch.
 // `viewer` is who looks, null for nobody: what a block or mute hides from the viewer is left out.

@@ -1,7 +1,7 @@
 import { LogCorrupt } from '../events/event-log.ts';
 import type { EventLog } from '../events/event-log.ts';
 import { runsStream } from '../events/ids.ts';
-import type { Logger } from '../logger.ts';
+import type { Logger } from '../platform/logger.ts';
 import type { KeptTables } from '../projections/migrate.ts';
 import type { Session } from '../projections/postgres/database.ts';
 import { describeState } from './state-tables.ts';

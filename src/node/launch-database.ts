@@ -1,12 +1,12 @@
-import type { Clock } from '../clock.ts';
-import { readProgramSearch } from '../config.ts';
-import type { Config } from '../config.ts';
-import { postgresFolder } from '../disk/data-directory.ts';
-import type { DataDirectory } from '../disk/data-directory.ts';
-import type { Logger } from '../logger.ts';
+import type { Clock } from '../platform/clock.ts';
+import { readProgramSearch } from '../config/config.ts';
+import type { Config } from '../config/config.ts';
+import { postgresFolder } from '../platform/disk/data-directory.ts';
+import type { DataDirectory } from '../platform/disk/data-directory.ts';
+import type { Logger } from '../platform/logger.ts';
 import { startEmbeddedPostgres } from '../projections/postgres/embedded/server.ts';
 import type { DatabaseTarget } from '../projections/postgres/address.ts';
-import type { Role } from '../settings.ts';
+import type { Role } from '../config/settings.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 
 /** The PostgreSQL of a node that is starting. */

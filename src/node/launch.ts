@@ -1,22 +1,22 @@
-import { systemClock } from '../clock.ts';
-import type { Config } from '../config.ts';
-import type { Role } from '../settings.ts';
-import { openDataDirectory } from '../disk/data-directory.ts';
-import { ensureSiteKey } from '../disk/site-key-file.ts';
-import { systemRandom } from '../random.ts';
+import { systemClock } from '../platform/clock.ts';
+import type { Config } from '../config/config.ts';
+import type { Role } from '../config/settings.ts';
+import { openDataDirectory } from '../platform/disk/data-directory.ts';
+import { ensureSiteKey } from '../platform/disk/site-key-file.ts';
+import { systemRandom } from '../platform/random.ts';
 import type { EventLog } from '../events/event-log.ts';
 import { assertCanListen } from '../gateway/http/listening.ts';
 import { planProcesses } from './cores/plan.ts';
 import { launchDatabase, needsDatabase } from './launch-database.ts';
-import type { Logger } from '../logger.ts';
+import type { Logger } from '../platform/logger.ts';
 import type { Node } from './node.ts';
 import { createShutdownStack } from './shutdown-stack.ts';
-import { networkFileSystemOf } from '../disk/network-file-system.ts';
-import { openTemporaryDirectory } from '../disk/temporary-directory.ts';
+import { networkFileSystemOf } from '../platform/disk/network-file-system.ts';
+import { openTemporaryDirectory } from '../platform/disk/temporary-directory.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import type { Application } from './application.ts';
-import type { DataDirectory } from '../disk/data-directory.ts';
+import type { DataDirectory } from '../platform/disk/data-directory.ts';
 
 /** Does a node with these roles write files that the next start needs? */
 export function keepsFiles({ logEngine, databaseUrl }: Config, roles: readonly Role[]): boolean {

@@ -1,5 +1,5 @@
 import type { MembersView } from '../actors/cluster/members.ts';
-import type { Config } from '../config.ts';
+import type { Config } from '../config/config.ts';
 import { readProjectionStatuses } from '../projections/runner/statuses.ts';
 import type { Application, GatewayPorts } from './application.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';

@@ -1,6 +1,6 @@
-import type { Clock } from '../clock.ts';
+import type { Clock } from '../platform/clock.ts';
 import type { EventLog } from '../events/event-log.ts';
-import type { Logger } from '../logger.ts';
+import type { Logger } from '../platform/logger.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import { findLostEnd } from '../projections/runner/checkpoints.ts';
 import type { Transport } from '../transport/transport.ts';

@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import type { ServerResponse } from 'node:http';
 import { listenFailure } from '../gateway/http/listening.ts';
 import type { Readiness } from '../gateway/http/server.ts';
-import type { Metrics } from '../metrics.ts';
+import type { Metrics } from '../platform/metrics.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 
 /** Serves `/metrics`, `/healthz` and `/readyz` on a port of their own: for nodes without a gateway, and to keep them off the public port. */

@@ -1,8 +1,8 @@
-import { createSources } from '../network/trackers/sources/sources.ts';
-import { sweepLeftovers } from '../network/leftovers.ts';
+import { createSources } from '../network/reporting/trackers/sources/sources.ts';
+import { sweepLeftovers } from '../network/retention.ts';
 import { eventTypes } from '../network/events.ts';
 import { decider } from '../network/commands.ts';
-import { startTrackerWorker } from '../network/trackers/worker.ts';
+import { startTrackerWorker } from '../network/reporting/trackers/worker.ts';
 import type { Application } from './application.ts';
 import { keptTables, projections } from '../network/tables.ts';
 
@@ -18,5 +18,5 @@ export const network: Application = {
     const trackers = startTrackerWorker({ ...ports, node: ports.nodeId, sourceOf, keepDays: config.keepDays });
     stack.push('trackers', () => trackers.stop());
   },
-  loadFace: async () => (await import('./network-face.ts')).networkFace,
+  loadFace: async () => (await import('./network-api.ts')).networkFace,
 };

@@ -1,10 +1,10 @@
 import type { Membership } from '../actors/cluster/members.ts';
-import type { Config } from '../config.ts';
-import { folderBytes } from '../disk/disk-space.ts';
+import type { Config } from '../config/config.ts';
+import { folderBytes } from '../platform/disk/disk-space.ts';
 import type { EventLog } from '../events/event-log.ts';
 import type { Readiness } from '../gateway/http/server.ts';
-import type { Metrics } from '../metrics.ts';
-import type { Role } from '../settings.ts';
+import type { Metrics } from '../platform/metrics.ts';
+import type { Role } from '../config/settings.ts';
 import { startMetricsServer } from './metrics-server.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import type { Application } from './application.ts';

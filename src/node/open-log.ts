@@ -1,12 +1,12 @@
-import type { Clock } from '../clock.ts';
-import type { Config } from '../config.ts';
-import type { DataDirectory } from '../disk/data-directory.ts';
-import { logFolder } from '../disk/data-directory.ts';
+import type { Clock } from '../platform/clock.ts';
+import type { Config } from '../config/config.ts';
+import type { DataDirectory } from '../platform/disk/data-directory.ts';
+import { logFolder } from '../platform/disk/data-directory.ts';
 import type { EventLog } from '../events/event-log.ts';
 import type { LmdbEventLog } from '../events/lmdb/log.ts';
-import type { Logger } from '../logger.ts';
-import type { Metrics } from '../metrics.ts';
-import type { Random } from '../random.ts';
+import type { Logger } from '../platform/logger.ts';
+import type { Metrics } from '../platform/metrics.ts';
+import type { Random } from '../platform/random.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import type { EventTypes } from '../events/event-types.ts';
 

@@ -1,5 +1,5 @@
-import type { Clock } from '../clock.ts';
-import { limits } from '../limits.ts';
+import type { Clock } from '../platform/clock.ts';
+import { limits } from '../config/limits.ts';
 import type { ProjectionName } from '../projections/projection.ts';
 import type { ProjectionStatus } from '../projections/runner/statuses.ts';
 

@@ -1,9 +1,9 @@
-import type { Clock } from '../clock.ts';
-import type { Role } from '../settings.ts';
+import type { Clock } from '../platform/clock.ts';
+import type { Role } from '../config/settings.ts';
 import type { EventLog } from '../events/event-log.ts';
-import type { Logger } from '../logger.ts';
-import type { Metrics } from '../metrics.ts';
-import type { Pace } from '../pace.ts';
+import type { Logger } from '../platform/logger.ts';
+import type { Metrics } from '../platform/metrics.ts';
+import type { Pace } from '../platform/throttle.ts';
 import type { CaughtUp } from '../projections/runner/caught-up.ts';
 import { createCaughtUp } from '../projections/runner/caught-up.ts';
 import {

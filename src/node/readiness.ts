@@ -1,7 +1,7 @@
 import type { Readiness } from '../gateway/http/server.ts';
-import type { Clock } from '../clock.ts';
+import type { Clock } from '../platform/clock.ts';
 import type { EventLog } from '../events/event-log.ts';
-import type { Logger } from '../logger.ts';
+import type { Logger } from '../platform/logger.ts';
 import { findMissingRight } from '../projections/owner.ts';
 import type { Transport } from '../transport/transport.ts';
 import type { LogEnd } from './log-end.ts';

@@ -1,4 +1,4 @@
-import type { Logger } from '../logger.ts';
+import type { Logger } from '../platform/logger.ts';
 
 /** The parts that were started, to stop them in reverse order. */
 export interface ShutdownStack {

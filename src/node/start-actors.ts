@@ -2,8 +2,8 @@ import { joinRun } from '../actors/cluster/join-run.ts';
 import { startActorHost } from '../actors/runtime/host.ts';
 import type { ActorHost, ActorHostPorts } from '../actors/runtime/host.ts';
 import type { SnapshotStore } from '../actors/snapshots/snapshots.ts';
-import type { Config } from '../config.ts';
-import type { DataDirectory } from '../disk/data-directory.ts';
+import type { Config } from '../config/config.ts';
+import type { DataDirectory } from '../platform/disk/data-directory.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 
 type Ports = Omit<ActorHostPorts, 'snapshots'>;

@@ -1,8 +1,8 @@
-import type { Config } from '../config.ts';
+import type { Config } from '../config/config.ts';
 import type { GatewayServices } from '../gateway/context.ts';
 import { createErrorMask } from '../gateway/error-mask.ts';
 import { createSchema } from '../gateway/graphql/schema.ts';
-import { Origins, parseTrustedProxies } from '../gateway/http/asker.ts';
+import { Origins, parseTrustedProxies } from '../gateway/http/client-info.ts';
 import { createGateway } from '../gateway/http/server.ts';
 import { PushCounts, Throughput } from '../gateway/live/throughput.ts';
 import { Operators } from '../gateway/operators.ts';

@@ -1,5 +1,5 @@
 import type { LogId } from '../events/ids.ts';
-import { limits } from '../limits.ts';
+import { limits } from '../config/limits.ts';
 import { placeText, positionOrNull } from '../events/position.ts';
 import { plainArray } from './postgres/database.ts';
 import type { Session } from './postgres/database.ts';

@@ -1,8 +1,8 @@
-import { endsWithin } from '../clock.ts';
-import type { Clock } from '../clock.ts';
-import type { Logger } from '../logger.ts';
-import { createUnderWay } from '../under-way.ts';
-import type { UnderWay } from '../under-way.ts';
+import { endsWithin } from '../platform/clock.ts';
+import type { Clock } from '../platform/clock.ts';
+import type { Logger } from '../platform/logger.ts';
+import { createUnderWay } from '../platform/in-flight.ts';
+import type { UnderWay } from '../platform/in-flight.ts';
 import { createReceivers } from './receivers.ts';
 import type { Receivers } from './receivers.ts';
 import { assertPattern, assertSubject } from './subject-pattern.ts';

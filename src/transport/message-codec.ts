@@ -1,4 +1,4 @@
-import { isRecord } from '../json.ts';
+import { isRecord } from '../platform/json.ts';
 import type { Message } from './transport.ts';
 
 // Bytes on the wire: JSON of { type, format, body }. Who knows the type checks the body.

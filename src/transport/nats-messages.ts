@@ -1,8 +1,8 @@
 import type { Msg, NatsConnection } from 'nats';
-import type { Clock } from '../clock.ts';
-import type { Logger } from '../logger.ts';
-import type { Metrics } from '../metrics.ts';
-import { createRarely } from '../rarely.ts';
+import type { Clock } from '../platform/clock.ts';
+import type { Logger } from '../platform/logger.ts';
+import type { Metrics } from '../platform/metrics.ts';
+import { createRarely } from '../platform/rarely.ts';
 import { decodeMessage, encodeMessage } from './message-codec.ts';
 import { MessageTooLarge } from './transport.ts';
 import type { Message } from './transport.ts';

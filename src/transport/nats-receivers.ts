@@ -1,10 +1,10 @@
 import { headers } from 'nats';
 import type { Msg, NatsConnection, NatsError } from 'nats';
-import { endsWithin } from '../clock.ts';
-import type { Clock } from '../clock.ts';
-import type { Logger } from '../logger.ts';
-import { createUnderWay } from '../under-way.ts';
-import type { UnderWay } from '../under-way.ts';
+import { endsWithin } from '../platform/clock.ts';
+import type { Clock } from '../platform/clock.ts';
+import type { Logger } from '../platform/logger.ts';
+import { createUnderWay } from '../platform/in-flight.ts';
+import type { UnderWay } from '../platform/in-flight.ts';
 import type { NatsMessages } from './nats-messages.ts';
 import { assertPattern } from './subject-pattern.ts';
 import { TransportUnreachable, requestsRunningMax, transportDrainMs } from './transport.ts';

@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
-import type { Clock } from '../clock.ts';
-import type { Metrics } from '../metrics.ts';
+import type { Clock } from '../platform/clock.ts';
+import type { Metrics } from '../platform/metrics.ts';
 
 /** Requests that one responder works on at the same time. Beyond it the sender hears at once that nobody is free. */
 export const requestsRunningMax = 16_384;

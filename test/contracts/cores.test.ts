@@ -1,14 +1,14 @@
 import { expect, test, vi } from 'vitest';
-import { systemClock } from '../../src/clock.ts';
+import { systemClock } from '../../src/platform/clock.ts';
 import { LogEndLost } from '../../src/events/event-log.ts';
 import type { EventLog } from '../../src/events/event-log.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
-import { silentLogger } from '../../src/logger.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { Channel } from '../../src/node/cores/channel.ts';
 import { openRemoteLog, serveLog } from '../../src/node/cores/remote-log.ts';
 import { openRemoteTransport, serveTransport } from '../../src/node/cores/remote-transport.ts';
-import { systemRandom } from '../../src/random.ts';
+import { systemRandom } from '../../src/platform/random.ts';
 import { createLocalTransport } from '../../src/transport/local-transport.ts';
 import { eventLogContract } from './event-log-contract.ts';
 import { transportContract } from './transport-contract.ts';

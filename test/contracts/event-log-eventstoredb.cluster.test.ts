@@ -1,8 +1,8 @@
 import { describe, vi } from 'vitest';
-import { systemClock } from '../../src/clock.ts';
+import { systemClock } from '../../src/platform/clock.ts';
 import { openEventStoreDbLog } from '../../src/events/eventstoredb/log.ts';
-import { silentLogger } from '../../src/logger.ts';
-import { systemRandom } from '../../src/random.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import { systemRandom } from '../../src/platform/random.ts';
 import { startEsdbDouble } from '../support/esdb-protocol-double/server.ts';
 import { eventLogContract } from './event-log-contract.ts';
 import type { LogUnderTest } from './event-log-contract.ts';

@@ -1,8 +1,8 @@
 import { openLmdbLog } from '../../src/events/lmdb/log.ts';
 import type { EventLog, ExpectedVersion } from '../../src/events/event-log.ts';
 import type { StreamName } from '../../src/events/ids.ts';
-import { silentLogger } from '../../src/logger.ts';
-import { systemRandom } from '../../src/random.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import { systemRandom } from '../../src/platform/random.ts';
 import { eventTypes } from '../../src/network/events.ts';
 
 // A process to be killed: appends to many streams at once and prints a line for each answer, `<stream> <version> <commit>`.

@@ -1,7 +1,7 @@
 import { openLmdbLog } from '../../src/events/lmdb/log.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
-import { silentLogger } from '../../src/logger.ts';
-import { systemRandom } from '../../src/random.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import { systemRandom } from '../../src/platform/random.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import { eventLogContract } from './event-log-contract.ts';
 import { eventTypes } from '../../src/network/events.ts';

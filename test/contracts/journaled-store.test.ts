@@ -7,7 +7,7 @@ import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable } from '../../src/even
 import type { StreamHead } from '../../src/events/event-log.ts';
 import type { EncodedCommit, LmdbStore } from '../../src/events/lmdb/store.ts';
 import type { LogId, StreamName } from '../../src/events/ids.ts';
-import type { PostId } from '../../src/network/posts/events.ts';
+import type { PostId } from '../../src/network/content/posts/events.ts';
 import { frameAlignment, journalAreaBytes, openJournal, readJournal } from '../../src/events/lmdb/journal.ts';
 import type { Journal } from '../../src/events/lmdb/journal.ts';
 import {
@@ -18,7 +18,7 @@ import {
   recoverFrom,
 } from '../../src/events/lmdb/journaled-store.ts';
 import { decodeStored, encodedCommit, encodeHead } from '../../src/events/lmdb/store.ts';
-import { silentLogger } from '../../src/logger.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
 import { createManualClock } from '../support/manual-clock.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';

@@ -1,8 +1,8 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { systemClock } from '../../src/clock.ts';
-import { limits } from '../../src/limits.ts';
+import { systemClock } from '../../src/platform/clock.ts';
+import { limits } from '../../src/config/limits.ts';
 import { parseStoreAddress } from '../../src/media/store/address.ts';
 import type { Bucket } from '../../src/media/store/address.ts';
 import { openS3Store } from '../../src/media/store/in-s3.ts';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll } from 'vitest';
-import { systemClock } from '../../src/clock.ts';
-import { silentLogger } from '../../src/logger.ts';
-import { systemRandom } from '../../src/random.ts';
+import { systemClock } from '../../src/platform/clock.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import { systemRandom } from '../../src/platform/random.ts';
 import { createLocalTransport } from '../../src/transport/local-transport.ts';
 import { connectNats } from '../../src/transport/nats-transport.ts';
 import { startNatsServer } from '../support/nats-server.ts';

@@ -2,7 +2,7 @@ import { execFile, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { readSchemaText } from '../../src/network/schema.ts';
+import { readSchemaText } from '../../src/api/graphql/schema-text.ts';
 import { startCuttableProxy } from '../support/cuttable-proxy.ts';
 import { endWithRunner } from '../support/end-with-runner.ts';
 import { gql } from '../support/graphql-client.ts';

@@ -6,7 +6,7 @@ import { tempDir } from '../support/temp-dir.ts';
 
 test('a command keeps its compiled code, uses it for this build alone, and works where none can be kept', async () => {
   const folder = await tempDir('compiled');
-  for (const path of ['package.json', 'bin', 'dist/bundle/script.js', 'dist/network/schema.graphql'])
+  for (const path of ['package.json', 'bin', 'dist/bundle/script.js', 'dist/network/model/schema.graphql'])
     await cp(new URL(`../../${path}`, import.meta.url), join(folder, path), { recursive: true });
   const [script, compiled] = [join(folder, 'dist/bundle/script.js'), join(folder, 'dist/bundle/compiled')];
   const run = () => runStarling(['schema'], { program: join(folder, 'bin/starling.js') });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { requestJob } from '../../src/cli/control/client.ts';
-import { controlSocketOf } from '../../src/disk/data-directory.ts';
+import { controlSocketOf } from '../../src/platform/disk/data-directory.ts';
 import { makeFreshData } from '../support/fresh-data.ts';
 import { gql, register } from '../support/graphql-client.ts';
 import type { gqlAnswer } from '../support/graphql-client.ts';

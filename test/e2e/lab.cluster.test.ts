@@ -24,7 +24,7 @@ afterAll(() => directory?.remove());
 
 function lab(...given: string[]): Promise<{ exitCode: number; output: string }> {
   return new Promise((resolve) => {
-    const program = [...shortLived, '--import', 'tsx', join(root, 'test/lab/main.ts'), ...given];
+    const program = [...shortLived, '--import', 'tsx', join(root, 'lab/main.ts'), ...given];
     const child = execFile(process.execPath, program, { cwd: root, env: neutralEnvironment() }, (_, stdout, stderr) =>
       resolve({ exitCode: child.exitCode ?? 1, output: stdout + stderr }),
     );
@@ -95,7 +95,7 @@ test.skipIf(!hasLinter)('the Python of its networks is clean', async () => {
   const files = ['links', 'network', 'topologies'].map((name) => `${name}.py`);
   const options = ['--disable=missing-module-docstring,missing-function-docstring,missing-class-docstring', '--max-line-length=150'];
   const output = await new Promise<string>((resolve) => {
-    execFile('/usr/bin/python3', ['-m', 'pylint', '--score=n', ...options, ...files], { cwd: join(root, 'test/mininet') }, (_, text) =>
+    execFile('/usr/bin/python3', ['-m', 'pylint', '--score=n', ...options, ...files], { cwd: join(root, 'lab/mininet') }, (_, text) =>
       resolve(text),
     );
   });

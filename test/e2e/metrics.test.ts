@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { freePorts } from '../../src/cli/cluster/free-ports.ts';
+import { freePorts } from '../../src/operations/cluster/free-ports.ts';
 import { gql } from '../support/graphql-client.ts';
 import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { limits } from '../../src/limits.ts';
+import { limits } from '../../src/config/limits.ts';
 import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
 import { livedInData } from '../support/lived-in/lived-in-data.ts';
 import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { startBalancer } from '../../src/cli/cluster/balancer.ts';
+import { startBalancer } from '../../src/operations/cluster/balancer.ts';
 import { writeClientRecords } from '../support/client-records.ts';
 import { startLoad } from '../support/load.ts';
 import type { Load } from '../support/load.ts';

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { systemClock } from '../../src/clock.ts';
+import { systemClock } from '../../src/platform/clock.ts';
 import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
-import { silentLogger } from '../../src/logger.ts';
-import { systemRandom } from '../../src/random.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import { systemRandom } from '../../src/platform/random.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { startTestPostgres } from '../support/postgres.ts';
 import { tempDir } from '../support/temp-dir.ts';

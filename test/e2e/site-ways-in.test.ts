@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { silentLogger } from '../../src/logger.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
 import { findEmbeddedPostgres } from '../../src/projections/postgres/embedded/server.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { findBrowser } from '../support/browser.ts';

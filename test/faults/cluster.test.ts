@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findNatsServer } from '../../src/cli/cluster/nats-server-binary.ts';
-import { seededRandom } from '../../src/random.ts';
+import { findNatsServer } from '../../src/operations/cluster/nats-server-binary.ts';
+import { seededRandom } from '../../src/platform/random.ts';
 import { startBareAsker } from '../support/bare-asker.ts';
 import type { BareAsker } from '../support/bare-asker.ts';
 import { writeClientRecords } from '../support/client-records.ts';

@@ -3,11 +3,11 @@ import { createServer } from 'node:http';
 import type { Server } from 'node:http';
 import { Socket, connect, createServer as createTcpServer } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
-import { startBalancer } from '../../src/cli/cluster/balancer.ts';
-import type { Balancer } from '../../src/cli/cluster/balancer.ts';
-import { assertFree, freePorts } from '../../src/cli/cluster/free-ports.ts';
-import { waitUntilReady } from '../../src/cli/cluster/readiness.ts';
-import { systemClock } from '../../src/clock.ts';
+import { startBalancer } from '../../src/operations/cluster/balancer.ts';
+import type { Balancer } from '../../src/operations/cluster/balancer.ts';
+import { assertFree, freePorts } from '../../src/operations/cluster/free-ports.ts';
+import { waitUntilReady } from '../../src/operations/cluster/readiness.ts';
+import { systemClock } from '../../src/platform/clock.ts';
 
 const open: { servers: Server[]; balancer?: Balancer } = { servers: [] };
 afterEach(async () => {

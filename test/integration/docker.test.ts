@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { findNatsServer } from '../../src/cli/cluster/nats-server-binary.ts';
+import { findNatsServer } from '../../src/operations/cluster/nats-server-binary.ts';
 
 const folder = fileURLToPath(new URL('../../docker', import.meta.url));
 

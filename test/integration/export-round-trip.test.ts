@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { verifySystem } from '../../src/cli/verify/verify-system.ts';
+import { verifySystem } from '../../src/operations/verify/verify-system.ts';
 import { outbox, postsOn, quiet, runImport, writeFolder } from '../support/archives.ts';
 import { type Online, signUp } from '../support/people-online.ts';
 import { sample } from '../support/pictures.ts';

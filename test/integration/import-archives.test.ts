@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { createFingerprints, importedPostId } from '../../src/cli/import/authors.ts';
+import { createFingerprints, importedPostId } from '../../src/operations/import/authors.ts';
 import { type CommandId, type Handle, userIdOf } from '../../src/events/ids.ts';
 import {
   type Files,

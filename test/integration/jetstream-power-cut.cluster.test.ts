@@ -1,12 +1,12 @@
 import { cp, rm } from 'node:fs/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { systemClock } from '../../src/clock.ts';
+import { systemClock } from '../../src/platform/clock.ts';
 import type { NewCommit } from '../../src/events/event-log.ts';
-import type { PostId } from '../../src/network/posts/events.ts';
+import type { PostId } from '../../src/network/content/posts/events.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
-import { silentLogger } from '../../src/logger.ts';
-import { systemRandom } from '../../src/random.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import { systemRandom } from '../../src/platform/random.ts';
 import { startNatsCluster } from '../support/nats-cluster.ts';
 import type { NatsCluster } from '../support/nats-cluster.ts';
 import { tempDir } from '../support/temp-dir.ts';

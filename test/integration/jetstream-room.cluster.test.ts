@@ -1,13 +1,13 @@
 import { connect } from 'nats';
 import type { NatsConnection, StreamConfig } from 'nats';
 import { expect, it, onTestFinished } from 'vitest';
-import { systemClock } from '../../src/clock.ts';
+import { systemClock } from '../../src/platform/clock.ts';
 import type { EventLog, ExpectedVersion, NewCommit } from '../../src/events/event-log.ts';
-import type { PostId } from '../../src/network/posts/events.ts';
+import type { PostId } from '../../src/network/content/posts/events.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
-import { silentLogger } from '../../src/logger.ts';
-import { systemRandom } from '../../src/random.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import { systemRandom } from '../../src/platform/random.ts';
 import { startNatsServer } from '../support/nats-server.ts';
 import { eventually } from '../support/wait-for.ts';
 import { eventTypes } from '../../src/network/events.ts';

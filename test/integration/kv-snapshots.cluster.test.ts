@@ -1,10 +1,10 @@
 import { afterEach, expect, test } from 'vitest';
 import { openKvSnapshots } from '../../src/actors/snapshots/in-jetstream.ts';
-import { systemClock } from '../../src/clock.ts';
+import { systemClock } from '../../src/platform/clock.ts';
 import { userIdOf, userStreamOf, parseHandle } from '../../src/events/ids.ts';
 import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
-import { silentLogger } from '../../src/logger.ts';
-import { systemRandom } from '../../src/random.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import { systemRandom } from '../../src/platform/random.ts';
 import { recover } from '../../src/actors/runtime/recovery.ts';
 import { createSnapshotKeeper } from '../../src/actors/runtime/host.ts';
 import { startNatsServer } from '../support/nats-server.ts';

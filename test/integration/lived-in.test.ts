@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { createFindings } from '../../src/cli/verify/findings.ts';
+import { createFindings } from '../../src/operations/verify/findings.ts';
 import { parseHandle, userIdOf } from '../../src/events/ids.ts';
 import type { UserId } from '../../src/events/ids.ts';
 import type { Page, PageRange } from '../../src/projections/pages.ts';
-import type { PostRow } from '../../src/network/rows.ts';
+import type { PostRow } from '../../src/network/model/rows.ts';
 import type { ReadModel } from '../../src/network/read-model.ts';
-import type { UserList } from '../../src/network/follows/queries.ts';
+import type { UserList } from '../../src/network/graph/follows/queries.ts';
 import { fates } from '../support/lived-in/people.ts';
 import { readAll } from '../support/whole-log.ts';
 import { startWholeSystem } from '../support/whole-system.ts';

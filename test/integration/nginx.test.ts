@@ -4,7 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { freePorts } from '../../src/cli/cluster/free-ports.ts';
+import { freePorts } from '../../src/operations/cluster/free-ports.ts';
 import { endWithRunner } from '../support/end-with-runner.ts';
 import { register } from '../support/graphql-client.ts';
 import { readPage } from '../support/page-links.ts';

@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { readConfig } from '../../src/config.ts';
-import { readAddress } from '../../src/outside/mail-address.ts';
-import { compose } from '../../src/network/mail/letter.ts';
-import { deliver } from '../../src/network/mail/smtp.ts';
+import { readConfig } from '../../src/config/config.ts';
+import { readAddress } from '../../src/config/addresses/mail-address.ts';
+import { compose } from '../../src/network/instance/mail/letter.ts';
+import { deliver } from '../../src/network/instance/mail/smtp.ts';
 import { startSmtpServer } from '../support/smtp-server.ts';
 
 const address = 'ada@example.org';

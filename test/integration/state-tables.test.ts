@@ -1,8 +1,8 @@
 import { open } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { loadSavedSessions, saveSessions, savedSessionsName } from '../../src/cli/backup/saved-sessions.ts';
-import { openDataDirectory } from '../../src/disk/data-directory.ts';
-import { silentLogger } from '../../src/logger.ts';
+import { loadSavedSessions, saveSessions, savedSessionsName } from '../../src/operations/backup/saved-sessions.ts';
+import { openDataDirectory } from '../../src/platform/disk/data-directory.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
 import { bookkeepingTables, stateTables } from '../../src/network/state-tables.ts';
 import { keptTables } from '../../src/network/tables.ts';
 import { migrate } from '../../src/projections/migrate.ts';

@@ -1,10 +1,10 @@
 import { connect } from 'nats';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { systemClock } from '../../src/clock.ts';
-import type { Logger } from '../../src/logger.ts';
-import { silentLogger } from '../../src/logger.ts';
-import { createMetrics } from '../../src/metrics.ts';
-import { systemRandom } from '../../src/random.ts';
+import { systemClock } from '../../src/platform/clock.ts';
+import type { Logger } from '../../src/platform/logger.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import { createMetrics } from '../../src/platform/metrics.ts';
+import { systemRandom } from '../../src/platform/random.ts';
 import { connectNats } from '../../src/transport/nats-transport.ts';
 import type { NatsTransportOptions } from '../../src/transport/nats-transport.ts';
 import {

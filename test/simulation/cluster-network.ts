@@ -1,7 +1,7 @@
 import { readCommandMessage } from '../../src/actors/messages.ts';
-import type { Clock } from '../../src/clock.ts';
+import type { Clock } from '../../src/platform/clock.ts';
 import type { CommandId } from '../../src/events/ids.ts';
-import type { Random } from '../../src/random.ts';
+import type { Random } from '../../src/platform/random.ts';
 import { NoResponders, RequestTimeout, TransportClosed } from '../../src/transport/transport.ts';
 import { matches } from '../../src/transport/subject-pattern.ts';
 import type { Message, Transport } from '../../src/transport/transport.ts';

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import type { Command } from '../../src/actors/decider.ts';
 import type { EventLog } from '../../src/events/event-log.ts';
-import { newPostId } from '../../src/network/posts/events.ts';
+import { newPostId } from '../../src/network/content/posts/events.ts';
 import { parseHandle, runsStream, userIdOf, userStreamOf } from '../../src/events/ids.ts';
 import type { CommandId, StreamName, UserId } from '../../src/events/ids.ts';
 import { createMemoryLog } from '../../src/events/memory-log.ts';
-import { seededRandom } from '../../src/random.ts';
+import { seededRandom } from '../../src/platform/random.ts';
 import { shardCount } from '../../src/transport/transport.ts';
 import { createClusterNetwork } from './cluster-network.ts';
 import type { DeadlineMutant } from './cluster-network.ts';

@@ -1,9 +1,9 @@
-import type { Clock } from '../../src/clock.ts';
+import type { Clock } from '../../src/platform/clock.ts';
 import { AppendOutcomeUnknown, LogUnavailable, WrongExpectedVersion, headAfter } from '../../src/events/event-log.ts';
 import type { EventLog, ExpectedVersion, NewCommit, NonEmpty, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import type { Position } from '../../src/events/position.ts';
-import type { Random } from '../../src/random.ts';
+import type { Random } from '../../src/platform/random.ts';
 
 /** What is broken on purpose, to see that the simulation notices. */
 export type LogMutant =

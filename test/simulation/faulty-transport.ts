@@ -1,5 +1,5 @@
-import type { Clock } from '../../src/clock.ts';
-import type { Random } from '../../src/random.ts';
+import type { Clock } from '../../src/platform/clock.ts';
+import type { Random } from '../../src/platform/random.ts';
 import { NoResponders, RequestTimeout, TransportClosed } from '../../src/transport/transport.ts';
 import type { Message, Transport } from '../../src/transport/transport.ts';
 import type { Faults } from './faulty-log.ts';

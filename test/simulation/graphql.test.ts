@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { seededRandom } from '../../src/random.ts';
+import { seededRandom } from '../../src/platform/random.ts';
 import { unheardFailures } from '../support/unheard-failures.ts';
 import { comparable, startComparison } from './graphql/compare.ts';
 import type { Operation } from './graphql/compare.ts';

@@ -1,6 +1,6 @@
-import type { Clock } from '../../src/clock.ts';
+import type { Clock } from '../../src/platform/clock.ts';
 import { timersOf } from '../support/timers.ts';
-import type { Random } from '../../src/random.ts';
+import type { Random } from '../../src/platform/random.ts';
 
 /**
  * What one process runs on: its own clocks, which are wrong, and a life that others end or interrupt. While it is stopped nothing of it runs; what fell due and

@@ -1,4 +1,4 @@
-import type { Clock } from '../../src/clock.ts';
+import type { Clock } from '../../src/platform/clock.ts';
 import { timersOf } from '../support/timers.ts';
 
 /** A clock that stands still until the simulation moves it; between two moves everything that can run runs. */

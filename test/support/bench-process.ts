@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect } from 'vitest';
-import type { Result } from '../bench/harness.ts';
+import type { Result } from '../../bench/harness.ts';
 import { neutralEnvironment } from './starling-process.ts';
 import { tempDir } from './temp-dir.ts';
 import { shortLived } from './short-lived.ts';
@@ -14,7 +14,7 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 
 /** `npm run bench` with these arguments, without the build. */
 export const bench = (...args: string[]) =>
-  run(process.execPath, [...shortLived, '--import', 'tsx', 'test/bench/main.ts', ...args], { cwd: root, env: neutralEnvironment() });
+  run(process.execPath, [...shortLived, '--import', 'tsx', 'bench/main.ts', ...args], { cwd: root, env: neutralEnvironment() });
 
 /** Runs these scenarios, small: every one gives figures, on the terminal and in the files. */
 export async function expectFigures(...scenarios: readonly string[]): Promise<void> {

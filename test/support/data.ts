@@ -1,5 +1,5 @@
-import { findInput, readTexts } from '../bench/input.ts';
-import type { Input } from '../bench/input.ts';
+import { findInput, readTexts } from '../../bench/input.ts';
+import type { Input } from '../../bench/input.ts';
 
 /**
  * The real network and posts, from STARLING_TEST_DATA or `../shared/data` beside the project; where neither is, a small seeded

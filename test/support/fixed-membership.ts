@@ -1,6 +1,6 @@
 import { clocksOf, newestFormat } from '../../src/actors/messages.ts';
 import type { Membership } from '../../src/actors/cluster/members.ts';
-import type { Clock } from '../../src/clock.ts';
+import type { Clock } from '../../src/platform/clock.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { newestGeneration } from '../../src/events/codec.ts';
 import { decider } from '../../src/network/commands.ts';

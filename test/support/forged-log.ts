@@ -5,8 +5,8 @@ import type { LogId, StreamName } from '../../src/events/ids.ts';
 import { logFileName, openLmdbLog } from '../../src/events/lmdb/log.ts';
 import type { LmdbEventLog } from '../../src/events/lmdb/log.ts';
 import { encodedCommit, openLmdbStore } from '../../src/events/lmdb/store.ts';
-import { silentLogger } from '../../src/logger.ts';
-import { systemRandom } from '../../src/random.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import { systemRandom } from '../../src/platform/random.ts';
 import { tempDir } from './temp-dir.ts';
 import { eventTypes } from '../../src/network/events.ts';
 

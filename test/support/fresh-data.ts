@@ -1,6 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { openDataDirectory, postgresFolder } from '../../src/disk/data-directory.ts';
+import { openDataDirectory, postgresFolder } from '../../src/platform/disk/data-directory.ts';
 import { copyPostgresTemplate, makePackagedFiles } from './postgres-template.ts';
 import { tempDir } from './temp-dir.ts';
 

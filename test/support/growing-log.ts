@@ -1,12 +1,12 @@
-import { openLogToFill } from '../../src/cli/copy/log-address.ts';
-import { systemClock } from '../../src/clock.ts';
+import { openLogToFill } from '../../src/operations/log-copy/log-address.ts';
+import { systemClock } from '../../src/platform/clock.ts';
 import type { RecordedCommit } from '../../src/events/event-log.ts';
 import type { UserEvent } from '../../src/events/event-types.ts';
 import { newLogId, newNamespace, userIdOf, userStreamOf } from '../../src/events/ids.ts';
 import type { CommandId, Handle } from '../../src/events/ids.ts';
-import { silentLogger } from '../../src/logger.ts';
-import type { PostId } from '../../src/network/posts/events.ts';
-import { seededRandom } from '../../src/random.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import type { PostId } from '../../src/network/content/posts/events.ts';
+import { seededRandom } from '../../src/platform/random.ts';
 
 /** Writes the log of a data directory in which everybody does the same, however many there are: ten commits each. One in a hundred leaves. */
 export async function writeGrowingLog(directory: string, people: number): Promise<void> {

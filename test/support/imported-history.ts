@@ -1,9 +1,9 @@
 import { expect } from 'vitest';
 import type { Command } from '../../src/actors/decider.ts';
-import { importedPostId } from '../../src/cli/import/authors.ts';
+import { importedPostId } from '../../src/operations/import/authors.ts';
 import { userIdOf } from '../../src/events/ids.ts';
 import type { Handle } from '../../src/events/ids.ts';
-import type { ImportPost } from '../../src/network/posts/commands.ts';
+import type { ImportPost } from '../../src/network/content/posts/commands.ts';
 import type { WholeSystem } from './whole-system.ts';
 
 /** Sends the commands that the import of a user's personal archive sends. */

@@ -1,7 +1,7 @@
-import { Distribution } from '../../src/cli/load/distribution.ts';
-import type { Figures } from '../../src/cli/load/measurements.ts';
-import { mergeFigures } from '../lab/merge-results.ts';
-import type { LabResult } from '../lab/run.ts';
+import { Distribution } from '../../src/operations/load/distribution.ts';
+import type { Figures } from '../../src/operations/load/measurements.ts';
+import { mergeFigures } from '../../lab/merge-results.ts';
+import type { LabResult } from '../../lab/run.ts';
 
 interface Run {
   /** Of each second and operation. */

@@ -2,7 +2,7 @@ import { createClient } from 'graphql-ws';
 import type { Client } from 'graphql-ws';
 import type { ExecutionResult } from 'graphql';
 import { WebSocket } from 'ws';
-import type { PushRecord, SubscribedTimeline } from '../../src/cli/verify/records.ts';
+import type { PushRecord, SubscribedTimeline } from '../../src/operations/verify/records.ts';
 import type { Acknowledged, StubbornClient } from './stubborn-client.ts';
 import { eventually } from './wait-for.ts';
 

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
-import type { CommandRecord, PushRecord } from '../../src/cli/verify/records.ts';
-import { seededRandom } from '../../src/random.ts';
-import type { Random } from '../../src/random.ts';
+import type { CommandRecord, PushRecord } from '../../src/operations/verify/records.ts';
+import { seededRandom } from '../../src/platform/random.ts';
+import type { Random } from '../../src/platform/random.ts';
 import { openLivePage, pause } from './live-page.ts';
 import type { LivePage } from './live-page.ts';
 import { readBack } from './read-back.ts';

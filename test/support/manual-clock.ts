@@ -1,4 +1,4 @@
-import type { Clock } from '../../src/clock.ts';
+import type { Clock } from '../../src/platform/clock.ts';
 
 export interface ManualClock extends Clock {
   /** Lets time pass: wakes sleepers in the order in which they are due, and lets what they start run before the next. */

@@ -1,6 +1,6 @@
 import { connect } from 'nats';
 import type { NatsConnection } from 'nats';
-import { freePorts } from '../../src/cli/cluster/free-ports.ts';
+import { freePorts } from '../../src/operations/cluster/free-ports.ts';
 import { versionMinReplicated } from '../../src/events/jetstream/server-version.ts';
 import { startCuttableProxy } from './cuttable-proxy.ts';
 import { startNatsServer } from './nats-server.ts';

@@ -9,7 +9,7 @@ export const readPage = (path: string) => readFileSync(join(root, path), 'utf8')
 /** All that is written for people, but the changelog: that one names what is gone. */
 export const pages = [
   'README.md',
-  'test/bench/README.md',
+  'bench/README.md',
   ...readdirSync(join(root, 'docs'))
     .filter((name) => name.endsWith('.md'))
     .map((name) => `docs/${name}`),

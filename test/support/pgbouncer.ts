@@ -1,6 +1,6 @@
 import { access, writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
-import { freePorts } from '../../src/cli/cluster/free-ports.ts';
+import { freePorts } from '../../src/operations/cluster/free-ports.ts';
 import { collectOutput, spawnUnprivileged } from '../../src/projections/postgres/embedded/run-binaries.ts';
 import { endProcess } from './postgres-with-tls.ts';
 import { makeTempDir } from './temp-dir.ts';

@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { freePorts } from '../../src/cli/cluster/free-ports.ts';
+import { freePorts } from '../../src/operations/cluster/free-ports.ts';
 import { findPostgresBinaries } from '../../src/projections/postgres/embedded/binaries.ts';
 import { collectOutput, spawnUnprivileged } from '../../src/projections/postgres/embedded/run-binaries.ts';
 import { makeCertificates } from './certificates.ts';

@@ -1,8 +1,8 @@
 import { appendFile, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { systemClock } from '../../src/clock.ts';
-import { silentLogger } from '../../src/logger.ts';
+import { systemClock } from '../../src/platform/clock.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
 import type { Database } from '../../src/projections/postgres/database.ts';
 import { startEmbeddedPostgres } from '../../src/projections/postgres/embedded/server.ts';
 import type { EmbeddedPostgres } from '../../src/projections/postgres/embedded/server.ts';

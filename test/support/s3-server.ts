@@ -4,7 +4,7 @@ import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { AwsClient } from 'aws4fetch';
-import { freePorts } from '../../src/cli/cluster/free-ports.ts';
+import { freePorts } from '../../src/operations/cluster/free-ports.ts';
 import { endWithRunner } from './end-with-runner.ts';
 import { makeTempDir } from './temp-dir.ts';
 import { eventually } from './wait-for.ts';

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { silentLogger } from '../../src/logger.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
 import { findEmbeddedPostgres } from '../../src/projections/postgres/embedded/server.ts';
 import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
 import { gql, register } from './graphql-client.ts';

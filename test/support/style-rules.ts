@@ -91,14 +91,14 @@ const layering: Rule = {
 
 const sharedWithPages: Rule = {
   name: 'pages load words and texts alone of the server',
-  cure: 'keep src/words free of imports, and hand the pages anything else through the API',
-  bad: { path: 'src/words/x.ts', text: "import { limits } from '../limits.ts';" },
+  cure: 'keep src/text free of imports, and hand the pages anything else through the API',
+  bad: { path: 'src/text/x.ts', text: "import { limits } from '../limits.ts';" },
   find: (file) =>
     imports(file)
       .filter(({ specifier }) =>
         file.path.startsWith('web/')
           ? /\/src\/(?!words\/|texts\/)/.test(specifier)
-          : file.path.startsWith('src/words/') && !specifier.startsWith('./'),
+          : file.path.startsWith('src/text/') && !specifier.startsWith('./'),
       )
       .map(({ specifier, line }) => ({ line, what: `imports ${specifier}` })),
 };

@@ -1,4 +1,4 @@
-import type { Clock } from '../../src/clock.ts';
+import type { Clock } from '../../src/platform/clock.ts';
 
 /** `after` of a test clock, made from its `sleep`. */
 export function timersOf(sleep: Clock['sleep']): Clock['after'] {

@@ -3,8 +3,8 @@ import type { EventLog, RecordedCommit } from '../../src/events/event-log.ts';
 import type { DomainEvent, EventType } from '../../src/events/event-types.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import { openLmdbLog } from '../../src/events/lmdb/log.ts';
-import { silentLogger } from '../../src/logger.ts';
-import { systemRandom } from '../../src/random.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import { systemRandom } from '../../src/platform/random.ts';
 import { eventTypes } from '../../src/network/events.ts';
 
 export interface WholeLog {

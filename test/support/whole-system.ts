@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { runNode } from '../../src/cli/run-node.ts';
-import { readConfig } from '../../src/config.ts';
-import { silentLogger } from '../../src/logger.ts';
-import type { Logger } from '../../src/logger.ts';
-import type { Way } from '../../src/network/joining/ways.ts';
+import { readConfig } from '../../src/config/config.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import type { Logger } from '../../src/platform/logger.ts';
+import type { Way } from '../../src/network/identity/registration/ways.ts';
 import type { Node } from '../../src/node/node.ts';
 import { createShutdownStack } from '../../src/node/shutdown-stack.ts';
 import { startGateway } from '../../src/node/start-gateway.ts';
@@ -12,7 +12,7 @@ import { makeFreshData } from './fresh-data.ts';
 import { makeLivedInData } from './lived-in/lived-in-data.ts';
 import { makeTempDir } from './temp-dir.ts';
 import { projections } from '../../src/network/tables.ts';
-import { networkFace } from '../../src/node/network-face.ts';
+import { networkFace } from '../../src/node/network-api.ts';
 
 export interface WholeSystem {
   readonly node: Node;

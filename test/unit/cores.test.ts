@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readConfig } from '../../src/config.ts';
+import { readConfig } from '../../src/config/config.ts';
 import { cpuQuota } from '../../src/node/cores/machine.ts';
 import { describePlan, planProcesses } from '../../src/node/cores/plan.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { parseRetryAfter } from '../../src/network/delivery/retry-after.ts';
-import { classifySmtpError } from '../../src/network/mail/smtp-failure.ts';
+import { parseRetryAfter } from '../../src/network/instance/delivery/retry-after.ts';
+import { classifySmtpError } from '../../src/network/instance/mail/smtp-failure.ts';
 
 const classify = (command: string, response: string, recipient = 'ada@example.org') =>
   classifySmtpError(Object.assign(new Error(response), { command, response }), recipient, 'hu$h');

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { limits } from '../../src/limits.ts';
-import { createMetrics } from '../../src/metrics.ts';
-import { settings } from '../../src/settings.ts';
+import { limits } from '../../src/config/limits.ts';
+import { createMetrics } from '../../src/platform/metrics.ts';
+import { settings } from '../../src/config/settings.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const read = (path: string) => readFileSync(join(root, path), 'utf8');

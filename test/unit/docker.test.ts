@@ -8,10 +8,10 @@ import * as actors from '../../src/cli/commands/actors.ts';
 import { parseArguments } from '../../src/cli/terminal/arguments.ts';
 import { isOlder, versionMinReplicated } from '../../src/events/jetstream/server-version.ts';
 import * as start from '../../src/cli/commands/start.ts';
-import { readConfig } from '../../src/config.ts';
-import type { Config } from '../../src/config.ts';
-import { limits } from '../../src/limits.ts';
-import { settings } from '../../src/settings.ts';
+import { readConfig } from '../../src/config/config.ts';
+import type { Config } from '../../src/config/config.ts';
+import { limits } from '../../src/config/limits.ts';
+import { settings } from '../../src/config/settings.ts';
 
 // What can be said about the files of docker/ without an engine: docs/docker.md tells what was tried besides.
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { referencePages } from '../../scripts/reference-pages.ts';
 import { isErrorCode, statusOf } from '../../src/gateway/errors.ts';
-import type { Run } from '../bench/harness.ts';
-import { allResults } from '../bench/results-page.ts';
+import type { Run } from '../../bench/harness.ts';
+import { allResults } from '../../bench/results-page.ts';
 import { readPage } from '../support/page-links.ts';
 
 // The pages say what the code says.
@@ -15,8 +15,8 @@ test.each(Object.entries(referencePages))(
 );
 
 test('the table of the bench shows its newest results', () => {
-  const run = JSON.parse(readPage('test/bench/results/results.json')) as Run;
-  expect(readPage('test/bench/results/results.md')).toBe(allResults(run));
+  const run = JSON.parse(readPage('bench/results/results.json')) as Run;
+  expect(readPage('bench/results/results.md')).toBe(allResults(run));
 });
 
 test('docs/clients.md has error codes as the gateway knows them', () => {

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { buffer } from 'node:stream/consumers';
 import { expect, test } from 'vitest';
-import { zipOf } from '../../src/network/export/zip.ts';
+import { zipOf } from '../../src/network/reporting/export/zip.ts';
 import { eventually } from '../support/wait-for.ts';
 
 async function* oneFile(content: AsyncIterable<string | Buffer>) {

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { placeFaults } from '../lab/faults.ts';
-import type { LabHost } from '../lab/network.ts';
-import { readOptions } from '../lab/options.ts';
-import { labPages } from '../lab/pages/make-pages.ts';
-import { labScenarios } from '../lab/scenarios.ts';
-import { variantsOf } from '../lab/sweep.ts';
+import { placeFaults } from '../../lab/faults.ts';
+import type { LabHost } from '../../lab/network.ts';
+import { readOptions } from '../../lab/options.ts';
+import { labPages } from '../../lab/pages/make-pages.ts';
+import { labScenarios } from '../../lab/scenarios.ts';
+import { variantsOf } from '../../lab/sweep.ts';
 import { readPage } from '../support/page-links.ts';
 
 describe.each(Object.entries(labPages))('the page %s of the lab', (name, { title, command, setting, lessons }) => {

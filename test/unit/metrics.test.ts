@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createMetrics } from '../../src/metrics.ts';
+import { createMetrics } from '../../src/platform/metrics.ts';
 
 it('tells the version of the process, and the commit it was built from', async () => {
   expect(await createMetrics({ process: true }).text()).toMatch(/^starling_build_info\{version="\d+\.\d+\.\d+",commit="[0-9a-f]*"\} 1$/m);

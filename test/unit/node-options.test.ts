@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
-import { nodeOptions } from '../../src/cli/cluster/node-options.ts';
+import { nodeOptions } from '../../src/operations/cluster/node-options.ts';
 
 const file = (name: string) => readFile(new URL(`../../${name}`, import.meta.url), 'utf8');
 

@@ -1,18 +1,18 @@
 import { expect, it, vi } from 'vitest';
 import type { CommandClient, Wanted } from '../../src/actors/command-client.ts';
 import type { Answer } from '../../src/actors/messages.ts';
-import { syncAlong } from '../../src/cli/backup/share-disk.ts';
-import { createAbsent } from '../../src/cli/import/sending/absent.ts';
-import { gentleAheadMax, gentleUsersMax, pacedCommands } from '../../src/cli/import/sending/paced-commands.ts';
-import { runPhase } from '../../src/cli/import/sending/run-phase.ts';
+import { syncAlong } from '../../src/operations/backup/share-disk.ts';
+import { createAbsent } from '../../src/operations/import/sending/absent.ts';
+import { gentleAheadMax, gentleUsersMax, pacedCommands } from '../../src/operations/import/sending/paced-commands.ts';
+import { runPhase } from '../../src/operations/import/sending/run-phase.ts';
 import type { LogId, UserId } from '../../src/events/ids.ts';
-import { silentLogger } from '../../src/logger.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
 import { startActivityReports } from '../../src/meters/activity-reports.ts';
-import { watchPace } from '../../src/meters/watch-pace.ts';
-import { createMetrics } from '../../src/metrics.ts';
-import { createGiveWay, createMachinePace, createPace } from '../../src/pace.ts';
+import { watchPace } from '../../src/meters/watch-throttle.ts';
+import { createMetrics } from '../../src/platform/metrics.ts';
+import { createGiveWay, createMachinePace, createPace } from '../../src/platform/throttle.ts';
 import { createCaughtUp } from '../../src/projections/runner/caught-up.ts';
-import { seededRandom } from '../../src/random.ts';
+import { seededRandom } from '../../src/platform/random.ts';
 import { createLocalTransport } from '../../src/transport/local-transport.ts';
 import { createManualClock } from '../support/manual-clock.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isPublicAddress, parseEndpoint } from '../../src/network/web-push/endpoint.ts';
+import { isPublicAddress, parseEndpoint } from '../../src/network/feeds/web-push/endpoint.ts';
 
 test('an endpoint is https at a name, or at a service of the operator', () => {
   const good = ['https://push.example.org/a?b', 'http://push.internal:8082/a'];

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { seededRandom, systemRandom } from '../../src/random.ts';
+import { seededRandom, systemRandom } from '../../src/platform/random.ts';
 
 test('the system hands out as many bytes as asked for, and none of them twice', () => {
   const seen = new Set<string>();

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { LogUnavailable } from '../../src/events/event-log.ts';
 import type { LogId } from '../../src/events/ids.ts';
-import { limits } from '../../src/limits.ts';
-import { silentLogger } from '../../src/logger.ts';
+import { limits } from '../../src/config/limits.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
 import { createReadiness } from '../../src/node/readiness.ts';
 import type { ReadinessParts } from '../../src/node/readiness.ts';
 import type { ProjectionStatus } from '../../src/projections/runner/statuses.ts';

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
-import { systemClock } from '../../src/clock.ts';
-import { silentLogger } from '../../src/logger.ts';
-import { repeat } from '../../src/repeat.ts';
+import { systemClock } from '../../src/platform/clock.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import { repeat } from '../../src/platform/repeat.ts';
 
 test('rounds come when they are due, each outage is logged once, and stopping is no failure', async () => {
   const pauses: number[] = [];

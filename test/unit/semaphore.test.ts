@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Semaphore } from '../../src/semaphore.ts';
+import { Semaphore } from '../../src/platform/semaphore.ts';
 
 test('a semaphore runs so much work at a time, in order, and work that fails makes room too', async () => {
   const semaphore = new Semaphore(2);

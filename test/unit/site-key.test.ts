@@ -1,10 +1,10 @@
 import { stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { readConfig } from '../../src/config.ts';
-import { ensureSiteKey, readSiteKey } from '../../src/disk/site-key-file.ts';
-import { seededRandom } from '../../src/random.ts';
-import { createSiteKey, generateSiteKey } from '../../src/site-key.ts';
+import { readConfig } from '../../src/config/config.ts';
+import { ensureSiteKey, readSiteKey } from '../../src/platform/disk/site-key-file.ts';
+import { seededRandom } from '../../src/platform/random.ts';
+import { createSiteKey, generateSiteKey } from '../../src/platform/site-key.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 
 const random = seededRandom(1);

@@ -2,7 +2,7 @@ import { createServer } from 'node:net';
 import { expect, it } from 'vitest';
 import { createManualClock } from '../support/manual-clock.ts';
 import { watchLeaks } from '../support/leaks.ts';
-import { findNatsServer } from '../../src/cli/cluster/nats-server-binary.ts';
+import { findNatsServer } from '../../src/operations/cluster/nats-server-binary.ts';
 import { isOlder } from '../../src/events/jetstream/server-version.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';

@@ -2,12 +2,12 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { openKeptFile } from '../../src/cli/track/kept-file.ts';
-import { Matcher, parseKeywords } from '../../src/network/trackers/matcher.ts';
-import { textOfHtml } from '../../src/network/trackers/sources/html-text.ts';
-import { parseOutsideSources } from '../../src/outside/sources.ts';
-import { belongsTo } from '../../src/network/trackers/sources/web-socket.ts';
+import { Matcher, parseKeywords } from '../../src/network/reporting/trackers/matcher.ts';
+import { textOfHtml } from '../../src/network/reporting/trackers/sources/html-text.ts';
+import { parseOutsideSources } from '../../src/config/addresses/sources.ts';
+import { belongsTo } from '../../src/network/reporting/trackers/sources/web-socket.ts';
 import { tempDir } from '../support/temp-dir.ts';
-import { csvLine } from '../../src/network/export/csv.ts';
+import { csvLine } from '../../src/network/model/export/csv.ts';
 
 describe('keywords', () => {
   test.each([

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createUnderWay } from '../../src/under-way.ts';
+import { createUnderWay } from '../../src/platform/in-flight.ts';
 
 function endedByHand() {
   let succeed!: () => void;

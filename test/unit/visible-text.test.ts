@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hasMoreGraphemes, isVisible } from '../../src/visible-text.ts';
+import { hasMoreGraphemes, isVisible } from '../../src/text/visible-text.ts';
 
 test('white space, controls, joiners, fillers and the blank of Braille show nothing', () => {
   for (const nothing of ['', ' \t\n', '\u0007', '\u200b\u200d', '\u3164', '\u2800', '\u00a0\ufeff']) expect(isVisible(nothing)).toBe(false);

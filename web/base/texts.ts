@@ -1,8 +1,8 @@
 import type { ComponentChild } from 'preact';
 import { loaders } from 'virtual:texts';
-import type { Text } from '../../src/texts/catalogue.ts';
-import { directionOf, fill, languageOfTag } from '../../src/texts/text.ts';
-import type { Language, ValuesOf } from '../../src/texts/text.ts';
+import type { Text } from '../../src/i18n/catalogue.ts';
+import { directionOf, fill, languageOfTag } from '../../src/i18n/text.ts';
+import type { Language, ValuesOf } from '../../src/i18n/text.ts';
 import { stored } from './storage.ts';
 
 /** Empty as long as the browser decides. */
@@ -30,7 +30,7 @@ export let translated = (said: string): string => said;
 export async function loadAllTexts(): Promise<void> {
   if (!loaded) return;
   try {
-    const [rest, { recognise }] = await Promise.all([loaders[language]!.rest(), import('../../src/texts/recognise.ts')]);
+    const [rest, { recognise }] = await Promise.all([loaders[language]!.rest(), import('../../src/i18n/recognise.ts')]);
     Object.assign(translations, rest.translations);
     translated = (said) => recognise(language, translations, said);
   } catch {

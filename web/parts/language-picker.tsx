@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { languageNames } from '../../src/texts/text.ts';
+import { languageNames } from '../../src/i18n/text.ts';
 import { chosenLanguage, t } from '../base/texts.ts';
 import { Dialog } from './dialog.tsx';
 import { Icon } from './icon.tsx';

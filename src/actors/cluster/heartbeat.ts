@@ -1,5 +1,5 @@
 import type { RunId } from '../../events/ids.ts';
-import { isRecord } from '../../json.ts';
+import { isRecord } from '../../platform/json.ts';
 import type { Message } from '../../transport/transport.ts';
 import type { Deadline } from '../messages.ts';
 

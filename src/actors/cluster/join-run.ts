@@ -1,6 +1,6 @@
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import { LogUnavailable } from '../../events/event-log.ts';
-import type { Logger } from '../../logger.ts';
+import type { Logger } from '../../platform/logger.ts';
 import { beginRun, endRun } from './runs.ts';
 import type { Run } from './runs.ts';
 

@@ -1,9 +1,9 @@
 import { setMaxListeners } from 'node:events';
-import type { Clock } from '../../clock.ts';
-import { limits } from '../../limits.ts';
-import type { Logger } from '../../logger.ts';
-import type { Metrics } from '../../metrics.ts';
-import { createRarely } from '../../rarely.ts';
+import type { Clock } from '../../platform/clock.ts';
+import { limits } from '../../config/limits.ts';
+import type { Logger } from '../../platform/logger.ts';
+import type { Metrics } from '../../platform/metrics.ts';
+import { createRarely } from '../../platform/rarely.ts';
 import { membersSubject } from '../../transport/transport.ts';
 import type { Message, Transport } from '../../transport/transport.ts';
 import { clocksOf, oldestFormat } from '../messages.ts';

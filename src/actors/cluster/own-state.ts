@@ -1,6 +1,6 @@
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import type { RunId } from '../../events/ids.ts';
-import { limits } from '../../limits.ts';
+import { limits } from '../../config/limits.ts';
 import { clocksOf } from '../messages.ts';
 import type { Generations, Heartbeat, Phase } from './heartbeat.ts';
 import type { Load } from './members.ts';

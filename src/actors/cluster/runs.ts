@@ -1,10 +1,10 @@
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import { AppendOutcomeUnknown, WrongExpectedVersion } from '../../events/event-log.ts';
 import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit } from '../../events/event-log.ts';
 import type { RunEvent } from '../../events/event-types.ts';
 import { newRunId, runsStream } from '../../events/ids.ts';
 import type { RunId } from '../../events/ids.ts';
-import type { Random } from '../../random.ts';
+import type { Random } from '../../platform/random.ts';
 import type { Membership } from './members.ts';
 
 /** Tries to write down how a run begins or ends: each fails only because another node was faster. */

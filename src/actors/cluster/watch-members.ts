@@ -1,5 +1,5 @@
-import type { Clock } from '../../clock.ts';
-import { limits } from '../../limits.ts';
+import type { Clock } from '../../platform/clock.ts';
+import { limits } from '../../config/limits.ts';
 import { membersSubject } from '../../transport/transport.ts';
 import type { Transport } from '../../transport/transport.ts';
 import { clocksOf } from '../messages.ts';

@@ -9,7 +9,7 @@ import type { ActorMemory, CommandCommit } from './memory.ts';
 import { LogUnavailable } from '../../events/event-log.ts';
 import { userStreamOf } from '../../events/ids.ts';
 import { lastPositionOf } from '../../events/position.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import { isOver } from '../messages.ts';
 import { hashOfCommandId } from './memory.ts';
 

@@ -4,9 +4,9 @@ import { LogCorrupt, WrongExpectedVersion, headAfter, isExpected } from '../../e
 import type { EventLog, ExpectedVersion, NewCommit, NonEmpty, RecordedCommit, StreamHead } from '../../events/event-log.ts';
 import type { DomainEvent, UserEvent } from '../../events/event-types.ts';
 import type { CommandId, LogId, StreamName, UserId } from '../../events/ids.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import { userStreamOf } from '../../events/ids.ts';
-import { limits } from '../../limits.ts';
+import { limits } from '../../config/limits.ts';
 import type { ActorState, Decider } from '../decider.ts';
 
 /** What an actor knows of its stream, up to and with `head`. It depends on the stream alone. */

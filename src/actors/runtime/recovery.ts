@@ -2,7 +2,7 @@ import { LogUnavailable, headAfter } from '../../events/event-log.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import { userStreamOf } from '../../events/ids.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';
-import type { Logger } from '../../logger.ts';
+import type { Logger } from '../../platform/logger.ts';
 import type { SnapshotStore } from '../snapshots/snapshots.ts';
 import { applyRecorded, emptyMemory, versionOf } from './memory.ts';
 import type { ActorMemory } from './memory.ts';

@@ -1,11 +1,11 @@
 import { StorageType } from 'nats';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import { createJetStreamApi } from '../../events/jetstream/api.ts';
-import { limits } from '../../limits.ts';
-import { openNatsConnection } from '../../nats/nats-connection.ts';
-import type { NatsOptions } from '../../nats/nats-connection.ts';
-import { createNatsRequests } from '../../nats/nats-requests.ts';
-import { untilElected } from '../../nats/until-elected.ts';
+import { limits } from '../../config/limits.ts';
+import { openNatsConnection } from '../../platform/nats/nats-connection.ts';
+import type { NatsOptions } from '../../platform/nats/nats-connection.ts';
+import { createNatsRequests } from '../../platform/nats/nats-requests.ts';
+import { untilElected } from '../../platform/nats/until-elected.ts';
 import type { SnapshotStore } from './snapshots.ts';
 
 /** How long a snapshot on a server may take to come or to be taken: reading a thousand events is quicker than waiting longer. */

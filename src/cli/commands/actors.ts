@@ -1,5 +1,5 @@
-import { readConfig } from '../../config.ts';
-import { logEngines, serverSettings, settings } from '../../settings.ts';
+import { readConfig } from '../../config/config.ts';
+import { logEngines, serverSettings, settings } from '../../config/settings.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import type { CommandContext } from '../command.ts';
 import { runUntilStopped } from './run-until-stopped.ts';

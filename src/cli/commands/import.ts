@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
-import { readConfig } from '../../config.ts';
-import { noPassword } from '../../network/accounts/ways-in.ts';
+import { readConfig } from '../../config/config.ts';
+import { noPassword } from '../../network/identity/accounts/ways-in.ts';
 import { hashPassword } from '../../gateway/sessions/passwords.ts';
-import { limits } from '../../limits.ts';
+import { limits } from '../../config/limits.ts';
 import type { Node } from '../../node/node.ts';
-import { serverSettings } from '../../settings.ts';
+import { serverSettings } from '../../config/settings.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import { UsageError } from '../terminal/arguments.ts';
 import { waitUntilReadable } from '../control/as-operator.ts';
@@ -12,14 +12,14 @@ import { aHandle, aNumber, aPath, aSwitch, aText, job, oneOf, optional, wrong } 
 import { JobFailed } from '../control/protocol.ts';
 import type { JobContext } from '../control/server.ts';
 import type { CommandContext } from '../command.ts';
-import { importNetwork } from '../import/import-network.ts';
-import { type Intake, openIntake } from '../import/pictures/intake.ts';
-import { postsFormats } from '../import/posts-format.ts';
-import { pacedCommands } from '../import/sending/paced-commands.ts';
+import { importNetwork } from '../../operations/import/import-network.ts';
+import { type Intake, openIntake } from '../../operations/import/pictures/intake.ts';
+import { postsFormats } from '../../operations/import/posts-format.ts';
+import { pacedCommands } from '../../operations/import/sending/paced-commands.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
-import { withReport } from '../import/report-file.ts';
-import { summaryLines } from '../import/summary-lines.ts';
-import { parseUrl } from '../../words/parse-url.ts';
+import { withReport } from '../../operations/import/report-file.ts';
+import { summaryLines } from '../../operations/import/summary-lines.ts';
+import { parseUrl } from '../../text/parse-url.ts';
 
 export const spec: CommandSpec = {
   name: 'import',

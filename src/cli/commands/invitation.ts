@@ -1,7 +1,7 @@
-import { limits } from '../../limits.ts';
-import { findUsersById } from '../../network/accounts/queries.ts';
-import { createInvitation, endInvitation, linkOf, listInvitations } from '../../network/joining/invitations.ts';
-import { readWay } from '../../network/joining/ways.ts';
+import { limits } from '../../config/limits.ts';
+import { findUsersById } from '../../network/identity/accounts/queries.ts';
+import { createInvitation, endInvitation, linkOf, listInvitations } from '../../network/identity/registration/invitations.ts';
+import { readWay } from '../../network/identity/registration/ways.ts';
 import type { Node } from '../../node/node.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';

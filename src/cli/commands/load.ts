@@ -1,12 +1,12 @@
 import { once } from 'node:events';
 import { writeFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
-import { ScenarioFailed, runLoad } from '../load/run-load.ts';
-import type { LoadOptions, LoadResult, Second } from '../load/run-load.ts';
-import { loadScenario, placeOf, scenarios } from '../load/load-scenario.ts';
-import { checkReachable, readUrl } from '../load/target.ts';
-import { openRecords } from '../load/records.ts';
-import { secondLine, summaryLines } from '../load/report.ts';
+import { ScenarioFailed, runLoad } from '../../operations/load/run-load.ts';
+import type { LoadOptions, LoadResult, Second } from '../../operations/load/run-load.ts';
+import { loadScenario, placeOf, scenarios } from '../../operations/load/load-scenario.ts';
+import { checkReachable, readUrl } from '../../operations/load/target.ts';
+import { openRecords } from '../../operations/load/records.ts';
+import { secondLine, summaryLines } from '../../operations/load/report.ts';
 import type { CommandContext } from '../command.ts';
 import { createProgressDisplay } from '../terminal/progress.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';

@@ -1,5 +1,5 @@
-import { parsePostId } from '../../network/posts/events.ts';
-import { findAuthor } from '../../network/accounts/operator-queries.ts';
+import { parsePostId } from '../../network/content/posts/events.ts';
+import { findAuthor } from '../../network/identity/accounts/operator-queries.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';
 import { sendAsOperator, waitUntilReadable } from '../control/as-operator.ts';

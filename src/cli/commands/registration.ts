@@ -1,5 +1,5 @@
-import { createRegistrationMode } from '../../network/joining/registration-mode.ts';
-import { ways } from '../../network/joining/ways.ts';
+import { createRegistrationMode } from '../../network/identity/registration/registration-mode.ts';
+import { ways } from '../../network/identity/registration/ways.ts';
 import { existingSystem, systemSettings } from '../command.ts';
 import type { CommandContext } from '../command.ts';
 import { aSwitch, job, oneOf, optional, readSideOf } from '../control/job.ts';

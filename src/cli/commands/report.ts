@@ -1,7 +1,7 @@
-import { parseReportId } from '../../network/reports/events.ts';
+import { parseReportId } from '../../network/moderation/reports/events.ts';
 import { positionOf } from '../../events/position.ts';
-import { findReport, listReports } from '../../network/reports/queries.ts';
-import type { ReportRow } from '../../network/reports/queries.ts';
+import { findReport, listReports } from '../../network/moderation/reports/queries.ts';
+import type { ReportRow } from '../../network/moderation/reports/queries.ts';
 import type { Node } from '../../node/node.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';

@@ -1,11 +1,11 @@
-import type { Config } from '../../config.ts';
-import { ConfigError } from '../../config.ts';
+import type { Config } from '../../config/config.ts';
+import { ConfigError } from '../../config/config.ts';
 import { userIdOf, userStreamOf } from '../../events/ids.ts';
-import { limits } from '../../limits.ts';
-import { createLogger } from '../../logger.ts';
+import { limits } from '../../config/limits.ts';
+import { createLogger } from '../../platform/logger.ts';
 import { describePlan } from '../../node/cores/plan.ts';
 import type { Node } from '../../node/node.ts';
-import { roles as allRoles } from '../../settings.ts';
+import { roles as allRoles } from '../../config/settings.ts';
 import type { CommandContext } from '../command.ts';
 import type { OwnNode } from '../run-node.ts';
 import { aborted } from '../terminal/interrupts.ts';
@@ -35,7 +35,7 @@ export async function runUntilStopped(
   try {
     const demo =
       wantsDemo && !interrupts.signal.aborted
-        ? await (await import('../demo/demo.ts')).startDemo(own.node, { signal: interrupts.signal, logger })
+        ? await (await import('../../operations/demo/demo.ts')).startDemo(own.node, { signal: interrupts.signal, logger })
         : undefined;
     const more = [...(demo?.welcome ?? []), ...(await missingOperators(own.node, config))];
     if (!interrupts.signal.aborted) welcome(terminal, own.node, config, (clock.monotonicMs() - begun) / 1000, more);

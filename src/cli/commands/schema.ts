@@ -1,4 +1,4 @@
-import { readSchemaText } from '../../network/schema.ts';
+import { readSchemaText } from '../../api/graphql/schema-text.ts';
 import type { CommandContext } from '../command.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 

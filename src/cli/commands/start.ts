@@ -1,8 +1,8 @@
-import { readConfig } from '../../config.ts';
-import { collectLargeHeapRarely, defaultTimelineMemoryMb } from '../../machine-memory.ts';
+import { readConfig } from '../../config/config.ts';
+import { collectLargeHeapRarely, defaultTimelineMemoryMb } from '../../platform/machine-memory.ts';
 import { coresOfMachine } from '../../node/cores/machine.ts';
 import { maySpread, planProcesses } from '../../node/cores/plan.ts';
-import { serverSettings } from '../../settings.ts';
+import { serverSettings } from '../../config/settings.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import type { CommandContext } from '../command.ts';
 import { runUntilStopped } from './run-until-stopped.ts';

@@ -3,8 +3,8 @@ import { resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { userIdOf } from '../../events/ids.ts';
 import { storeAt } from '../../media/storage.ts';
-import { createAbout } from '../../network/about/about.ts';
-import { findOwner } from '../../network/export/owner.ts';
+import { createAbout } from '../../network/instance/about/about.ts';
+import { findOwner } from '../../network/reporting/export/owner.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandModule } from '../command.ts';
 import { waitUntilReadable } from '../control/as-operator.ts';
@@ -41,7 +41,7 @@ export const exportJob = job(
     const user = await findOwner(database, userIdOf(handle, node.log.namespace));
     if (user === undefined) throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": "starling user list" shows who is there`);
     const { name: siteName, language } = await createAbout(node).read();
-    const { archiveOf } = await import('../../network/export/archive.ts');
+    const { archiveOf } = await import('../../network/reporting/export/archive.ts');
     const store = node.media && storeAt(node.media, node.clock, context);
     const opened = await open(file, 'wx', 0o600).catch((cause: NodeJS.ErrnoException) => {
       const why = cause.code === 'EEXIST' ? 'exists already' : `cannot be written by Starling (${cause.code})`;

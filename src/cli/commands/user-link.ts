@@ -1,5 +1,5 @@
-import { findCredentials } from '../../network/accounts/queries.ts';
-import { makeResetLink } from '../../network/reset/link.ts';
+import { findCredentials } from '../../network/identity/accounts/queries.ts';
+import { makeResetLink } from '../../network/identity/password-reset/link.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandModule } from '../command.ts';
 import { sendAsOperator, waitUntilReadable } from '../control/as-operator.ts';

@@ -1,11 +1,11 @@
 import { userIdOf } from '../../events/ids.ts';
 import type { Handle } from '../../events/ids.ts';
 import { hashPassword } from '../../gateway/sessions/passwords.ts';
-import { isDeletedAccount, listAccounts, similarHandles } from '../../network/accounts/operator-queries.ts';
+import { isDeletedAccount, listAccounts, similarHandles } from '../../network/identity/accounts/operator-queries.ts';
 import type { Command } from '../../actors/decider.ts';
-import { parseName } from '../../network/accounts/names.ts';
-import { createAbout } from '../../network/about/about.ts';
-import { forgetAddress, revokeUndoLinks } from '../../network/addresses/confirm.ts';
+import { parseName } from '../../network/identity/accounts/names.ts';
+import { createAbout } from '../../network/instance/about/about.ts';
+import { forgetAddress, revokeUndoLinks } from '../../network/identity/email/confirm.ts';
 import type { Node } from '../../node/node.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandContext, CommandGroup, CommandModule } from '../command.ts';

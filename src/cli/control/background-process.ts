@@ -1,29 +1,29 @@
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { systemClock as clock } from '../../clock.ts';
-import { logFolder } from '../../disk/data-directory.ts';
-import { useIdleTime } from '../../disk/process-priority.ts';
+import { systemClock as clock } from '../../platform/clock.ts';
+import { logFolder } from '../../platform/disk/data-directory.ts';
+import { useIdleTime } from '../../platform/disk/process-priority.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import { openLmdbLog } from '../../events/lmdb/log.ts';
 import type { LmdbEventLog } from '../../events/lmdb/log.ts';
-import { silentLogger as logger } from '../../logger.ts';
+import { silentLogger as logger } from '../../platform/logger.ts';
 import { eventTypes } from '../../network/events.ts';
 import { projections } from '../../network/tables.ts';
-import { createGiveWay, machineRestMax } from '../../pace.ts';
-import type { Pace } from '../../pace.ts';
+import { createGiveWay, machineRestMax } from '../../platform/throttle.ts';
+import type { Pace } from '../../platform/throttle.ts';
 import type { DatabaseTarget } from '../../projections/postgres/address.ts';
 import { withoutTimeLimits } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
 import { catchUp } from '../../projections/replay/catch-up.ts';
 import { load } from '../../projections/replay/load.ts';
 import type { AfterLoad, ToLoad } from '../../projections/replay/load.ts';
-import { systemRandom as random } from '../../random.ts';
-import { packFiles } from '../backup/archive.ts';
-import type { Files } from '../backup/archive.ts';
-import { describeCopy } from '../backup/describe-copy.ts';
-import { createManifest } from '../backup/manifest.ts';
-import type { Manifest } from '../backup/manifest.ts';
-import { paceOfThisMachine, withLowBackends } from '../verify/step-back.ts';
+import { systemRandom as random } from '../../platform/random.ts';
+import { packFiles } from '../../operations/backup/archive.ts';
+import type { Files } from '../../operations/backup/archive.ts';
+import { describeCopy } from '../../operations/backup/describe-copy.ts';
+import { createManifest } from '../../operations/backup/manifest.ts';
+import type { Manifest } from '../../operations/backup/manifest.ts';
+import { paceOfThisMachine, withLowBackends } from '../../operations/verify/step-back.ts';
 
 // The program that `background.ts` starts. It does one step of a replay or a backup, and ends when its node lets go of it, or is gone.
 

@@ -1,6 +1,6 @@
-import { controlSocketOf } from '../../disk/data-directory.ts';
-import { DirectoryInUse } from '../../disk/directory-lock.ts';
-import { createLogger } from '../../logger.ts';
+import { controlSocketOf } from '../../platform/disk/data-directory.ts';
+import { DirectoryInUse } from '../../platform/disk/directory-lock.ts';
+import { createLogger } from '../../platform/logger.ts';
 import type { CommandContext, JobPlace } from '../command.ts';
 import { NotRunning, requestJob } from './client.ts';
 import type { ControlRequest } from './protocol.ts';

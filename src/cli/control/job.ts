@@ -1,6 +1,6 @@
 import type { Handle } from '../../events/ids.ts';
-import { limits } from '../../limits.ts';
-import { readHandle } from '../../network/accounts/names.ts';
+import { limits } from '../../config/limits.ts';
+import { readHandle } from '../../network/identity/accounts/names.ts';
 import type { Node } from '../../node/node.ts';
 import type { ReadSide } from '../../node/read-side.ts';
 import { JobFailed } from './protocol.ts';

@@ -1,5 +1,5 @@
 import type { Node } from '../../node/node.ts';
-import { findLocalCluster } from '../cluster/local-cluster.ts';
+import { findLocalCluster } from '../../operations/cluster/local-cluster.ts';
 import type { Job } from './job.ts';
 import type { JobName } from './protocol.ts';
 import type { RunJob } from './server.ts';

@@ -1,4 +1,4 @@
-import { isRecord, parseRecord } from '../../json.ts';
+import { isRecord, parseRecord } from '../../platform/json.ts';
 
 // The protocol of the control socket. A connection has one request, as a line of JSON. Lines of progress follow, then one line with the result.
 // Closing the connection cancels the job.

@@ -1,7 +1,7 @@
 import { setMaxListeners } from 'node:events';
 import { rm } from 'node:fs/promises';
 import { type Socket, createServer } from 'node:net';
-import type { Logger } from '../../logger.ts';
+import type { Logger } from '../../platform/logger.ts';
 import { type ControlReply, type ControlRequest, JobFailed, type Progress, parseRequest } from './protocol.ts';
 
 /** Longest request in bytes, and how long it may take to come. */

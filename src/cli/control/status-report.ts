@@ -1,10 +1,10 @@
 import type { Member } from '../../actors/cluster/members.ts';
 import type { EventLog, LogCopies } from '../../events/event-log.ts';
 import { formatPosition } from '../../events/position.ts';
-import { limits } from '../../limits.ts';
-import { describeFailure } from '../../network/health/describe.ts';
-import { readDependencyFailures } from '../../network/health/table.ts';
-import type { DependencyFailure } from '../../network/health/table.ts';
+import { limits } from '../../config/limits.ts';
+import { describeFailure } from '../../network/instance/health/describe.ts';
+import { readDependencyFailures } from '../../network/instance/health/table.ts';
+import type { DependencyFailure } from '../../network/instance/health/table.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import { stateLossWarnings } from '../../network/state-loss.ts';
 import type { Node } from '../../node/node.ts';
@@ -13,10 +13,10 @@ import type { ProjectionStatus } from '../../projections/runner/statuses.ts';
 import { shardCount } from '../../transport/transport.ts';
 import type { Job } from './job.ts';
 import type { JobContext } from './server.ts';
-import { readPictureStatus } from '../../network/machine-room/picture-status.ts';
-import type { PictureStatus } from '../../network/machine-room/picture-status.ts';
-import { readExemptions } from '../../network/rates/exemptions.ts';
-import type { Exemptions } from '../../network/rates/exemptions.ts';
+import { readPictureStatus } from '../../network/reporting/dashboard/picture-status.ts';
+import type { PictureStatus } from '../../network/reporting/dashboard/picture-status.ts';
+import { readExemptions } from '../../network/instance/rate-limits/exemptions.ts';
+import type { Exemptions } from '../../network/instance/rate-limits/exemptions.ts';
 
 /** Time in which `status` counts commands, to show a rate. */
 const statusSampleMs = 250;

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
-import type { Setting, SettingName } from '../../settings.ts';
-import { settings } from '../../settings.ts';
+import type { Setting, SettingName } from '../../config/settings.ts';
+import { settings } from '../../config/settings.ts';
 
 /** The arguments of a command. `--help` is made from it. */
 export interface CommandSpec {

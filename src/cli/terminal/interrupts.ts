@@ -1,5 +1,5 @@
 import { setMaxListeners } from 'node:events';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import type { Terminal } from './terminal.ts';
 
 /** A signal that comes this soon after the first is the same one: the terminal sends it to us, and npm passes it on again. */

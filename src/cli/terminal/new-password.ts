@@ -1,7 +1,7 @@
 import { isStorable } from '../../actors/decider.ts';
-import { limits } from '../../limits.ts';
-import type { Random } from '../../random.ts';
-import { systemRandom } from '../../random.ts';
+import { limits } from '../../config/limits.ts';
+import type { Random } from '../../platform/random.ts';
+import { systemRandom } from '../../platform/random.ts';
 import type { CommandContext } from '../command.ts';
 import { UsageError } from './arguments.ts';
 import type { Arguments } from './arguments.ts';

@@ -1,5 +1,5 @@
 import { Presets, SingleBar } from 'cli-progress';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import type { Progress } from '../control/protocol.ts';
 import type { Terminal } from './terminal.ts';
 

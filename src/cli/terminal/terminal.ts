@@ -1,4 +1,4 @@
-import { readTerminalPreferences } from '../../config.ts';
+import { readTerminalPreferences } from '../../config/config.ts';
 
 /** `print` writes results to standard output. `say` writes everything else to standard error. */
 export interface Terminal {

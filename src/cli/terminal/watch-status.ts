@@ -1,4 +1,4 @@
-import { Happenings } from '../../network/machine-room/happenings.ts';
+import { Happenings } from '../../network/reporting/dashboard/happenings.ts';
 import type { CommandContext } from '../command.ts';
 import { section } from './arguments.ts';
 import type { Terminal } from './terminal.ts';

@@ -1,9 +1,9 @@
 import { open } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
-import type { Message } from '../../network/trackers/message.ts';
+import type { Message } from '../../network/reporting/trackers/message.ts';
 import { UsageError } from '../terminal/arguments.ts';
 import { jsonDocument } from '../terminal/users-text.ts';
-import { csvLine } from '../../network/export/csv.ts';
+import { csvLine } from '../../network/model/export/csv.ts';
 
 /** Where kept messages are written. */
 export interface KeptFile {

@@ -1,10 +1,10 @@
-import { readConfig } from '../../config.ts';
-import { Matcher, keywordLengthMax, keywordsMax, parseKeywords } from '../../network/trackers/matcher.ts';
-import { StreamRefused } from '../../network/trackers/message.ts';
-import type { Batch, Message, Source } from '../../network/trackers/message.ts';
-import { openOutsideSource } from '../../network/trackers/sources/sources.ts';
+import { readConfig } from '../../config/config.ts';
+import { Matcher, keywordLengthMax, keywordsMax, parseKeywords } from '../../network/reporting/trackers/matcher.ts';
+import { StreamRefused } from '../../network/reporting/trackers/message.ts';
+import type { Batch, Message, Source } from '../../network/reporting/trackers/message.ts';
+import { openOutsideSource } from '../../network/reporting/trackers/sources/sources.ts';
 import type { CommandContext } from '../command.ts';
-import { checkReachable, readUrl } from '../load/target.ts';
+import { checkReachable, readUrl } from '../../operations/load/target.ts';
 import { UsageError } from '../terminal/arguments.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 import type { Terminal } from '../terminal/terminal.ts';

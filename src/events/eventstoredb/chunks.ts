@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 
 /** Events that wait in memory between EventStoreDB and one reader: enough for a batch that is worth a transaction. */
 export const eventsBufferedMax = 1_024;

@@ -11,9 +11,9 @@ import {
   StreamNotFoundError,
 } from '@eventstore/db-client';
 import type { AllStreamResolvedEvent, Direction, ResolvedEvent } from '@eventstore/db-client';
-import { endsWithin } from '../../clock.ts';
-import type { Clock } from '../../clock.ts';
-import { Semaphore } from '../../semaphore.ts';
+import { endsWithin } from '../../platform/clock.ts';
+import type { Clock } from '../../platform/clock.ts';
+import { Semaphore } from '../../platform/semaphore.ts';
 import { AppendOutcomeUnknown, LogUnavailable } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
 import { chunksOf, eventsBufferedMax } from './chunks.ts';

@@ -5,7 +5,7 @@ import {
   StreamDeletedError,
   WrongExpectedVersionError,
 } from '@eventstore/db-client';
-import { limits } from '../../limits.ts';
+import { limits } from '../../config/limits.ts';
 import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable, WrongExpectedVersion } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
 

@@ -1,7 +1,7 @@
-import type { Clock } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
-import type { Metrics } from '../../metrics.ts';
-import type { Random } from '../../random.ts';
+import type { Clock } from '../../platform/clock.ts';
+import type { Logger } from '../../platform/logger.ts';
+import type { Metrics } from '../../platform/metrics.ts';
+import type { Random } from '../../platform/random.ts';
 import type { EventTypes } from '../event-types.ts';
 
 export interface EventStoreDbLogOptions {

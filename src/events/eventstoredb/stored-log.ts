@@ -1,5 +1,5 @@
-import { limits } from '../../limits.ts';
-import { createUnderWay } from '../../under-way.ts';
+import { limits } from '../../config/limits.ts';
+import { createUnderWay } from '../../platform/in-flight.ts';
 import { encodeCommit, recordedCommitOf } from '../codec.ts';
 import {
   LogCorrupt,

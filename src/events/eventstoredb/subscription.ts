@@ -1,5 +1,5 @@
-import type { Clock } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
+import type { Clock } from '../../platform/clock.ts';
+import type { Logger } from '../../platform/logger.ts';
 import { lastOf } from './chunks.ts';
 import type { EsdbClient } from './client.ts';
 import { batchesOf, createCommitAssembler } from './format.ts';

@@ -1,4 +1,4 @@
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import type { EsdbClient, EsdbEvent } from './client.ts';
 import { placeInCommit, timeOf } from './format.ts';
 import { LogCorrupt, LogUnavailable } from '../event-log.ts';

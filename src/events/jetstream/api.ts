@@ -1,8 +1,8 @@
 import type { Msg, MsgHdrs } from 'nats';
-import type { Clock } from '../../clock.ts';
-import { NatsRequestFailed } from '../../nats/pending-requests.ts';
-import type { NatsRequests } from '../../nats/nats-requests.ts';
-import { createAskAnywhere } from '../../nats/silent-replica.ts';
+import type { Clock } from '../../platform/clock.ts';
+import { NatsRequestFailed } from '../../platform/nats/pending-requests.ts';
+import type { NatsRequests } from '../../platform/nats/nats-requests.ts';
+import { createAskAnywhere } from '../../platform/nats/silent-replica.ts';
 import { LogUnavailable } from '../event-log.ts';
 
 /** How long JetStream may take to answer. Then the outcome of an append is unknown. Far above a busy server's time, below one try of a command. */

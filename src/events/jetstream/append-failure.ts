@@ -1,4 +1,4 @@
-import { NatsRequestFailed } from '../../nats/pending-requests.ts';
+import { NatsRequestFailed } from '../../platform/nats/pending-requests.ts';
 import { AppendOutcomeUnknown, LogUnavailable, WrongExpectedVersion } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';
 import { JetStreamRefused } from './api.ts';

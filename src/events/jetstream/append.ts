@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import { recordedCommitOf } from '../codec.ts';
 import { WrongExpectedVersion, assertSize, assertWellFormed, headAfter } from '../event-log.ts';
 import type { EventLog } from '../event-log.ts';

@@ -1,4 +1,4 @@
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import { LogCorrupt, LogEndLost } from '../event-log.ts';
 import type { EventLog, ExpectedVersion } from '../event-log.ts';
 import type { LogId, StreamName } from '../ids.ts';

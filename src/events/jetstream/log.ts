@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import type { NatsConnection } from 'nats';
-import { openNatsConnection } from '../../nats/nats-connection.ts';
-import { createNatsRequests } from '../../nats/nats-requests.ts';
-import type { NatsRequests } from '../../nats/nats-requests.ts';
-import { createUnderWay } from '../../under-way.ts';
+import { openNatsConnection } from '../../platform/nats/nats-connection.ts';
+import { createNatsRequests } from '../../platform/nats/nats-requests.ts';
+import type { NatsRequests } from '../../platform/nats/nats-requests.ts';
+import { createUnderWay } from '../../platform/in-flight.ts';
 import { assertOfLog, LogUnavailable } from '../event-log.ts';
 import type { EventLog, RecordedCommit } from '../event-log.ts';
 import { newLogId, newNamespace } from '../ids.ts';

@@ -1,4 +1,4 @@
-import type { Metrics } from '../../metrics.ts';
+import type { Metrics } from '../../platform/metrics.ts';
 import { LogUnavailable, createChainCheck } from '../event-log.ts';
 import type { EventLog, RecordedCommit } from '../event-log.ts';
 import type { StreamName } from '../ids.ts';

@@ -1,4 +1,4 @@
-import type { Logger } from '../../logger.ts';
+import type { Logger } from '../../platform/logger.ts';
 import type { StreamInfo } from './api.ts';
 
 /** Percent of `max_bytes` from which on the log warns, and again after each step. */

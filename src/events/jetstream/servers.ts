@@ -1,8 +1,8 @@
 import { Events } from 'nats';
 import type { NatsConnection } from 'nats';
-import { limits } from '../../limits.ts';
-import type { Logger } from '../../logger.ts';
-import type { NatsRequests } from '../../nats/nats-requests.ts';
+import { limits } from '../../config/limits.ts';
+import type { Logger } from '../../platform/logger.ts';
+import type { NatsRequests } from '../../platform/nats/nats-requests.ts';
 import { LogUnavailable } from '../event-log.ts';
 import { isOlder, versionMin, versionMinReplicated } from './server-version.ts';
 

@@ -1,4 +1,4 @@
-import { limits } from '../../limits.ts';
+import { limits } from '../../config/limits.ts';
 import { recordedCommitOf } from '../codec.ts';
 import {
   AppendOutcomeUnknown,

@@ -1,5 +1,5 @@
-import type { Clock } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
+import type { Clock } from '../../platform/clock.ts';
+import type { Logger } from '../../platform/logger.ts';
 import type { CommitStore, EncodedCommit, HeadSlice, LmdbStore } from './store.ts';
 import { decodeStored, encodeHead, encodedCommit } from './store.ts';
 import { frameBytes } from './journal.ts';

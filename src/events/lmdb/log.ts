@@ -1,11 +1,11 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { systemClock } from '../../clock.ts';
-import type { Clock } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
-import type { Metrics } from '../../metrics.ts';
-import type { Random } from '../../random.ts';
-import { syncPath } from '../../disk/sync-path.ts';
+import { systemClock } from '../../platform/clock.ts';
+import type { Clock } from '../../platform/clock.ts';
+import type { Logger } from '../../platform/logger.ts';
+import type { Metrics } from '../../platform/metrics.ts';
+import type { Random } from '../../platform/random.ts';
+import { syncPath } from '../../platform/disk/sync-path.ts';
 import { LogCorrupt } from '../event-log.ts';
 import type { EventLog, ExpectedVersion } from '../event-log.ts';
 import { newLogId, newNamespace } from '../ids.ts';

@@ -1,8 +1,8 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { Clock } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
-import type { Metrics } from '../../metrics.ts';
-import type { GiveWay } from '../../pace.ts';
+import type { Clock } from '../../platform/clock.ts';
+import type { Logger } from '../../platform/logger.ts';
+import type { Metrics } from '../../platform/metrics.ts';
+import type { GiveWay } from '../../platform/throttle.ts';
 import { createCommitFeed, elementsFrom, takeBatch } from '../commit-feed.ts';
 import { LogCorrupt, LogUnavailable, assertOfLog, createChainCheck, headAfter } from '../event-log.ts';
 import type { EventLog, RecordedCommit, StreamHead } from '../event-log.ts';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import type { Clock } from '../../clock.ts';
-import { limits } from '../../limits.ts';
+import type { Clock } from '../../platform/clock.ts';
+import { limits } from '../../config/limits.ts';
 import type { Database, Session } from '../../projections/postgres/database.ts';
 import type { Attempt, AttemptLimits } from './attempt-limits.ts';
 import { networkOf } from './client-network.ts';

@@ -1,4 +1,4 @@
-import { Semaphore } from '../../semaphore.ts';
+import { Semaphore } from '../../platform/semaphore.ts';
 import { apiError, retryAfterMs } from '../errors.ts';
 import { shareOf } from '../siblings.ts';
 import type { Siblings } from '../siblings.ts';

@@ -24,9 +24,9 @@ import type {
   SelectionSetNode,
 } from 'graphql';
 import { LRUCache } from 'lru-cache';
-import { isRecord, parseRecord } from '../../json.ts';
+import { isRecord, parseRecord } from '../../platform/json.ts';
 import { apiError, badUserInput } from '../errors.ts';
-import { limits } from '../../limits.ts';
+import { limits } from '../../config/limits.ts';
 import { subscriptionKeepsItsField } from './subscription-rule.ts';
 import { checkVariableSize } from './variable-size.ts';
 

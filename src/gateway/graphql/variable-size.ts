@@ -1,4 +1,4 @@
-import { limits } from '../../limits.ts';
+import { limits } from '../../config/limits.ts';
 import { badUserInput } from '../errors.ts';
 
 /** Messages of graphql-js print this many items of a list. */

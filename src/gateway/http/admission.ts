@@ -4,11 +4,11 @@ import type { Socket } from 'node:net';
 import { errorCodes } from 'fastify';
 import type { FastifyInstance, FastifyReply, onRequestHookHandler } from 'fastify';
 import type { GraphQLFormattedError } from 'graphql';
-import type { Clock } from '../../clock.ts';
-import { limits } from '../../limits.ts';
+import type { Clock } from '../../platform/clock.ts';
+import { limits } from '../../config/limits.ts';
 import type { GatewayServices } from '../context.ts';
 import { apiError, badUserInput, retryAfterMs } from '../errors.ts';
-import type { Origins, TrustedProxies } from './asker.ts';
+import type { Origins, TrustedProxies } from './client-info.ts';
 import { CompressedBody } from './faults.ts';
 
 // What every request passes before its route: a time-out, headers that protect, its turn, and a limit on its body.

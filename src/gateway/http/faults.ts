@@ -1,4 +1,4 @@
-import { limits } from '../../limits.ts';
+import { limits } from '../../config/limits.ts';
 import { badUserInput } from '../errors.ts';
 
 /** The client accepts no media type that an answer could have. */

@@ -3,12 +3,12 @@ import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandle
 import { Kind, getOperationAST } from 'graphql';
 import type { GraphQLFormattedError, GraphQLSchema, OperationDefinitionNode } from 'graphql';
 import mercurius from 'mercurius';
-import { limits } from '../../limits.ts';
+import { limits } from '../../config/limits.ts';
 import type { GatewayContext, GatewayServices } from '../context.ts';
 import { apiError, badUserInput, hasCode, statusOf } from '../errors.ts';
 import { checkComplexity, documentsRememberedMax, parseDocument, parseRequest, readQueryString } from '../graphql/documents.ts';
 import type { GraphqlRequest } from '../graphql/documents.ts';
-import type { AskingRequest, TrustedProxies } from './asker.ts';
+import type { AskingRequest, TrustedProxies } from './client-info.ts';
 import { describeFault, NotAcceptable } from './faults.ts';
 import { readText } from './admission.ts';
 import { createContext } from '../context.ts';
@@ -16,7 +16,7 @@ import { CompiledOperations, bytesOf, toJson } from '../graphql/compiled-operati
 import type { Executed, Json } from '../graphql/compiled-operations.ts';
 import { findSession } from '../sessions/sessions-postgres.ts';
 import type { SignedIn } from '../sessions/sessions.ts';
-import { HttpAsker } from './asker.ts';
+import { HttpAsker } from './client-info.ts';
 
 /**
  * /graphql: POST for one operation or a batch, GET for one query. What comes often is compiled, and Mercurius executes the rest. The route around both is

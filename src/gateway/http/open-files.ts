@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { limits } from '../../limits.ts';
+import { limits } from '../../config/limits.ts';
 
 /** Files that connections must leave free, where the system allows fewer: the log, PostgreSQL and NATS need some at any time. */
 export const filesReserved = 512;

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import { apiError } from '../errors.ts';
-import { limits } from '../../limits.ts';
+import { limits } from '../../config/limits.ts';
 
 // What one subscriber is pushed, in order. A stream is in one of three states:
 //

@@ -1,7 +1,7 @@
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import type { RecordedCommit } from '../../events/event-log.ts';
 import type { EventType } from '../../events/event-types.ts';
-import type { Metrics } from '../../metrics.ts';
+import type { Metrics } from '../../platform/metrics.ts';
 import type { MeterCounts, Meters } from '../../meters/meter-reports.ts';
 import { LiveStream } from './live-stream.ts';
 import type { Pushed } from './live-stream.ts';

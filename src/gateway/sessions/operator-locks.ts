@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { limits } from '../../limits.ts';
+import { limits } from '../../config/limits.ts';
 import type { Database, Session } from '../../projections/postgres/database.ts';
 
 // What operators decide about log-ins and registration, for all gateways of a system.

@@ -1,6 +1,6 @@
 import { hash, verify } from '@node-rs/argon2';
-import { limits } from '../../limits.ts';
-import { Semaphore } from '../../semaphore.ts';
+import { limits } from '../../config/limits.ts';
+import { Semaphore } from '../../platform/semaphore.ts';
 import { apiError, badUserInput, retryAfterMs } from '../errors.ts';
 
 /** Hashing of passwords: slow and hungry on purpose, so only a few at a time and a bounded queue. */

@@ -1,11 +1,11 @@
 import { hash } from 'node:crypto';
 import DataLoader from 'dataloader';
 import { LRUCache } from 'lru-cache';
-import type { Clock } from '../../clock.ts';
-import { limits } from '../../limits.ts';
-import type { Logger } from '../../logger.ts';
+import type { Clock } from '../../platform/clock.ts';
+import { limits } from '../../config/limits.ts';
+import type { Logger } from '../../platform/logger.ts';
 import type { Database } from '../../projections/postgres/database.ts';
-import type { Random } from '../../random.ts';
+import type { Random } from '../../platform/random.ts';
 import { startCleanUp } from './clean-up.ts';
 import { createSessionTable, newsChannel } from './session-table.ts';
 import type { FoundSession } from './session-table.ts';

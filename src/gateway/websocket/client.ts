@@ -1,8 +1,8 @@
 import type { Duplex, Writable } from 'node:stream';
-import { limits } from '../../limits.ts';
+import { limits } from '../../config/limits.ts';
 import type { Asker } from '../context.ts';
 import type { SignedIn } from '../sessions/sessions.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import { TimeSlice } from '../live/live-stream.ts';
 import { hasCode } from '../errors.ts';
 import type { ErrorMask } from '../error-mask.ts';

@@ -8,7 +8,7 @@ import type {
   GraphQLSchema,
   OperationDefinitionNode,
 } from 'graphql';
-import { limits } from '../../limits.ts';
+import { limits } from '../../config/limits.ts';
 import { createContext } from '../context.ts';
 import type { GatewayContext, GatewayServices } from '../context.ts';
 import type { ErrorMask } from '../error-mask.ts';

@@ -1,7 +1,7 @@
 import { CloseCode, GRAPHQL_TRANSPORT_WS_PROTOCOL, makeServer } from 'graphql-ws';
 import type { ServerOptions } from 'graphql-ws';
 import { DatabaseUnavailable } from '../../projections/postgres/database.ts';
-import { limits } from '../../limits.ts';
+import { limits } from '../../config/limits.ts';
 import { createConnectionLimit } from '../connection-limit.ts';
 import type { GatewayServices } from '../context.ts';
 import { hasCode } from '../errors.ts';

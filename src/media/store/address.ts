@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { parseUrl } from '../../words/parse-url.ts';
+import { parseUrl } from '../../text/parse-url.ts';
 
 /** Where pictures are kept. */
 export type StoreAddress = { readonly folder: string } | Bucket;

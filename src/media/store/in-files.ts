@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { access, mkdir, open, opendir, rename, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { syncPath } from '../../disk/sync-path.ts';
+import { syncPath } from '../../platform/disk/sync-path.ts';
 import { checkKey, isMediaKey, MediaStoreUnavailable, typeOfContent } from './media-store.ts';
 import type { MediaKey, MediaStore, StoredFile } from './media-store.ts';
 

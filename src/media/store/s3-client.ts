@@ -1,6 +1,6 @@
 import { AwsClient } from 'aws4fetch';
-import type { Clock } from '../../clock.ts';
-import { limits } from '../../limits.ts';
+import type { Clock } from '../../platform/clock.ts';
+import { limits } from '../../config/limits.ts';
 import type { Bucket } from './address.ts';
 import { MediaStoreUnavailable } from './media-store.ts';
 import type { StoreJob } from './media-store.ts';

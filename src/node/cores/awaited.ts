@@ -1,4 +1,4 @@
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import type { ProjectionName } from '../../projections/projection.ts';
 import type { CaughtUp } from '../../projections/runner/caught-up.ts';
 import type { Transport } from '../../transport/transport.ts';

@@ -3,7 +3,7 @@ import { parseHeartbeat } from '../../actors/cluster/heartbeat.ts';
 import type { MembersView } from '../../actors/cluster/members.ts';
 import { MemberTable } from '../../actors/cluster/membership.ts';
 import { clocksOf } from '../../actors/messages.ts';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import { membersSubject } from '../../transport/transport.ts';
 import type { Transport } from '../../transport/transport.ts';
 

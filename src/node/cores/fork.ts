@@ -1,7 +1,7 @@
 import cluster from 'node:cluster';
 import { fileURLToPath } from 'node:url';
-import { endsWithin } from '../../clock.ts';
-import type { Clock } from '../../clock.ts';
+import { endsWithin } from '../../platform/clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import { Channel } from './channel.ts';
 import type { Frame, Remote } from './channel.ts';
 import type { WorkerRole, WorkerService } from './worker.ts';

@@ -1,7 +1,7 @@
-import { ConfigError } from '../../config.ts';
-import type { Config } from '../../config.ts';
-import { limits } from '../../limits.ts';
-import type { Role } from '../../settings.ts';
+import { ConfigError } from '../../config/config.ts';
+import type { Config } from '../../config/config.ts';
+import { limits } from '../../config/limits.ts';
+import type { Role } from '../../config/settings.ts';
 
 /** How a node is spread over processes. The main one has the log, the actors and the jobs, and one worker has the read models. */
 export interface Plan {

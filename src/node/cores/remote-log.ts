@@ -4,7 +4,7 @@ import { LogUnavailable } from '../../events/event-log.ts';
 import type { EventTypes } from '../../events/event-types.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
-import { createUnderWay } from '../../under-way.ts';
+import { createUnderWay } from '../../platform/in-flight.ts';
 import type { Channel } from './channel.ts';
 
 // The log of the main process, for a worker. A reader asks for each batch, so one that is slow costs no memory on either side.

@@ -1,5 +1,5 @@
-import { endsWithin } from '../../clock.ts';
-import type { Clock } from '../../clock.ts';
+import { endsWithin } from '../../platform/clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import type { Siblings } from '../../gateway/siblings.ts';
 import type { Channel } from './channel.ts';
 

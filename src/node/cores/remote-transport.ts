@@ -1,6 +1,6 @@
-import { endsWithin } from '../../clock.ts';
-import type { Clock } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
+import { endsWithin } from '../../platform/clock.ts';
+import type { Clock } from '../../platform/clock.ts';
+import type { Logger } from '../../platform/logger.ts';
 import { createPendingReplies } from '../../transport/local-transport.ts';
 import { assertPattern, assertSubject } from '../../transport/subject-pattern.ts';
 import { TransportClosed, transportDrainMs } from '../../transport/transport.ts';

@@ -1,10 +1,10 @@
-import { endsWithin } from '../../clock.ts';
-import type { Clock } from '../../clock.ts';
-import type { Config } from '../../config.ts';
+import { endsWithin } from '../../platform/clock.ts';
+import type { Clock } from '../../platform/clock.ts';
+import type { Config } from '../../config/config.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import type { EventTypes } from '../../events/event-types.ts';
-import { limits } from '../../limits.ts';
-import type { Metrics, MetricValues } from '../../metrics.ts';
+import { limits } from '../../config/limits.ts';
+import type { Metrics, MetricValues } from '../../platform/metrics.ts';
 import type { DatabaseTarget } from '../../projections/postgres/address.ts';
 import { readProjectionStatus } from '../../projections/runner/statuses.ts';
 import type { Transport } from '../../transport/transport.ts';

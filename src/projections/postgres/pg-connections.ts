@@ -1,6 +1,6 @@
 import pg from 'pg';
-import type { Clock } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
+import type { Clock } from '../../platform/clock.ts';
+import type { Logger } from '../../platform/logger.ts';
 import { isFull, translateRefusal } from './failures.ts';
 import { databaseConnectMs } from './pg-server.ts';
 

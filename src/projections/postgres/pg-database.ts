@@ -1,7 +1,7 @@
 import type pg from 'pg';
-import { systemClock } from '../../clock.ts';
-import type { Clock } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
+import { systemClock } from '../../platform/clock.ts';
+import type { Clock } from '../../platform/clock.ts';
+import type { Logger } from '../../platform/logger.ts';
 import type { DatabaseTarget } from './address.ts';
 import { DatabaseUnavailable } from './database.ts';
 import type { Database, Session, Statement, TransactionOptions, Write } from './database.ts';

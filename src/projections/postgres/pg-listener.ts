@@ -1,5 +1,5 @@
 import pg from 'pg';
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import { DatabaseUnavailable } from './database.ts';
 import type { Database } from './database.ts';
 import { translate, translateRefusal } from './failures.ts';

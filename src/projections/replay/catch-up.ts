@@ -1,8 +1,8 @@
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { positionOf } from '../../events/position.ts';
-import { createGiveWay } from '../../pace.ts';
-import type { Pace } from '../../pace.ts';
+import { createGiveWay } from '../../platform/throttle.ts';
+import type { Pace } from '../../platform/throttle.ts';
 import type { Database } from '../postgres/database.ts';
 import { applyCommits, openCommitSource } from '../runner/apply.ts';
 import type { Shadow } from './shadow.ts';

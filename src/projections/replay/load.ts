@@ -1,4 +1,4 @@
-import { createGiveWay } from '../../pace.ts';
+import { createGiveWay } from '../../platform/throttle.ts';
 import type { RecordedCommit } from '../../events/event-log.ts';
 import { applyOrHalve, createPredecessorCheck, isForRows, writeUpTo } from '../runner/apply.ts';
 import type { WriteRows } from '../projection.ts';

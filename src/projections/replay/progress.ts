@@ -1,4 +1,4 @@
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import { waitingUntilClean } from '../runner/until-clean.ts';
 
 export type ReplayPhase = typeof waitingUntilClean | 'loading' | 'comparing' | 'catching up' | 'swapping' | 'done';

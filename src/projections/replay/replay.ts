@@ -1,9 +1,9 @@
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import type { EventLog } from '../../events/event-log.ts';
 import { lastCommitFrom } from '../../events/confirmed-end.ts';
-import type { Logger } from '../../logger.ts';
-import { createGiveWay, fullSpeed } from '../../pace.ts';
-import type { Pace } from '../../pace.ts';
+import type { Logger } from '../../platform/logger.ts';
+import { createGiveWay, fullSpeed } from '../../platform/throttle.ts';
+import type { Pace } from '../../platform/throttle.ts';
 import { cleanUpStep } from '../runner/apply.ts';
 import type { Held } from '../runner/apply.ts';
 import { advancing, explainFence, findCheckpoint, replayLock } from '../runner/checkpoints.ts';

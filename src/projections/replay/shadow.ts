@@ -1,6 +1,6 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { lastCommitFrom } from '../../events/confirmed-end.ts';
-import type { Pace } from '../../pace.ts';
+import type { Pace } from '../../platform/throttle.ts';
 import type { Held } from '../runner/apply.ts';
 import {
   createSchema,

@@ -1,4 +1,4 @@
-import type { Clock } from '../../clock.ts';
+import type { Clock } from '../../platform/clock.ts';
 import { findCheckpoint, lockSchemas, tellOfSwap } from '../runner/checkpoints.ts';
 import { giveToOwner } from '../owner.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';

@@ -7,11 +7,11 @@ import type { Projection, ProjectionName, SchemaName, WriteRows } from '../proje
 import type { Position } from '../../events/position.ts';
 import { LogCorrupt } from '../../events/event-log.ts';
 import type { StreamName } from '../../events/ids.ts';
-import type { Clock } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
-import { observeDelay } from '../../metrics.ts';
-import type { Metrics } from '../../metrics.ts';
-import type { Pace } from '../../pace.ts';
+import type { Clock } from '../../platform/clock.ts';
+import type { Logger } from '../../platform/logger.ts';
+import { observeDelay } from '../../platform/metrics.ts';
+import type { Metrics } from '../../platform/metrics.ts';
+import type { Pace } from '../../platform/throttle.ts';
 import type { CaughtUp } from './caught-up.ts';
 import type { Checkpoint } from './checkpoints.ts';
 import type { Lease } from './lease.ts';

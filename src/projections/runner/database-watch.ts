@@ -1,7 +1,7 @@
-import type { Clock } from '../../clock.ts';
-import type { Logger } from '../../logger.ts';
+import type { Clock } from '../../platform/clock.ts';
+import type { Logger } from '../../platform/logger.ts';
 import type { CaughtUp } from './caught-up.ts';
-import { createRarely } from '../../rarely.ts';
+import { createRarely } from '../../platform/rarely.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { Database } from '../postgres/database.ts';
 import { retryMsAfter } from './apply.ts';

@@ -1,5 +1,5 @@
 import type { LogId } from '../../events/ids.ts';
-import type { Logger } from '../../logger.ts';
+import type { Logger } from '../../platform/logger.ts';
 import { migrate } from '../migrate.ts';
 import type { Database } from '../postgres/database.ts';
 import type { Projection } from '../projection.ts';

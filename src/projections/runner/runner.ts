@@ -1,6 +1,6 @@
 import { LogEndLost, LogUnavailable } from '../../events/event-log.ts';
 import type { RecordedCommit } from '../../events/event-log.ts';
-import { fullSpeed } from '../../pace.ts';
+import { fullSpeed } from '../../platform/throttle.ts';
 import { DatabaseUnavailable } from '../postgres/database.ts';
 import type { ProjectionName } from '../projection.ts';
 import {

@@ -2,7 +2,7 @@ import { createServer } from 'node:http';
 import type { RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterEach, expect, test } from 'vitest';
-import { runLoad } from '../../bench/load.ts';
+import { runLoad } from '../../../bench/load.ts';
 
 const stops: (() => void)[] = [];
 afterEach(() => {

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { startRedisServer } from '../../bench/peers/redis-server.ts';
+import { startRedisServer } from '../../../bench/peers/redis-server.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 afterEach(() => {

@@ -4,14 +4,14 @@ import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
 import { compiledAfter } from '../../../src/gateway/graphql/compiled-operations.ts';
-import { networkApi } from '../../../src/network/api.ts';
-import { networkRoutes } from '../../../src/network/routes.ts';
+import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkRoutes } from '../../../src/api/routes.ts';
 import { memoryAfterCollection } from '../../support/heap.ts';
 
 let system: System;

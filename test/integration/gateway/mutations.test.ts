@@ -1,13 +1,13 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { parseTrustedProxies } from '../../../src/gateway/http/asker.ts';
+import { parseTrustedProxies } from '../../../src/gateway/http/client-info.ts';
 import { apiError } from '../../../src/gateway/errors.ts';
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { gqlAnswer } from '../../support/graphql-client.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
-import { networkApi } from '../../../src/network/api.ts';
+import { networkApi } from '../../../src/api/graphql/api.ts';
 
 let system: System;
 beforeAll(async () => (system = await startSystem()));

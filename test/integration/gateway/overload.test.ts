@@ -1,14 +1,14 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { NetworkServices } from '../../../src/network/context.ts';
+import type { NetworkServices } from '../../../src/network/model/context.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { createGateway } from '../../../src/gateway/http/server.ts';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { databasePoolSize } from '../../../src/projections/postgres/pg-database.ts';
 import { sendImpatiently } from '../../support/impatient-clients.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
-import { networkApi } from '../../../src/network/api.ts';
-import { networkRoutes } from '../../../src/network/routes.ts';
+import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkRoutes } from '../../../src/api/routes.ts';
 
 let system: System;
 beforeAll(async () => (system = await startSystem()));

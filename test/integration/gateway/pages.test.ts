@@ -12,8 +12,8 @@ import { makeTempDir } from '../../support/temp-dir.ts';
 import type { TempDir } from '../../support/temp-dir.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
-import { networkApi } from '../../../src/network/api.ts';
-import { networkRoutes } from '../../../src/network/routes.ts';
+import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkRoutes } from '../../../src/api/routes.ts';
 
 const index = `<!doctype html><html lang="en"><head><meta charset="utf-8" /><title>Starling</title></head>
 <body><div id="app"></div><script type="module" src="./assets/main-1a2b.js"></script></body></html>`;

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { newLogId } from '../../../src/events/ids.ts';
 import { formatPosition, parsePosition } from '../../../src/events/position.ts';
-import { systemRandom } from '../../../src/random.ts';
+import { systemRandom } from '../../../src/platform/random.ts';
 import { unheardFailures } from '../../support/unheard-failures.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startSystem } from './system.ts';

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { onTestFinished, test, expect } from 'vitest';
-import { readSchemaText } from '../../../src/network/schema.ts';
+import { readSchemaText } from '../../../src/api/graphql/schema-text.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';
 
 const fragments = `

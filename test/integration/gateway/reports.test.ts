@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { JobContext } from '../../../src/cli/control/server.ts';
-import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
-import { systemClock } from '../../../src/clock.ts';
-import { limits } from '../../../src/limits.ts';
-import { silentLogger } from '../../../src/logger.ts';
+import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
+import { limits } from '../../../src/config/limits.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import type { Node } from '../../../src/node/node.ts';
 import { networkProjection, projections } from '../../../src/network/tables.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';

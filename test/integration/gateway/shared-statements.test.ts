@@ -2,8 +2,8 @@ import { graphql } from 'graphql';
 import { expect, onTestFinished, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
-import { networkApi } from '../../../src/network/api.ts';
-import { Loaders, waitForLogTail } from '../../../src/network/context.ts';
+import { networkApi } from '../../../src/api/graphql/api.ts';
+import { Loaders, waitForLogTail } from '../../../src/network/model/context.ts';
 import { startSystem } from './system.ts';
 
 test('pages of one turn share their statements, and each viewer is answered as if alone', async () => {

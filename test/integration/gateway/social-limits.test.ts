@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
-import type { PostCreated, PostId } from '../../../src/network/posts/events.ts';
-import { newPostId } from '../../../src/network/posts/events.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
+import type { PostCreated, PostId } from '../../../src/network/content/posts/events.ts';
+import { newPostId } from '../../../src/network/content/posts/events.ts';
 import { userIdOf, userStreamOf } from '../../../src/events/ids.ts';
 import type { Handle, UserId } from '../../../src/events/ids.ts';
-import { systemRandom } from '../../../src/random.ts';
+import { systemRandom } from '../../../src/platform/random.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
 

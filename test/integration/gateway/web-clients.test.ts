@@ -1,14 +1,14 @@
 import { createRequire } from 'node:module';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
-import { Origins } from '../../../src/gateway/http/asker.ts';
+import { Origins } from '../../../src/gateway/http/client-info.ts';
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import type { Gateway } from '../../../src/gateway/http/server.ts';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
-import { networkApi } from '../../../src/network/api.ts';
-import { networkRoutes } from '../../../src/network/routes.ts';
+import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkRoutes } from '../../../src/api/routes.ts';
 
 let system: System;
 let gateway: Gateway;

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { PostId } from '../../../src/network/posts/events.ts';
+import type { PostId } from '../../../src/network/content/posts/events.ts';
 import { comparePositions, formatPosition, parsePosition } from '../../../src/events/position.ts';
-import { postEdge } from '../../../src/network/timelines/entry.ts';
-import { limits } from '../../../src/limits.ts';
-import { seededRandom } from '../../../src/random.ts';
+import { postEdge } from '../../../src/network/feeds/timelines/entry.ts';
+import { limits } from '../../../src/config/limits.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { subscribeLive } from '../../support/live-entries.ts';
 import type { LiveEntries } from '../../support/live-entries.ts';
 import { startTestPostgres } from '../../support/postgres.ts';

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { WebSocket } from 'ws';
-import { Origins } from '../../../src/gateway/http/asker.ts';
-import { limits } from '../../../src/limits.ts';
+import { Origins } from '../../../src/gateway/http/client-info.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { DatabaseUnavailable } from '../../../src/projections/postgres/database.ts';
 import { userIdNumber } from '../../unit/live/world.ts';
 import { startLiveGateway } from './live-gateway.ts';

@@ -4,12 +4,12 @@ import type { Client } from 'graphql-ws';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { comparePositions, formatPosition } from '../../../src/events/position.ts';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { startTestPostgres } from '../../support/postgres.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startPushingSystem } from './pushing-system.ts';
 import type { PushingGateway, PushingSystem } from './pushing-system.ts';
-import { handOversMax } from '../../../src/network/timelines/pushes/hand-over.ts';
+import { handOversMax } from '../../../src/network/feeds/timelines/pushes/hand-over.ts';
 
 let system: PushingSystem;
 let gateway: PushingGateway;

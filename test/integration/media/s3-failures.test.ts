@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { createFileServer } from '../../../src/media/serve.ts';
 import { storeAt } from '../../../src/media/storage.ts';
 import { parseStoreAddress } from '../../../src/media/store/address.ts';

@@ -1,14 +1,14 @@
 import { mkdir, utimes, writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
-import { startSweeper, sweep } from '../../../src/network/media/sweeper.ts';
+import { startSweeper, sweep } from '../../../src/network/instance/media/sweeper.ts';
 import { download, formOf, sample } from '../../support/pictures.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startPictureSystem } from './system.ts';
 import type { Person, PictureSystem } from './system.ts';
-import { loadSavedSessions } from '../../../src/cli/backup/saved-sessions.ts';
-import { openDataDirectory } from '../../../src/disk/data-directory.ts';
-import { live } from '../../../src/network/live-schema.ts';
+import { loadSavedSessions } from '../../../src/operations/backup/saved-sessions.ts';
+import { openDataDirectory } from '../../../src/platform/disk/data-directory.ts';
+import { live } from '../../../src/network/model/live-schema.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 let system: PictureSystem;

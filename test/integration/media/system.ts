@@ -2,14 +2,14 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { createGateway } from '../../../src/gateway/http/server.ts';
-import { startPictures } from '../../../src/network/media/pictures.ts';
+import { startPictures } from '../../../src/network/instance/media/pictures.ts';
 import { gql } from '../../support/graphql-client.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 import { postPictures, upload } from '../../support/pictures.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';
 import { startSystem } from '../gateway/system.ts';
-import { networkApi } from '../../../src/network/api.ts';
-import { networkRoutes } from '../../../src/network/routes.ts';
+import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkRoutes } from '../../../src/api/routes.ts';
 
 export type PictureSystem = Awaited<ReturnType<typeof startPictureSystem>>;
 export type Person = Awaited<ReturnType<PictureSystem['person']>>;

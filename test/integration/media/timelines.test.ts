@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { live } from '../../../src/network/live-schema.ts';
-import { loadTimelineIndex } from '../../../src/network/timelines/memory/load.ts';
+import { live } from '../../../src/network/model/live-schema.ts';
+import { loadTimelineIndex } from '../../../src/network/feeds/timelines/memory/load.ts';
 import { gql, register } from '../../support/graphql-client.ts';
 import { subscribeLive } from '../../support/live-entries.ts';
 import { formOf, postPictures, sample, upload } from '../../support/pictures.ts';

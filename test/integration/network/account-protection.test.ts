@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { gqlAnswer } from '../../support/graphql-client.ts';
 import { newApp } from '../../support/oauth-app.ts';
 import { startSmtpServer } from '../../support/smtp-server.ts';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { joinWithApp } from '../../support/app-users.ts';
 import type { AppUser } from '../../support/app-users.ts';
 import { gql, gqlAnswer } from '../../support/graphql-client.ts';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { register } from '../../support/graphql-client.ts';
 import { askAsApp, newApp, untilSubscribed } from '../../support/oauth-app.ts';
 import { startPushService } from '../../support/push-service.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { FastifyInstance } from 'fastify';
 import { buildSchema, getNamedType, isAbstractType, isEnumType, isObjectType, isRequiredArgument } from 'graphql';
 import type { GraphQLArgument, GraphQLField, GraphQLNamedType } from 'graphql';
-import { readSchemaText } from '../../../src/network/schema.ts';
+import { readSchemaText } from '../../../src/api/graphql/schema-text.ts';
 import { gqlAnswer } from '../../support/graphql-client.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
-import { endDuePolls } from '../../../src/network/polls/ends.ts';
-import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
+import { endDuePolls } from '../../../src/network/content/polls/ends.ts';
+import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { appAt } from '../../support/mastodon-app.ts';
 import { signUp } from '../../support/people-online.ts';
 import type { Online } from '../../support/people-online.ts';

@@ -10,7 +10,7 @@ import {
   isScalarType,
 } from 'graphql';
 import type { GraphQLArgument, GraphQLField, GraphQLInputField, GraphQLInputType, GraphQLObjectType, GraphQLSchema } from 'graphql';
-import type { Random } from '../../../src/random.ts';
+import type { Random } from '../../../src/platform/random.ts';
 
 // Operations drawn from the schema, so that what is added to it is asked for as well: any field, any arguments, few fields of each object.
 

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
 import { errorCodes } from '../../../src/gateway/errors.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
-import { seededRandom } from '../../../src/random.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { newSeeds } from '../../simulation/seeds.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import type { GraphqlAnswer } from '../../support/graphql-client.ts';
@@ -13,7 +13,7 @@ import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
 import { generateOperation, oneOf } from './generate-operation.ts';
 import type { Generated, OperationKind } from './generate-operation.ts';
-import { networkApi } from '../../../src/network/api.ts';
+import { networkApi } from '../../../src/api/graphql/api.ts';
 
 // Whatever is asked, by whomever: never INTERNAL, and never what is another user's alone.
 

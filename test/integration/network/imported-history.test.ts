@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
+import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { importerFor } from '../../support/imported-history.ts';
 import { appAt } from '../../support/mastodon-app.ts';
 import type { App } from '../../support/mastodon-app.ts';

@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
-import { limits } from '../../../src/limits.ts';
-import { live } from '../../../src/network/live-schema.ts';
-import { seededRandom } from '../../../src/random.ts';
+import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
+import { limits } from '../../../src/config/limits.ts';
+import { live } from '../../../src/network/model/live-schema.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { online, signUp } from '../../support/people-online.ts';
 import type { Online } from '../../support/people-online.ts';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
-import { deleteLeftovers } from '../../../src/network/leftovers.ts';
-import { makeResetLink } from '../../../src/network/reset/link.ts';
+import { deleteLeftovers } from '../../../src/network/retention.ts';
+import { makeResetLink } from '../../../src/network/identity/password-reset/link.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { startSmtpServer } from '../../support/smtp-server.ts';

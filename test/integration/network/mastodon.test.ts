@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { endpoints } from '../../../src/network/mastodon/endpoints/all.ts';
-import { limits } from '../../../src/limits.ts';
-import { deleteLeftovers } from '../../../src/network/leftovers.ts';
-import { live } from '../../../src/network/live-schema.ts';
+import { endpoints } from '../../../src/api/mastodon/endpoints/all.ts';
+import { limits } from '../../../src/config/limits.ts';
+import { deleteLeftovers } from '../../../src/network/retention.ts';
+import { live } from '../../../src/network/model/live-schema.ts';
 import { newApp } from '../../support/oauth-app.ts';
 import { gql } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { limits } from '../../../src/limits.ts';
-import { deleteLeftovers } from '../../../src/network/leftovers.ts';
+import { limits } from '../../../src/config/limits.ts';
+import { deleteLeftovers } from '../../../src/network/retention.ts';
 import { register } from '../../support/graphql-client.ts';
 import { askAsApp, newApp } from '../../support/oauth-app.ts';
 import { eventually } from '../../support/wait-for.ts';

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { once } from 'node:events';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { allowing, askAsApp, newApp } from '../../support/oauth-app.ts';
 import { eventually } from '../../support/wait-for.ts';

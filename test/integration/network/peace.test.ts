@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
-import { startEndingMutes } from '../../../src/network/filters/ends.ts';
-import { MutedWords } from '../../../src/network/filters/muted-words.ts';
-import { live } from '../../../src/network/live-schema.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
+import { startEndingMutes } from '../../../src/network/graph/filters/ends.ts';
+import { MutedWords } from '../../../src/network/graph/filters/muted-words.ts';
+import { live } from '../../../src/network/model/live-schema.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { subscribeLive } from '../../support/live-entries.ts';

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { gql, register } from '../../support/graphql-client.ts';
-import { live } from '../../../src/network/live-schema.ts';
+import { live } from '../../../src/network/model/live-schema.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
-import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
+import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 
 let system: WholeSystem;
 beforeAll(async () => void (system = await startWholeSystem({ livedIn: true })));

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { appAt } from '../../support/mastodon-app.ts';
 import type { App } from '../../support/mastodon-app.ts';
 import { signUp } from '../../support/people-online.ts';

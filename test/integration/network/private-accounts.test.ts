@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
+import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
-import { live } from '../../../src/network/live-schema.ts';
+import { live } from '../../../src/network/model/live-schema.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { tableSql } from '../../../src/projections/projection.ts';
 import { inSchema } from '../../../src/projections/tables/table-sql.ts';
-import { seededRandom } from '../../../src/random.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { online, signUp } from '../../support/people-online.ts';
 import type { Online } from '../../support/people-online.ts';
 import { eventually } from '../../support/wait-for.ts';

@@ -1,5 +1,5 @@
-import { seededRandom } from '../../../src/random.ts';
-import type { Random } from '../../../src/random.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
+import type { Random } from '../../../src/platform/random.ts';
 import { gqlAnswer, register } from '../../support/graphql-client.ts';
 import type { GraphqlAnswer } from '../../support/graphql-client.ts';
 import { eventually } from '../../support/wait-for.ts';

@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
+import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import type { UserEvent } from '../../../src/events/event-types.ts';
 import { userIdOf, userStreamOf } from '../../../src/events/ids.ts';
 import type { Handle, UserId } from '../../../src/events/ids.ts';
-import { live } from '../../../src/network/live-schema.ts';
-import { newPostId } from '../../../src/network/posts/events.ts';
-import type { PostId } from '../../../src/network/posts/events.ts';
-import type { GraphqlData as Data } from '../../../src/network/rest/endpoint.ts';
+import { live } from '../../../src/network/model/live-schema.ts';
+import { newPostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { GraphqlData as Data } from '../../../src/api/rest/endpoint.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { subscribeLive } from '../../support/live-entries.ts';
 import { eventually } from '../../support/wait-for.ts';

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
+import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import type { UserId } from '../../../src/events/ids.ts';
-import { limits } from '../../../src/limits.ts';
-import { parseProviderAddress } from '../../../src/outside/provider-address.ts';
-import { live } from '../../../src/network/live-schema.ts';
-import { warningsOfPasskeys } from '../../../src/network/passkeys/table.ts';
+import { limits } from '../../../src/config/limits.ts';
+import { parseProviderAddress } from '../../../src/config/addresses/provider-address.ts';
+import { live } from '../../../src/network/model/live-schema.ts';
+import { warningsOfPasskeys } from '../../../src/network/identity/passkeys/table.ts';
 import { makeAuthenticator } from '../../support/authenticator.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { startIdentityProvider } from '../../support/identity-provider.ts';

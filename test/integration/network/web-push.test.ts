@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import { placeText } from '../../../src/events/position.ts';
-import { createPushSender, makeKeys } from '../../../src/network/web-push/send.ts';
+import { createPushSender, makeKeys } from '../../../src/network/feeds/web-push/send.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { startPushService } from '../../support/push-service.ts';
 import type { Device, PushService } from '../../support/push-service.ts';

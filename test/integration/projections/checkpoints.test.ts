@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
-import { silentLogger } from '../../../src/logger.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import { claim, ensureLive, refuseDatabaseOfOtherHistory } from '../../../src/projections/runner/checkpoints.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
 import { eventually } from '../../support/wait-for.ts';

@@ -1,6 +1,6 @@
 import pg from 'pg';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { silentLogger } from '../../../src/logger.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
 import { runAll } from '../../../src/projections/postgres/database.ts';
 import type { Session } from '../../../src/projections/postgres/database.ts';

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
-import { silentLogger } from '../../../src/logger.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
-import { seededRandom } from '../../../src/random.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { bothProjections, usePostgres } from './setup.ts';
 import type { Projected } from './setup.ts';

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { access, chmod, chown, mkdir, readFile, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
-import { silentLogger } from '../../../src/logger.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import { startEmbeddedPostgres, postgresRestartPauseMs, postgresWellAfterMs } from '../../../src/projections/postgres/embedded/server.ts';
 import { findPostgresBinaries } from '../../../src/projections/postgres/embedded/binaries.ts';
 import { findPackagedPostgres } from '../../../src/projections/postgres/embedded/packaged-binaries.ts';
@@ -70,8 +70,8 @@ describe('the embedded PostgreSQL', () => {
     const directory = await tempDir('pg');
     const script = `
       import { startEmbeddedPostgres } from '${join(process.cwd(), 'src/projections/postgres/embedded/server.ts')}';
-      import { systemClock } from '${join(process.cwd(), 'src/clock.ts')}';
-      import { silentLogger } from '${join(process.cwd(), 'src/logger.ts')}';
+      import { systemClock } from '${join(process.cwd(), 'src/platform/clock.ts')}';
+      import { silentLogger } from '${join(process.cwd(), 'src/platform/logger.ts')}';
       const server = await startEmbeddedPostgres({ directory: '${directory}', logger: silentLogger, clock: systemClock, environment: process.env });
       await server.stop();`;
     const file = join(directory, 'start.mts');
@@ -273,8 +273,8 @@ describe('the embedded PostgreSQL', () => {
 const leaving = (directory: string) => `
   void (async () => {
     const { startEmbeddedPostgres } = await import('${join(process.cwd(), 'src/projections/postgres/embedded/server.ts')}');
-    const { systemClock } = await import('${join(process.cwd(), 'src/clock.ts')}');
-    const { silentLogger } = await import('${join(process.cwd(), 'src/logger.ts')}');
+    const { systemClock } = await import('${join(process.cwd(), 'src/platform/clock.ts')}');
+    const { silentLogger } = await import('${join(process.cwd(), 'src/platform/logger.ts')}');
     const server = await startEmbeddedPostgres({ directory: '${directory}', logger: silentLogger, clock: systemClock, environment: process.env });
     console.log(server.pid());
     setInterval(() => {}, 1000);

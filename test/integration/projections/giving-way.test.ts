@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
-import { silentLogger } from '../../../src/logger.ts';
-import { createMetrics } from '../../../src/metrics.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import { createMetrics } from '../../../src/platform/metrics.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import type { ReplayProgress } from '../../../src/projections/replay/progress.ts';

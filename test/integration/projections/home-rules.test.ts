@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { placeOf } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
-import { Entry, showsInHome, showsInPublic } from '../../../src/network/timelines/entry.ts';
-import { silentLogger } from '../../../src/logger.ts';
+import { Entry, showsInHome, showsInPublic } from '../../../src/network/feeds/timelines/entry.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
 import { users, writeHistory } from './history.ts';
 import { bothProjections, usePostgres } from './setup.ts';

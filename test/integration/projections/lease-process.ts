@@ -1,13 +1,13 @@
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import { openLmdbLog } from '../../../src/events/lmdb/log.ts';
-import { silentLogger } from '../../../src/logger.ts';
-import { createMetrics } from '../../../src/metrics.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import { createMetrics } from '../../../src/platform/metrics.ts';
 import { sessionName } from '../../../src/projections/runner/lease.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
 import type { Projection } from '../../../src/projections/projection.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
-import { systemRandom } from '../../../src/random.ts';
+import { systemRandom } from '../../../src/platform/random.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 
 // A projection node to be stopped and killed: applies a log that somebody else writes, and prints its state when it changes. Asked by SIGUSR2, it stops itself

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import { LogCorrupt } from '../../../src/events/event-log.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
-import { silentLogger } from '../../../src/logger.ts';
-import type { Logger } from '../../../src/logger.ts';
-import { createMetrics } from '../../../src/metrics.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import type { Logger } from '../../../src/platform/logger.ts';
+import { createMetrics } from '../../../src/platform/metrics.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { networkProjection, projections } from '../../../src/network/tables.ts';
 import type { Projection } from '../../../src/projections/projection.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
-import { silentLogger } from '../../../src/logger.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
 import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { PostId } from '../../../src/network/posts/events.ts';
+import type { PostId } from '../../../src/network/content/posts/events.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { comparePositions } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
 import type { Page, PageRange } from '../../../src/projections/pages.ts';
-import type { PostRow } from '../../../src/network/rows.ts';
-import type { RelatedUserRow } from '../../../src/network/follows/queries.ts';
+import type { PostRow } from '../../../src/network/model/rows.ts';
+import type { RelatedUserRow } from '../../../src/network/graph/follows/queries.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { usePostgres } from './setup.ts';
 import { createWriter, postIdOf } from './writer.ts';

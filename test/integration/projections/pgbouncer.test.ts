@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { silentLogger } from '../../../src/logger.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
 import { findPgBouncer, startPgBouncer } from '../../support/pgbouncer.ts';
 import { eventually } from '../../support/wait-for.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
-import { silentLogger } from '../../../src/logger.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { replay, rollback } from '../../../src/projections/replay/replay.ts';
-import { seededRandom } from '../../../src/random.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { bothProjections, usePostgres } from './setup.ts';
 import { createWriter, startTime } from './writer.ts';

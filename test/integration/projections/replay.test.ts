@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
-import { silentLogger } from '../../../src/logger.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { databasePoolSize } from '../../../src/projections/postgres/pg-database.ts';
 import { networkProjection } from '../../../src/network/tables.ts';

@@ -1,10 +1,10 @@
 import { newNodeId } from '../../support/node-id.ts';
 import { describe, expect, it } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
-import { silentLogger } from '../../../src/logger.ts';
-import { createMetrics } from '../../../src/metrics.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import { createMetrics } from '../../../src/platform/metrics.ts';
 import { claim } from '../../../src/projections/runner/checkpoints.ts';
 import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import { createReadModel } from '../../../src/network/read-model.ts';
@@ -14,7 +14,7 @@ import { makeMissingTables } from '../../../src/projections/runner/missing-table
 import { networkProjection, projections } from '../../../src/network/tables.ts';
 import type { Projection } from '../../../src/projections/projection.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
-import { seededRandom } from '../../../src/random.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { bothProjections, usePostgres } from './setup.ts';
 import type { Projected } from './setup.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
-import { Popular } from '../../../src/network/search/popular.ts';
+import { Popular } from '../../../src/network/feeds/search/popular.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 import { usePostgres } from './setup.ts';
 import { handleOf, createWriter } from './writer.ts';

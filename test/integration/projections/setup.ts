@@ -1,10 +1,10 @@
 import { newNodeId } from '../../support/node-id.ts';
 import { afterAll, afterEach, beforeAll } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import type { Position } from '../../../src/events/position.ts';
-import { silentLogger } from '../../../src/logger.ts';
-import { createMetrics } from '../../../src/metrics.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import { createMetrics } from '../../../src/platform/metrics.ts';
 import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import { createReadModel } from '../../../src/network/read-model.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
-import { silentLogger } from '../../../src/logger.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
 import { projectionOf } from '../../../src/projections/tables/projection-of.ts';
 import { table } from '../../../src/projections/tables/table.ts';
 import { usePostgres } from './setup.ts';
 import { createWriter, postIdOf } from './writer.ts';
-import { live } from '../../../src/network/live-schema.ts';
+import { live } from '../../../src/network/model/live-schema.ts';
 
 const postgres = usePostgres();
 

@@ -3,9 +3,9 @@ import type { EventLog, ExpectedVersion } from '../../../src/events/event-log.ts
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { runsStream, userIdOf, userStreamOf } from '../../../src/events/ids.ts';
 import type { Handle, RunId, StreamName, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/posts/events.ts';
+import type { PostId } from '../../../src/network/content/posts/events.ts';
 import type { Position } from '../../../src/events/position.ts';
-import { seededRandom } from '../../../src/random.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 
 /** Writes histories to a log as actors would, without deciding anything. */

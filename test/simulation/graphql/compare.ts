@@ -1,11 +1,11 @@
 import { execute, parse, specifiedRules, validate } from 'graphql';
 import type { ExecutionResult, GraphQLError, GraphQLFormattedError } from 'graphql';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import { createErrorMask } from '../../../src/gateway/error-mask.ts';
 import { createGateway } from '../../../src/gateway/http/server.ts';
-import { silentLogger } from '../../../src/logger.ts';
-import { createMetrics } from '../../../src/metrics.ts';
-import { systemRandom } from '../../../src/random.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import { createMetrics } from '../../../src/platform/metrics.ts';
+import { systemRandom } from '../../../src/platform/random.ts';
 import { createWorld, logId } from './world.ts';
 
 export type Variables = Readonly<Record<string, unknown>>;

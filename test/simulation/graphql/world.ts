@@ -2,10 +2,10 @@ import { crc32 } from 'node:zlib';
 import { getNullableType, isAbstractType, isEnumType, isListType, isObjectType } from 'graphql';
 import type { GraphQLObjectType, GraphQLOutputType, GraphQLSchema } from 'graphql';
 import { apiError } from '../../../src/gateway/errors.ts';
-import { networkApi } from '../../../src/network/api.ts';
+import { networkApi } from '../../../src/api/graphql/api.ts';
 import { attachResolvers, createSchema } from '../../../src/gateway/graphql/schema.ts';
-import { seededRandom } from '../../../src/random.ts';
-import type { Random } from '../../../src/random.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
+import type { Random } from '../../../src/platform/random.ts';
 import { oneOf } from '../../integration/network/generate-operation.ts';
 
 // Starling's schema over a made-up network. What a field gives follows from the seed, its place in the answer and its arguments alone, so that whoever

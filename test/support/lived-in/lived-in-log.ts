@@ -1,13 +1,13 @@
 import { startActorHost } from '../../../src/actors/runtime/host.ts';
 import { createCommandClient } from '../../../src/actors/command-client.ts';
 import { createMemorySnapshots } from '../../../src/actors/snapshots/snapshots.ts';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { hashPassword } from '../../../src/gateway/sessions/passwords.ts';
-import { silentLogger } from '../../../src/logger.ts';
-import { createMetrics } from '../../../src/metrics.ts';
-import { seededRandom } from '../../../src/random.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import { createMetrics } from '../../../src/platform/metrics.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { createLocalTransport } from '../../../src/transport/local-transport.ts';
 import { fixedMembership } from '../fixed-membership.ts';
 import { liveForAMonth } from './history.ts';

@@ -1,9 +1,9 @@
 import type { LogId, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/posts/events.ts';
+import type { PostId } from '../../../src/network/content/posts/events.ts';
 import { placeOf } from '../../../src/events/position.ts';
-import { limits } from '../../../src/limits.ts';
-import { readUserLists } from '../../../src/network/follows/queries.ts';
-import type { UserList } from '../../../src/network/follows/queries.ts';
+import { limits } from '../../../src/config/limits.ts';
+import { readUserLists } from '../../../src/network/graph/follows/queries.ts';
+import type { UserList } from '../../../src/network/graph/follows/queries.ts';
 import type { Comparing } from './compare-rows.ts';
 import type { NetworkModel } from './network-model.ts';
 import type { ModelUser } from './model-rows.ts';

@@ -1,7 +1,7 @@
 import type { LogId, UserId } from '../../../src/events/ids.ts';
 import { placeOf } from '../../../src/events/position.ts';
-import { limits } from '../../../src/limits.ts';
-import { readNotifications } from '../../../src/network/notifications/queries.ts';
+import { limits } from '../../../src/config/limits.ts';
+import { readNotifications } from '../../../src/network/feeds/notifications/queries.ts';
 import type { Comparing } from './compare-rows.ts';
 import type { NetworkModel } from './network-model.ts';
 import type { MarksModel, Told } from './marks-model.ts';

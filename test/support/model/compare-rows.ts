@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { PostId } from '../../../src/network/posts/events.ts';
+import type { PostId } from '../../../src/network/content/posts/events.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { Session } from '../../../src/projections/postgres/database.ts';
 import type { JobContext } from '../../../src/cli/control/server.ts';
-import type { Findings } from '../../../src/cli/verify/findings.ts';
+import type { Findings } from '../../../src/operations/verify/findings.ts';
 import type { NetworkModel } from './network-model.ts';
 import { digestOf, digestsOf } from './model-rows.ts';
 import type { ModelUser } from './model-rows.ts';

@@ -1,10 +1,10 @@
 import { crc32 } from 'node:zlib';
-import type { PostId } from '../../../src/network/posts/events.ts';
+import type { PostId } from '../../../src/network/content/posts/events.ts';
 import type { UserId } from '../../../src/events/ids.ts';
-import { partsOfName, wordsOfUser } from '../../../src/network/search/tables.ts';
-import { authorWord } from '../../../src/network/search/terms.ts';
+import { partsOfName, wordsOfUser } from '../../../src/network/feeds/search/tables.ts';
+import { authorWord } from '../../../src/network/feeds/search/terms.ts';
 import { textArray } from '../../../src/projections/postgres/database.ts';
-import { wordsOf } from '../../../src/words/search-words.ts';
+import { wordsOf } from '../../../src/text/search-words.ts';
 import type { Comparing } from './compare-rows.ts';
 import { rowsOf } from './compare-rows.ts';
 

@@ -1,10 +1,10 @@
 import type { LogId, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/posts/events.ts';
+import type { PostId } from '../../../src/network/content/posts/events.ts';
 import { comparePositions, placeOf } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
-import { limits } from '../../../src/limits.ts';
-import { readHomeTimeline } from '../../../src/network/timelines/home.ts';
-import type { PostRow } from '../../../src/network/rows.ts';
+import { limits } from '../../../src/config/limits.ts';
+import { readHomeTimeline } from '../../../src/network/feeds/timelines/home.ts';
+import type { PostRow } from '../../../src/network/model/rows.ts';
 import type { Comparing } from './compare-rows.ts';
 import type { NetworkModel } from './network-model.ts';
 import type { ModelPost, ModelUser, When } from './model-rows.ts';

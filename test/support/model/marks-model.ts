@@ -1,11 +1,11 @@
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import type { UserEvent } from '../../../src/events/event-types.ts';
 import { userOfStream } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/posts/events.ts';
+import type { PostId } from '../../../src/network/content/posts/events.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { placeOf } from '../../../src/events/position.ts';
-import { entitiesOf } from '../../../src/words/entities.ts';
-import type { NotificationKind } from '../../../src/network/notifications/queries.ts';
+import { entitiesOf } from '../../../src/text/entities.ts';
+import type { NotificationKind } from '../../../src/network/feeds/notifications/queries.ts';
 import type { NetworkModel } from './network-model.ts';
 
 // What users did with posts and with each other, and what others were told of it: one event after the other, in the simplest way.

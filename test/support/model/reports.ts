@@ -1,8 +1,8 @@
-import type { PostId } from '../../../src/network/posts/events.ts';
-import type { ReportClosed, ReportId, ReportMade } from '../../../src/network/reports/events.ts';
+import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { ReportClosed, ReportId, ReportMade } from '../../../src/network/moderation/reports/events.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { Session } from '../../../src/projections/postgres/database.ts';
-import type { Findings } from '../../../src/cli/verify/findings.ts';
+import type { Findings } from '../../../src/operations/verify/findings.ts';
 
 /** What users told the operators, made from the log: one event after the other. */
 export type ReportModel = Map<ReportId, ModelReport>;

@@ -3,7 +3,7 @@ import { runsStream } from '../../../src/events/ids.ts';
 import type { RunId } from '../../../src/events/ids.ts';
 import type { Session } from '../../../src/projections/postgres/database.ts';
 import { placeOfEvent } from '../../../src/events/position.ts';
-import type { Findings } from '../../../src/cli/verify/findings.ts';
+import type { Findings } from '../../../src/operations/verify/findings.ts';
 
 // The runs, and how many events of each type they have. An event belongs to the last run that was started before it.
 // The distribution over the seconds is kept as two sums, of the seconds and of their squares: a long log has too many seconds for the memory.

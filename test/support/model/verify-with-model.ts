@@ -1,7 +1,7 @@
-import { createFindings } from '../../../src/cli/verify/findings.ts';
-import type { Fault } from '../../../src/cli/verify/findings.ts';
-import { createLogWalk } from '../../../src/cli/verify/log-walk.ts';
-import { verifySystem } from '../../../src/cli/verify/verify-system.ts';
+import { createFindings } from '../../../src/operations/verify/findings.ts';
+import type { Fault } from '../../../src/operations/verify/findings.ts';
+import { createLogWalk } from '../../../src/operations/verify/log-walk.ts';
+import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
 import { commitOfPlace } from '../../../src/events/position.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
@@ -17,7 +17,7 @@ import { createMarksModel } from './marks-model.ts';
 import { createNetworkModel } from './network-model.ts';
 import { compareReports } from './reports.ts';
 import { createStatisticsModel } from './statistics-model.ts';
-import { live } from '../../../src/network/live-schema.ts';
+import { live } from '../../../src/network/model/live-schema.ts';
 import { statisticsProjection } from '../../../src/projections/statistics/projection.ts';
 
 // `verify` rebuilds rows with the projections' own code, so it cannot see a mistake in that code. The model in this folder can: it is written apart

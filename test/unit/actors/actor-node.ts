@@ -9,9 +9,9 @@ import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts'
 import { newCommandId, parseHandle, userIdOf, userStreamOf } from '../../../src/events/ids.ts';
 import type { CommandId, UserId } from '../../../src/events/ids.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
-import type { Logger } from '../../../src/logger.ts';
-import { createMetrics } from '../../../src/metrics.ts';
-import { seededRandom } from '../../../src/random.ts';
+import type { Logger } from '../../../src/platform/logger.ts';
+import { createMetrics } from '../../../src/platform/metrics.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { createLocalTransport } from '../../../src/transport/local-transport.ts';
 import { commandSubject, shardOf } from '../../../src/transport/transport.ts';
 import type { Message } from '../../../src/transport/transport.ts';

@@ -12,9 +12,9 @@ import {
   createCommandClient,
 } from '../../../src/actors/command-client.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
-import { silentLogger } from '../../../src/logger.ts';
-import { limits } from '../../../src/limits.ts';
-import { seededRandom } from '../../../src/random.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import { limits } from '../../../src/config/limits.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { MessageTooLarge, NoResponders, RequestTimeout, TransportClosed } from '../../../src/transport/transport.ts';
 import type { Message, Transport } from '../../../src/transport/transport.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';

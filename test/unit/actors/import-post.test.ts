@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { formatOf } from '../../../src/actors/messages.ts';
 import { generationOf } from '../../../src/events/codec.ts';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
-import type { ImportPost } from '../../../src/network/posts/commands.ts';
-import { postEvents } from '../../../src/network/posts/events.ts';
-import type { PostCreated } from '../../../src/network/posts/events.ts';
+import type { ImportPost } from '../../../src/network/content/posts/commands.ts';
+import { postEvents } from '../../../src/network/content/posts/events.ts';
+import type { PostCreated } from '../../../src/network/content/posts/events.ts';
 import { annRegistered, bob, given, post1, post2 } from './given.ts';
 
 const command: ImportPost = { type: 'ImportPost', postId: post1, text: 'old', history: { editedAt: 5, parentUnavailable: true } };

@@ -4,7 +4,7 @@ import type { Answer, CommandEnvelope, Deadline } from '../../../src/actors/mess
 import { createTryOnce, suspectMs } from '../../../src/actors/command-client.ts';
 import type { Peer } from '../../../src/actors/cluster/members.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
-import { silentLogger } from '../../../src/logger.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import { NoResponders, shardOf } from '../../../src/transport/transport.ts';
 import type { Message, Transport } from '../../../src/transport/transport.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';

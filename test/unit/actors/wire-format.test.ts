@@ -5,7 +5,7 @@ import type { Command } from '../../../src/actors/decider.ts';
 import type { Answer, CommandEnvelope } from '../../../src/actors/messages.ts';
 import { fingerprintOf, isStorable } from '../../../src/actors/decider.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { ann, bob, post1, post2, registerAnn } from './given.ts';
 import { decider } from '../../../src/network/commands.ts';
 

@@ -6,13 +6,13 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { extract } from 'tar';
 import { describe, expect, it } from 'vitest';
-import { assertReplaceable, draftOf, pack } from '../../../src/cli/backup/archive.ts';
-import { createManifest, manifestName, verifyManifest } from '../../../src/cli/backup/manifest.ts';
-import { saveSessions } from '../../../src/cli/backup/saved-sessions.ts';
-import { isSameLog } from '../../../src/cli/copy/log-address.ts';
+import { assertReplaceable, draftOf, pack } from '../../../src/operations/backup/archive.ts';
+import { createManifest, manifestName, verifyManifest } from '../../../src/operations/backup/manifest.ts';
+import { saveSessions } from '../../../src/operations/backup/saved-sessions.ts';
+import { isSameLog } from '../../../src/operations/log-copy/log-address.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import { tempDir } from '../../support/temp-dir.ts';
-import { pictureEntries } from '../../../src/cli/backup/saved-pictures.ts';
+import { pictureEntries } from '../../../src/operations/backup/saved-pictures.ts';
 import { openFileStore } from '../../../src/media/store/in-files.ts';
 
 const about = { format: 1, createdAt: '2026-01-01T00:00:00.000Z', logId: 'id', commits: 3, position: null, sessions: 1 };

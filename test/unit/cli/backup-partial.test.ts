@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { mkdir, readdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { gatherBeside } from '../../../src/cli/backup/partial.ts';
-import { emptyInSteps } from '../../../src/cli/backup/share-disk.ts';
+import { gatherBeside } from '../../../src/operations/backup/partial.ts';
+import { emptyInSteps } from '../../../src/operations/backup/share-disk.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 test('a backup removes what killed ones have left beside its file, and nothing else', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { CommandWindow } from '../../../src/cli/verify/command-window.ts';
+import { CommandWindow } from '../../../src/operations/verify/command-window.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 
 const day = limits.rememberedCommandsMs;
 const id = (number: number) => `c ${number}` as CommandId;

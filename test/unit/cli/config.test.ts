@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { ConfigError, narrowEnvironment, readConfig, unknownVariables } from '../../../src/config.ts';
-import { defaultPostsMemoryMb, defaultTimelineMemoryMb } from '../../../src/machine-memory.ts';
+import { ConfigError, narrowEnvironment, readConfig, unknownVariables } from '../../../src/config/config.ts';
+import { defaultPostsMemoryMb, defaultTimelineMemoryMb } from '../../../src/platform/machine-memory.ts';
 
 describe('readConfig', () => {
   it('has a default for everything', () => {

@@ -10,7 +10,7 @@ import type { Progress } from '../../../src/cli/control/protocol.ts';
 import { JobFailed, jobNames } from '../../../src/cli/control/protocol.ts';
 import type { RunJob } from '../../../src/cli/control/server.ts';
 import { controlConnectionsMax, controlRequestBytesMax, serveControl } from '../../../src/cli/control/server.ts';
-import { silentLogger } from '../../../src/logger.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { eventually } from '../../support/wait-for.ts';
 

@@ -3,8 +3,8 @@ import { once } from 'node:events';
 import { chmod, mkdir, readFile, readdir, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { controlSocketOf, openDataDirectory, requireDataDirectory } from '../../../src/disk/data-directory.ts';
-import { DirectoryInUse, holderOf, lockDirectory } from '../../../src/disk/directory-lock.ts';
+import { controlSocketOf, openDataDirectory, requireDataDirectory } from '../../../src/platform/disk/data-directory.ts';
+import { DirectoryInUse, holderOf, lockDirectory } from '../../../src/platform/disk/directory-lock.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 describe('openDataDirectory', () => {
@@ -150,7 +150,7 @@ describe('the lock of a directory', () => {
     const path = await tempDir();
     await writeFile(join(path, 'lock.3'), 'of a dead one');
     const script = `
-      import { lockDirectory } from ${JSON.stringify(new URL('../../../src/disk/directory-lock.ts', import.meta.url).href)};
+      import { lockDirectory } from ${JSON.stringify(new URL('../../../src/platform/disk/directory-lock.ts', import.meta.url).href)};
       try { await lockDirectory(${JSON.stringify(path)}); console.log('held'); } catch (error) { console.log(error.code); }
       setTimeout(() => {}, 60_000);
     `;

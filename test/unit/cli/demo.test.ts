@@ -1,11 +1,11 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { CommandClient } from '../../../src/actors/command-client.ts';
-import { startDemo } from '../../../src/cli/demo/demo.ts';
-import { handles } from '../../../src/cli/demo/people.ts';
+import { startDemo } from '../../../src/operations/demo/demo.ts';
+import { handles } from '../../../src/operations/demo/people.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { newCommandId, parseHandle, userIdOf } from '../../../src/events/ids.ts';
 import { hashPassword } from '../../../src/gateway/sessions/passwords.ts';
-import { silentLogger } from '../../../src/logger.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import { readAll } from '../../support/whole-log.ts';
 import { startNode } from '../actors/actor-node.ts';
 

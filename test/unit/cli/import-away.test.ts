@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { CommandClient } from '../../../src/actors/command-client.ts';
 import type { Answer } from '../../../src/actors/messages.ts';
-import { importNetwork } from '../../../src/cli/import/import-network.ts';
-import { importTriesMax } from '../../../src/cli/import/sending/send-commands.ts';
-import { systemClock } from '../../../src/clock.ts';
+import { importNetwork } from '../../../src/operations/import/import-network.ts';
+import { importTriesMax } from '../../../src/operations/import/sending/send-commands.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import type { LogId } from '../../../src/events/ids.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createAuthors, createCommandIds, createFingerprints, importedPostId } from '../../../src/cli/import/authors.ts';
-import { readLines } from '../../../src/cli/import/text/lines.ts';
+import { createAuthors, createCommandIds, createFingerprints, importedPostId } from '../../../src/operations/import/authors.ts';
+import { readLines } from '../../../src/operations/import/text/lines.ts';
 import { parseCommandId } from '../../../src/events/ids.ts';
-import { parsePostId } from '../../../src/network/posts/events.ts';
-import { limits } from '../../../src/limits.ts';
+import { parsePostId } from '../../../src/network/content/posts/events.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 async function fileOf(content: string | Uint8Array): Promise<string> {

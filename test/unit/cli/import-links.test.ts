@@ -4,10 +4,10 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import type { CommandClient } from '../../../src/actors/command-client.ts';
 import type { Command } from '../../../src/actors/decider.ts';
-import { importNetwork } from '../../../src/cli/import/import-network.ts';
+import { importNetwork } from '../../../src/operations/import/import-network.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { parseHandle, userIdOf } from '../../../src/events/ids.ts';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 const namespace = '2b5e0d3c-7f5a-4d55-9f0e-6a3f3a4b0c11';

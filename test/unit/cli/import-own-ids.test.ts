@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type { CommandClient, Wanted } from '../../../src/actors/command-client.ts';
 import { commandMessage } from '../../../src/actors/messages.ts';
 import type { Answer } from '../../../src/actors/messages.ts';
-import { importNetwork } from '../../../src/cli/import/import-network.ts';
+import { importNetwork } from '../../../src/operations/import/import-network.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { startNode } from '../actors/actor-node.ts';
 import { deadlineIn } from '../actors/given.ts';

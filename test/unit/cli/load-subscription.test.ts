@@ -1,8 +1,8 @@
 import { createServer } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import { subscribeToHome } from '../../../src/cli/load/subscription.ts';
-import { systemClock } from '../../../src/clock.ts';
+import { subscribeToHome } from '../../../src/operations/load/subscription.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import { eventually } from '../../support/wait-for.ts';
 
 it('a connection may be cut before it is open, and is opened again', async () => {

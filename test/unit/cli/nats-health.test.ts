@@ -1,9 +1,9 @@
 import { mkdir, readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { natsHealthOf, natsHealthPollMs, natsLeaderlessPolls, superviseNatsHealth } from '../../../src/cli/cluster/nats-health.ts';
-import type { MetaCluster, NatsHealth } from '../../../src/cli/cluster/nats-health.ts';
-import { configureNatsServers, countNatsServers } from '../../../src/cli/cluster/nats-servers.ts';
+import { natsHealthOf, natsHealthPollMs, natsLeaderlessPolls, superviseNatsHealth } from '../../../src/operations/cluster/nats-health.ts';
+import type { MetaCluster, NatsHealth } from '../../../src/operations/cluster/nats-health.ts';
+import { configureNatsServers, countNatsServers } from '../../../src/operations/cluster/nats-servers.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 

@@ -1,6 +1,6 @@
 import { tmpdir } from 'node:os';
 import { expect, test } from 'vitest';
-import { networkFileSystemOf } from '../../../src/disk/network-file-system.ts';
+import { networkFileSystemOf } from '../../../src/platform/disk/network-file-system.ts';
 
 test.skipIf(process.platform !== 'linux')('knows file systems on other machines, also where the number has a sign', async () => {
   const typed = (type: number) => networkFileSystemOf('/data', async () => ({ type }));

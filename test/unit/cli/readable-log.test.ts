@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readableLine } from '../../../src/cli/cluster/readable-log.ts';
+import { readableLine } from '../../../src/operations/cluster/readable-log.ts';
 
 test('a line of our own becomes a time, a message and its fields', () => {
   const line = JSON.stringify({ level: 30, time: '2026-01-02T03:04:05.678Z', node: 'a1', shards: 3, path: 'a b', msg: 'node started' });

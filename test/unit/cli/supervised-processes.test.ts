@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import type { SpawnOptions } from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import { expect, onTestFinished, test } from 'vitest';
-import { superviseProcesses } from '../../../src/cli/cluster/processes.ts';
+import { superviseProcesses } from '../../../src/operations/cluster/processes.ts';
 import type { Terminal } from '../../../src/cli/terminal/terminal.ts';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import { eventually } from '../../support/wait-for.ts';
 
 function listen(): { readonly terminal: Terminal; readonly lines: string[] } {

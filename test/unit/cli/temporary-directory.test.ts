@@ -1,8 +1,8 @@
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { expect, it } from 'vitest';
-import { openTemporaryDirectory } from '../../../src/disk/temporary-directory.ts';
-import { identityOf } from '../../../src/disk/process-identity.ts';
+import { openTemporaryDirectory } from '../../../src/platform/disk/temporary-directory.ts';
+import { identityOf } from '../../../src/platform/disk/process-identity.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 it('goes with its node; one that a killed node has left goes with the next start, and nothing else does', async () => {

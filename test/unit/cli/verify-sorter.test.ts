@@ -1,9 +1,9 @@
 import { readdir } from 'node:fs/promises';
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { createFindings } from '../../../src/cli/verify/findings.ts';
-import { createSorter } from '../../../src/cli/verify/sorter.ts';
-import { createSpill } from '../../../src/cli/verify/spill.ts';
+import { createFindings } from '../../../src/operations/verify/findings.ts';
+import { createSorter } from '../../../src/operations/verify/sorter.ts';
+import { createSpill } from '../../../src/operations/verify/spill.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 const quiet = { signal: new AbortController().signal, report: () => undefined };

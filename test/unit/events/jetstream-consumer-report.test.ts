@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { JetStreamRefused } from '../../../src/events/jetstream/api.ts';
 import { createConsumerReport } from '../../../src/events/jetstream/delivery/consumer-report.ts';
-import { silentLogger } from '../../../src/logger.ts';
-import { NatsRequestFailed } from '../../../src/nats/pending-requests.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import { NatsRequestFailed } from '../../../src/platform/nats/pending-requests.ts';
 
 test('that the log gives no consumer is told once for each reason, and that it does again', () => {
   const lines: string[] = [];

@@ -4,8 +4,8 @@ import { createConsumerReport } from '../../../src/events/jetstream/delivery/con
 import { consumerTriesMax } from '../../../src/events/jetstream/delivery/create-consumer.ts';
 import type { DeliveryPorts } from '../../../src/events/jetstream/delivery/options.ts';
 import { oneByOneMs } from '../../../src/events/jetstream/delivery/one-by-one.ts';
-import { silentLogger } from '../../../src/logger.ts';
-import { seededRandom } from '../../../src/random.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 
 const patienceMs = 4_000;

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { LogUnavailable } from '../../../src/events/event-log.ts';
 import type { StreamInfo } from '../../../src/events/jetstream/api.ts';
 import { createLeadership, silentReplicas } from '../../../src/events/jetstream/leadership.ts';
-import { silentLogger } from '../../../src/logger.ts';
-import type { Logger } from '../../../src/logger.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import type { Logger } from '../../../src/platform/logger.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
 /** A leader whose replicas were last heard from at these times; undefined: never. */

@@ -1,7 +1,7 @@
 import type { ServerInfo } from 'nats';
 import { expect, test } from 'vitest';
 import { watchServers } from '../../../src/events/jetstream/servers.ts';
-import { silentLogger } from '../../../src/logger.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 
 const infoOf = (version: string) => ({ version, max_payload: 1_048_576 }) as ServerInfo;
 

@@ -4,7 +4,7 @@ import { parseLogId } from '../../../src/events/ids.ts';
 import type { LogId } from '../../../src/events/ids.ts';
 import { comparePositions, formatPosition, lastPositionOf, parsePosition, placeOf, positionOf } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 
 const positions: fc.Arbitrary<Position> = fc.record({
   logId: fc.uuid() as unknown as fc.Arbitrary<LogId>,

@@ -5,13 +5,13 @@ import type { AddressInfo } from 'node:net';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { fastify } from 'fastify';
 import { expect, test } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
-import type { Clock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
+import type { Clock } from '../../../src/platform/clock.ts';
 import type { GatewayServices } from '../../../src/gateway/context.ts';
 import { Admission, guardRequests } from '../../../src/gateway/http/admission.ts';
-import { Origins } from '../../../src/gateway/http/asker.ts';
-import { limits } from '../../../src/limits.ts';
-import { createMetrics } from '../../../src/metrics.ts';
+import { Origins } from '../../../src/gateway/http/client-info.ts';
+import { limits } from '../../../src/config/limits.ts';
+import { createMetrics } from '../../../src/platform/metrics.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 import { eventually } from '../../support/wait-for.ts';
 

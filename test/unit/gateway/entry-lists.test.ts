@@ -1,11 +1,11 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { Handle, LogId, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/posts/events.ts';
-import type { PostRow, UserRow } from '../../../src/network/rows.ts';
-import { Entry, rowOfNewPost } from '../../../src/network/timelines/entry.ts';
-import { unpacked } from '../../../src/network/timelines/memory/kept-entries.ts';
-import { TimelineIndex, placeOf, placeOfEntry, skippedMax } from '../../../src/network/timelines/memory/timeline-index.ts';
-import { seededRandom } from '../../../src/random.ts';
+import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostRow, UserRow } from '../../../src/network/model/rows.ts';
+import { Entry, rowOfNewPost } from '../../../src/network/feeds/timelines/entry.ts';
+import { unpacked } from '../../../src/network/feeds/timelines/memory/kept-entries.ts';
+import { TimelineIndex, placeOf, placeOfEntry, skippedMax } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { memoryAfterCollection } from '../../support/heap.ts';
 
 const idOf = (user: number) => `${user.toString(16).padStart(8, '0')}-0000-4000-8000-000000000000` as UserId;

@@ -4,12 +4,12 @@ import { createErrorMask } from '../../../src/gateway/error-mask.ts';
 import { apiError } from '../../../src/gateway/errors.ts';
 import { prepareDocument } from '../../../src/gateway/graphql/documents.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
-import type { Logger } from '../../../src/logger.ts';
-import { createMetrics } from '../../../src/metrics.ts';
+import type { Logger } from '../../../src/platform/logger.ts';
+import { createMetrics } from '../../../src/platform/metrics.ts';
 import { DatabaseUnavailable } from '../../../src/projections/postgres/database.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
-import { seededRandom } from '../../../src/random.ts';
-import { networkApi } from '../../../src/network/api.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
+import { networkApi } from '../../../src/api/graphql/api.ts';
 
 const logged: { fields: Record<string, unknown>; message: string }[] = [];
 const logger = {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { PostId } from '../../../src/network/posts/events.ts';
-import type { PostRow } from '../../../src/network/rows.ts';
-import type { Entry } from '../../../src/network/timelines/entry.ts';
-import { FreshCounts } from '../../../src/network/timelines/pages.ts';
+import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostRow } from '../../../src/network/model/rows.ts';
+import type { Entry } from '../../../src/network/feeds/timelines/entry.ts';
+import { FreshCounts } from '../../../src/network/feeds/timelines/pages.ts';
 
 const entryOf = (postId: string) =>
   ({ postId, row: { id: postId, text: `text of ${postId}`, author: { name: 'Ann' } } }) as unknown as Entry;

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { buildSchema, parse, validate } from 'graphql';
 import { expect, test } from 'vitest';
-import { readSchemaText } from '../../../src/network/schema.ts';
+import { readSchemaText } from '../../../src/api/graphql/schema-text.ts';
 
 const source = (name: string) => readFile(new URL(`../../../src/${name}`, import.meta.url), 'utf8');
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Happenings } from '../../../src/network/machine-room/happenings.ts';
-import type { WatchedNode } from '../../../src/network/machine-room/happenings.ts';
+import { Happenings } from '../../../src/network/reporting/dashboard/happenings.ts';
+import type { WatchedNode } from '../../../src/network/reporting/dashboard/happenings.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
 test('tells who came, who stopped, and who does not answer any more', async () => {

@@ -2,7 +2,7 @@ import { GraphQLInt, buildSchema, getNamedType, getNullableType, isListType, isO
 import type { GraphQLNamedType } from 'graphql';
 import { expect, test } from 'vitest';
 import { assumedSizeOf } from '../../../src/gateway/graphql/documents.ts';
-import { readSchemaText } from '../../../src/network/schema.ts';
+import { readSchemaText } from '../../../src/api/graphql/schema-text.ts';
 
 const fieldsOf = (type: GraphQLNamedType) => (isObjectType(type) ? Object.values(type.getFields()) : []);
 

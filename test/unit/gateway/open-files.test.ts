@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { connectionsPossible, filesReserved } from '../../../src/gateway/http/open-files.ts';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 
 const saying = (soft: string) =>
   `Limit                     Soft Limit           Hard Limit           Units\nMax processes             7823                 7823                 processes\nMax open files            ${soft}               1048576              files\n`;

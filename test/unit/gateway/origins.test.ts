@@ -1,6 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { describe, expect, test } from 'vitest';
-import { Origins, parseOrigin, parsePublicUrl } from '../../../src/gateway/http/asker.ts';
+import { Origins, parseOrigin, parsePublicUrl } from '../../../src/gateway/http/client-info.ts';
 
 const request = (headers: IncomingMessage['headers']) => ({ headers }) as IncomingMessage;
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createOutageLog } from '../../../src/gateway/outage-log.ts';
-import { silentLogger } from '../../../src/logger.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
 test('an outage writes one line a second with how many requests met it, and begins again at once the next time', async () => {

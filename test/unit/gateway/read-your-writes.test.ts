@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { LogId, UserId } from '../../../src/events/ids.ts';
-import type { Context } from '../../../src/network/context.ts';
-import { Loaders, waitForAtLeast } from '../../../src/network/context.ts';
+import type { Context } from '../../../src/network/model/context.ts';
+import { Loaders, waitForAtLeast } from '../../../src/network/model/context.ts';
 import type { ProjectionName } from '../../../src/projections/projection.ts';
 import type { ReadModel } from '../../../src/network/read-model.ts';
 

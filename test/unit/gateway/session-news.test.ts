@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { startSessionNews, sessionHeartbeatMs } from '../../../src/gateway/sessions/sessions-postgres.ts';
-import { silentLogger } from '../../../src/logger.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
-import { systemRandom } from '../../../src/random.ts';
+import { systemRandom } from '../../../src/platform/random.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
 test('a connection that is lost as it begins to listen is replaced with the next beat, not when beats have stayed out', async () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
-import { UserNumbers } from '../../../src/network/timelines/memory/relations.ts';
-import { seededRandom } from '../../../src/random.ts';
+import { UserNumbers } from '../../../src/network/feeds/timelines/memory/relations.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 
 test('each user gets the next number, and keeps it', () => {
   const random = seededRandom(1);

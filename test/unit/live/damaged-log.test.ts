@@ -1,22 +1,22 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import { LogCorrupt } from '../../../src/events/event-log.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
-import type { PostStream } from '../../../src/network/timelines/pushes/live-feed.ts';
+import type { PostStream } from '../../../src/network/feeds/timelines/pushes/live-feed.ts';
 import { Throughput } from '../../../src/gateway/live/throughput.ts';
 import type { ThroughputStream } from '../../../src/gateway/live/throughput.ts';
 import { LiveStream } from '../../../src/gateway/live/live-stream.ts';
-import { silentLogger } from '../../../src/logger.ts';
-import { createMetrics } from '../../../src/metrics.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import { createMetrics } from '../../../src/platform/metrics.ts';
 import type { CaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import type { ReadModel } from '../../../src/network/read-model.ts';
-import { seededRandom } from '../../../src/random.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { userIdNumber } from './world.ts';
 import { eventTypes } from '../../../src/network/events.ts';
-import { startTimelines } from '../../../src/network/timelines/start.ts';
+import { startTimelines } from '../../../src/network/feeds/timelines/start.ts';
 
 const damage = new LogCorrupt('commit 7: is not JSON');
 

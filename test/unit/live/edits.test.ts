@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { PostWatchers } from '../../../src/network/edits/watchers.ts';
-import { createMetrics } from '../../../src/metrics.ts';
-import type { PostId } from '../../../src/network/posts/events.ts';
-import type { PostRow } from '../../../src/network/rows.ts';
-import { Entry, PushedPost } from '../../../src/network/timelines/entry.ts';
-import { takenBackBy } from '../../../src/network/timelines/pushes/who-gets-a-push.ts';
+import { PostWatchers } from '../../../src/network/content/edits/watchers.ts';
+import { createMetrics } from '../../../src/platform/metrics.ts';
+import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostRow } from '../../../src/network/model/rows.ts';
+import { Entry, PushedPost } from '../../../src/network/feeds/timelines/entry.ts';
+import { takenBackBy } from '../../../src/network/feeds/timelines/pushes/who-gets-a-push.ts';
 import { breathe, userIdNumber } from './world.ts';
 
 const user = userIdNumber(1);

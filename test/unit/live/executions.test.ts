@@ -1,12 +1,12 @@
 import { isObjectType, parse } from 'graphql';
 import { describe, expect, test } from 'vitest';
-import type { Context } from '../../../src/network/context.ts';
+import type { Context } from '../../../src/network/model/context.ts';
 import { dependsOnViewer, traitsOf } from '../../../src/gateway/websocket/document-traits.ts';
 import { Executions } from '../../../src/gateway/websocket/operations.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { postRow, userIdNumber } from './world.ts';
-import { networkApi } from '../../../src/network/api.ts';
-import { Entry, PushedPost } from '../../../src/network/timelines/entry.ts';
+import { networkApi } from '../../../src/api/graphql/api.ts';
+import { Entry, PushedPost } from '../../../src/network/feeds/timelines/entry.ts';
 
 const schema = createSchema(networkApi);
 const [ann, ben] = [userIdNumber(1), userIdNumber(2)];

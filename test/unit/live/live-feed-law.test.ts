@@ -1,13 +1,13 @@
 import { afterEach, expect, test } from 'vitest';
-import type { PostId } from '../../../src/network/posts/events.ts';
+import type { PostId } from '../../../src/network/content/posts/events.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { comparePositions } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
-import type { PostStream } from '../../../src/network/timelines/pushes/live-feed.ts';
-import { seededRandom } from '../../../src/random.ts';
+import type { PostStream } from '../../../src/network/feeds/timelines/pushes/live-feed.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { breathe, createWorld, userIdNumber } from './world.ts';
 import type { Happened, World } from './world.ts';
-import type { PushedPost } from '../../../src/network/timelines/entry.ts';
+import type { PushedPost } from '../../../src/network/feeds/timelines/entry.ts';
 
 // The meaning of a push, checked over seeded interleavings of everything that can happen: an entry comes exactly once where the relation held from the
 // cursor (or from the entry, if that is later) to its delivery, either way where it changed in between, and never where it did not hold.

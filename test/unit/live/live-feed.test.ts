@@ -1,9 +1,9 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { comparePositions } from '../../../src/events/position.ts';
 import { LiveStream } from '../../../src/gateway/live/live-stream.ts';
-import { handOverEventsMax, handOversMax } from '../../../src/network/timelines/pushes/hand-over.ts';
-import type { PostStream } from '../../../src/network/timelines/pushes/live-feed.ts';
-import { limits } from '../../../src/limits.ts';
+import { handOverEventsMax, handOversMax } from '../../../src/network/feeds/timelines/pushes/hand-over.ts';
+import type { PostStream } from '../../../src/network/feeds/timelines/pushes/live-feed.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { breathe, createWorld, userIdNumber } from './world.ts';
 import type { World } from './world.ts';

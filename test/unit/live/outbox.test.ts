@@ -1,6 +1,6 @@
 import { Writable } from 'node:stream';
 import { expect, test } from 'vitest';
-import { systemClock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
 import { createOutbox } from '../../../src/gateway/websocket/client.ts';
 import { eventually } from '../../support/wait-for.ts';
 

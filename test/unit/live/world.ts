@@ -1,26 +1,26 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { systemClock } from '../../../src/clock.ts';
-import type { Clock } from '../../../src/clock.ts';
+import { systemClock } from '../../../src/platform/clock.ts';
+import type { Clock } from '../../../src/platform/clock.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import type { Handle, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/posts/events.ts';
+import type { PostId } from '../../../src/network/content/posts/events.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { comparePositions } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { Throughput } from '../../../src/gateway/live/throughput.ts';
-import { silentLogger } from '../../../src/logger.ts';
-import { createMetrics } from '../../../src/metrics.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import { createMetrics } from '../../../src/platform/metrics.ts';
 import type { CaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import { DatabaseUnavailable } from '../../../src/projections/postgres/database.ts';
-import type { GoneEntry, HandOver } from '../../../src/network/timelines/hand-over.ts';
-import type { PostRow } from '../../../src/network/rows.ts';
+import type { GoneEntry, HandOver } from '../../../src/network/feeds/timelines/hand-over.ts';
+import type { PostRow } from '../../../src/network/model/rows.ts';
 import type { ReadModel } from '../../../src/network/read-model.ts';
-import { seededRandom } from '../../../src/random.ts';
-import type { Random } from '../../../src/random.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
+import type { Random } from '../../../src/platform/random.ts';
 import { eventTypes } from '../../../src/network/events.ts';
-import { startTimelines } from '../../../src/network/timelines/start.ts';
+import { startTimelines } from '../../../src/network/feeds/timelines/start.ts';
 
 export interface Happened {
   readonly position: Position;

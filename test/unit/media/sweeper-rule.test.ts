@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 
-// The rule of src/network/media/sweeper.ts, for one upload, in every order of what can happen. It takes for granted that a command ends before the
+// The rule of src/network/instance/media/sweeper.ts, for one upload, in every order of what can happen. It takes for granted that a command ends before the
 // lease of its claim does. test/integration/media/sweeper.test.ts holds the SQL to each part of the rule.
 
 const rule = { claimRenews: true, usesNotedTime: true, waitsForReadModel: true, markStopsClaims: true };

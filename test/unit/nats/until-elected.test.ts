@@ -1,6 +1,6 @@
 import { ErrorCode, NatsError } from 'nats';
 import { expect, test } from 'vitest';
-import { untilElected } from '../../../src/nats/until-elected.ts';
+import { untilElected } from '../../../src/platform/nats/until-elected.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 
 /** What becomes of a request that fails like this for so long. */

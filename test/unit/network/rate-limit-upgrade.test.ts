@@ -3,10 +3,10 @@ import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userIdOf, userStreamOf } from '../../../src/events/ids.ts';
 import type { Handle, RunId, StreamName } from '../../../src/events/ids.ts';
 import { openLmdbLog } from '../../../src/events/lmdb/log.ts';
-import { silentLogger } from '../../../src/logger.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
 import { eventTypes } from '../../../src/network/events.ts';
-import { predatesRateLimits } from '../../../src/network/rates/upgrade.ts';
-import { seededRandom } from '../../../src/random.ts';
+import { predatesRateLimits } from '../../../src/network/instance/rate-limits/upgrade.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 
 test('a log predates rate limits if it has users and no newer events', async () => {

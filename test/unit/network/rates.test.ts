@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { readConfig } from '../../../src/config.ts';
-import { silentLogger } from '../../../src/logger.ts';
-import { startRates } from '../../../src/network/rates/rates.ts';
-import { seededRandom } from '../../../src/random.ts';
+import { readConfig } from '../../../src/config/config.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import { startRates } from '../../../src/network/instance/rate-limits/rates.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
 const hourMs = 3_600_000;

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
-import type { PostId } from '../../../src/network/posts/events.ts';
+import type { PostId } from '../../../src/network/content/posts/events.ts';
 import type { UserId } from '../../../src/events/ids.ts';
-import { follows } from '../../../src/network/follows/table.ts';
-import { posts } from '../../../src/network/posts/tables.ts';
+import { follows } from '../../../src/network/graph/follows/table.ts';
+import { posts } from '../../../src/network/content/posts/tables.ts';
 import { createRowFold } from '../../../src/projections/tables/projection-of.ts';
 import { table } from '../../../src/projections/tables/table.ts';
 import type { Table } from '../../../src/projections/tables/table.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { limits } from '../../../src/limits.ts';
+import { limits } from '../../../src/config/limits.ts';
 import { begunAt } from '../../../web/site/compose/begun.ts';
 import { excessAt, graphemesLeft, splitIntoPosts } from '../../../web/site/compose/parts.ts';
 

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { buildSchema, parse, validate } from 'graphql';
 import { expect, test } from 'vitest';
-import { readSchemaText } from '../../../src/network/schema.ts';
+import { readSchemaText } from '../../../src/api/graphql/schema-text.ts';
 
 const schema = buildSchema(readSchemaText());
 const site = new URL('../../../web/site/', import.meta.url);

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { parseAst } from 'vite';
 import { expect, test } from 'vitest';
 import { apiError } from '../../../src/gateway/errors.ts';
-import { userErrorMessages } from '../../../src/network/payloads.ts';
-import { catalogue, translationsOf, translatorOf } from '../../../src/texts/catalogue.ts';
-import { recognise } from '../../../src/texts/recognise.ts';
-import type { Texts } from '../../../src/texts/text.ts';
+import { userErrorMessages } from '../../../src/network/model/payloads.ts';
+import { catalogue, translationsOf, translatorOf } from '../../../src/i18n/catalogue.ts';
+import { recognise } from '../../../src/i18n/recognise.ts';
+import type { Texts } from '../../../src/i18n/text.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const filesIn = (folder: string) =>
@@ -42,7 +42,7 @@ test.for(['de', 'es', 'fr', 'ja', 'ar'] as const)('%s lacks no text, hole or plu
 test('no text is translated twice differently: drop one, or tell them apart by "::"', async () => {
   const first = new Map<string, { file: string; said: string }>();
   const twice: string[] = [];
-  for (const file of filesIn('src/texts/catalogue')) {
+  for (const file of filesIn('src/i18n/catalogue')) {
     for (const [text, all] of Object.values<Texts>(await import(join(root, file))).flatMap((texts) => Object.entries(texts))) {
       const [known, said] = [first.get(text), JSON.stringify(all)];
       if (!known) first.set(text, { file, said });
@@ -55,7 +55,7 @@ test('no text is translated twice differently: drop one, or tell them apart by "
 test('each text is used', () => {
   const sourceOf = (folder: string) =>
     filesIn(folder)
-      .filter((file) => !file.startsWith('src/texts/catalogue'))
+      .filter((file) => !file.startsWith('src/i18n/catalogue'))
       .map(read)
       .join('');
   const [pages, server] = [sourceOf('web'), sourceOf('src')];

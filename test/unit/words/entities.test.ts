@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { entitiesOf, parseHashtag } from '../../../src/words/entities.ts';
+import { entitiesOf, parseHashtag } from '../../../src/text/entities.ts';
 
 describe('hashtags of a text', () => {
   it.for([

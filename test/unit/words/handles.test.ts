@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { limits } from '../../../src/limits.ts';
-import { handleMeantBy } from '../../../src/words/handles.ts';
+import { limits } from '../../../src/config/limits.ts';
+import { handleMeantBy } from '../../../src/text/handles.ts';
 
 it.for([
   ['Ada', 'ada'],

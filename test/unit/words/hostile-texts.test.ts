@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { limits } from '../../../src/limits.ts';
-import { seededRandom } from '../../../src/random.ts';
-import { wordsOf } from '../../../src/words/search-words.ts';
-import { textParts } from '../../../src/words/text-parts.ts';
+import { limits } from '../../../src/config/limits.ts';
+import { seededRandom } from '../../../src/platform/random.ts';
+import { wordsOf } from '../../../src/text/search-words.ts';
+import { textParts } from '../../../src/text/text-parts.ts';
 
 /** With a rule that looks at each pair of places, ten times the longest post takes minutes. */
 const length = 10 * limits.postBytesMax;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shortenLocalMentions } from '../../../src/words/local-mentions.ts';
+import { shortenLocalMentions } from '../../../src/text/local-mentions.ts';
 
 const publicUrl = 'https://birds.example:8443/social';
 

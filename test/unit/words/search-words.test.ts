@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { searchWordsOf, wordsOf } from '../../../src/words/search-words.ts';
+import { searchWordsOf, wordsOf } from '../../../src/text/search-words.ts';
 
 it.for([
   ["Zoë's Café, CAFÉ at https://example.org/cafe", ['zoe', 'zoes', 's', 'cafe', 'at']],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { overflowOffset, textLength } from '../../../src/words/text-length.ts';
+import { overflowOffset, textLength } from '../../../src/text/text-length.ts';
 
 const link = `https://example.org/${'a'.repeat(120)}`;
 

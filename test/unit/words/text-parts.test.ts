@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { textParts } from '../../../src/words/text-parts.ts';
+import { textParts } from '../../../src/text/text-parts.ts';
 import { shortLink } from '../../../web/site/post/short-link.ts';
 
 test('links, mentions and hashtags are found, and the rest stays text', () => {

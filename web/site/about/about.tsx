@@ -1,5 +1,5 @@
-import { whatIsKept } from '../../../src/texts/privacy.ts';
-import { mailtoOf } from '../../../src/words/contact.ts';
+import { whatIsKept } from '../../../src/i18n/privacy.ts';
+import { mailtoOf } from '../../../src/text/contact.ts';
 import { to } from '../../base/address.ts';
 import { t } from '../../base/texts.ts';
 import { Head } from '../head.tsx';

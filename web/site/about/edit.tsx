@@ -1,5 +1,5 @@
 import { useId, useState } from 'preact/hooks';
-import { languageNames } from '../../../src/texts/text.ts';
+import { languageNames } from '../../../src/i18n/text.ts';
 import { ApiError, ask } from '../../base/api.ts';
 import { language, t } from '../../base/texts.ts';
 import { Form } from '../../parts/form.tsx';

@@ -1,4 +1,4 @@
-import { textParts } from '../../../src/words/text-parts.ts';
+import { textParts } from '../../../src/text/text-parts.ts';
 
 /** A mention, hashtag or name of an emoji that is being typed. */
 export interface Begun {

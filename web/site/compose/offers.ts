@@ -1,4 +1,4 @@
-import { fold } from '../../../src/words/fold.ts';
+import { fold } from '../../../src/text/fold.ts';
 import { ask } from '../../base/api.ts';
 import { locale, t } from '../../base/texts.ts';
 import { keepPerson } from '../data/people.ts';

@@ -1,5 +1,5 @@
-import { overflowOffset, textLength } from '../../../src/words/text-length.ts';
-import { textParts } from '../../../src/words/text-parts.ts';
+import { overflowOffset, textLength } from '../../../src/text/text-length.ts';
+import { textParts } from '../../../src/text/text-parts.ts';
 
 export const graphemesMax = 500;
 /** With links in full. */

@@ -1,5 +1,5 @@
 import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { handleMeantBy } from '../../../src/words/handles.ts';
+import { handleMeantBy } from '../../../src/text/handles.ts';
 import { to } from '../../base/address.ts';
 import { ApiError, token } from '../../base/api.ts';
 import { language, rich, t } from '../../base/texts.ts';

@@ -1,4 +1,4 @@
-import { directionOf } from '../../../src/texts/text.ts';
+import { directionOf } from '../../../src/i18n/text.ts';
 import { language, locale, t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';
 import type { PersonName } from '../data/types.ts';

@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { isLongerThan } from '../../../src/words/text-length.ts';
+import { isLongerThan } from '../../../src/text/text-length.ts';
 import { t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';
 import { say } from '../../parts/toast.tsx';

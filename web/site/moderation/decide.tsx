@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { headlineOf } from '../../../src/texts/moderation.ts';
+import { headlineOf } from '../../../src/i18n/moderation.ts';
 import type { ApiError } from '../../base/api.ts';
 import { locale, t } from '../../base/texts.ts';
 import { Form } from '../../parts/form.tsx';

@@ -1,4 +1,4 @@
-import type { Happened, outcomeSentences } from '../../../src/texts/moderation.ts';
+import type { Happened, outcomeSentences } from '../../../src/i18n/moderation.ts';
 
 export type Role = 'OPERATOR' | 'MODERATOR' | null;
 export type Measure = NonNullable<Happened['measures']>[number];

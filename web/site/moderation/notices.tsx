@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { headlineOf } from '../../../src/texts/moderation.ts';
+import { headlineOf } from '../../../src/i18n/moderation.ts';
 import { to } from '../../base/address.ts';
 import { ask } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';

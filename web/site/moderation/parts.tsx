@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { headlineOf } from '../../../src/texts/moderation.ts';
+import { headlineOf } from '../../../src/i18n/moderation.ts';
 import { to } from '../../base/address.ts';
 import { rich, t } from '../../base/texts.ts';
 import { Avatar } from '../../parts/avatar.tsx';

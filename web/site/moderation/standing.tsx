@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { outcomeSentences } from '../../../src/texts/moderation.ts';
+import { outcomeSentences } from '../../../src/i18n/moderation.ts';
 import { to } from '../../base/address.ts';
 import { ask } from '../../base/api.ts';
 import { t } from '../../base/texts.ts';

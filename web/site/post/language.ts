@@ -1,4 +1,4 @@
-import { textParts } from '../../../src/words/text-parts.ts';
+import { textParts } from '../../../src/text/text-parts.ts';
 
 // A guess is enough: the language chooses voices and fonts. Without a good one, the post says nothing.
 

@@ -1,5 +1,5 @@
-import { textParts } from '../../../src/words/text-parts.ts';
-import type { TextPart } from '../../../src/words/text-parts.ts';
+import { textParts } from '../../../src/text/text-parts.ts';
+import type { TextPart } from '../../../src/text/text-parts.ts';
 import { to } from '../../base/address.ts';
 import { isNobody } from '../data/mentioned.ts';
 import { shortLink } from './short-link.ts';

@@ -1,4 +1,4 @@
-import { textParts } from '../../../src/words/text-parts.ts';
+import { textParts } from '../../../src/text/text-parts.ts';
 import { to } from '../../base/address.ts';
 import { t } from '../../base/texts.ts';
 import { Icon } from '../../parts/icon.tsx';

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { handleMeantBy } from '../../../src/words/handles.ts';
+import { handleMeantBy } from '../../../src/text/handles.ts';
 import { to } from '../../base/address.ts';
 import { t } from '../../base/texts.ts';
 import { Avatar } from '../../parts/avatar.tsx';

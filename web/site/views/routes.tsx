@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { handleMeantBy } from '../../../src/words/handles.ts';
+import { handleMeantBy } from '../../../src/text/handles.ts';
 import { t } from '../../base/texts.ts';
 import { lazy } from '../../parts/lazy.tsx';
 import { viewer } from '../data/viewer.ts';

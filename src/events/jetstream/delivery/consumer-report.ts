@@ -1,5 +1,5 @@
-import { NatsRequestFailed } from '../../../nats/pending-requests.ts';
-import type { Logger } from '../../../logger.ts';
+import { NatsRequestFailed } from '../../../platform/nats/pending-requests.ts';
+import type { Logger } from '../../../platform/logger.ts';
 import { JetStreamRefused } from '../api.ts';
 
 /** Tells that no consumer can be made: once for each reason, until one is made. All subscriptions of a log share it, and each tries several times a second. */

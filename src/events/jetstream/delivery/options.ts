@@ -1,8 +1,8 @@
 import type { NatsConnection } from 'nats';
-import type { Clock } from '../../../clock.ts';
-import type { Logger } from '../../../logger.ts';
-import type { NatsRequests } from '../../../nats/nats-requests.ts';
-import type { Random } from '../../../random.ts';
+import type { Clock } from '../../../platform/clock.ts';
+import type { Logger } from '../../../platform/logger.ts';
+import type { NatsRequests } from '../../../platform/nats/nats-requests.ts';
+import type { Random } from '../../../platform/random.ts';
 import type { JetStreamApi } from '../api.ts';
 import type { ConsumerReport } from './consumer-report.ts';
 

@@ -1,4 +1,4 @@
-import type { Logger } from '../../../logger.ts';
+import type { Logger } from '../../../platform/logger.ts';
 import { LogCorrupt, LogUnavailable } from '../../event-log.ts';
 import type { StreamInfo } from '../api.ts';
 import { formatVersion, natsStreamOf } from '../message.ts';

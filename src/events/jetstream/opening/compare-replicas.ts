@@ -1,4 +1,4 @@
-import type { Clock } from '../../../clock.ts';
+import type { Clock } from '../../../platform/clock.ts';
 import { LogCorrupt } from '../../event-log.ts';
 import type { JetStreamApi, StoredMessage } from '../api.ts';
 import { commitOf } from '../message.ts';

@@ -1,4 +1,4 @@
-import { NatsRequestFailed } from '../../../nats/pending-requests.ts';
+import { NatsRequestFailed } from '../../../platform/nats/pending-requests.ts';
 import { LogUnavailable } from '../../event-log.ts';
 import { JetStreamRefused, notFound } from '../api.ts';
 

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../clock.ts';
-import type { Logger } from '../../../logger.ts';
+import type { Clock } from '../../../platform/clock.ts';
+import type { Logger } from '../../../platform/logger.ts';
 import { LogCorrupt, LogUnavailable } from '../../event-log.ts';
 import { JetStreamRefused, notFound } from '../api.ts';
 import type { JetStreamApi, StreamInfo } from '../api.ts';

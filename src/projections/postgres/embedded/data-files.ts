@@ -1,6 +1,6 @@
 import { mkdtemp, readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { exists } from '../../../disk/exists.ts';
+import { exists } from '../../../platform/disk/exists.ts';
 import type { PostgresBinaries } from './run-binaries.ts';
 import { collectOutput, explainFailure, spawnUnprivileged } from './run-binaries.ts';
 

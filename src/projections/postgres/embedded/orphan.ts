@@ -2,8 +2,8 @@ import { execFile } from 'node:child_process';
 import { readFile, readlink, realpath, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
-import type { Clock } from '../../../clock.ts';
-import type { Logger } from '../../../logger.ts';
+import type { Clock } from '../../../platform/clock.ts';
+import type { Logger } from '../../../platform/logger.ts';
 
 /** How long each way of stopping the embedded PostgreSQL (fast, immediate, by force) gets before the next one. */
 const postgresStopMs = 10_000;

@@ -1,7 +1,7 @@
 import { mkdir, readFile, rm, symlink } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { exists } from '../../../disk/exists.ts';
+import { exists } from '../../../platform/disk/exists.ts';
 import type { PostgresBinaries } from './run-binaries.ts';
 
 /** The PostgreSQL that npm has installed for this platform. */

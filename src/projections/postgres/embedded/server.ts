@@ -1,9 +1,9 @@
 import { chmod, mkdir, readFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import type { Clock } from '../../../clock.ts';
-import type { Logger } from '../../../logger.ts';
-import { exists } from '../../../disk/exists.ts';
-import { folderForSocket } from '../../../disk/socket-path.ts';
+import type { Clock } from '../../../platform/clock.ts';
+import type { Logger } from '../../../platform/logger.ts';
+import { exists } from '../../../platform/disk/exists.ts';
+import { folderForSocket } from '../../../platform/disk/socket-path.ts';
 import { findPostgresBinaries } from './binaries.ts';
 import type { PostgresBinaries } from './run-binaries.ts';
 import { initialiseCluster } from './data-files.ts';

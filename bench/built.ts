@@ -1,0 +1,69 @@
+import { existsSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import type * as clusterMembership from '../src/actors/cluster/membership.ts';
+import type * as actorsCommandClient from '../src/actors/command-client.ts';
+import type * as actorsMessages from '../src/actors/messages.ts';
+import type * as cliRunNode from '../src/cli/run-node.ts';
+import type * as clock from '../src/platform/clock.ts';
+import type * as config from '../src/config/config.ts';
+import type * as eventsCodec from '../src/events/codec.ts';
+import type * as eventsIds from '../src/events/ids.ts';
+import type * as jetstreamLog from '../src/events/jetstream/log.ts';
+import type * as attemptsAttemptLimitsPostgres from '../src/gateway/attempts/attempt-limits-postgres.ts';
+import type * as gatewayConnections from '../src/gateway/connections.ts';
+import type * as graphqlSchema from '../src/gateway/graphql/schema.ts';
+import type * as httpServer from '../src/gateway/http/server.ts';
+import type * as gatewayOperators from '../src/gateway/operators.ts';
+import type * as sessionsPasswords from '../src/gateway/sessions/passwords.ts';
+import type * as sessionsSessionsPostgres from '../src/gateway/sessions/sessions-postgres.ts';
+import type * as logger from '../src/platform/logger.ts';
+import type * as networkApi from '../src/api/graphql/api.ts';
+import type * as networkCommands from '../src/network/commands.ts';
+import type * as networkContext from '../src/network/model/context.ts';
+import type * as notificationsReadMarks from '../src/network/feeds/notifications/read-marks.ts';
+import type * as postsEvents from '../src/network/content/posts/events.ts';
+import type * as networkReadModel from '../src/network/read-model.ts';
+import type * as timelinesEntry from '../src/network/feeds/timelines/entry.ts';
+import type * as memoryLoad from '../src/network/feeds/timelines/memory/load.ts';
+import type * as random from '../src/platform/random.ts';
+import type * as transportNatsTransport from '../src/transport/nats-transport.ts';
+
+interface Modules {
+  'dist/actors/cluster/membership.js': typeof clusterMembership;
+  'dist/actors/command-client.js': typeof actorsCommandClient;
+  'dist/actors/messages.js': typeof actorsMessages;
+  'dist/cli/run-node.js': typeof cliRunNode;
+  'dist/platform/clock.js': typeof clock;
+  'dist/config/config.js': typeof config;
+  'dist/events/codec.js': typeof eventsCodec;
+  'dist/events/ids.js': typeof eventsIds;
+  'dist/events/jetstream/log.js': typeof jetstreamLog;
+  'dist/gateway/attempts/attempt-limits-postgres.js': typeof attemptsAttemptLimitsPostgres;
+  'dist/gateway/connections.js': typeof gatewayConnections;
+  'dist/gateway/graphql/schema.js': typeof graphqlSchema;
+  'dist/gateway/http/server.js': typeof httpServer;
+  'dist/gateway/operators.js': typeof gatewayOperators;
+  'dist/gateway/sessions/passwords.js': typeof sessionsPasswords;
+  'dist/gateway/sessions/sessions-postgres.js': typeof sessionsSessionsPostgres;
+  'dist/platform/logger.js': typeof logger;
+  'dist/api/graphql/api.js': typeof networkApi;
+  'dist/network/commands.js': typeof networkCommands;
+  'dist/network/model/context.js': typeof networkContext;
+  'dist/network/feeds/notifications/read-marks.js': typeof notificationsReadMarks;
+  'dist/network/content/posts/events.js': typeof postsEvents;
+  'dist/network/read-model.js': typeof networkReadModel;
+  'dist/network/feeds/timelines/entry.js': typeof timelinesEntry;
+  'dist/network/feeds/timelines/memory/load.js': typeof memoryLoad;
+  'dist/platform/random.js': typeof random;
+  'dist/transport/nats-transport.js': typeof transportNatsTransport;
+}
+
+/**
+ * A module of the system as `npm run build` compiled it: what is measured is what users run, not what a loader for development
+ * makes of the sources.
+ */
+export async function built<Path extends keyof Modules>(path: Path): Promise<Modules[Path]> {
+  const url = new URL(`../${path}`, import.meta.url);
+  if (!existsSync(fileURLToPath(url))) throw new Error(`${path} is missing: run "npm run build" first`);
+  return (await import(url.href)) as Modules[Path];
+}

@@ -1,0 +1,75 @@
+import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { rename, rm } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import { postgresFolder } from '../../src/platform/disk/data-directory.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import { networkProjection } from '../../src/network/tables.ts';
+import type { Database } from '../../src/projections/postgres/database.ts';
+import { findEmbeddedPostgres } from '../../src/projections/postgres/embedded/server.ts';
+import { openDatabase } from '../../src/projections/postgres/pg-database.ts';
+import { cpuSecondsOf } from '../cpu.ts';
+import { generateNetwork } from '../generated-network.ts';
+import { startProgram } from './program.ts';
+import type { Program } from './program.ts';
+
+const prepareMs = 6 * 3_600_000;
+
+/** Makes a generated network with its read models in the folder, unless it is there. Returns its data directory. */
+export async function prepareNetwork(folder: string, people: number): Promise<string> {
+  const prepared = join(folder, `network-${people}`);
+  if (existsSync(prepared)) return prepared;
+  const draft = `${prepared}.draft`;
+  await rm(draft, { recursive: true, force: true });
+  await generateNetwork(draft, people);
+  await startProgram(['replay', '--data', draft], `${prepared}.log`).succeeds(prepareMs);
+  // Otherwise autovacuum would do this in the first minutes of each run.
+  const node = await startNode(draft, `${prepared}.log`, ['--timeline-memory', '0']);
+  await withDatabase(draft, async (database) => {
+    await database.query({ text: 'set statement_timeout = 0' });
+    await database.query({ text: 'vacuum analyze' });
+  }).finally(node.stop);
+  await rename(draft, prepared);
+  return prepared;
+}
+
+/** The disk has nothing left to write when it resolves. */
+export async function copyNetwork(prepared: string, data: string): Promise<void> {
+  await promisify(execFile)('cp', ['-Rp', prepared, data]);
+  await promisify(execFile)('sync', ['-f', data]);
+}
+
+export async function startNode(data: string, file: string, more: readonly string[] = []): Promise<Program & { readonly url: string }> {
+  const node = startProgram(['start', '--data', data, '--port', '0', '--rates', 'off', ...more], file);
+  while (node.isRunning()) {
+    const url = /GraphQL +(http:\/\/\S+)\/graphql/.exec(node.output())?.[1];
+    if (url !== undefined) return { ...node, url };
+    await sleep(200);
+  }
+  throw new Error(`Starling did not start: ${node.output()}`);
+}
+
+/** A node is ready long before its timelines are in memory. Waits a minute at most. */
+export async function untilIdle({ pid }: Program): Promise<void> {
+  for (let seconds = 0; seconds < 60; seconds++) {
+    const before = await cpuSecondsOf(pid);
+    await sleep(1_000);
+    if ((await cpuSecondsOf(pid)) - before < 0.1) return;
+  }
+}
+
+/** Until the rows of deleted accounts are gone. @throws after `ms`. */
+export function untilCleanedUp(data: string, ms: number): Promise<void> {
+  const signal = AbortSignal.timeout(Math.round(ms));
+  return withDatabase(data, async (database) => {
+    while (await networkProjection.cleanUp!.isNeeded(database, networkProjection.schema)) await sleep(500, undefined, { signal });
+  });
+}
+
+async function withDatabase(data: string, work: (database: Database) => Promise<void>): Promise<void> {
+  const target = await findEmbeddedPostgres(join(data, postgresFolder));
+  const database = await openDatabase(target!, { logger: silentLogger, poolSize: 1, answerMs: prepareMs });
+  await work(database).finally(() => database.close());
+}

@@ -1,0 +1,74 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { closeSync, openSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { nodeOptions } from '../../src/operations/cluster/node-options.ts';
+import { endsWithin, systemClock } from '../../src/platform/clock.ts';
+import { neutralEnvironment } from '../../test/support/starling-process.ts';
+
+const starling = fileURLToPath(new URL('../../bin/starling.js', import.meta.url));
+const stopMs = 20_000;
+
+export type Program = ReturnType<typeof startProgram>;
+
+/** A command of `starling`, with the options of `npm start`. All that it says goes into the file. */
+export function startProgram(args: readonly string[], file: string, env: Readonly<Record<string, string>> = {}) {
+  const out = openSync(file, 'w');
+  const isLoad = args[0] === 'load';
+  // With that young generation a small heap is collected whole each second, and the pause would count as the node's.
+  const child = spawn(process.execPath, [...(isLoad ? [] : nodeOptions), starling, ...args], {
+    env: { ...neutralEnvironment(), ...env },
+    stdio: ['ignore', out, out],
+    // Linux shares the cores among sessions first. The load stands for other machines, and must not take of the node's share.
+    detached: isLoad,
+  });
+  closeSync(out);
+  const interrupt = () => void child.kill('SIGINT');
+  process.once('exit', interrupt);
+  let peakMb = 0;
+  const sampling = setInterval(() => (peakMb = Math.max(peakMb, peakMbOf(String(child.pid)))), 500);
+  const ended = once(child, 'exit').finally(() => {
+    clearInterval(sampling);
+    process.off('exit', interrupt);
+  });
+  const output = () => readFileSync(file, 'utf8');
+
+  async function stop(): Promise<void> {
+    interrupt();
+    if (!(await endsWithin(stopMs, ended, systemClock))) child.kill('SIGKILL');
+    await ended;
+  }
+
+  return {
+    pid: child.pid!,
+    output,
+    stop,
+    peakMb: () => peakMb,
+    isRunning: () => child.exitCode === null && child.signalCode === null,
+    /** @throws unless it ends well within that time. */
+    async succeeds(ms: number): Promise<void> {
+      if (!(await endsWithin(ms, ended, systemClock))) {
+        await stop();
+        throw new Error(`stopped after ${Math.round(ms / 1_000)} s: see ${file}`);
+      }
+      if (child.exitCode !== 0) throw new Error(`ended with ${child.exitCode ?? child.signalCode}: ${output().slice(-300).trim()}`);
+    },
+  };
+}
+
+/** Of a process and those that it has started, without PostgreSQL. */
+function peakMbOf(pid: string): number {
+  const status = read(`/proc/${pid}/status`);
+  if (/^Name:\s+postgres/.test(status)) return 0;
+  const children: string[] = read(`/proc/${pid}/task/${pid}/children`).match(/\d+/g) ?? [];
+  return children.reduce((sum, child) => sum + peakMbOf(child), Number(/VmHWM:\s+(\d+)/.exec(status)?.[1] ?? 0) / 1_024);
+}
+
+function read(file: string): string {
+  try {
+    return readFileSync(file, 'utf8');
+  } catch {
+    // The process has ended.
+    return '';
+  }
+}

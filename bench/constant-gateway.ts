@@ -1,0 +1,101 @@
+import type { NetworkServices } from '../src/network/model/context.ts';
+import type { LiveFeed } from '../src/network/feeds/timelines/pushes/live-feed.ts';
+import type { MachineRoom } from '../src/network/reporting/dashboard/machine-room.ts';
+import type { Page } from '../src/projections/pages.ts';
+import type { PostRow } from '../src/network/model/rows.ts';
+import type { ReadModel } from '../src/network/read-model.ts';
+import type { Node } from '../src/node/node.ts';
+import type { TrackerStore } from '../src/network/reporting/trackers/store.ts';
+import { built } from './built.ts';
+import { isEnded } from '../src/network/identity/accounts/ended-sessions.ts';
+import type { PushCounts, Throughput } from '../src/gateway/live/throughput.ts';
+import type { TimelinePages } from '../src/network/feeds/timelines/pages.ts';
+
+/** The floor of everything that goes through the gateway. */
+export interface ConstantGateway {
+  readonly port: number;
+  /** What `homeTimeline` returns from now on, whoever asks. */
+  setPage(page: Page<PostRow>): void;
+  close(): Promise<void>;
+}
+
+/**
+ * The same gateway in the same process (schema, limits, sessions, serialisation), where `createPost` and `homeTimeline` return a
+ * constant: plain objects that were made before, down to the cursors.
+ */
+export async function startConstantGateway(node: Node): Promise<ConstantGateway> {
+  const { createGateway } = await built('dist/gateway/http/server.js');
+  const { attachResolvers, createSchema } = await built('dist/gateway/graphql/schema.js');
+  const { createPostgresSessions } = await built('dist/gateway/sessions/sessions-postgres.js');
+  const { createPostgresAttemptLimits } = await built('dist/gateway/attempts/attempt-limits-postgres.js');
+  const { createReadMarks } = await built('dist/network/feeds/notifications/read-marks.js');
+  const { Loaders } = await built('dist/network/model/context.js');
+  const { networkApi } = await built('dist/api/graphql/api.js');
+  const { Operators } = await built('dist/gateway/operators.js');
+  const { createPasswords } = await built('dist/gateway/sessions/passwords.js');
+  const { connectionOf } = await built('dist/gateway/connections.js');
+  const { postEdge } = await built('dist/network/feeds/timelines/entry.js');
+
+  const { log, clock } = node;
+  const readSide = node.readSide!;
+  const { database } = readSide;
+  const sessions = createPostgresSessions({ isEnded, ...node, database });
+  const services: NetworkServices = {
+    ...node,
+    ...readSide,
+    readModel: {} as ReadModel,
+    mail: {} as NetworkServices['mail'],
+    about: {} as NetworkServices['about'],
+    registrationMode: {} as NetworkServices['registrationMode'],
+    Loaders,
+    logId: log.id,
+    namespace: log.namespace,
+    logTail: async () => (await log.tail())?.position,
+    maskError: (error) => ({ message: String(error) }),
+    popular: {} as NetworkServices['popular'],
+    mutedWords: {} as NetworkServices['mutedWords'],
+    timelinePages: {} as TimelinePages,
+    // Nobody subscribes here.
+    liveFeed: {} as LiveFeed,
+    throughput: {} as Throughput,
+    pushCounts: {} as PushCounts,
+    machineRoom: {} as MachineRoom,
+    evidenceLog: log,
+    operators: new Operators([], log.namespace),
+    sessions,
+    pictures: {} as NetworkServices['pictures'],
+    messageWatchers: {} as NetworkServices['messageWatchers'],
+    limitUpload: (_, upload) => upload(),
+    standingWatchers: {} as NetworkServices['standingWatchers'],
+    webPush: {} as NetworkServices['webPush'],
+    readMarks: createReadMarks(database),
+    trackers: {} as TrackerStore,
+    trackerSources: () => undefined,
+    passwords: createPasswords(),
+    cluster: { nodes: () => [], transport: 'local', eventLog: 'lmdb', projections: async () => [] },
+    attempts: createPostgresAttemptLimits({ database, clock, namespace: log.namespace }),
+  };
+  let connection: object | undefined;
+  let payload: object | undefined;
+  const schema = createSchema(networkApi);
+  attachResolvers(schema, {
+    Query: { homeTimeline: () => connection },
+    Mutation: { createPost: () => payload },
+    // The constant holds its post already; the real resolver of this field waits for the projection.
+    PostPayload: { post: (constant: { readonly post: PostRow }) => constant.post },
+  });
+  const gateway = await createGateway(services, { schema, ready: () => Promise.resolve({ ready: true, details: {} }) });
+  const { port } = await gateway.listen({ host: '127.0.0.1', port: 0 });
+  return {
+    port,
+    setPage(page) {
+      const { edges, pageInfo } = connectionOf(page, log.id, (row) => postEdge('home', row));
+      connection = { edges: edges.map(({ cursor, node: post }) => ({ cursor, node: post })), pageInfo: { ...pageInfo } };
+      payload = { commandId: 'bench-0123456789abcdef', position: pageInfo.position, userErrors: [], post: page.rows[0] };
+    },
+    async close() {
+      await gateway.close();
+      await sessions.close();
+    },
+  };
+}

@@ -1,0 +1,71 @@
+import { fastify } from 'fastify';
+import type { FastifyRequest } from 'fastify';
+import mercurius from 'mercurius';
+import { limits } from '../../src/config/limits.ts';
+import type { Peer, Post } from './peer.ts';
+
+const schema = `
+  type Query { homeTimeline(first: Int = 20): PostConnection! }
+  type Mutation { createPost(input: CreatePostInput!): PostPayload! }
+  input CreatePostInput { text: String! }
+  type PostPayload { commandId: String! position: String! userErrors: [UserError!]! }
+  type UserError { code: String! message: String! }
+  type PostConnection { edges: [PostEdge!]! pageInfo: PageInfo! }
+  type PostEdge { cursor: String! node: Post! }
+  type PageInfo { hasNextPage: Boolean! endCursor: String position: String! }
+  type Post { id: ID! text: String! createdAt: String! author: User! }
+  type User { id: ID! handle: String! name: String! }
+`;
+
+interface Viewer {
+  readonly viewer: string;
+}
+
+/** The same documents and the same libraries as Starling's gateway: Fastify with its settings, and Mercurius with compiled documents. */
+export async function servePeer(peer: Peer): Promise<{ readonly port: number; close(): Promise<void> }> {
+  // As Starling does, it remembers good sessions.
+  const sessions = new Map<string, string>();
+  const viewerOf = async ({ headers }: FastifyRequest): Promise<Viewer> => {
+    const token = headers.authorization?.slice('Bearer '.length) ?? '';
+    const viewer = sessions.get(token) ?? (await peer.findSession(token));
+    if (viewer === undefined) throw new mercurius.ErrorWithProps('Log in first.');
+    sessions.set(token, viewer);
+    return { viewer };
+  };
+  const app = fastify({
+    bodyLimit: limits.bodyBytesMax,
+    requestTimeout: limits.requestTimeoutMs,
+    connectionTimeout: limits.connectionSilentMs,
+    keepAliveTimeout: limits.keepAliveTimeoutMs,
+    forceCloseConnections: true,
+    http: { headersTimeout: limits.headersTimeoutMs },
+  });
+  await app.register(mercurius, {
+    schema,
+    jit: 1,
+    context: viewerOf,
+    resolvers: {
+      Query: {
+        homeTimeline: async (_: unknown, { first }: { first: number }, context: unknown) =>
+          connectionOf(await peer.homeTimeline((context as Viewer).viewer, first + 1), first),
+      },
+      Mutation: {
+        async createPost(_: unknown, { input }: { input: { text: string } }, context: unknown) {
+          const id = await peer.createPost((context as Viewer).viewer, input.text);
+          return { commandId: id, position: id, userErrors: [] };
+        },
+      },
+    },
+  });
+  const url = new URL(await app.listen({ host: '127.0.0.1', port: 0 }));
+  return { port: Number(url.port), close: () => app.close() };
+}
+
+/** `posts`: one more than the page shows, if there is one. */
+function connectionOf(posts: readonly Post[], first: number) {
+  const shown = posts.slice(0, first);
+  return {
+    edges: shown.map((post) => ({ cursor: post.id, node: { ...post, createdAt: post.createdAt.toISOString() } })),
+    pageInfo: { hasNextPage: posts.length > first, endCursor: shown.at(-1)?.id, position: shown[0]?.id ?? '' },
+  };
+}

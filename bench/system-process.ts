@@ -1,0 +1,189 @@
+import type { OwnNode } from '../src/cli/run-node.ts';
+import type { Page } from '../src/projections/pages.ts';
+import type { PostRow } from '../src/network/model/rows.ts';
+import type { UserId } from '../src/events/ids.ts';
+import { built } from './built.ts';
+import { serveCalls, tellProgress } from './calls.ts';
+import { startConstantGateway } from './constant-gateway.ts';
+import type { ConstantGateway } from './constant-gateway.ts';
+import { measureCopyFloor } from './copy-floor.ts';
+import type { CopyFloor } from './copy-floor.ts';
+import { measureLogFloor } from './log-floor.ts';
+import { addSocialLife } from './social-load.ts';
+import type { Person } from './stand.ts';
+import type { SocialSizes } from './social-load.ts';
+import { eventTypes } from '../src/network/events.ts';
+import { projections } from '../src/network/tables.ts';
+import { isEnded } from '../src/network/identity/accounts/ended-sessions.ts';
+
+// The system under test: what `starling start` runs, in a process of its own, and beside its gateway one that returns constants.
+
+let own: OwnNode | undefined;
+let constant: ConstantGateway | undefined;
+
+const running = () => {
+  if (own === undefined) throw new Error('the system was not started');
+  return own;
+};
+
+/** The embedded log numbers its commits one after another. */
+const commitCount = async () => (await running().node.log.tail())?.position.commit ?? 0;
+
+/** How other clients reach the PostgreSQL of the system. */
+export interface DatabaseAddress {
+  readonly host: string;
+  readonly user: string;
+  readonly database: string;
+}
+
+async function findDatabase(): Promise<DatabaseAddress> {
+  const found = await running().node.readSide!.database.query<DatabaseAddress>({
+    text: `select split_part(current_setting('unix_socket_directories'), ',', 1) as host, current_user as user, current_database() as database`,
+  });
+  return found[0]!;
+}
+
+interface StartOptions {
+  readonly directory: string;
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+const handlers = {
+  /** `env`: settings besides those of every system, as an operator gives them. */
+  async start({ directory, env = {} }: StartOptions): Promise<{ port: number; floorPort: number }> {
+    const { readConfig } = await built('dist/config/config.js');
+    const { createLogger } = await built('dist/platform/logger.js');
+    const { runNode } = await built('dist/cli/run-node.js');
+    const config = readConfig({ data: directory, port: '0', label: 'bench' }, env);
+    own = await runNode(config, ['gateway', 'actors', 'projections'], createLogger('warn'));
+    constant = await startConstantGateway(own.node);
+    return { port: Number(new URL(own.node.url!).port), floorPort: constant.port };
+  },
+
+  /** The job behind `starling import`. Counted from the first command to the last answer: checking the files before is no command. */
+  async importFiles(input: { follows: string; posts?: string; inFlight: number }): Promise<{ commands: number; seconds: number }> {
+    let startedAt = 0;
+    let answeredAt = 0;
+    const summary = (await running().runJob(
+      { job: 'import', arguments: { follows: input.follows, posts: input.posts, inFlight: input.inFlight } },
+      {
+        signal: new AbortController().signal,
+        report({ phase, done, total, unit }) {
+          if (unit === 'commands') {
+            startedAt ||= performance.now();
+            if (phase === 'posts' && done === total) answeredAt = performance.now();
+          }
+          if (done % 8_192 === 0) tellProgress(`import: ${phase} ${done.toLocaleString('en-US')} of ${total.toLocaleString('en-US')}`);
+        },
+      },
+    )) as { users: number; follows: number; posts: number };
+    return { commands: summary.users + summary.follows + summary.posts, seconds: (answeredAt - startedAt) / 1_000 };
+  },
+
+  /** Resolves when all projections stand at the end of the log. */
+  async caughtUp(): Promise<void> {
+    const { log, readSide } = running().node;
+    const tail = await log.tail();
+    if (tail === undefined) return;
+    const reached = await readSide!.caughtUp.waitFor(['network', 'statistics'], tail.position, 10 * 60_000);
+    if (!reached) throw new Error('the projections did not catch up in ten minutes');
+  },
+
+  /** What PostgreSQL would begin by itself within 15 seconds of a load: done here, or it would run beside some rounds of what is measured next and not beside others. */
+  async vacuumed(): Promise<void> {
+    for (const table of ['network5.users', 'network5.follows', 'network5.posts', 'network5.likes', 'network5.reposts'])
+      await running().node.readSide!.database.query({ text: `vacuum (analyze) ${table}` });
+  },
+
+  /** Appends to bare LMDB the very bytes that the log holds. */
+  async logFloor({ folder, inFlight }: { folder: string; inFlight: number }): Promise<{ perSecond: number }> {
+    const { encodeCommit } = await built('dist/events/codec.js');
+    const { log } = running().node;
+    const commits: Uint8Array[] = [];
+    const reading = new AbortController();
+    for await (const batch of log.subscribe('start', reading.signal)) {
+      for (const commit of batch) commits.push(encodeCommit(commit, eventTypes));
+      if (commits.length >= (await commitCount())) reading.abort();
+    }
+    return { perSecond: await measureLogFloor({ folder, commits, inFlight }) };
+  },
+
+  async eventCount(): Promise<number> {
+    return commitCount();
+  },
+
+  /** A session for each user, or for some of them, in the order in which they registered. */
+  async openSessions({ usersMax, handles }: { usersMax?: number; handles?: readonly string[] }): Promise<Person[]> {
+    const { createPostgresSessions } = await built('dist/gateway/sessions/sessions-postgres.js');
+    const { node } = running();
+    // Spread over all of them: those who came first are not like the others.
+    const users = await node.readSide!.database.query<{ id: UserId; handle: string }>({
+      text: `select id, handle from (select id, handle, row_number() over (order by place) as place, count(*) over () as users from network5.users
+               where $2::text[] is null or handle in (select unnest($2))) as ranked
+             where $1::int is null or place % greatest(1, users / $1::int) = 0 order by place limit $1::int`,
+      values: [usersMax ?? null, handles ?? null],
+    });
+    const sessions = createPostgresSessions({ isEnded, ...node, ...node.readSide! });
+    try {
+      const opened: Person[] = [];
+      for (let from = 0; from < users.length; from += 64) {
+        const some = users.slice(from, from + 64);
+        opened.push(...(await Promise.all(some.map(async ({ id, handle }) => ({ handle, token: (await sessions.open(id)).token })))));
+      }
+      return opened;
+    } finally {
+      await sessions.close();
+    }
+  },
+
+  /** The handles of the most followed user and of all who follow this one. */
+  async mostFollowed(): Promise<{ author: string; followers: string[] }> {
+    const rows = await running().node.readSide!.database.query<{ author: string; follower: string }>({
+      text: `with author as (select id, handle from network5.users order by follower_count desc, place limit 1)
+             select author.handle as author, users.handle as follower
+             from author join network5.follows on followee = author.id join network5.users on users.id = follower`,
+    });
+    return { author: rows[0]!.author, followers: rows.map(({ follower }) => follower) };
+  },
+
+  addSocialLife: (sizes: SocialSizes) => addSocialLife(running().node, sizes),
+
+  /** Gives the constant gateway a page as long as pages are in the mean, so that both serialise as much. Returns how many entries that is. */
+  async prepareConstantPage(): Promise<number> {
+    const { database } = running().node.readSide!;
+    const { createReadModel } = await built('dist/network/read-model.js');
+    const readModel = createReadModel(database, running().node.log.id);
+    const users = await database.query<{ id: UserId }>({ text: 'select id from network5.users order by id limit 500' });
+    const pages: Page<PostRow>[] = [];
+    for (const { id } of users) pages.push(await readModel.homeTimeline(id, { take: 'first', count: 20 }));
+    const mean = Math.round(pages.reduce((sum, page) => sum + page.rows.length, 0) / pages.length);
+    const page = pages.find(({ rows }) => rows.length === Math.max(1, mean)) ?? pages.find(({ rows }) => rows.length > mean);
+    if (page === undefined) throw new Error('no home timeline has a page to show');
+    constant?.setPage({ ...page, rows: page.rows.slice(0, Math.max(1, mean)) });
+    return mean;
+  },
+
+  /** The job behind `starling replay`, for all projections. */
+  async replay(): Promise<{ seconds: number; summary: unknown }> {
+    const startedAt = performance.now();
+    const summary = await running().runJob(
+      { job: 'replay', arguments: {} },
+      { signal: new AbortController().signal, report: ({ phase, done }) => (done === 0 ? tellProgress(`replay: ${phase}`) : undefined) },
+    );
+    return { seconds: (performance.now() - startedAt) / 1_000, summary };
+  },
+
+  copyFloor: async (): Promise<CopyFloor> =>
+    measureCopyFloor(
+      await findDatabase(),
+      projections.map(({ schema }) => schema),
+    ),
+
+  findDatabase,
+};
+export type SystemCalls = typeof handlers;
+
+serveCalls(handlers, async () => {
+  await constant?.close();
+  await own?.stop();
+});

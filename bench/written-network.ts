@@ -1,0 +1,95 @@
+import { users } from '../src/network/identity/accounts/table.ts';
+import { follows } from '../src/network/graph/follows/table.ts';
+import { live } from '../src/network/model/live-schema.ts';
+import { hashtags, posts } from '../src/network/content/posts/tables.ts';
+import { postWords, userWords } from '../src/network/feeds/search/tables.ts';
+import { inSchema } from '../src/projections/tables/table-sql.ts';
+import { sqlOf } from '../src/projections/tables/table.ts';
+import type { Table } from '../src/projections/tables/table.ts';
+
+// A network that SQL writes into the tables which pages and searches read. No log has it, so it shows no command, import or replay.
+
+export interface WrittenSize {
+  readonly people: number;
+  readonly posts: number;
+  /** So many people, `reader1` and so on, follow `followed` others. The rest follow 7 in the mean. */
+  readonly readers: number;
+  readonly followed: number;
+}
+
+/** Follows and the like lie between the posts of a log. */
+const commitsPerPost = 9;
+
+/** Statements for one connection. Names, words, followers and authors follow power laws. */
+export function writeNetwork(size: WrittenSize): string[] {
+  return [
+    `set work_mem = '256MB'; set maintenance_work_mem = '512MB'; set temp_buffers = '512MB'; select setseed(0.5)`,
+    makePeople(size),
+    makePosts(size),
+    fill(follows, followRows(size)),
+    fill(users, userRows),
+    fill(userWords, `select id, n, array[handle], array[given, family] from people`),
+    fill(posts, postRows),
+    fill(postWords, `select id, place, ('@' || author) || words, '{}', ${dateTerms} from written`),
+    fill(hashtags, `select words[1], id, place from written where tagged`),
+    ...[follows, users, userWords, posts, postWords, hashtags].map(({ name }) => `vacuum (analyze) schema.${name}`),
+    'drop table people, written; checkpoint',
+  ].map((sql) => inSchema(sql, live));
+}
+
+/** Indexes come last, and a table that was emptied in the same transaction needs no WAL. */
+function fill(table: Table, rows: string): string {
+  const { name, indexes, key } = sqlOf(table);
+  return [
+    `truncate schema.${name}`,
+    `alter table schema.${name} drop constraint ${name}_pkey`,
+    ...Object.keys({ ...table.indexes, ...table.uniqueIndexes }).map((index) => `drop index schema.${index}`),
+    `insert into schema.${name} ${rows}`,
+    ...indexes,
+    key,
+  ].join('; ');
+}
+
+/** As `dateTerms` of the search makes them. */
+const dateTerms = `string_to_array(to_char(to_timestamp(at / 1000) at time zone 'UTC', ':YYYY :YYYY-FMMM :YYYY-FMMM-FMDD'), ' ')`;
+
+const idOf = (number: string) => `(select array_agg(id order by n) from people)[${number}]`;
+
+/** A quarter begin with m, and a tenth with a. */
+const someName = `substr('masjlkdrtcbnehpg', 1 + floor(16 * random() ^ 2)::int, 1)
+  || translate(exp(random() * 9)::int::text, '1234567890', 'aeiolnrstu') || 'n'`;
+
+const makePeople = ({ people, readers, followed }: WrittenSize) => `
+  create temp table people as
+  select n, md5(n::text)::uuid as id, given, family,
+    case when n > ${people - readers} then 'reader' || ${people + 1} - n else given || n end as handle,
+    least(${people - 1}, case when n > ${people - readers} then ${followed} else least(5000, 3.5 / sqrt(1 - random())) end)::int as degree
+  from (select n, ${someName} as given, ${someName} as family from generate_series(1, ${people}) n) named`;
+
+/** `w1` to `w29732`, ever rarer. `often` is in half of all posts. So is `formerly`, but in none of the newest quarter. */
+const makePosts = ({ people, posts: count }: WrittenSize) => `
+  create temp table written as
+  select (lpad(to_hex(at), 12, '0') || '70008' || left(md5(n::text), 15))::uuid as id, at, n % 5 = 0 as tagged,
+    ${idOf(`1 + floor(${people} * random() ^ 2.5)::int`)} as author, n::bigint * ${commitsPerPost} * 1024 as place,
+    array(select 'w' || exp(random() * 10.3)::int from generate_series(1, 6 + n % 14))
+      || case when random() < 0.5 then array['often'] end
+      || case when n <= ${count} * 0.75 and n % 3 > 0 then array['formerly'] end as words
+  from generate_series(1, ${count}) n, lateral (select 1795000000000 + n * 2000::bigint as at) time`;
+
+/** Each of somebody's follows is drawn from a stratum of its own, so that they all differ. */
+const followRows = ({ people }: WrittenSize) => `
+  select id, ${idOf('other + (other >= n)::int')}, n::bigint * 8192 + stratum, 1795000000000 from (
+    select id, n, stratum, 1 + stratum + floor((${people - 1} - degree) * ((stratum + random()) / degree) ^ 3)::int as other
+    from (select id, n, degree, generate_series(0, degree - 1) as stratum from people order by id) strata) drawn`;
+
+const userRows = `
+  (id, place, created_at, post_count, follower_count, following_count, handle, name, bio, password_hash, sessions_from)
+  select id, n, 1794000000000, coalesce(posted.count, 0), coalesce(followers.count, 0), degree, handle,
+    initcap(given || ' ' || family), '', repeat('x', 97), 0
+  from people left join (select followee as id, count(*) from schema.follows group by 1) followers using (id)
+    left join (select author as id, count(*) from written group by 1) posted using (id)`;
+
+const postRows = `
+  (id, author_id, place, created_at, text, sensitive, unlisted, closed, history, parent_unavailable, reply_count, repost_count, like_count)
+  select id, author, place, at, case when tagged then '#' else '' end || array_to_string(words, ' '),
+    false, false, false, false, false, 0, 0, 0 from written`;

@@ -1,0 +1,98 @@
+import { cluster, machineRoom } from '../../network/reporting/dashboard/resolvers.ts';
+import { about } from '../../network/instance/about/resolvers.ts';
+import { joining } from '../../network/identity/registration/resolvers.ts';
+import { accounts } from '../../network/identity/accounts/resolvers.ts';
+import { waysIn } from '../../network/identity/accounts/ways-in-resolvers.ts';
+import { passkeys } from '../../network/identity/passkeys/resolvers.ts';
+import { oauth } from '../../network/identity/oauth/resolvers.ts';
+import { identities } from '../../network/identity/oidc/resolvers.ts';
+import { blocks } from '../../network/graph/blocks/resolvers.ts';
+import { filters } from '../../network/graph/filters/resolvers.ts';
+import { followedTags } from '../../network/graph/followed-tags/resolvers.ts';
+import { lists } from '../../network/feeds/lists/resolvers.ts';
+import { privacy } from '../../network/identity/privacy/resolvers.ts';
+import { suggestions } from '../../network/feeds/suggestions/resolvers.ts';
+import { follows } from '../../network/graph/follows/resolvers.ts';
+import { locks } from '../../network/graph/follow-requests/resolvers.ts';
+import { node, typeOfNode } from './node.ts';
+import { edits } from '../../network/content/edits/resolvers.ts';
+import { polls } from '../../network/content/polls/resolvers.ts';
+import { quotes } from '../../network/content/quotes/resolvers.ts';
+import { posts } from '../../network/content/posts/resolvers.ts';
+import { notifications } from '../../network/feeds/notifications/resolvers.ts';
+import { reactions } from '../../network/content/reactions/resolvers.ts';
+import { decisions } from '../../network/moderation/cases/decisions-resolvers.ts';
+import { standing } from '../../network/moderation/cases/standing-resolvers.ts';
+import { moderation } from '../../network/moderation/cases/resolvers.ts';
+import { suspendedAccounts } from '../../network/graph/blocks/suspended-resolvers.ts';
+import { reports } from '../../network/moderation/reports/resolvers.ts';
+import { search, typeOfFound } from '../../network/feeds/search/resolvers.ts';
+import { sessions } from '../../network/identity/accounts/sessions-resolvers.ts';
+import { statistics } from '../../network/reporting/statistics/resolvers.ts';
+import { threads } from '../../network/content/threads/resolvers.ts';
+import { timelines } from '../../network/feeds/timelines/resolvers.ts';
+import type { Api, Resolvers } from '../../gateway/graphql/schema.ts';
+import { webPush } from '../../network/feeds/web-push/resolvers.ts';
+import { trackers } from '../../network/reporting/trackers/resolvers.ts';
+import { users } from '../../network/identity/accounts/users-resolvers.ts';
+import { readSchemaText } from './schema-text.ts';
+import { addresses } from '../../network/identity/email/resolvers.ts';
+import { mail } from '../../network/instance/mail/resolvers.ts';
+import { reset } from '../../network/identity/password-reset/resolvers.ts';
+import { messages } from '../../network/messaging/direct-messages/resolvers.ts';
+import { media } from '../../network/instance/media/resolvers.ts';
+import { pins } from '../../network/content/pins/resolvers.ts';
+
+/** One file for each concern, with all its queries, mutations, subscriptions and fields of types. A new concern is a file and a line here. */
+const resolvers: readonly Resolvers[] = [
+  about,
+  accounts,
+  addresses,
+  blocks,
+  suspendedAccounts,
+  cluster,
+  filters,
+  followedTags,
+  lists,
+  follows,
+  locks,
+  joining,
+  machineRoom,
+  mail,
+  media,
+  messages,
+  moderation,
+  decisions,
+  standing,
+  node,
+  notifications,
+  pins,
+  posts,
+  edits,
+  polls,
+  quotes,
+  privacy,
+  reactions,
+  reports,
+  reset,
+  search,
+  sessions,
+  waysIn,
+  passkeys,
+  oauth,
+  identities,
+  statistics,
+  suggestions,
+  threads,
+  timelines,
+  trackers,
+  users,
+  webPush,
+];
+
+export const networkApi: Api = {
+  // Relay takes a schema only if `node` has one argument. Other clients may pass `atLeast` too, as to every query.
+  typeDefs: readSchemaText().replace('node(id: ID!)', 'node(id: ID!, atLeast: Position)'),
+  resolvers,
+  typeResolvers: { Node: typeOfNode, SearchResult: typeOfFound },
+};

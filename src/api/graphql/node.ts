@@ -1,0 +1,66 @@
+import { Kind } from 'graphql';
+import type { FragmentDefinitionNode, GraphQLResolveInfo, SelectionNode } from 'graphql';
+import { parsePostId } from '../../network/content/posts/events.ts';
+import { parseRunId, parseUserId } from '../../events/ids.ts';
+import type { NotificationRow } from '../../network/feeds/notifications/queries.ts';
+import type { PostRow, UserRow } from '../../network/model/rows.ts';
+import type { ProjectionName } from '../../projections/projection.ts';
+import type { RunRow } from '../../projections/statistics/queries.ts';
+import type { KeptMessage, TrackerRow } from '../../network/reporting/trackers/store.ts';
+import type { AtLeast, Context } from '../../network/model/context.ts';
+import { findTracked } from '../../network/reporting/trackers/find.ts';
+import { findNotification } from '../../network/feeds/notifications/resolvers.ts';
+import { waitForAtLeast } from '../../network/model/context.ts';
+
+type Node = UserRow | PostRow | RunRow | NotificationRow | TrackerRow | KeptMessage;
+type Fragments = Readonly<Record<string, FragmentDefinitionNode>>;
+
+export const node = {
+  Query: {
+    /** Most ids are plain UUIDs: version 5 names a user, version 7 a post or a run. A notification has its number and its recipient. */
+    async node(_: unknown, { id, atLeast }: { id: string } & AtLeast, context: Context, info: GraphQLResolveInfo): Promise<Node | null> {
+      const postId = parsePostId(id);
+      if (postId === undefined) {
+        const userId = parseUserId(id);
+        await waitForAtLeast(context, ['network'], atLeast);
+        if (userId === undefined) return (await findNotification(id, context)) ?? findTracked(id, context);
+        return (await context.loaders.users.load(userId)) ?? findTracked(id, context);
+      }
+      const read = projectionsRead(info);
+      await waitForAtLeast(context, read, atLeast);
+      const post = read.includes('network') ? await context.loaders.posts.load(postId) : null;
+      if (post !== null || !read.includes('statistics')) return post;
+      const runId = parseRunId(id);
+      const [run] = runId === undefined ? [] : await context.services.readModel.runsById([runId]);
+      return run ?? null;
+    },
+  },
+};
+
+/** Nodes are rows of the read model. Each kind has a property that no other has. */
+export function typeOfNode(row: Node): string {
+  if ('handle' in row) return 'User';
+  if ('recipient' in row) return 'Notification';
+  if ('track' in row) return 'Tracker';
+  if ('messageId' in row) return 'TrackedMessage';
+  return 'text' in row ? 'Post' : 'Run';
+}
+
+/** The projections that the selection can show something of. A selection of `id` alone is answered for posts and for runs. */
+function projectionsRead(info: GraphQLResolveInfo): readonly ProjectionName[] {
+  const selections = info.fieldNodes.flatMap((field) => field.selectionSet?.selections ?? []);
+  const types = new Set(selections.flatMap((selection) => typesOf(selection, info.fragments)));
+  if (types.has('Node')) return ['network', 'statistics'];
+  return [
+    ...(types.has('Post') || types.has('User') || types.has('Notification') ? (['network'] as const) : []),
+    ...(types.has('Run') ? (['statistics'] as const) : []),
+  ];
+}
+
+function typesOf(selection: SelectionNode, fragments: Fragments): string[] {
+  if (selection.kind === Kind.FIELD) return ['Node'];
+  const fragment = selection.kind === Kind.FRAGMENT_SPREAD ? fragments[selection.name.value] : selection;
+  const condition = fragment?.typeCondition?.name.value;
+  if (condition !== undefined && condition !== 'Node') return [condition];
+  return (fragment?.selectionSet.selections ?? []).flatMap((inner) => typesOf(inner, fragments));
+}

@@ -1,0 +1,47 @@
+import { readVersion } from '../../../platform/version.ts';
+import { isAway } from '../../../network/visibility/accounts-sql.ts';
+import type { Context, NetworkServices } from '../../../network/model/context.ts';
+import { readWay } from '../../../network/identity/registration/ways.ts';
+import { live } from '../../../network/model/live-schema.ts';
+
+export type Facts = Awaited<ReturnType<typeof readFacts>>;
+
+/** Counting reads all users, and Elk asks with every page. */
+const countsKeptMs = 60_000;
+const monthMs = 30 * 24 * 3_600_000;
+
+type Counts = Record<'users' | 'posts' | 'activeUsers', number>;
+const counted = new WeakMap<NetworkServices, { readonly at: number; readonly counts: Promise<Counts> }>();
+let version: string | undefined;
+
+/** What the documents about this server say, each in its own way. */
+export async function readFacts({ services, asker }: Context) {
+  const [about, way, counts, pushKey] = await Promise.all([
+    services.about.read(),
+    readWay(services.database),
+    recentCounts(services),
+    services.webPush.publicKey(),
+  ]);
+  version ??= readVersion().version;
+  const joining = { isOpen: way === 'OPEN' || way === 'APPROVAL', needsApproval: way === 'APPROVAL' };
+  return { about, counts, pushKey, version, root: asker.publicUrl, ...joining };
+}
+
+function recentCounts(services: NetworkServices): Promise<Counts> {
+  const [kept, at] = [counted.get(services), services.clock.monotonicMs()];
+  if (kept && at - kept.at < countsKeptMs) return kept.counts;
+  const counts = count(services);
+  counted.set(services, { at, counts });
+  counts.catch(() => counted.delete(services));
+  return counts;
+}
+
+async function count({ database, clock }: NetworkServices): Promise<Counts> {
+  const [counts] = await database.query<Counts>({
+    text: `select count(*)::float8 as users, coalesce(sum(post_count), 0)::float8 as posts,
+        (select count(distinct user_id)::float8 from starling.sessions where coalesce(last_used_at, created_at) > $1) as "activeUsers"
+      from ${live}.users where not ${isAway('users.id')}`,
+    values: [clock.now() - monthMs],
+  });
+  return counts!;
+}

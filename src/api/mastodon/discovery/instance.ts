@@ -1,0 +1,146 @@
+import { limits } from '../../../config/limits.ts';
+import { translatorOf } from '../../../i18n/catalogue.ts';
+import { whatIsKept } from '../../../i18n/privacy.ts';
+import { mailtoOf } from '../../../text/contact.ts';
+import type { About } from '../../../network/instance/about/about.ts';
+import { pollSecondsMax, pollSecondsMin } from '../../../network/model/poll.ts';
+import { htmlOf } from '../entities/html.ts';
+import { timeOf } from '../entities/time.ts';
+import { route } from '../route.ts';
+import type { Call } from '../route.ts';
+import { readFacts } from './facts.ts';
+import type { Facts } from './facts.ts';
+import { linkLengthMax } from '../../../text/text-length.ts';
+
+/** From 4.3 on, and from version 2 of the API, apps would ask for grouped notifications. */
+const claimed = { version: '4.2.0', api: 1 };
+
+export const instanceRoutes = [
+  route('GET /api/v2/instance', null, async ({ context }) => instanceV2(await readFacts(context))),
+  route('GET instance', null, async ({ context }) => instanceV1(await readFacts(context))),
+  route('GET instance/rules', null, async ({ context }) => rulesOf(await context.services.about.read())),
+  route(
+    'GET instance/extended_description',
+    null,
+    page(({ description, contact }) => [description, contact]),
+  ),
+  route(
+    'GET instance/privacy_policy',
+    null,
+    page(({ privacy, language }) => [privacy, ...whatIsKept.map((text) => translatorOf(language)(text))]),
+  ),
+  route('GET instance/translation_languages', null, () => ({})),
+  ...['peers', 'activity', 'languages', 'domain_blocks'].map((list) => route(`GET instance/${list}`, null, () => [])),
+];
+
+function instanceV2(facts: Facts) {
+  const { root, counts, isOpen, needsApproval } = facts;
+  return {
+    ...bothOf(facts),
+    domain: new URL(root).host,
+    source_url: `${root}/about`,
+    api_versions: { mastodon: claimed.api },
+    usage: { users: { active_month: counts.activeUsers } },
+    thumbnail: { url: `${root}/preview.png`, blurhash: null, versions: {} },
+    icon: [192, 512].map((size) => ({ src: `${root}/icon-${size}.png`, size: `${size}x${size}` })),
+    registrations: {
+      enabled: isOpen,
+      approval_required: needsApproval,
+      reason_required: needsApproval,
+      message: null,
+      min_age: null,
+      url: null,
+    },
+    contact: { email: emailOf(facts), account: null },
+  };
+}
+
+function instanceV1(facts: Facts) {
+  const { root, about, counts, isOpen, needsApproval } = facts;
+  const both = bothOf(facts);
+  return {
+    ...both,
+    uri: new URL(root).host,
+    short_description: about.description,
+    urls: { streaming_api: both.configuration.urls.streaming },
+    stats: { user_count: counts.users, status_count: counts.posts, domain_count: 1 },
+    thumbnail: `${root}/preview.png`,
+    registrations: isOpen,
+    approval_required: needsApproval,
+    invites_enabled: false,
+    email: emailOf(facts),
+    contact_account: null,
+  };
+}
+
+function bothOf({ about, root, version, pushKey }: Facts) {
+  const pages = { about: `${root}/about`, privacy_policy: `${root}/privacy`, status: null, terms_of_service: null };
+  return {
+    title: about.name,
+    description: about.description,
+    version: `${claimed.version} (compatible; Starling ${version})`,
+    languages: [about.language],
+    rules: rulesOf(about),
+    configuration: { urls: { streaming: root.replace(/^http/, 'ws'), ...pages }, vapid: { public_key: pushKey }, ...abilities },
+  };
+}
+
+const open = { local: 'public', remote: 'public' };
+
+const abilities = {
+  statuses: {
+    max_characters: limits.postGraphemesMax,
+    max_media_attachments: limits.mediaPerPostMax,
+    characters_reserved_per_url: linkLengthMax,
+  },
+  accounts: {
+    max_display_name_length: limits.nameGraphemesMax,
+    max_note_length: limits.bioGraphemesMax,
+    max_pinned_statuses: limits.pinsMax,
+    max_featured_tags: 0,
+    max_profile_fields: 0,
+    profile_field_name_limit: 255,
+    profile_field_value_limit: 255,
+  },
+  media_attachments: {
+    supported_mime_types: ['image/jpeg', 'image/png', 'image/webp', 'image/gif', 'image/avif'],
+    description_limit: limits.mediaDescriptionGraphemesMax,
+    image_size_limit: limits.mediaBytesMax,
+    // Apps shrink a picture to this, and it holds for every kind.
+    image_matrix_limit: limits.mediaProgressivePixelsMax,
+    video_size_limit: 0,
+    video_frame_rate_limit: 0,
+    video_matrix_limit: 0,
+  },
+  polls: {
+    max_options: limits.pollOptionsMax,
+    max_characters_per_option: limits.pollOptionGraphemesMax,
+    min_expiration: pollSecondsMin,
+    max_expiration: pollSecondsMax,
+  },
+  translation: { enabled: false },
+  limited_federation: false,
+  timelines_access: { live_feeds: open, hashtag_feeds: open, trending_link_feeds: open },
+};
+
+function rulesOf({ rules }: About) {
+  return rules.map((text, index) => ({ id: String(index + 1), text, hint: '' }));
+}
+
+/** Apps need an address. Where the operator names none, it is one that reaches nobody (RFC 2606). */
+function emailOf({ about }: Facts): string {
+  return about.contact.split(/[\s<>(),]+/).find(mailtoOf) ?? 'nobody@contact.invalid';
+}
+
+/** When the site was described is not kept, and apps need a time. */
+function page(paragraphsOf: (about: About) => string[]) {
+  return async ({ context: { services, asker } }: Call) => ({
+    content: htmlOf(
+      paragraphsOf(await services.about.read())
+        .join('\n\n')
+        .trim(),
+      asker.publicUrl,
+    ),
+    updated_at: timeOf(services.clock.now()),
+  });
+}

@@ -1,0 +1,148 @@
+import { positionOf } from '../../../events/position.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import { limits } from '../../../config/limits.ts';
+import type { PageRange } from '../../../projections/pages.ts';
+import type { Context } from '../../../network/model/context.ts';
+import { live } from '../../../network/model/live-schema.ts';
+import { findConversation, readConversations } from '../../../network/messaging/direct-messages/conversations.ts';
+import type { ConversationRow } from '../../../network/messaging/direct-messages/conversations.ts';
+import type { ConversationId } from '../../../network/messaging/direct-messages/events.ts';
+import { loadMembers } from '../../../network/messaging/direct-messages/members.ts';
+import { readMessages } from '../../../network/messaging/direct-messages/messages.ts';
+import type { MessageRow } from '../../../network/messaging/direct-messages/messages.ts';
+import { messageMutations } from '../../../network/messaging/direct-messages/mutations.ts';
+import { accountOf } from '../entities/account.ts';
+import { conversationOf, directStatusOf } from '../entities/direct.ts';
+import { hexOfNumber } from '../ids.ts';
+import { heardMessages, messageAt } from '../messages.ts';
+import { answerPage, fromPages, merged } from '../paging.ts';
+import type { Placed } from '../paging.ts';
+import { route } from '../route.ts';
+import type { Call, Route } from '../route.ts';
+import { allows } from '../transport/access.ts';
+import { found, lacking, notFound } from '../transport/refusal.ts';
+import { write } from '../write.ts';
+import { keepForRedraft } from './media.ts';
+
+export const conversationRoutes = [
+  route('GET conversations', 'read:statuses', list),
+  route('GET timelines/direct', 'read:statuses', (call) =>
+    answerPage(call, { read: heardMessages(call.context), size: 20, isTimeline: true, show: (row) => directStatusOf(row, call.context) }),
+  ),
+  route('POST conversations/:id/read', 'write:conversations', async (call) => {
+    const [{ context }, id] = [call, await conversationIn(call)];
+    await write(context, messageMutations.markConversationRead, { id });
+    const read = await conversationOf(found(await findConversation(context.services.database, viewerOf(context), id)), context);
+    return mayRead(context) ? read : { ...read, last_status: null };
+  }),
+  route('DELETE conversations/:id', 'write:conversations', async (call) => {
+    await write(call.context, messageMutations.archiveConversation, { id: await conversationIn(call) });
+    return {};
+  }),
+];
+
+/** What the routes below `statuses/:id` do where that is a message. */
+const onMessage: Readonly<Record<string, (message: MessageRow, context: Context) => unknown>> = {
+  'GET /context': thread,
+  'GET /source': async (message, context) => ({
+    id: (await directStatusOf(message, context)).id,
+    text: message.text,
+    spoiler_text: message.contentWarning ?? '',
+  }),
+  'GET /history': async (message, context) => [await directStatusOf(message, context)],
+  'GET /favourited_by': likers,
+  'GET /reblogged_by': () => [],
+  'GET /quotes': () => [],
+  'POST /favourite': (message, context) => favourite(true, message, context),
+  'POST /unfavourite': (message, context) => favourite(false, message, context),
+  'POST /mute': (message, context) => mute(true, message, context),
+  'POST /unmute': (message, context) => mute(false, message, context),
+  'DELETE ': remove,
+};
+
+/** To apps a message is a status. It is looked for where a route has found no post. */
+export function alsoForMessages(declared: Route): Route {
+  const [, below] = /\/statuses\/:id(.*)/.exec(declared.path) ?? [];
+  if (below === undefined) return declared;
+  async function run(call: Call): Promise<unknown> {
+    try {
+      return await declared.run(call);
+    } catch (error) {
+      const message = (error as { status?: number }).status === 404 && (await messageAt(call.params.required('id'), call.context));
+      if (!message || !mayRead(call.context)) throw error;
+      const answer = onMessage[`${declared.method} ${below}`];
+      if (answer === undefined) throw lacking('boosts, bookmarks, pins or edits of direct messages');
+      return answer(message, call.context);
+    }
+  }
+  return { ...declared, run };
+}
+
+/** An app that may only write learns no message from an answer. */
+const mayRead = ({ session }: Context) => allows(session!, 'read:statuses');
+
+/** With requests, since apps have no other place for them. */
+function list(call: Call) {
+  const { context } = call;
+  const readers = [false, true].map((requests) =>
+    fromPages<ConversationRow & Placed>(async (range) => {
+      const page = await readConversations(context.services, viewerOf(context), requests, range);
+      return { ...page, rows: page.rows.map((row) => ({ ...row, position: positionOf(context.services.logId, row.place!) })) };
+    }),
+  );
+  return answerPage<ConversationRow & Placed>(call, { read: merged(readers), size: 20, show: (row) => conversationOf(row, context) });
+}
+
+async function conversationIn({ params, context }: Call): Promise<ConversationId> {
+  const [row] = await context.services.database.query<{ id: ConversationId }>({
+    name: 'conversation-at',
+    text: `select id from ${live}.conversations where user_id = $1 and starts_with(replace(id::text, '-', ''), $2)`,
+    values: [viewerOf(context), found(hexOfNumber(params.required('id')))],
+  });
+  return found(row).id;
+}
+
+/** Apps build a tree from the context and may drop what does not attach to it. So here each message replies to the one before it. */
+async function thread(message: MessageRow, context: Context) {
+  async function read(range: Omit<PageRange, 'count'>) {
+    const [page] = await readMessages(context.services, viewerOf(context), [message.conversationId], {
+      ...range,
+      count: limits.pageSizeMax,
+    });
+    return page!.rows.toReversed();
+  }
+  const [older, newer] = await Promise.all([
+    read({ take: 'first', after: message.position }),
+    read({ take: 'last', before: message.position }),
+  ]);
+  const all = await Promise.all([...older, message, ...newer].map((each) => directStatusOf(each, context)));
+  const chain = all.map((status, at) => ({
+    ...status,
+    in_reply_to_id: all[at - 1]?.id ?? status.in_reply_to_id,
+    in_reply_to_account_id: all[at - 1]?.account.id ?? status.in_reply_to_account_id,
+  }));
+  return { ancestors: chain.slice(0, older.length), descendants: chain.slice(older.length + 1) };
+}
+
+async function likers({ likerIds }: MessageRow, context: Context) {
+  const { available } = await loadMembers(likerIds, context);
+  return Promise.all(available.map((user) => accountOf(user, context)));
+}
+
+async function favourite(liked: boolean, message: MessageRow, context: Context) {
+  await write(context, liked ? messageMutations.likeMessage : messageMutations.unlikeMessage, { id: message.id });
+  const others = message.likerIds.filter((id) => id !== context.viewerId);
+  return directStatusOf({ ...message, likerIds: liked ? [...others, viewerOf(context)] : others }, context);
+}
+
+async function mute(muted: boolean, message: MessageRow, context: Context) {
+  await messageMutations.muteConversation(null, { id: message.conversationId, muted }, context);
+  return directStatusOf(message, context);
+}
+
+async function remove(message: MessageRow, context: Context) {
+  if (message.sender.id !== context.viewerId) throw notFound();
+  const status = await directStatusOf(message, context);
+  await write(context, messageMutations.deleteMessage, { id: message.id });
+  return { ...status, text: message.text, media_attachments: await keepForRedraft(message.media, context) };
+}

@@ -1,0 +1,146 @@
+import { isDeepStrictEqual } from 'node:util';
+import { viewerOf } from '../../../gateway/context.ts';
+import type { FilterInput, KeywordInput } from '../../../network/graph/filters/apply-input.ts';
+import { isUpgrading } from '../../../network/graph/filters/during-upgrade.ts';
+import { areFilterContexts, filterContexts, isFilterAction } from '../../../network/graph/filters/filter.ts';
+import type { Filter, FilterContext, Keyword } from '../../../network/graph/filters/filter.ts';
+import { listFilters } from '../../../network/graph/filters/list-filters.ts';
+import { createFilter, deleteFilter, updateFilter } from '../../../network/graph/filters/manage.ts';
+import { patternOf } from '../../../network/graph/filters/patterns.ts';
+import { filterOf, keywordOf, v1FilterOf } from '../entities/filter.ts';
+import { route } from '../route.ts';
+import type { Call } from '../route.ts';
+import type { Params } from '../transport/params.ts';
+import { found, invalid } from '../transport/refusal.ts';
+import { write } from '../write.ts';
+
+type KeywordOfFilter = readonly [Filter, Keyword];
+
+/** Apps keep an expiry by sending the time that remains, which they computed a moment ago. */
+const sameExpiryMs = 60_000;
+
+export const filterRoutes = [
+  route('GET /api/v2/filters', 'read:filters', async (call) => (await filtersOf(call)).map(filterOf)),
+  route('POST /api/v2/filters', 'write:filters', async (call) => filterOf(await create(call, readFilter(call.params)))),
+  route('GET /api/v2/filters/:id', 'read:filters', async (call) => filterOf(await filterIn(call))),
+  route('PUT /api/v2/filters/:id', 'write:filters', async (call) =>
+    filterOf(await update(call, call.params.required('id'), readFilter(call.params))),
+  ),
+  route('DELETE /api/v2/filters/:id', 'write:filters', (call) => remove(call, call.params.required('id'))),
+  route('GET /api/v2/filters/:id/keywords', 'read:filters', async (call) => (await filterIn(call)).keywords.map(keywordOf)),
+  route('POST /api/v2/filters/:id/keywords', 'write:filters', async (call) => saveKeyword(call, await filterIn(call))),
+  route('GET /api/v2/filters/keywords/:id', 'read:filters', async (call) => keywordOf((await keywordIn(call))[1])),
+  route('PUT /api/v2/filters/keywords/:id', 'write:filters', async (call) => saveKeyword(call, ...(await keywordIn(call)))),
+  route('DELETE /api/v2/filters/keywords/:id', 'write:filters', async (call) => removeKeyword(call, ...(await keywordIn(call)))),
+
+  route('GET filters', 'read:filters', async (call) => (await keywordsOf(call)).map((pair) => v1FilterOf(...pair))),
+  route('POST filters', 'write:filters', createV1),
+  route('GET filters/:id', 'read:filters', async (call) => v1FilterOf(...(await keywordIn(call)))),
+  route('PUT filters/:id', 'write:filters', updateV1),
+  route('DELETE filters/:id', 'write:filters', async (call) => {
+    const [filter, keyword] = await keywordIn(call);
+    return filter.keywords.length > 1 ? removeKeyword(call, filter, keyword) : remove(call, filter.id);
+  }),
+];
+
+const filtersOf = ({ context }: Call): Promise<Filter[]> => listFilters(context.services.database, viewerOf(context));
+const filterIn = async (call: Call): Promise<Filter> => found((await filtersOf(call)).find(({ id }) => id === call.params.text('id')));
+
+const keywordsOf = async (call: Call): Promise<KeywordOfFilter[]> =>
+  (await filtersOf(call)).flatMap((filter) => filter.keywords.map((keyword) => [filter, keyword] as const));
+const keywordIn = async (call: Call): Promise<KeywordOfFilter> =>
+  found((await keywordsOf(call)).find(([, { id }]) => id === call.params.text('id')));
+
+async function create({ context }: Call, input: FilterInput): Promise<Filter> {
+  // Mastodon's default is to warn, and it requires contexts. A client that names neither was written for the Starling in which all filters hid posts.
+  const action = input.action ?? (input.contexts && !isUpgrading(context.services) ? 'warn' : 'hide');
+  return found((await write(context, () => createFilter(context, { ...input, action }), null)).filter);
+}
+
+async function update({ context }: Call, id: string, input: FilterInput): Promise<Filter> {
+  return found((await write(context, () => updateFilter(context, id, input), null)).filter);
+}
+
+async function remove({ context }: Call, id: string): Promise<object> {
+  await write(context, () => deleteFilter(context, id), null);
+  return {};
+}
+
+async function saveKeyword(call: Call, filter: Filter, old?: Keyword): Promise<object> {
+  const keyword = readKeyword(call.params, 'keyword', old);
+  return keywordOf(findSaved(await update(call, filter.id, { keywords: [keyword] }), keyword));
+}
+
+async function removeKeyword(call: Call, filter: Filter, { id }: Keyword): Promise<object> {
+  await update(call, filter.id, { removeKeywordIds: [id] });
+  return {};
+}
+
+function findSaved({ keywords }: Filter, input: KeywordInput): Keyword {
+  const pattern = patternOf(input.keyword ?? '');
+  return found(keywords.find(({ id }) => id === input.id) ?? keywords.find(({ keyword }) => patternOf(keyword) === pattern));
+}
+
+async function createV1(call: Call): Promise<object> {
+  const keyword = readKeyword(call.params, 'phrase');
+  const filter = await create(call, { ...readV1Settings(call), title: keyword.keyword, keywords: [keyword] });
+  return v1FilterOf(filter, findSaved(filter, keyword));
+}
+
+async function updateV1(call: Call): Promise<object> {
+  const [before, old] = await keywordIn(call);
+  const [settings, keyword] = [readV1Settings(call), readKeyword(call.params, 'phrase', old)];
+  if (before.keywords.length > 1 && changesSettings(before, settings, call.context.services.clock.now()))
+    throw invalid('These settings apply to several keywords. Change them on the website or in a newer app.');
+  const title = before.title === old.keyword ? keyword.keyword : undefined;
+  const filter = await update(call, before.id, { ...settings, title, keywords: [keyword] });
+  return v1FilterOf(filter, findSaved(filter, keyword));
+}
+
+function changesSettings(filter: Filter, { action, contexts, seconds }: FilterInput, now: number): boolean {
+  if ((action && action !== filter.action) || (contexts && !isDeepStrictEqual(new Set(contexts), new Set(filter.contexts)))) return true;
+  if (seconds === undefined) return false;
+  if (seconds === null || filter.expiresAt === null) return seconds !== filter.expiresAt;
+  return Math.abs(now + seconds * 1_000 - filter.expiresAt) > sameExpiryMs;
+}
+
+function readFilter(params: Params): FilterInput {
+  const action = params.text('filter_action');
+  if (action !== undefined && !isFilterAction(action)) throw invalid('"filter_action" must be warn or hide.');
+  const records = params.records('keywords_attributes');
+  return {
+    title: params.raw('title'),
+    action,
+    contexts: readContexts(params),
+    seconds: readExpiry(params),
+    keywords: records
+      .filter((record) => !record.flag('_destroy') && (record.has('id') || record.has('keyword')))
+      .map((record) => ({ id: record.text('id'), keyword: record.text('keyword'), wholeWord: record.flag('whole_word') })),
+    removeKeywordIds: records.filter((record) => record.flag('_destroy')).flatMap((record) => record.text('id') ?? []),
+  };
+}
+
+function readV1Settings({ params, context }: Call): FilterInput {
+  // Older nodes ignore this flag, and what they accept must also work beside them.
+  const hides = isUpgrading(context.services) ? undefined : params.flag('irreversible');
+  return { action: hides === undefined ? undefined : hides ? 'hide' : 'warn', contexts: readContexts(params), seconds: readExpiry(params) };
+}
+
+function readKeyword(params: Params, name: string, old?: Keyword): KeywordInput {
+  return { id: old?.id, keyword: params.text(name) ?? old?.keyword ?? params.required(name), wholeWord: params.flag('whole_word') };
+}
+
+function readContexts(params: Params): readonly FilterContext[] | undefined {
+  if (!params.names('context')) return undefined;
+  const contexts = params.list('context');
+  if (areFilterContexts(contexts)) return contexts;
+  throw invalid(`"context" needs one or more of ${filterContexts.join(', ')}.`);
+}
+
+function readExpiry(params: Params): number | null | undefined {
+  if (params.clears('expires_in')) return null;
+  // The remaining time of a filter that has already expired.
+  if (/^-\d+$/.test(params.text('expires_in') ?? '')) return 0;
+  const seconds = params.count('expires_in');
+  return seconds === 0 ? null : seconds;
+}

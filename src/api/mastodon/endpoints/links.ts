@@ -1,0 +1,33 @@
+import { users } from '../../../network/identity/accounts/users-resolvers.ts';
+import { posts } from '../../../network/content/posts/resolvers.ts';
+import { route } from '../route.ts';
+import { found } from '../transport/refusal.ts';
+
+/** PNG: a head and shoulders, and a plain grey. */
+const missing = {
+  avatars: `
+    iVBORw0KGgoAAAANSUhEUgAAAMgAAADIAQMAAACXljzdAAAABlBMVEWLlKbm6fAC+Ix2AAABZElEQVR42u3VTW6DMBCG4VgsWHIEH4WjmaNxFB+BJQvkaYoQ9c+8JDhN
+    0wWzfYT0eRiPb7errrrqqrIaGUGcBPpE4KPuLpMq/V0WVeS7NDCrDIq0q3gIoEewq8wQTQ/nVgkUWottNhnUronauXYTf0K6TSY4qHZUln6T5YS4TcIJEaHGVYjZZfiQ
+    NLuMl5yQz/+5353EqrtQc+dq7jZvipq9w1uMNx9vy4MNy1uZNzlvf34x+JXhl+ngNeMXkF9NfmkPXuer6sqqk7ONiIffo4/owVTx9OJd4DvHdxu3C2++dhcPi6Ic4H6X
+    BQIUEX4C5BGaSEaIloezkcwQLQ/nIgn6Hs9/hElkgNBp7DYRr/Yz76lNZIbjpAdyiYSnRASOajIZ4KDxUVnaTDy0IG4Ci81khubE7WFxmYQnRIQah2IKGR5KU8j4grSF
+    +IfSFTK9ILaQ+S3SF7K8RVwh4d+ICI3iX8gXQ/lXVV+iSDkAAAAASUVORK5CYII=`,
+  headers: `
+    iVBORw0KGgoAAAANSUhEUgAAABgAAAAIAQMAAADZb60gAAAABlBMVEWLlKbm6fAC+Ix2AAAAC0lEQVR42mNgwA8AACAAAaf/1IYAAAAASUVORK5CYII=`,
+};
+
+/** Where the addresses in entities lead, unless the site has them. */
+export const linkRoutes = [
+  ...Object.entries(missing).map(([faces, png]) =>
+    route(`GET /${faces}/original/missing.png`, null, ({ reply }) =>
+      reply.type('image/png').header('cache-control', 'public, max-age=604800').send(Buffer.from(png, 'base64')),
+    ),
+  ),
+  route('GET /users/:handle', null, async ({ params, context, reply }) => {
+    const user = found(await users.Query.user(null, { handle: params.required('handle') }, context));
+    return reply.redirect(users.User.url(user, null, context));
+  }),
+  route('GET /objects/:id', null, async ({ params, context, reply }) => {
+    const post = found(await posts.Query.post(null, { id: params.required('id') }, context));
+    return reply.redirect(posts.Post.url(post, null, context));
+  }),
+];

@@ -1,0 +1,104 @@
+import { comparePositions, numberOf, placeText, positionOfNumber } from '../../../events/position.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import { limits } from '../../../config/limits.ts';
+import type { Context } from '../../../network/model/context.ts';
+import { findNotification, notifications } from '../../../network/feeds/notifications/resolvers.ts';
+import type { NotificationRow } from '../../../network/feeds/notifications/queries.ts';
+import { privacy } from '../../../network/identity/privacy/resolvers.ts';
+import type { MessageRow } from '../../../network/messaging/direct-messages/messages.ts';
+import { directNotificationOf } from '../entities/direct.ts';
+import { notifyingMessageAt, notifyingMessages } from '../messages.ts';
+import { typeOfKind } from '../entities/notification-types.ts';
+import { notificationOf } from '../entities/notification.ts';
+import { userAt } from '../ids.ts';
+import { notesOf } from '../../../network/identity/oauth/app-state.ts';
+import { answerPage, fromPages, limitOf, merged, sieved } from '../paging.ts';
+import type { Reader } from '../paging.ts';
+import { route } from '../route.ts';
+import type { Call } from '../route.ts';
+import { found, lacking, notFound } from '../transport/refusal.ts';
+import { write } from '../write.ts';
+import { choicesOf } from './profile.ts';
+
+type Told = NotificationRow | MessageRow;
+
+/** By their ids; under "all" the one up to which all were cleared. The site goes on showing them. */
+const dismissals = notesOf<string>('dismissed');
+
+const fixedPolicy = {
+  for_not_followers: 'accept',
+  for_new_accounts: 'accept',
+  for_private_mentions: 'accept',
+  for_limited_accounts: 'accept',
+};
+
+export const notificationRoutes = [
+  route('GET notifications', 'read:notifications', async (call) =>
+    answerPage(call, { read: await readerOf(call), size: 40, isTimeline: true, show: (row) => show(row, call.context) }),
+  ),
+  route('GET notifications/:id', 'read:notifications', notificationIn),
+  route('GET notifications/unread_count', 'read:notifications', countUnread),
+  route('POST notifications/:id/dismiss', 'write:notifications', async (call) => {
+    await dismissals.set(call.context, (await notificationIn(call)).id, '');
+    return {};
+  }),
+  route('POST notifications/clear', 'write:notifications', clear),
+  route('GET /api/v2/notifications/policy', 'read:notifications', ({ context }) => policyOf(context)),
+  route('PATCH /api/v2/notifications/policy', 'write:notifications', changePolicy),
+  route('PUT /api/v2/notifications/policy', 'write:notifications', changePolicy),
+];
+
+const show = (row: Told, context: Context) => ('sender' in row ? directNotificationOf(row, context) : notificationOf(row, context));
+
+async function readerOf({ params, context }: Call): Promise<Reader<Told>> {
+  const { readModel, logId } = context.services;
+  const [only, except, from] = [params.list('types'), params.list('exclude_types'), params.text('account_id')];
+  const types = Object.values(typeOfKind).filter((type) => (only.length === 0 || only.includes(type)) && !except.includes(type));
+  const [dismissed, actor] = await Promise.all([dismissals.read(context), from === undefined ? undefined : userAt(from, context)]);
+  if (types.length === 0 || actor === null) return merged([]);
+  const list = types.every((type) => type === 'mention') ? 'MENTIONS' : 'ALL';
+  const lists = params.flag('include_filtered') ? ([list, 'STRANGERS'] as const) : ([list] as const);
+  const readers = lists.map((each) => fromPages((range) => readModel.notifications(viewerOf(context), range, each)));
+  const read = sieved(merged<Told>([...readers, ...(types.includes('mention') ? [notifyingMessages(context)] : [])]), (row) => {
+    const [isAsked, by] = 'sender' in row ? [true, row.sender] : [types.includes(typeOfKind[row.kind]), row.actor];
+    return isAsked && (!actor || actor.id === by.id) && !dismissed.has(numberOf(row.position));
+  });
+  const cleared = positionOfNumber(logId, dismissed.get('all') ?? '');
+  return (range) => read(cleared && (!range.before || comparePositions(range.before, cleared) < 0) ? { ...range, before: cleared } : range);
+}
+
+async function notificationIn({ params, context }: Call) {
+  const id = params.required('id');
+  const dismissed = await dismissals.read(context);
+  if (dismissed.has(id) || id <= (dismissed.get('all') ?? '')) throw notFound();
+  const row = (await findNotification(`${id}-${context.viewerId}`, context)) ?? (await notifyingMessageAt(id, context));
+  return found(row && (await show(row, context)));
+}
+
+async function countUnread(call: Call) {
+  const [read, before] = await Promise.all([readerOf(call), notifications.Query.notificationsReadUpTo(null, null, call.context)]);
+  return { count: (await read({ take: 'first', count: limitOf(call, limits.pageSizeMax, limits.pageSizeMax), before })).rows.length };
+}
+
+async function clear({ context }: Call) {
+  const tail = found(await context.services.logTail());
+  await dismissals.remove(context);
+  await dismissals.set(context, 'all', numberOf(tail));
+  await context.services.readMarks.set(viewerOf(context), placeText(tail));
+  return {};
+}
+
+async function policyOf(context: Context) {
+  const summary = { pending_requests_count: 0, pending_notifications_count: 0 };
+  return { for_not_following: (await choicesOf(context)).strangersApart ? 'filter' : 'accept', ...fixedPolicy, summary };
+}
+
+async function changePolicy({ params, context }: Call) {
+  const wish = params.text('for_not_following');
+  const asksForMore = Object.entries(fixedPolicy).some(([name, value]) => (params.text(name) ?? value) !== value);
+  if (asksForMore || !['accept', 'filter', undefined].includes(wish))
+    throw lacking('policy for notifications but to filter those of people whom you do not follow');
+  const choices = { commandId: null, strangersApart: wish === 'filter' };
+  if (wish) await write(context, privacy.Mutation.changePrivacy, choices);
+  return policyOf(context);
+}

@@ -1,0 +1,102 @@
+import type { Position } from '../../../events/position.ts';
+import type { Context } from '../../../network/model/context.ts';
+import { edits } from '../../../network/content/edits/resolvers.ts';
+import { posts } from '../../../network/content/posts/resolvers.ts';
+import type { PostRow } from '../../../network/model/rows.ts';
+import type { PostCreated } from '../../../network/content/posts/events.ts';
+import { rowOfNewPost } from '../../../network/feeds/timelines/entry.ts';
+import { originalOf } from '../entities/status.ts';
+import { postAt, postIn } from '../ids.ts';
+import { fromMastodonLanguage } from '../languages.ts';
+import { messageAt } from '../messages.ts';
+import { route } from '../route.ts';
+import type { Call } from '../route.ts';
+import type { Params } from '../transport/params.ts';
+import { found, invalid, lacking, notFound } from '../transport/refusal.ts';
+import { commandIdOf, write } from '../write.ts';
+import { mediaIn } from './media.ts';
+import { defaultsOf, loadOwnUser } from './profile.ts';
+import { sendDirect } from './sending.ts';
+
+const visibilities = new Map<unknown, 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS'>([
+  ['public', 'PUBLIC'],
+  ['unlisted', 'UNLISTED'],
+  ['private', 'FOLLOWERS'],
+]);
+
+export const postingRoutes = [route('POST statuses', 'write:statuses', create), route('PUT statuses/:id', 'write:statuses', edit)];
+
+async function create(call: Call) {
+  const { params, context } = call;
+  if (params.has('scheduled_at')) throw lacking('scheduled posts');
+  const [answered, quoted] = [params.text('in_reply_to_id'), params.text('quoted_status_id')];
+  const parent = answered ? found((await postAt(answered, context)) ?? (await messageAt(answered, context))) : undefined;
+  if (params.text('visibility') === 'direct' || (parent && 'sender' in parent)) return sendDirect(call, contentIn(params).text, parent);
+  const { postId, position, isLate } = await write(context, posts.Mutation.createPost, {
+    ...contentIn(params),
+    inReplyTo: parent?.id ?? null,
+    visibility: await visibilityOf(params.text('visibility'), parent, context),
+    media: await mediaIn(call),
+    quote: quoted ? found(await postAt(quoted, context)).id : null,
+    poll: pollIn(params),
+    commandId: commandIdOf(call),
+  });
+  return originalOf(isLate ? await postInLog(position!, context) : found(await context.loaders.posts.load(postId!)), context);
+}
+
+/** Apps send the whole post, so what they leave out goes. */
+async function edit(call: Call) {
+  const { params, context } = call;
+  const post = await postIn(call);
+  if (post.author.id !== context.viewerId) throw notFound();
+  const before = await originalOf(post, context);
+  if ((params.text('visibility') ?? before.visibility) !== before.visibility)
+    throw lacking('way to change who sees a post: delete and redraft');
+  const poll = pollIn(params);
+  if (Boolean(poll) !== Boolean(post.poll) || Boolean(poll?.multiple) !== Boolean(post.poll?.multiple))
+    throw lacking('way to add or remove a poll, or to change its type: delete and redraft');
+  const { language, ...content } = contentIn(params);
+  const { isLate } = await write(context, edits.Mutation.editPost, {
+    ...content,
+    // The app was not told the region.
+    ...(language && language !== before.language && { language }),
+    id: post.id,
+    media: await mediaIn(call, post.media),
+    ...(poll && { poll: { options: poll.options, seconds: poll.seconds, repeatsDuration: true } }),
+    commandId: commandIdOf(call),
+  });
+  const { text, contentWarning } = content;
+  return originalOf(isLate ? { ...post, text, contentWarning } : found(await context.loaders.posts.load(post.id)), context);
+}
+
+async function postInLog(position: Position, context: Context): Promise<PostRow> {
+  const { events, time } = found(await context.services.evidenceLog.commitAt(position));
+  return rowOfNewPost(events[position.index] as PostCreated, await loadOwnUser(context), position, time);
+}
+
+function contentIn(params: Params) {
+  return {
+    text: params.raw('status') ?? '',
+    contentWarning: params.text('spoiler_text')?.trim() || null,
+    sensitive: params.flag('sensitive') ?? null,
+    language: fromMastodonLanguage(params.text('language')),
+  };
+}
+
+function pollIn(params: Params) {
+  if (!params.has('poll[options]')) return null;
+  return {
+    options: params.list('poll[options]'),
+    seconds: params.count('poll[expires_in]') ?? 0,
+    multiple: params.flag('poll[multiple]') ?? false,
+    hidesTotals: params.flag('poll[hide_totals]') ?? false,
+  };
+}
+
+/** Null leaves it to the network, which closes the posts of a locked account and answers to closed ones. */
+async function visibilityOf(named: string | undefined, parent: PostRow | undefined, context: Context) {
+  if (named !== undefined && !visibilities.has(named)) throw invalid('A visibility is public, unlisted, private or direct.');
+  if (named !== undefined || parent?.closed) return visibilities.get(named) ?? null;
+  const { privacy } = await defaultsOf(context);
+  return privacy === 'public' ? null : visibilities.get(privacy)!;
+}

@@ -1,0 +1,125 @@
+import { limits } from '../../../config/limits.ts';
+import { accounts } from '../../../network/identity/accounts/resolvers.ts';
+import { users } from '../../../network/identity/accounts/users-resolvers.ts';
+import type { Context } from '../../../network/model/context.ts';
+import { locks } from '../../../network/graph/follow-requests/resolvers.ts';
+import { privacy } from '../../../network/identity/privacy/resolvers.ts';
+import { chooseDefaultVisibility, readDefaultVisibility } from '../../../network/identity/privacy/default-visibility.ts';
+import type { DefaultVisibility } from '../../../network/identity/privacy/events.ts';
+import { accountOf } from '../entities/account.ts';
+import { notesOf } from '../../../network/identity/oauth/app-state.ts';
+import { route } from '../route.ts';
+import type { Call } from '../route.ts';
+import type { Params } from '../transport/params.ts';
+import { found, invalid, lacking } from '../transport/refusal.ts';
+import { write } from '../write.ts';
+import { takePictures } from './media.ts';
+
+/** What apps fill their composer with. */
+const postingDefaults = notesOf<string | boolean | null>('posting');
+
+export const profileRoutes = [
+  route('GET accounts/verify_credentials', 'profile', ({ context }) => credentialsOf(context)),
+  {
+    ...route('PATCH accounts/update_credentials', 'write:accounts', update),
+    takeFile: takePictures({ avatar: 'avatar', header: 'header' }),
+  },
+  ...['avatar', 'header'].map((face) =>
+    route(`DELETE profile/${face}`, 'write:accounts', async ({ context }) => {
+      await write(context, accounts.Mutation.updateProfile, { [face]: null });
+      return credentialsOf(context);
+    }),
+  ),
+  route('GET preferences', 'read:accounts', async ({ context }) => {
+    const defaults = await defaultsOf(context);
+    return {
+      'posting:default:visibility': defaults.privacy,
+      'posting:default:sensitive': defaults.sensitive,
+      'posting:default:language': defaults.language,
+      'reading:expand:media': 'default',
+      'reading:expand:spoilers': false,
+    };
+  }),
+];
+
+export const loadOwnUser = async (context: Context) => found(await users.Query.viewer(null, {}, context));
+
+export async function choicesOf(context: Context) {
+  return (await privacy.Query.privacy(null, {}, context)) as { strangersApart: boolean; notSuggested: boolean };
+}
+
+async function credentialsOf(context: Context) {
+  const user = await loadOwnUser(context);
+  const [account, defaults, { notSuggested }, requests] = await Promise.all([
+    accountOf(user, context),
+    defaultsOf(context),
+    choicesOf(context),
+    locks.Query.followRequests(null, { first: limits.pageSizeMax }, context),
+  ]);
+  const source = {
+    ...defaults,
+    note: user.bio,
+    fields: [],
+    follow_requests_count: requests.edges.length,
+    hide_collections: false,
+    discoverable: !notSuggested,
+    indexable: true,
+    attribution_domains: [],
+    quote_policy: 'public',
+  };
+  return {
+    ...account,
+    discoverable: !notSuggested,
+    source,
+    role: { id: '-99', name: '', color: '', permissions: '0', highlighted: false },
+  };
+}
+
+export async function defaultsOf(context: Context) {
+  const [chosen, { locked }] = await Promise.all([postingDefaults.read(context), context.loaders.relations.load(context.viewerId!)]);
+  const visibility = await readDefaultVisibility(context, locked);
+  return {
+    privacy: visibility === 'followers' ? 'private' : visibility,
+    sensitive: chosen.get('sensitive') ?? false,
+    language: chosen.get('language') ?? null,
+  };
+}
+
+/** Apps send the whole form, so only what differs counts. */
+async function update({ params, context }: Call) {
+  refuseWhatIsLacking(params);
+  const before = await credentialsOf(context);
+  const [locked = before.locked, discoverable = before.discoverable] = [params.flag('locked'), params.flag('discoverable')];
+  const defaults = defaultsIn(params);
+  const [avatar, header] = [params.text('avatar'), params.text('header')];
+  const texts = { name: params.raw('display_name') ?? null, bio: params.raw('note')?.replaceAll('\r\n', '\n') ?? null };
+  await write(context, accounts.Mutation.updateProfile, { ...texts, ...(avatar && { avatar }), ...(header && { header }) });
+  if (locked !== before.locked) await write(context, locked ? locks.Mutation.lockAccount : locks.Mutation.unlockAccount, {});
+  const choices = { commandId: null, notSuggested: !discoverable };
+  if (discoverable !== before.discoverable) await write(context, privacy.Mutation.changePrivacy, choices);
+  if (defaults.privacy && defaults.privacy !== before.source.privacy) {
+    const visibility = defaults.privacy === 'private' ? 'followers' : (defaults.privacy as DefaultVisibility);
+    await write(context, () => chooseDefaultVisibility(context, { visibility, whileLocked: locked }), {});
+  }
+  for (const name of ['sensitive', 'language'] as const) {
+    const value = defaults[name];
+    if (value !== undefined && value !== before.source[name]) await postingDefaults.set(context, name, value === '' ? null : value);
+  }
+  return credentialsOf(context);
+}
+
+function defaultsIn(params: Params) {
+  const [visibility, language] = [params.text('source[privacy]'), params.raw('source[language]')];
+  if (visibility && !['public', 'unlisted', 'private'].includes(visibility))
+    throw invalid('Posts are public, unlisted or private by default.');
+  if (language && !/^[a-z]{2,3}(?:-\w{2,8})?$/i.test(language)) throw invalid('A language is a code such as "en".');
+  return { privacy: visibility, sensitive: params.flag('source[sensitive]'), language };
+}
+
+function refuseWhatIsLacking(params: Params): void {
+  if (params.has('fields_attributes')) throw lacking('profile fields: write that into your bio');
+  if (params.flag('bot')) throw lacking('mark for bots: say so in your bio');
+  if (params.flag('hide_collections')) throw lacking('way to hide who follows whom');
+  if (params.flag('indexable') === false) throw lacking('way to keep public posts out of its search: post unlisted');
+  if ((params.text('source[quote_policy]') ?? 'public') !== 'public') throw lacking('rule for who may quote: revoke a quote instead');
+}

@@ -1,0 +1,89 @@
+import { viewerOf } from '../../../gateway/context.ts';
+import { entitiesOf, parseHashtag } from '../../../text/entities.ts';
+import type { Hashtag } from '../../../text/entities.ts';
+import { withoutMutedWords } from '../../../network/graph/filters/muted-words.ts';
+import { pins } from '../../../network/content/pins/resolvers.ts';
+import type { PostRow } from '../../../network/model/rows.ts';
+import { timelines } from '../../../network/feeds/timelines/resolvers.ts';
+import { statusOf } from '../entities/status.ts';
+import { userIn } from '../ids.ts';
+import { answerPage, fromConnection, fromPages, limitOf, merged, present, sieved } from '../paging.ts';
+import type { Reader } from '../paging.ts';
+import { openRoute, route } from '../route.ts';
+import type { Call } from '../route.ts';
+import { invalid } from '../transport/refusal.ts';
+
+/** Of `any`, `all` and `none`, each; as in Mastodon. */
+const furtherTagsMax = 4;
+
+export const timelineRoutes = [
+  route('GET timelines/home', 'read:statuses', home),
+  openRoute('GET timelines/public', 'read:statuses', everybody),
+  openRoute('GET timelines/tag/:name', 'read:statuses', tagged),
+  openRoute('GET accounts/:id/statuses', 'read:statuses', profile),
+  route('GET favourites', 'read:favourites', (call) => marked('likedPosts', call)),
+  route('GET bookmarks', 'read:bookmarks', (call) => marked('bookmarkedPosts', call)),
+];
+
+export async function answerStatuses(call: Call, all: Reader<PostRow>, isTimeline = true): Promise<object[]> {
+  if (call.params.flag('remote')) return [];
+  const read = call.params.flag('only_media') ? sieved(all, ({ media }) => Boolean(media?.length)) : all;
+  return answerPage(call, { read, size: 20, isTimeline, show: (row) => statusOf(row, call.context) });
+}
+
+function home(call: Call) {
+  const { context } = call;
+  const read = fromConnection('home', (_, range) =>
+    withoutMutedWords(context, 'home', range, (part) => context.services.timelinePages.home(viewerOf(context), true, part, true)),
+  );
+  return answerStatuses(call, read);
+}
+
+function everybody(call: Call) {
+  const { context } = call;
+  const read = fromConnection('public', (_, range) =>
+    withoutMutedWords(context, 'public', range, (part) => context.services.timelinePages.public(context.viewerId, part, true)),
+  );
+  return answerStatuses(call, read);
+}
+
+function tagged(call: Call) {
+  const [all, none] = [tagsIn('all', call), tagsIn('none', call)];
+  const readers = [...tagsIn('name', call), ...tagsIn('any', call)]
+    .filter((tag) => tag !== undefined)
+    .map(({ name }) =>
+      fromConnection(`tag/${name}`, (args) => timelines.Query.hashtagTimeline(null, { ...args, tag: name }, call.context)),
+    );
+  const isWanted = (post: PostRow) => all.every((tag) => hasTag(post, tag)) && !none.some((tag) => hasTag(post, tag));
+  return answerStatuses(call, sieved(merged(readers), isWanted));
+}
+
+async function profile(call: Call) {
+  const { context, params } = call;
+  const user = await userIn(call);
+  const tags = tagsIn('tagged', call);
+  const isWanted = (post: PostRow) => tags.every((tag) => hasTag(post, tag));
+  if (params.flag('pinned')) {
+    // They have an order of their own, and no second page.
+    const pinned = params.has('max_id') ? [] : await pins.User.pinnedPosts(user, { first: limitOf(call, 20) }, context);
+    return present(pinned.filter(isWanted).map((post) => statusOf(post, context)));
+  }
+  const isOwnOnly = params.flag('exclude_reblogs') || params.flag('only_media') || tags.length > 0;
+  const pages = context.loaders.profiles({ replies: params.flag('exclude_replies') ? 'to-self' : true, reposts: !isOwnOnly }, true);
+  const read = fromConnection(`user/${user.id}`, (_, range) => pages.load(user.id, range));
+  return answerStatuses(call, sieved(read, isWanted));
+}
+
+function marked(list: 'likedPosts' | 'bookmarkedPosts', call: Call) {
+  const read = fromPages((range) => call.context.services.readModel[list](viewerOf(call.context), range));
+  return answerStatuses(call, read, false);
+}
+
+/** Undefined for what no post can have. */
+function tagsIn(name: string, { params }: Call): (Hashtag | undefined)[] {
+  const typed = params.list(name);
+  if (typed.length > furtherTagsMax) throw invalid(`"${name}" takes at most ${furtherTagsMax} hashtags.`);
+  return typed.map(parseHashtag);
+}
+
+const hasTag = ({ text }: PostRow, tag: Hashtag | undefined) => entitiesOf(text).hashtags.some(({ key }) => key === tag?.key);

@@ -1,0 +1,121 @@
+import DataLoader from 'dataloader';
+import type { Handle, UserId } from '../../../events/ids.ts';
+import { translatorOf } from '../../../i18n/catalogue.ts';
+import { blocks } from '../../../network/graph/blocks/resolvers.ts';
+import type { Context } from '../../../network/model/context.ts';
+import { live } from '../../../network/model/live-schema.ts';
+import { media } from '../../../network/instance/media/resolvers.ts';
+import type { UserRow } from '../../../network/model/rows.ts';
+import { numberOfHex, numberOfPlace } from '../ids.ts';
+import { htmlOf } from './html.ts';
+import { dayOf, timeOrNull } from './time.ts';
+import { sharedStatement } from '../../../network/model/shared-statement.ts';
+
+export type Account = ReturnType<typeof shape>;
+
+/** What apps want of a user beyond the row. */
+interface Facts {
+  readonly place: string;
+  readonly locked: boolean;
+  readonly posted_at: number | null;
+}
+
+/** The day of the last post is that of an open one. So many are looked at, since a private account may have none among thousands. */
+const lastPostsMax = 20;
+
+const readFacts = sharedStatement<Facts, 'ids'>(
+  'account-facts',
+  ['ids'],
+  `select coalesce((select place from ${live}.users where id = wanted.id), 0) as place,
+    exists (select from ${live}.locks where user_id = wanted.id and ended is null) as locked,
+    (select max(created_at)::float8 from (
+      (select created_at, closed from ${live}.posts where author_id = wanted.id and not history order by place desc limit ${lastPostsMax})
+      union all
+      (select created_at, closed from ${live}.posts where author_id = wanted.id and history order by created_at desc limit ${lastPostsMax})
+    ) recent where not closed) as posted_at
+  from unnest(asked.ids::uuid[]) with ordinality as wanted (id, number) order by number`,
+);
+
+/** Made once for each user of an answer. */
+export function accountOf(user: UserRow, context: Context): Promise<Account> {
+  async function read(users: readonly UserRow[]): Promise<Account[]> {
+    const facts = await readFacts(context.services.database, { viewer: null, ids: users.map(({ id }) => id) });
+    return users.map((each, at) => shape(each, facts[at]!, context));
+  }
+  return context.loaders.once('accounts', () => new DataLoader<UserRow, Account, UserId>(read, { cacheKeyFn: ({ id }) => id })).load(user);
+}
+
+/** A placeholder that reveals nothing about a suspended or deleted account. Nobody can register its handle. */
+export async function unavailableAccountOf(id: UserId, context: Context): Promise<Account> {
+  const t = translatorOf((await context.services.about.read()).language);
+  const counts = { followerCount: 0, followingCount: 0, postCount: 0 };
+  const user: UserRow = { id, handle: '-' as Handle, name: t('Unavailable account'), bio: '', createdAt: 0, ...counts };
+  return { ...shape(user, { place: '0', locked: false, posted_at: null }, context), id: numberOfHex(id) };
+}
+
+function shape(user: UserRow, facts: Facts, context: Context) {
+  const root = context.asker.publicUrl;
+  const [avatar, avatarStill] = linksTo('avatar', user, context);
+  const [header, headerStill] = linksTo('header', user, context);
+  return {
+    id: numberOfPlace(facts.place, context),
+    username: user.handle,
+    acct: user.handle,
+    display_name: user.name,
+    note: htmlOf(user.bio, root),
+    url: `${root}/@${user.handle}`,
+    uri: `${root}/users/${user.handle}`,
+    avatar,
+    avatar_static: avatarStill,
+    header,
+    header_static: headerStill,
+    created_at: `${dayOf(user.createdAt)}T00:00:00.000Z`,
+    last_status_at: facts.posted_at === null ? null : dayOf(facts.posted_at),
+    followers_count: user.followerCount,
+    following_count: user.followingCount,
+    statuses_count: user.postCount,
+    locked: facts.locked,
+    bot: false,
+    group: false,
+    noindex: false,
+    hide_collections: false,
+    discoverable: true,
+    indexable: true,
+    emojis: [],
+    fields: [],
+    roles: [],
+  };
+}
+
+/** Apps know the ending `missing.png` as "none". */
+function linksTo(face: 'avatar' | 'header', { [face]: picture }: UserRow, context: Context): [whole: string, still: string] {
+  const url = picture ? media.Media.url(picture, null, context) : `${context.asker.publicUrl}/${face}s/original/missing.png`;
+  return [url, picture?.animated ? media.Media.previewUrl(picture, null, context) : url];
+}
+
+export async function relationshipOf(user: UserRow, context: Context) {
+  const [{ id }, relation, mutedUntil] = await Promise.all([
+    accountOf(user, context),
+    context.loaders.relations.load(user.id),
+    blocks.User.viewerMutesUntil(user, null, context),
+  ]);
+  return {
+    id,
+    following: relation.follows,
+    showing_reblogs: relation.follows,
+    notifying: false,
+    languages: null,
+    followed_by: relation.followedBy,
+    blocking: relation.blocks,
+    // As in GraphQL, nobody is told of being blocked.
+    blocked_by: false,
+    muting: relation.mutes,
+    muting_notifications: relation.mutes,
+    muting_expires_at: timeOrNull(mutedUntil),
+    requested: relation.requested,
+    requested_by: relation.requestedBy,
+    domain_blocking: false,
+    endorsed: false,
+    note: '',
+  };
+}

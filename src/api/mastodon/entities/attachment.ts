@@ -1,0 +1,33 @@
+import type { Context } from '../../../network/model/context.ts';
+import { forRedraft, media } from '../../../network/instance/media/resolvers.ts';
+import type { Picture } from '../../../network/model/picture.ts';
+import { numberOfHex } from '../ids.ts';
+
+/** Pixels on the longer side of `Media.previewUrl`. */
+const previewSideMax = 640;
+
+/** `signed`: not everybody may see it. */
+export function attachmentOf(picture: Picture & { readonly signed?: true }, context: Context) {
+  const { id, width, height, description = null, focus = { x: 0, y: 0 }, blurhash } = picture;
+  const shrunk = (side: number) => Math.max(1, Math.round(side * Math.min(1, previewSideMax / Math.max(width, height))));
+  return {
+    id: numberOfHex(id),
+    // Also one that moves: `gifv` would be a video.
+    type: 'image',
+    url: media.Media.url(picture, null, context),
+    preview_url: media.Media.previewUrl(picture, null, context),
+    remote_url: null,
+    meta: { original: sizeOf(width, height), small: sizeOf(shrunk(width), shrunk(height)), focus },
+    description,
+    blurhash,
+  };
+}
+
+/** For the owner of a picture whose post was deleted. Every link that readers were given has stopped working by then. */
+export function redraftAttachmentOf(picture: Picture, context: Context) {
+  const attachment = attachmentOf(picture, context);
+  const query = `?signature=${context.services.pictures.signatures.sign(forRedraft(picture.id))}`;
+  return { ...attachment, url: attachment.url + query, preview_url: attachment.preview_url + query };
+}
+
+const sizeOf = (width: number, height: number) => ({ width, height, size: `${width}x${height}`, aspect: width / height });

@@ -1,0 +1,86 @@
+import { numberOf } from '../../../events/position.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import type { Context } from '../../../network/model/context.ts';
+import { messages } from '../../../network/messaging/direct-messages/resolvers.ts';
+import type { ConversationRow } from '../../../network/messaging/direct-messages/conversations.ts';
+import { loadMembers } from '../../../network/messaging/direct-messages/members.ts';
+import type { MessageRow } from '../../../network/messaging/direct-messages/messages.ts';
+import { loadParent } from '../../../network/messaging/direct-messages/parents.ts';
+import { numberOfHex, numberOfPlace } from '../ids.ts';
+import { conversationAround } from '../messages.ts';
+import { present } from '../paging.ts';
+import { accountOf, unavailableAccountOf } from './account.ts';
+import { attachmentOf } from './attachment.ts';
+import { htmlOf } from './html.ts';
+import { mentionsOf } from './status.ts';
+import { timeOf } from './time.ts';
+
+/** A message as a status. It mentions who gets it and nobody else, since apps address an answer to those. */
+export async function directStatusOf(message: MessageRow, context: Context, conversation?: ConversationRow) {
+  const root = context.asker.publicUrl;
+  const [account, { otherIds, muted }, parent] = await Promise.all([
+    accountOf(message.sender, context),
+    conversation ?? conversationAround(message, context),
+    loadParent(message, context),
+  ]);
+  const parentAuthor = parent && (await context.loaders.users.load(parent.authorId));
+  const receivers = [viewerOf(context), ...otherIds].filter((user) => user !== message.sender.id);
+  const mentions = await mentionsOf(await present(receivers.map((user) => context.loaders.users.load(user))), context);
+  const [id, url] = [numberOf(message.position), `${root}/messages/${message.conversationId}`];
+  return {
+    id,
+    created_at: timeOf(message.createdAt),
+    edited_at: null,
+    account,
+    content: htmlOf(message.text, root, (handle) => mentions.some(({ acct }) => acct === handle)),
+    reblog: null,
+    in_reply_to_id: parent && numberOfPlace(parent.place, context),
+    in_reply_to_account_id: parentAuthor && (await accountOf(parentAuthor, context)).id,
+    visibility: 'direct',
+    sensitive: message.sensitive,
+    spoiler_text: message.contentWarning ?? '',
+    language: null,
+    uri: `${url}#${id}`,
+    url,
+    replies_count: 0,
+    reblogs_count: 0,
+    favourites_count: message.likerIds.length,
+    quotes_count: 0,
+    card: null,
+    poll: null,
+    quote: null,
+    application: null,
+    media_attachments: message.media.map((picture) => attachmentOf({ ...picture, signed: true }, context)),
+    emojis: [],
+    mentions,
+    tags: [],
+    favourited: message.likerIds.includes(viewerOf(context)),
+    reblogged: false,
+    bookmarked: false,
+    muted,
+    filtered: [],
+  };
+}
+
+export async function directNotificationOf(message: MessageRow, context: Context) {
+  const status = await directStatusOf(message, context);
+  const { id, created_at, account } = status;
+  return { id, type: 'mention' as const, created_at, group_key: `ungrouped-${id}`, account, status };
+}
+
+export async function conversationOf(conversation: ConversationRow, context: Context) {
+  const [{ available: others, unavailableIds }, last] = await Promise.all([
+    loadMembers(conversation.otherIds, context),
+    messages.Conversation.lastMessage(conversation, null, context),
+  ]);
+  // Apps take the first one without looking, also when all others have left.
+  const people = others.length > 0 ? others : await present([context.loaders.users.load(viewerOf(context))]);
+  // Without placeholders, a group could look like a conversation of two.
+  const placeholders = conversation.otherIds.length > 1 ? unavailableIds.map((id) => unavailableAccountOf(id, context)) : [];
+  return {
+    id: numberOfHex(conversation.id),
+    unread: conversation.unread > 0 && !conversation.muted,
+    accounts: await Promise.all([...people.map((user) => accountOf(user, context)), ...placeholders]),
+    last_status: last ? await directStatusOf(last, context) : null,
+  };
+}

@@ -1,0 +1,37 @@
+import { textParts } from '../../../text/text-parts.ts';
+import type { TextPart } from '../../../text/text-parts.ts';
+import { html } from '../../../platform/html.ts';
+import { hrefOf } from '../../../network/model/linked-text.ts';
+
+/** Characters of a link that apps show. */
+const linkShownMax = 30;
+
+const escape = (text: string) => (/[&<>"']/.test(text) ? html`${text}`.markup : text);
+
+/** Plain text with the classes by which apps find mentions, hashtags and links. `isKnown`: does this handle name somebody? */
+export function htmlOf(text: string, root: string, isKnown: (handle: string) => boolean = () => true): string {
+  if (text === '') return '';
+  const parts = textParts(text.trim()).map((part) =>
+    part.type === 'text' || (part.type === 'mention' && !isKnown(part.handle)) ? escape(part.text) : anchorOf(part, root),
+  );
+  return `<p>${parts.join('').replaceAll(/\r?\n((?:\r?\n)*)/g, (_, more) => (more ? '</p><p>' : '<br />'))}</p>`;
+}
+
+/** For apps that know no quotes. The others hide it by its class. */
+export function quoteLineOf(url: string): string {
+  return `<p class="quote-inline">RE: ${anchorOf({ type: 'link', text: url, href: url }, '')}</p>`;
+}
+
+function anchorOf(part: Exclude<TextPart, { type: 'text' }>, root: string): string {
+  const href = escape(hrefOf(part, root));
+  if (part.type === 'mention')
+    return `<span class="h-card" translate="no"><a href="${href}" class="u-url mention">@<span>${part.handle}</span></a></span>`;
+  if (part.type === 'hashtag') return `<a href="${href}" class="mention hashtag" rel="tag">#<span>${escape(part.text.slice(1))}</span></a>`;
+  const [scheme = ''] = /^https?:\/\/(?:www\.)?/i.exec(part.text) ?? [];
+  const characters = Array.from(part.text.slice(scheme.length));
+  const [shown, rest] = [characters.slice(0, linkShownMax).join(''), characters.slice(linkShownMax).join('')];
+  const spans = span('invisible', scheme) + span(rest ? 'ellipsis' : '', shown) + span('invisible', rest);
+  return `<a href="${href}" target="_blank" rel="nofollow noopener" translate="no">${spans}</a>`;
+}
+
+const span = (name: string, text: string) => `<span class="${name}">${escape(text)}</span>`;

@@ -1,0 +1,19 @@
+import { numberOf } from '../../../events/position.ts';
+import type { Context } from '../../../network/model/context.ts';
+import type { NotificationRow } from '../../../network/feeds/notifications/queries.ts';
+import { accountOf } from './account.ts';
+import { typeOfKind } from './notification-types.ts';
+import { originalOf } from './status.ts';
+import { timeOf } from './time.ts';
+
+/** Null if its post has gone: apps fail over one without. */
+export async function notificationOf({ position, kind, createdAt, actor, postId }: NotificationRow, context: Context) {
+  const [account, status] = await Promise.all([
+    accountOf(actor, context),
+    postId === null ? undefined : context.loaders.posts.load(postId).then((post) => post && originalOf(post, context)),
+  ]);
+  const id = numberOf(position);
+  return status === null
+    ? null
+    : { id, type: typeOfKind[kind], created_at: timeOf(createdAt), group_key: `ungrouped-${id}`, account, status };
+}

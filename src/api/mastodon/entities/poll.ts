@@ -1,0 +1,24 @@
+import { numberOf } from '../../../events/position.ts';
+import type { Context } from '../../../network/model/context.ts';
+import { polls } from '../../../network/content/polls/resolvers.ts';
+import type { PostRow } from '../../../network/model/rows.ts';
+import { timeOf } from './time.ts';
+
+/** It has the id of its post. */
+export async function pollOf(post: PostRow, context: Context) {
+  const poll = await polls.Post.poll(post, null, context);
+  if (!poll) return null;
+  const votes = poll.options.reduce((sum, { voteCount }) => sum + (voteCount ?? 0), 0);
+  return {
+    id: numberOf(post.position),
+    expires_at: timeOf(poll.endsAt),
+    expired: poll.ended,
+    multiple: poll.multiple,
+    // While totals are hidden, only the voters are known.
+    votes_count: votes || poll.voterCount,
+    voters_count: poll.voterCount,
+    options: poll.options.map(({ text, voteCount }) => ({ title: text, votes_count: voteCount })),
+    emojis: [],
+    ...(context.viewerId && { voted: poll.viewerChoices.length > 0, own_votes: poll.viewerChoices }),
+  };
+}

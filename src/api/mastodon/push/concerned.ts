@@ -1,0 +1,33 @@
+import type { RecordedCommit } from '../../../events/event-log.ts';
+import type { DomainEvent } from '../../../events/event-types.ts';
+import type { LogId, UserId } from '../../../events/ids.ts';
+import { placeText } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
+import { limits } from '../../../config/limits.ts';
+import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
+import type { ReadModel } from '../../../network/read-model.ts';
+
+export interface AppPushPorts {
+  readonly readModel: ReadModel;
+  readonly caughtUp: CaughtUp;
+}
+
+/** Apps are pushed more than the site: follows, likes, reposts, edits and ends of polls. Whom those among the commits may concern. */
+export async function concernedInApps(ports: AppPushPorts, logId: LogId, commits: readonly RecordedCommit[]) {
+  const told: { user: UserId; place: string }[] = [];
+  for (const { commit, events } of commits) {
+    for (const [index, event] of events.entries()) {
+      const position = { logId, commit, index };
+      for (const user of await concernedBy(ports, event, position)) told.push({ user, place: placeText(position) });
+    }
+  }
+  return told;
+}
+
+async function concernedBy({ readModel, caughtUp }: AppPushPorts, event: DomainEvent, position: Position): Promise<UserId[]> {
+  if (event.type === 'UserFollowed') return [event.followeeId];
+  if (event.type === 'PostLiked' || event.type === 'PostReposted') return [event.authorId];
+  if (event.type !== 'PostEdited' && event.type !== 'PollEnded') return [];
+  if (!(await caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs, true))) throw new Error('the read model is behind');
+  return readModel.toldOfPost(event.postId, position);
+}

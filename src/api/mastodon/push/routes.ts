@@ -1,0 +1,104 @@
+import type { Context } from '../../../network/model/context.ts';
+import { subscribe } from '../../../network/feeds/web-push/resolvers.ts';
+import { deleteSubscription, saveSealedToken } from '../../../network/feeds/web-push/tables.ts';
+import type { AppAlerts, Subscription } from '../../../network/feeds/web-push/tables.ts';
+import { typeOfKind } from '../entities/notification-types.ts';
+import { route } from '../route.ts';
+import type { Call } from '../route.ts';
+import { bearerOf } from '../transport/bearer.ts';
+import type { Params } from '../transport/params.ts';
+import { found, invalid } from '../transport/refusal.ts';
+import { sealAccessToken } from './access-token.ts';
+
+type OfApp = Subscription & { readonly app: AppAlerts };
+
+const types = [...new Set(Object.values(typeOfKind))];
+/** Apps turn on all that Mastodon has. The answer says that these stay off. */
+const lackingTypes = ['status', 'admin.sign_up', 'admin.report'];
+const policies = ['all', 'followed', 'follower', 'none'] as const;
+
+/** A token has one subscription, which ends with it. */
+export const pushRoutes = [
+  route('POST push/subscription', 'push', async (call) => {
+    const { context, params, request } = call;
+    // They come in both alphabets of base64, with and without padding.
+    const key = (name: string) =>
+      Buffer.from(params.required(`subscription[keys][${name}]`).replaceAll(' ', '+'), 'base64').toString('base64url');
+    await subscribe(context, {
+      endpoint: params.required('subscription[endpoint]'),
+      p256dh: key('p256dh'),
+      auth: key('auth'),
+      mentions: false,
+      answers: false,
+      messages: false,
+      language: /^[a-z]+/i.exec(request.headers['accept-language'] ?? '')?.[0] ?? (await context.services.about.read()).language,
+      app: parseAlerts(params, {
+        types: [],
+        policy: 'all',
+        standard: params.flag('subscription[standard]') ?? false,
+        sealedToken: sealedTokenOf(call),
+      }),
+    });
+    return show(context);
+  }),
+
+  route('GET push/subscription', 'push', async (call) => {
+    const { context } = call;
+    // This repairs subscriptions from before the site had its current key: apps check theirs more often than they replace it.
+    const sealedToken = sealedTokenOf(call);
+    if (sealedToken) await saveSealedToken(context.services.database, context.session!.sessionId, sealedToken);
+    return show(context);
+  }),
+
+  route('PUT push/subscription', 'push', async (call) => {
+    const { context, params } = call;
+    const before = await read(context);
+    await subscribe(context, {
+      ...before,
+      app: parseAlerts(params, { ...before.app, sealedToken: sealedTokenOf(call) ?? before.app.sealedToken }),
+    });
+    return show(context);
+  }),
+
+  route('DELETE push/subscription', 'push', async ({ context }) => {
+    await deleteSubscription(context.services.database, context.session!.sessionId);
+    return {};
+  }),
+];
+
+const sealedTokenOf = (call: Call): string | undefined =>
+  sealAccessToken(call.context.services.siteKey, call.context.session!, bearerOf(call));
+
+function parseAlerts(params: Params, before: AppAlerts): AppAlerts {
+  const wanted = params.text('data[policy]') ?? params.text('policy') ?? before.policy;
+  const policy = policies.find((each) => each === wanted);
+  if (policy === undefined) throw invalid(`"policy" is one of ${policies.join(', ')}.`);
+  return {
+    ...before,
+    policy,
+    types: params.names('data[alerts]') ? types.filter((type) => params.flag(`data[alerts][${type}]`)) : before.types,
+  };
+}
+
+const keyOf = ({ session }: Context) => Buffer.from(session!.sessionId, 'base64url');
+
+async function read(context: Context): Promise<OfApp> {
+  const [row] = await context.services.database.query<{ subscription: OfApp }>({
+    text: `select subscription from starling.push_subscriptions where token_hash = $1 and subscription ? 'app'`,
+    values: [keyOf(context)],
+  });
+  return found(row).subscription;
+}
+
+async function show(context: Context) {
+  const { endpoint, app } = await read(context);
+  return {
+    // Apps read it as a number of 31 bits, and never send it back.
+    id: keyOf(context).readUInt32BE() >>> 1,
+    endpoint,
+    standard: app.standard,
+    policy: app.policy,
+    alerts: Object.fromEntries([...types, ...lackingTypes].map((type) => [type, app.types.includes(type)])),
+    server_key: await context.services.webPush.publicKey(),
+  };
+}

@@ -1,0 +1,22 @@
+import { createContext } from '../../../gateway/context.ts';
+import type { Context } from '../../../network/model/context.ts';
+import { matchingFilters } from '../../../network/graph/filters/matches.ts';
+import type { PostRow } from '../../../network/model/rows.ts';
+import { statusOf } from '../entities/status.ts';
+import { filterResultOf } from '../entities/filter.ts';
+
+/** All who are pushed a post get the same row. */
+const made = new WeakMap<PostRow, { readonly root: string; readonly status: Promise<object | null> }>();
+
+const untouched = { favourited: false, reblogged: false, bookmarked: false, muted: false };
+
+/** A post that has just come. A plain one is made once for all its readers, and costs none of them a statement. */
+export async function newStatusOf(post: PostRow, context: Context): Promise<object | null> {
+  const { services, asker, viewerId } = context;
+  const differsByReader = post.entry?.repostedBy || post.inReplyTo || post.closed || post.quotedId || post.poll || /[@＠]/.test(post.text);
+  if (differsByReader || post.author.id === viewerId) return statusOf(post, context);
+  if (made.get(post)?.root !== asker.publicUrl)
+    made.set(post, { root: asker.publicUrl, status: statusOf(post, createContext(services, null, asker) as Context) });
+  const [status, filters] = await Promise.all([made.get(post)!.status, matchingFilters(post, context)]);
+  return { ...status, ...untouched, filtered: filters.map(filterResultOf) };
+}

@@ -1,0 +1,93 @@
+import { numberOf } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
+import { createContext, viewerOf } from '../../../gateway/context.ts';
+import type { LiveStream, Pushed } from '../../../gateway/live/live-stream.ts';
+import { waitForPosition } from '../../../network/model/context.ts';
+import type { Context } from '../../../network/model/context.ts';
+import { notificationOf } from '../entities/notification.ts';
+import { statusOf } from '../entities/status.ts';
+import { PushedPost } from '../../../network/feeds/timelines/entry.ts';
+import type { FeedItem } from '../../../network/feeds/timelines/entry.ts';
+import { Removal } from '../../../network/feeds/timelines/pushes/items.ts';
+import { newStatusOf } from './new-status.ts';
+
+// The pushes of GraphQL's subscriptions, as the events that apps know. Who gets what is decided there.
+
+/** One stream of one client. */
+export interface Listener {
+  readonly context: Context;
+  /** Ends all its sources. */
+  readonly signal: AbortSignal;
+  /** As `Sink.room`. */
+  room(): Promise<void> | undefined;
+  /** `payload`: JSON, or a bare id. */
+  send(event: string, payload: string): void;
+  /** A source has ended by itself. The client has to come again, and ask what it missed. */
+  broke(): void;
+}
+
+/** Without a payload it is not sent. */
+type Event = readonly [name: string, payload: object | string | null | undefined];
+
+export function relayPosts<Item extends FeedItem>(listener: Listener, field: string, stream: LiveStream<Item>, onlyMedia = false): void {
+  relay(listener, field, stream, async (item, context) => {
+    if (item instanceof Removal) return [['delete', numberOf(item.entry.position)]];
+    const post = item instanceof PushedPost && item.entry?.row;
+    return post && (!onlyMedia || post.media?.length) ? [['update', await newStatusOf(post, context)]] : [];
+  });
+}
+
+export async function relayEdits(listener: Listener): Promise<void> {
+  const { liveFeed, readModel } = listener.context.services;
+  const stream = await liveFeed.posts.watch(viewerOf(listener.context), undefined, readModel);
+  relay(listener, 'postChanges', stream, async ({ postChanges: post }, context) => [
+    ['status.update', post && (await statusOf(post, context))],
+  ]);
+}
+
+export function relayNotifications(listener: Listener): void {
+  const stream = listener.context.services.liveFeed.notifications(viewerOf(listener.context), undefined);
+  relay(listener, 'notifications', stream, async ({ notifications: edge }, context) => [
+    ['notification', edge && (await notificationOf(edge.node, context))],
+  ]);
+}
+
+/** Apps reload their filters on this event, so it waits until the read model has the change. */
+export function relayFilterChanges(listener: Listener): void {
+  const { context, signal } = listener;
+  async function announce(position: Position): Promise<void> {
+    await waitForPosition(context.services, ['network'], position);
+    await listener.room();
+    // The event has no data, but clients may parse the payload of every event.
+    if (!signal.aborted) listener.send('filters_changed', '{}');
+  }
+  context.services.mutedWords.watch(viewerOf(context), signal, (position) => void announce(position).catch(() => listener.broke()));
+}
+
+/** `field`: of the Subscription type, for the metrics. */
+export function relay<Item extends Pushed>(
+  listener: Listener,
+  field: string,
+  stream: LiveStream<Item>,
+  eventsOf: (item: Item, context: Context) => Promise<Event[]>,
+): void {
+  const { signal } = listener;
+  const { services, session, asker } = listener.context;
+  if (signal.aborted) return stream.end();
+  signal.addEventListener('abort', () => stream.end());
+  stream.attach({
+    room: () => listener.room(),
+    async deliver(item, isWanted) {
+      // A new context each time, since loaders remember what they have read.
+      for (const [name, payload] of await eventsOf(item, createContext(services, session, asker) as Context)) {
+        if (!payload || !isWanted()) continue;
+        listener.send(name, typeof payload === 'string' ? payload : JSON.stringify(payload));
+        services.pushCounts.add(field);
+      }
+    },
+    ended(error) {
+      if (error && services.maskError(error).extensions?.['code'] === 'CONSUMER_TOO_SLOW') services.metrics.slowSubscribers.inc();
+      if (!signal.aborted) listener.broke();
+    },
+  });
+}

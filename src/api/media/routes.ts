@@ -1,0 +1,128 @@
+import DataLoader from 'dataloader';
+import type { FastifyInstance, FastifyPluginAsync, FastifyReply } from 'fastify';
+import type { Context, NetworkServices } from '../../network/model/context.ts';
+import { createContext } from '../../gateway/context.ts';
+import type { Routes } from '../../gateway/http/server.ts';
+import { apiError, statusOf } from '../../gateway/errors.ts';
+import { publicUrlOf } from '../../gateway/http/client-info.ts';
+import { waitForLogTail } from '../../network/model/context.ts';
+import { findSession } from '../../gateway/sessions/sessions-postgres.ts';
+import { MediaRefused } from '../../media/picture.ts';
+import type { Variant } from '../../media/picture.ts';
+import { receiveForm } from '../../media/receive.ts';
+import { createFileServer } from '../../media/serve.ts';
+import { isMediaKey, MediaStoreUnavailable } from '../../media/store/media-store.ts';
+import { createRarely } from '../../platform/rarely.ts';
+import { asEvidence } from '../../network/moderation/cases/evidence.ts';
+import { forRedraft, parseCaption } from '../../network/instance/media/resolvers.ts';
+import { crops, isPictureId } from '../../network/model/picture.ts';
+import type { Purpose } from '../../network/model/picture.ts';
+import { takeUpload } from '../../network/instance/media/take-upload.ts';
+
+type AskerOf = Parameters<Routes>[1]['askerOf'];
+
+const retryAfterMsDefault = 5_000;
+
+/** `POST /media` takes a picture, and `GET /media/ID/original` and `/small` serve it. */
+export function mediaRoutes(services: NetworkServices, askerOf: AskerOf): FastifyPluginAsync {
+  return async (app) => {
+    // The route reads the body itself, once it knows who sends it.
+    app.removeAllContentTypeParsers();
+    app.addContentTypeParser('*', (_, __, done) => done(null));
+    answerRefusals(app, services);
+    addUpload(app, services, askerOf);
+    addFiles(app, services);
+  };
+}
+
+function addUpload(app: FastifyInstance, services: NetworkServices, askerOf: AskerOf): void {
+  const { sessions, pictures, publicUrl } = services;
+  app.post('/media', { config: { slowBody: true } }, async ({ raw, headers }, reply) => {
+    const session = await findSession(sessions, headers.authorization);
+    if (session === null) throw apiError('UNAUTHENTICATED');
+    const picture = await takeUpload(createContext(services, session, askerOf(raw)) as Context, {
+      send: async (path) => parseFields(await receiveForm(raw, path)),
+      isWaiting: () => !reply.raw.destroyed,
+    });
+    const { id, description = null, focus = null } = picture;
+    const link = (variant: Variant) =>
+      `${pictures.urlOf(id, variant, publicUrlOf(raw, publicUrl))}?signature=${pictures.signatures.sign(id)}`;
+    return { ...picture, description, focus, url: link('original'), previewUrl: link('small') };
+  });
+}
+
+function parseFields(fields: ReadonlyMap<string, string>) {
+  const purpose = fields.get('purpose') || 'post';
+  if (!Object.hasOwn(crops, purpose)) throw new MediaRefused('media-field-invalid', 'A purpose is "post", "avatar" or "header".');
+  const typed = fields.get('focus');
+  const [, x, y] = /^([^,]+),([^,]+)$/.exec(typed ?? '') ?? [];
+  const focus = typed ? { x: Number(x), y: Number(y) } : undefined;
+  try {
+    return { purpose: purpose as Purpose, ...parseCaption({ description: fields.get('description'), focus }) };
+  } catch (error) {
+    throw new MediaRefused('media-field-invalid', (error as Error).message);
+  }
+}
+
+function addFiles(app: FastifyInstance, services: NetworkServices): void {
+  const { pictures } = services;
+  const serve = createFileServer(() => pictures.requireStorage().store);
+  // Nothing is remembered, so a deletion holds at once. Requests that come together share a statement.
+  const accesses = new DataLoader((ids: readonly string[]) => pictures.uploads.accessTo(ids), {
+    cache: false,
+    batchScheduleFn: setImmediate,
+  });
+
+  async function isAllowed(id: string, isSigned: boolean, isRedraft: boolean): Promise<boolean> {
+    const access = await accesses.load(id);
+    if (access === 'redraft') return isRedraft;
+    if (isSigned) return access !== 'none';
+    if (access !== 'claimed') return access === 'public';
+    await waitForLogTail(services);
+    return (await accesses.load(id)) === 'public';
+  }
+
+  type Asked = { Params: { id: string; variant: string }; Querystring: { signature?: unknown } };
+  app.route<Asked>({
+    method: ['GET', 'HEAD'],
+    url: '/media/:id/:variant',
+    async handler({ params: { id, variant }, query, raw }, reply) {
+      const key = `${id}.${variant}`;
+      const isEvidence = pictures.signatures.holds(asEvidence(id), query.signature);
+      const isRedraft = pictures.signatures.holds(forRedraft(id), query.signature);
+      const isSigned = isEvidence || isRedraft || pictures.signatures.holds(id, query.signature);
+      if (!isPictureId(id) || !isMediaKey(key) || !(isEvidence || (await isAllowed(id, isSigned, isRedraft))))
+        throw new MediaRefused('media-not-found');
+      const { status, headers, body } = await serve(key, raw, isSigned ? 'private' : 'public');
+      return reply.code(status).headers(headers).send(body);
+    },
+  });
+}
+
+function answerRefusals(app: FastifyInstance, { clock, logger, metrics, maskError }: NetworkServices): void {
+  const rarely = createRarely(clock);
+
+  function describe(error: Error & { code?: string }): {
+    status: number;
+    code: string;
+    message: string;
+    cause?: unknown;
+    retryAfterMs?: unknown;
+  } {
+    if (error instanceof MediaRefused) return error;
+    if (error instanceof MediaStoreUnavailable) return new MediaRefused('media-unavailable', undefined, { cause: error.message });
+    if (error.code === 'FST_ERR_CTP_INVALID_MEDIA_TYPE') return new MediaRefused('media-form-invalid');
+    const { message, extensions } = maskError(error);
+    const code = String(extensions?.['code']);
+    return { status: code === 'NOT_CAUGHT_UP' ? 503 : statusOf(code), code, message, retryAfterMs: extensions?.['retryAfterMs'] };
+  }
+
+  app.setErrorHandler((error: Error, { method }, reply): FastifyReply => {
+    const { status, code, message, cause, retryAfterMs = retryAfterMsDefault } = describe(error);
+    if (cause !== undefined) rarely((skipped) => logger.warn({ error: cause, skipped }, 'a picture could not be stored or read'));
+    if (method === 'POST') metrics.mediaUploads.inc({ outcome: code });
+    if (status === 503 || status === 429) reply.header('retry-after', Math.ceil(Number(retryAfterMs) / 1_000));
+    if (status === 401) reply.header('www-authenticate', 'Bearer');
+    return reply.code(status).header('cache-control', 'no-store').send({ error: { code, message } });
+  });
+}

@@ -1,0 +1,92 @@
+import { limits } from '../../config/limits.ts';
+import type { Context } from '../../network/model/context.ts';
+import { register } from '../../network/identity/registration/register.ts';
+import { route } from '../mastodon/route.ts';
+import { bearerOf } from '../mastodon/transport/bearer.ts';
+import type { Params } from '../mastodon/transport/params.ts';
+import { invalid, invalidToken, Refusal } from '../mastodon/transport/refusal.ts';
+import type { UserError, UserErrorCode } from '../../network/model/payloads.ts';
+import { findApp, findAppToken, registerApp } from '../../network/identity/oauth/apps.ts';
+import type { App } from '../../network/identity/oauth/apps.ts';
+import { makeAppPermanent } from '../../network/identity/oauth/idle-apps.ts';
+import { isRedirectUri } from '../../network/identity/oauth/request.ts';
+import { covers, knownScopes, parseScopes } from '../../network/identity/oauth/scopes.ts';
+import { tokenOf } from './token-routes.ts';
+
+/** What an app does before it has a user. */
+export const appRoutes = [
+  route('POST apps', null, async ({ context, params }) => {
+    const app = await registerApp(context, parseApp(params));
+    return { ...(await applicationOf(app, context)), client_id: app.id, client_secret: app.secret, client_secret_expires_at: 0 };
+  }),
+
+  route('GET apps/verify_credentials', null, async (call) => {
+    const { context } = call;
+    const token = bearerOf(call);
+    const grant = (await context.services.sessions.find(token))?.app ?? (await findAppToken(context, token));
+    const app = grant && (await findApp(context, grant.id));
+    if (!app) throw invalidToken();
+    return applicationOf(app, context);
+  }),
+
+  route('POST accounts', null, async (call) => {
+    const { context, params } = call;
+    const app = await findAppToken(context, bearerOf(call));
+    if (!app) throw invalidToken();
+    if (!covers(app.scopes, 'write:accounts'))
+      throw new Refusal(403, 'This action is outside the authorized scopes: it needs "write:accounts".');
+    if (!params.flag('agreement')) throw invalidField('agreement', 'ERR_ACCEPTED', 'The rules have to be accepted.');
+    const input = {
+      handle: params.text('username') ?? '',
+      password: params.text('password') ?? '',
+      email: params.text('email') ?? null,
+      language: params.text('locale') ?? null,
+      reason: params.text('reason') ?? null,
+      invitation: params.text('invite_code') ?? null,
+    };
+    const { userErrors, session } = await register(null, { input, app }, context);
+    if (userErrors[0]) throw whyNotJoined(userErrors[0]);
+    await makeAppPermanent(context.services.database, app.id);
+    return tokenOf({ token: (await session!).token!, scopes: app.scopes }, context);
+  }),
+];
+
+function parseApp(params: Params): Omit<App, 'id'> {
+  const { appNameLengthMax, appAddressesLengthMax } = limits;
+  const name = params
+    .text('client_name')
+    ?.replaceAll(/[\s\p{Cc}\p{Bidi_Control}]+/gu, ' ')
+    .trim();
+  if (!name || name.length > appNameLengthMax) throw invalid(`"client_name" has 1 to ${appNameLengthMax} characters.`);
+  const website = params.text('website') ?? null;
+  const redirectUris = params.list('redirect_uris').flatMap((text) => text.match(/\S+/g) ?? []);
+  if ([website, ...redirectUris].join(' ').length > appAddressesLengthMax)
+    throw invalid(`"website" and "redirect_uris" have at most ${appAddressesLengthMax} characters together.`);
+  if (redirectUris.length === 0 || !redirectUris.every(isRedirectUri))
+    throw invalid('"redirect_uris" are absolute addresses of the web or of an app, without "#", or urn:ietf:wg:oauth:2.0:oob.');
+  const scopes = parseScopes(params.list('scopes').join(' '));
+  if (scopes === undefined) throw invalid(`"scopes" are some of: ${knownScopes.join(' ')}.`);
+  return { name, website, redirectUris, scopes };
+}
+
+async function applicationOf({ id, name, website, scopes, redirectUris }: App, { services }: Context) {
+  const redirects = { redirect_uris: redirectUris, redirect_uri: redirectUris.join('\n') };
+  return { id, name, website, scopes, ...redirects, vapid_key: await services.webPush.publicKey() };
+}
+
+/** Apps show these beside the field. */
+const fieldErrors: Partial<Record<UserErrorCode, readonly [field: string, error: string]>> = {
+  'handle-taken': ['username', 'ERR_TAKEN'],
+  'handle-invalid': ['username', 'ERR_INVALID'],
+  'password-too-short': ['password', 'ERR_TOO_SHORT'],
+  'reason-needed': ['reason', 'ERR_BLANK'],
+};
+
+function whyNotJoined({ code, message }: UserError): Refusal {
+  const about = fieldErrors[code];
+  return about ? invalidField(...about, message) : new Refusal(403, message);
+}
+
+function invalidField(field: string, error: string, description: string): Refusal {
+  return new Refusal(422, invalid(description).message, { details: { [field]: [{ error, description }] } });
+}

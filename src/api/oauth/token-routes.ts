@@ -1,0 +1,69 @@
+import { unescape } from 'node:querystring';
+import type { Context } from '../../network/model/context.ts';
+import { route } from '../mastodon/route.ts';
+import type { Call } from '../mastodon/route.ts';
+import { Refusal } from '../mastodon/transport/refusal.ts';
+import { endAppToken, findApp, findAppToken, makeAppToken } from '../../network/identity/oauth/apps.ts';
+import type { App } from '../../network/identity/oauth/apps.ts';
+import { redeemCode } from '../../network/identity/oauth/codes.ts';
+import type { Granted } from '../../network/identity/oauth/codes.ts';
+import { parseScopes } from '../../network/identity/oauth/scopes.ts';
+
+export const tokenRoutes = [
+  route('POST /oauth/token', null, async (call) => {
+    const type = call.params.text('grant_type');
+    if (type === 'authorization_code') return tokenOf(await grantByCode(call, await authenticate(call)), call.context);
+    if (type === 'client_credentials') return tokenOf(await grantToApp(call, await authenticate(call)), call.context);
+    throw refusal(400, 'unsupported_grant_type', '"grant_type" is authorization_code or client_credentials.');
+  }),
+
+  route('POST /oauth/revoke', null, async (call) => {
+    const { context, params } = call;
+    const app = await authenticate(call);
+    const token = params.text('token');
+    if (token === undefined) throw refusal(400, 'invalid_request', '"token" is missing.');
+    const session = await context.services.sessions.find(token);
+    const holder = session ? session.app : ((await findAppToken(context, token)) ?? app);
+    if (holder?.id !== app.id) throw refusal(403, 'unauthorized_client', 'An app can revoke only its own tokens.');
+    await (session ? context.services.sessions.end(session.sessionId) : endAppToken(context, token));
+    return {};
+  }),
+];
+
+export function tokenOf({ token, scopes }: Granted, { services }: Context) {
+  return { access_token: token, token_type: 'Bearer', scope: scopes.join(' '), created_at: Math.floor(services.clock.now() / 1_000) };
+}
+
+async function grantByCode({ context, params }: Call, app: App): Promise<Granted> {
+  const granted = await redeemCode(context, {
+    code: params.text('code')?.trim() ?? '',
+    appId: app.id,
+    redirectUri: params.text('redirect_uri'),
+    verifier: params.text('code_verifier'),
+  });
+  if (granted) return granted;
+  throw refusal(400, 'invalid_grant', 'The code is used or too old, or is for another app, redirect_uri or code_verifier. Log in again.');
+}
+
+async function grantToApp({ context, params }: Call, app: App): Promise<Granted> {
+  const scopes = parseScopes(params.text('scope') ?? app.scopes.join(' '), app.scopes);
+  if (scopes === undefined) throw refusal(400, 'invalid_scope', `The app has registered only: ${app.scopes.join(' ')}.`);
+  return { token: await makeAppToken(context, { ...app, scopes }), scopes };
+}
+
+/** By HTTP Basic, or else by parameters. */
+async function authenticate({ context, params, request, reply }: Call): Promise<App> {
+  const basic = /^basic +(\S+)$/i.exec(request.headers.authorization ?? '')?.[1];
+  const [id, secret] = basic
+    ? unescape(Buffer.from(basic, 'base64').toString()).split(':')
+    : [params.text('client_id'), params.text('client_secret')];
+  const app = id && secret && (await findApp(context, id, secret));
+  if (app) return app;
+  // The challenge must name the scheme that the client used (RFC 6749, 5.2). Other clients get no Basic challenge, which makes browsers prompt.
+  if (basic) reply.header('www-authenticate', 'Basic realm="OAuth"');
+  throw refusal(401, 'invalid_client', 'No app has this client_id and client_secret. Register it again.');
+}
+
+function refusal(status: number, code: string, sentence: string): Refusal {
+  return new Refusal(status, code, { error_description: sentence });
+}

@@ -1,0 +1,64 @@
+import { translatorOf } from '../../i18n/catalogue.ts';
+import { whatIsKept } from '../../i18n/privacy.ts';
+import { mailtoOf } from '../../text/contact.ts';
+import { html } from '../../platform/html.ts';
+import type { Content } from '../../platform/html.ts';
+import { linkedText } from '../../network/model/linked-text.ts';
+import type { PageContent } from './site-page.ts';
+import { shortened } from './views.ts';
+import type { About } from '../../network/instance/about/about.ts';
+
+// What the site says of itself to readers without JavaScript, and in previews of links.
+
+export function frontPage({ name, description, language }: About): PageContent {
+  const t = translatorOf(language);
+  return {
+    title: name,
+    description: shortened(description) || t('A small network of people who write to each other.'),
+    body: html`<h1>${name}</h1>
+      ${paragraph(description)}
+      <p>${t('This page needs JavaScript. What people write can be read without it: their pages are at /@name.')}</p>`,
+  };
+}
+
+export function aboutPage(about: About): PageContent {
+  const t = translatorOf(about.language);
+  const title = t('About {site}', { site: about.name });
+  const rules = about.rules.map((rule) => html`<li dir="auto">${linkedText(rule, '.')}</li>`);
+  return {
+    ...frontPage(about),
+    title,
+    body: html`<h1>${title}</h1>
+      ${paragraph(about.description)}
+      ${
+        rules.length > 0 &&
+        section(
+          t('Rules'),
+          html`<ol>
+            ${rules}
+          </ol>`,
+        )
+      }
+      ${contactOf(about)}`,
+  };
+}
+
+export function privacyPage(about: About): PageContent {
+  const t = translatorOf(about.language);
+  const kept = whatIsKept.map((text) => paragraph(t(text)));
+  return {
+    title: `${t('Privacy')} · ${about.name}`,
+    body: html`<h1>${t('Privacy')}</h1>
+      ${paragraph(about.privacy)} ${section(t('What this site keeps'), kept)} ${contactOf(about)}`,
+  };
+}
+
+function contactOf({ contact, language }: About): Content {
+  const mailto = mailtoOf(contact);
+  return (
+    contact && section(translatorOf(language)('Contact'), mailto ? html`<p><a href="${mailto}">${contact}</a></p>` : paragraph(contact))
+  );
+}
+
+const section = (title: string, body: Content): Content => [html`<h2>${title}</h2>`, body];
+const paragraph = (text: string): Content => text && html`<p class="text" dir="auto">${linkedText(text, '.')}</p>`;

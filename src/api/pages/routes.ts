@@ -1,0 +1,192 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { fastifyStatic } from '@fastify/static';
+import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandler } from 'fastify';
+import { statusOf } from '../../gateway/errors.ts';
+import type { AnswerOperation } from '../../gateway/http/graphql-route.ts';
+import { publicUrlOf } from '../../gateway/http/client-info.ts';
+import { translatorOf } from '../../i18n/catalogue.ts';
+import { languageOfTag } from '../../i18n/text.ts';
+import type { About, AboutSite } from '../../network/instance/about/about.ts';
+import { aboutPage, frontPage, privacyPage } from './about.ts';
+import { html } from '../../platform/html.ts';
+import { createSitePage } from './site-page.ts';
+import type { PageContent } from './site-page.ts';
+import { postView, profileView } from './views.ts';
+import type { View } from './views.ts';
+
+/** Scripts and styles come from our own files alone. */
+const policyOf = (mediaUrl: string | undefined) =>
+  [
+    "default-src 'none'",
+    ...['script', 'style', 'font', 'connect', 'manifest'].map((kind) => `${kind}-src 'self'`),
+    // The site shows what somebody has chosen before it is sent.
+    `img-src 'self' blob: data:${mediaUrl === undefined ? '' : ` ${new URL(mediaUrl).origin}`}`,
+    "base-uri 'self'",
+    "form-action 'self'",
+    "frame-ancestors 'none'",
+  ].join('; ');
+
+/** Places of the site that say nothing to readers without JavaScript. What they show, the scripts in `web/` decide. */
+const places = [
+  'everyone',
+  'search',
+  'requests',
+  'notifications',
+  'bookmarks',
+  'likes',
+  'lists',
+  'settings',
+  'login',
+  'join',
+  'tags',
+  'moderation',
+  'standing',
+  'messages',
+  'forgot',
+  'reset',
+  'confirm',
+  'undo',
+  'recover',
+  'provider',
+  'link',
+];
+
+function nothing({ language }: About): PageContent {
+  const t = translatorOf(language);
+  const title = t('Nothing here');
+  return {
+    title,
+    unlisted: true,
+    body: html`<h1>${title}</h1>
+      <p>${t('Perhaps it was deleted, or the address is not complete.')}</p>`,
+  };
+}
+
+export interface SiteOptions {
+  /** As the build made it. Without one, `/` leads to the page for queries. */
+  readonly folder: string | undefined;
+  readonly about: Pick<AboutSite, 'read'>;
+  readonly ask: AnswerOperation;
+  readonly admit: onRequestHookHandler;
+  /** As `--public-url` gives it. */
+  readonly publicUrl: string | undefined;
+  readonly mediaUrl?: string | undefined;
+}
+
+/**
+ * The site that people see.
+ *
+ * Each address gives the same page with the same scripts. Those of people and posts also say in plain HTML what they are about.
+ */
+export async function addSiteRoutes(
+  app: FastifyInstance,
+  { folder = '', about, ask, admit, publicUrl, mediaUrl }: SiteOptions,
+): Promise<void> {
+  const policy = policyOf(mediaUrl ?? publicUrl);
+  const hasSite = existsSync(join(folder, 'index.html'));
+  // Crawlers that run scripts need `/graphql`, as the pages do.
+  app.get('/robots.txt', (_, reply) => reply.type('text/plain; charset=utf-8').send('User-agent: *\nDisallow: /rest\n'));
+  app.get('/', (request, reply) => {
+    // Links to queries go on working. Relative, so that they do below a path of a proxy too.
+    const { search } = new URL(request.url, 'http://localhost');
+    const isQuery = new URLSearchParams(search).has('query');
+    return isQuery || !hasSite ? reply.redirect(`./graphiql${search}`) : send(request, reply, 200, frontPage);
+  });
+  if (!hasSite) return;
+
+  const makePage = createSitePage(readFileSync(join(folder, 'index.html'), 'utf8'));
+  await app.register(fastifyStatic, {
+    root: resolve(folder),
+    // Only what is there now: no path leads out of the folder.
+    wildcard: false,
+    index: false,
+    globIgnore: ['**/*.{html,br,gz}'],
+    preCompressed: true,
+    cacheControl: false,
+    decorateReply: false,
+    // The names of assets change with what is in them.
+    setHeaders: (reply, path) =>
+      void reply.header('cache-control', dirname(path).endsWith('assets') ? 'public, max-age=31536000, immutable' : 'no-cache'),
+  });
+  // Pages of their own, beside that of the network.
+  for (const page of readdirSync(folder)) {
+    const [, name] = /^([\w-]+)\.html$/.exec(page) ?? [];
+    if (name === undefined || name === 'index') continue;
+    const text = readFileSync(join(folder, page), 'utf8');
+    app.get(`/${name}`, (_, reply) => sendPage(reply, 200, text, policy));
+  }
+  const show = (request: FastifyRequest, reply: FastifyReply) => send(request, reply, 200, frontPage);
+  await app.register(async (site) => {
+    site.addHook('onRequest', leaveSlashOut);
+    for (const place of places) site.get(`/${place}`, show).get(`/${place}/:part`, show);
+    site.get('/oauth/authorize', show);
+    site.get('/about', (request, reply) => send(request, reply, 200, aboutPage));
+    site.get('/privacy', (request, reply) => send(request, reply, 200, privacyPage));
+    for (const list of ['followers', 'following']) site.get(`/@:handle/${list}`, show);
+    site.get('/@:handle', { onRequest: admit }, (request, reply) => answer(request, reply, profileView, { ...parametersOf(request) }));
+    site.get('/@:handle/:number', { onRequest: admit }, (request, reply) => answer(request, reply, postView, { url: pathOf(request) }));
+
+    // Where password managers send people.
+    site.get('/.well-known/change-password', (_, reply) => reply.redirect('../settings'));
+
+    // Programs are told in JSON.
+    site.get('/*', (request, reply) =>
+      request.headers.accept?.includes('text/html') ? send(request, reply, 404, nothing) : reply.callNotFound(),
+    );
+  });
+
+  async function answer(request: FastifyRequest, reply: FastifyReply, view: View, variables: object): Promise<FastifyReply> {
+    const { headers, socket } = request.raw;
+    // Whoever looks is signed out: a browser sends no token with an address.
+    const asked = { socket, headers: { ...headers, authorization: undefined } };
+    const { data, errors } = await ask({ query: view.query, variables }, asked);
+    // The scripts try again, and say what is wrong.
+    if (errors?.[0])
+      return send(request, reply, statusOf(errors[0].extensions?.['code']), (site) => ({ ...nothing(site), title: site.name }));
+    const content = view.show(data as never, (await siteFor(request)).language);
+    return send(request, reply, content === null ? 404 : 200, (site) => content ?? nothing(site));
+  }
+
+  async function send(
+    request: FastifyRequest,
+    reply: FastifyReply,
+    status: number,
+    contentOf: (site: About) => PageContent,
+  ): Promise<FastifyReply> {
+    const site = await siteFor(request);
+    void reply.header('vary', 'Origin, Accept-Language');
+    return sendPage(reply, status, makePage(pathOf(request), contentOf(site), publicUrlOf(request.raw, publicUrl), site), policy);
+  }
+
+  /** In the reader's language, else in its own. Browsers name the most wanted first. */
+  async function siteFor({ headers }: FastifyRequest): Promise<About> {
+    const site = await about.read();
+    const wished = (headers['accept-language'] ?? '').split(/[\s,;]+/).map(languageOfTag);
+    return { ...site, language: wished.find(Boolean) ?? site.language };
+  }
+}
+
+/** People and programs write a slash at the end of an address. Relative, so that it works below a path of a proxy too. */
+async function leaveSlashOut(request: FastifyRequest, reply: FastifyReply): Promise<void> {
+  const path = pathOf(request);
+  if (!path.endsWith('/')) return;
+  const last = path.split('/').findLast((part) => part !== '');
+  if (last !== undefined) return reply.redirect(`../${last}${request.url.slice(path.length)}`, 301);
+}
+
+function sendPage(reply: FastifyReply, status: number, page: string, policy: string): FastifyReply {
+  return reply
+    .code(status)
+    .headers({ 'content-security-policy': policy, 'cache-control': 'no-cache' })
+    .type('text/html; charset=utf-8')
+    .send(page);
+}
+
+function parametersOf({ params, query }: FastifyRequest): object {
+  const { handle } = params as { readonly handle: string };
+  const { after } = query as { readonly after?: unknown };
+  return { handle, ...(typeof after === 'string' && { after }) };
+}
+
+const pathOf = ({ url }: FastifyRequest): string => url.split('?', 1)[0]!;

@@ -1,0 +1,27 @@
+import { limits } from '../../config/limits.ts';
+
+// Files go to `POST /media`, which all clients share. REST only tells of it, and shows pictures as that route does.
+
+export const mediaFields = 'id url previewUrl width height animated description focus { x y } blurhash';
+
+export const mediaExample = {
+  id: '9b1f…',
+  url: 'https://example.org/media/9b1f…/original',
+  previewUrl: 'https://example.org/media/9b1f…/small',
+  width: 1600,
+  height: 1200,
+  animated: false,
+  description: 'Starlings at dusk',
+  focus: { x: 0, y: 0.5 },
+  blurhash: 'UBL_:r…',
+};
+
+export const upload = {
+  says: 'Takes a picture. Within a day, give its id to POST /rest/tweet as "media_ids".',
+  fields: {
+    file: { type: 'string', format: 'binary', description: `JPEG, PNG, WebP, GIF or AVIF, up to ${limits.mediaBytesMax / 2 ** 20} MiB.` },
+    description: { type: 'string', description: 'For those who cannot see it.' },
+    focus: { type: 'string', description: 'What stays in sight when it is cropped: "x,y", from -1 (left, bottom) to 1.' },
+  },
+  refusal: { error: { code: 'media-unreadable', message: 'This file is no picture, …' } },
+};

@@ -1,0 +1,124 @@
+import type { IncomingMessage } from 'node:http';
+import { errorCodes } from 'fastify';
+import type { FastifyInstance, FastifyReply, FastifyRequest, onRequestHookHandler } from 'fastify';
+import { isRecord } from '../../platform/json.ts';
+import type { NetworkServices } from '../../network/model/context.ts';
+import { badUserInput, statusOf } from '../../gateway/errors.ts';
+import { callOf } from './call.ts';
+import { createDocumentationPage } from './documentation-page.ts';
+import { RestPage, Refusal } from './endpoint.ts';
+import { endpoints } from './endpoints.ts';
+import { describeEndpoints } from './openapi.ts';
+import type { AnswerOperation } from '../../gateway/http/graphql-route.ts';
+import { describeFault } from '../../gateway/http/faults.ts';
+import { readText } from '../../gateway/http/admission.ts';
+import { publicUrlOf } from '../../gateway/http/client-info.ts';
+import { parseForm, tooManyFields } from '../../platform/forms.ts';
+
+interface RestPorts {
+  readonly services: NetworkServices;
+  readonly answerOperation: AnswerOperation;
+  readonly admit: onRequestHookHandler;
+  readonly ready: () => Promise<{ readonly ready: boolean; readonly details: object }>;
+}
+
+/** `/rest`: for scripts. Bodies are JSON or forms, and answers are JSON. */
+export async function addRestRoutes(app: FastifyInstance, { services, answerOperation, admit, ready }: RestPorts): Promise<void> {
+  await app.register(
+    (rest, _, done) => {
+      acceptJsonAndForms(rest);
+      rest.setErrorHandler((error, _request, reply) => sendRefusal(reply, refusalOf(error, services)));
+      rest.setNotFoundHandler((_request, reply) =>
+        sendRefusal(reply, new Refusal(404, 'BAD_USER_INPUT', 'There is nothing here. What there is stands at /rest/docs.')),
+      );
+      for (const endpoint of endpoints) {
+        rest.route({
+          method: endpoint.method,
+          url: endpoint.path,
+          onRequest: admit,
+          async handler(request, reply) {
+            const answer = await endpoint.run(
+              callOf(endpoint, request, services.random, (operation) => answerOperation(operation, request.raw)),
+            );
+            return sendAnswer(reply, request, answer);
+          },
+        });
+      }
+      rest.get('/status', async (_request, reply) => {
+        const { ready: isReady, details } = await ready();
+        return reply.code(isReady ? 200 : 503).send({ status: isReady ? 'ready' : 'not ready', ...details });
+      });
+      rest.get('/openapi.json', (request) => describeEndpoints(publicUrlOf(request.raw, services.publicUrl)));
+      rest.get('/docs', (request, reply) => {
+        const { html, policy } = createDocumentationPage(publicUrlOf(request.raw, services.publicUrl));
+        return reply.header('content-security-policy', policy).type('text/html; charset=utf-8').send(html);
+      });
+      // The site has a page for every address that nobody else answers.
+      for (const path of ['/', '/*']) rest.get(path, (_request, reply) => reply.callNotFound());
+      done();
+    },
+    { prefix: '/rest' },
+  );
+}
+
+function acceptJsonAndForms(rest: FastifyInstance): void {
+  rest.removeAllContentTypeParsers();
+  rest.addContentTypeParser(
+    ['application/json', 'application/x-www-form-urlencoded'],
+    async (_: FastifyRequest, payload: IncomingMessage): Promise<unknown> => {
+      const text = await readText(payload);
+      // By what it is: curl calls all that it sends a form.
+      return text.trimStart().startsWith('{') ? parseJson(text) : readForm(text);
+    },
+  );
+}
+
+/** A field that comes again is a list. */
+function readForm(text: string): object {
+  const fields = parseForm(text);
+  if (fields === undefined) throw badUserInput(tooManyFields);
+  const byName = new Map(fields.map(([name]): [string, string[]] => [name, []]));
+  for (const [name, value] of fields) byName.get(name)!.push(value);
+  return Object.fromEntries([...byName].map(([name, values]) => [name, values.length > 1 ? values : values[0]]));
+}
+
+function parseJson(text: string): object {
+  try {
+    const value: unknown = JSON.parse(text);
+    if (isRecord(value)) return value;
+  } catch {
+    // Said below.
+  }
+  throw badUserInput('The body is not a JSON object.');
+}
+
+function sendAnswer(reply: FastifyReply, request: FastifyRequest, answer: RestPage | object): FastifyReply {
+  void reply.header('cache-control', 'no-store');
+  if (!(answer instanceof RestPage)) return reply.send(answer);
+  if (answer.next !== undefined) {
+    const parameters = new URLSearchParams({ ...(request.query as Record<string, string>), after: answer.next });
+    // Relative, so that it holds behind every proxy.
+    void reply.header('link', `<?${parameters.toString()}>; rel="next"`);
+  }
+  return reply.send(answer.entries);
+}
+
+/** Every error as GraphQL would tell it, with a status. */
+function refusalOf(thrown: unknown, { maskError }: NetworkServices): Refusal {
+  if (thrown instanceof Refusal) return thrown;
+  if (thrown instanceof errorCodes.FST_ERR_CTP_INVALID_MEDIA_TYPE)
+    return new Refusal(415, 'BAD_USER_INPUT', 'Send JSON or a form, with the header "Content-Type: application/json".');
+  const { error, status } = describeFault(thrown);
+  const { message, extensions: { code } = {} } = maskError(error);
+  return new Refusal(status ?? statusOf(code), String(code), message);
+}
+
+function sendRefusal(reply: FastifyReply, { status, code, message, details }: Refusal): FastifyReply {
+  const { retryAfterMs } = details;
+  if (status === 401) void reply.header('www-authenticate', 'Bearer');
+  if (typeof retryAfterMs === 'number') void reply.header('retry-after', Math.ceil(retryAfterMs / 1_000));
+  return reply
+    .code(status)
+    .header('cache-control', 'no-store')
+    .send({ status, code, message, ...details });
+}

@@ -1,0 +1,30 @@
+import type { Routes } from '../gateway/http/server.ts';
+import type { NetworkServices } from '../network/model/context.ts';
+import { exportRoutes } from './export/routes.ts';
+import { oauthRoutes } from './oauth/routes.ts';
+import { addRestRoutes } from './rest/routes.ts';
+import { readSchemaText } from './graphql/schema-text.ts';
+import { addSiteRoutes } from './pages/routes.ts';
+import { addGraphiqlRoutes } from './pages/graphiql.ts';
+import { addManifestRoute } from './pages/manifest.ts';
+import { instanceRoutes } from './mastodon/discovery/instance.ts';
+import { wellKnownRoutes } from './mastodon/discovery/well-known.ts';
+import { pushRoutes } from './mastodon/push/routes.ts';
+import { eventStreamRoutes } from './mastodon/streaming/event-stream.ts';
+import { mastodonRoutes } from './mastodon/routes.ts';
+import { mediaRoutes } from './media/routes.ts';
+
+/** What the network serves beside GraphQL. `site`: the folder of the pages that were built. */
+export function networkRoutes(services: NetworkServices, site?: string, mediaUrl?: string): Routes {
+  return async (app, { answerOperation, admit, ready, askerOf }) => {
+    app.get('/graphql/schema.graphql', (_, reply) => reply.type('text/plain; charset=utf-8').send(readSchemaText()));
+    addGraphiqlRoutes(app);
+    await app.register(exportRoutes(services));
+    addManifestRoute(app, services.about);
+    await addRestRoutes(app, { services, answerOperation, admit, ready });
+    await app.register(mediaRoutes(services, askerOf));
+    const forApps = [...oauthRoutes, ...instanceRoutes, ...wellKnownRoutes, ...pushRoutes, ...eventStreamRoutes(app, services.siblings)];
+    await app.register(mastodonRoutes(services, { admit, askerOf }, forApps));
+    await addSiteRoutes(app, { folder: site, about: services.about, ask: answerOperation, admit, publicUrl: services.publicUrl, mediaUrl });
+  };
+}

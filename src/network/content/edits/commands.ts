@@ -1,0 +1,77 @@
+import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import { limits } from '../../../config/limits.ts';
+import type { PollsState } from '../polls/commands.ts';
+import { parseDetails, rejectionOfHistoryText, rejectionOfPostText } from '../posts/commands.ts';
+import type { PostsState } from '../posts/commands.ts';
+import { isPostHistory, parsePostId } from '../posts/events.ts';
+import type { PostId } from '../posts/events.ts';
+import type { PostEdited } from './events.ts';
+
+// An actor knows no texts. So the gateway makes the new version of the last one, and the actor checks by its number that this was the last.
+
+interface EditsState {
+  editCounts: Record<PostId, number> | null;
+}
+
+export type EditPost = Omit<Required<PostEdited>, 'type' | 'history'> &
+  Pick<PostEdited, 'history'> & {
+    readonly type: 'EditPost';
+    /** A hash of what the author asked for. The rest depends on the version before. */
+    readonly asked: string;
+    readonly changesNothing: boolean;
+    /** The text stays as it is, so it may be as long as an import made it. */
+    readonly keepsText?: true;
+    /** The poll's time is up by the gateway's clock, even if its end has not been recorded yet. */
+    readonly isPollOver?: true;
+  };
+
+const rejections = ['post-not-found', 'post-empty', 'post-too-long', 'too-many-edits', 'edited-meanwhile', 'poll-ended'] as const;
+
+const editPost: CommandEntry<EditPost, EditsState & PostsState & PollsState, (typeof rejections)[number]> = {
+  type: 'EditPost',
+  format: 6,
+  newerFormat: ({ details, history }) => (details.poll ?? history) && 7,
+  parse(body) {
+    const { number, asked, formerHandles, history } = body;
+    if (history !== undefined && !isPostHistory(history)) return undefined;
+    const postId = parsed(body['postId'], parsePostId);
+    const text = parsed(body['text'], storableText);
+    const details = parseDetails(body['details']);
+    if (!postId || text === undefined || !details || typeof number !== 'number' || typeof asked !== 'string') return undefined;
+    if (!Array.isArray(formerHandles) || !formerHandles.every((handle) => parsed(handle, storableText))) return undefined;
+    return {
+      type: 'EditPost',
+      postId,
+      number,
+      text,
+      details,
+      formerHandles,
+      asked,
+      changesNothing: body['changesNothing'] === true,
+      ...(body['isPollOver'] === true && { isPollOver: true }),
+      ...(body['keepsText'] === true && { keepsText: true }),
+      ...(history && { history }),
+    };
+  },
+  wish: ({ postId, asked }) => [postId, asked],
+  topic: ({ postId }) => postId,
+  decide({ postId, number, text, details, formerHandles, changesNothing, isPollOver, keepsText, history }, state) {
+    if (!state.posts?.has(postId)) return reject('post-not-found');
+    if (number !== (state.editCounts?.[postId] ?? 0) + 1) return reject('edited-meanwhile');
+    if (changesNothing) return accept();
+    if (details.poll && (isPollOver || !state.openPolls?.has(postId))) return reject('poll-ended');
+    const rejection = history || keepsText ? rejectionOfHistoryText(text) : rejectionOfPostText(text);
+    if (rejection !== undefined && !(rejection === 'post-empty' && details.media)) return reject(rejection);
+    return number > limits.editsMax
+      ? reject('too-many-edits')
+      : accept({ type: 'PostEdited', postId, number, text, details, formerHandles, ...(history && { history }) });
+  },
+};
+
+const changes: Changes<EditsState> = {
+  PostEdited: (state, { postId, number }) => void ((state.editCounts ??= {})[postId] = number),
+  PostDeleted: (state, { postId }) => void delete state.editCounts?.[postId],
+};
+
+export const edits = { initial: { editCounts: null } as EditsState, rejections, commands: [editPost], changes } as const;

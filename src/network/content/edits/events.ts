@@ -1,0 +1,85 @@
+import { defineEvent, isId, isText } from '../../../events/event-types.ts';
+import type { EventType } from '../../../events/event-types.ts';
+import { userIdOf } from '../../../events/ids.ts';
+import type { Handle, UserId } from '../../../events/ids.ts';
+import { entitiesOf } from '../../../text/entities.ts';
+import { areDetails, isPostHistory } from '../posts/events.ts';
+import type { PostDetails, PostHistory, PostId } from '../posts/events.ts';
+import type { PostRow } from '../../model/rows.ts';
+
+/** The whole new content. */
+export type PostEdited = {
+  readonly type: 'PostEdited';
+  readonly postId: PostId;
+  /** 1 for the first edit of a post. */
+  readonly number: number;
+  readonly text: string;
+  /** `visibility` never changes. It is said again, so that no reader has to look it up. `poll` is present only if this edit changes it. */
+  readonly details?: Pick<PostDetails, 'contentWarning' | 'sensitive' | 'language' | 'media' | 'visibility' | 'poll'>;
+  /** Whom the text before it mentioned: they are not told again. */
+  readonly formerHandles?: readonly string[];
+  /** The edit was imported from a personal archive, and notifies nobody. */
+  readonly history?: Pick<PostHistory, 'editedAt'>;
+};
+
+export const editEvents = {
+  PostEdited: defineEvent<PostEdited, [PostId, number, string, PostDetails | null, readonly string[] | null, PostHistory?]>({
+    version: 2,
+    generation: 5,
+    // Version 1 could not change a poll, and had no history.
+    oldest: ({ details, history }) => ((details?.poll ?? history) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
+    upcasters: { 1: (fields) => fields },
+    personal: ['text', 'details', 'formerHandles'],
+    toFields: ({ postId, number, text, details = null, formerHandles = null, history }) =>
+      history ? [postId, number, text, details, formerHandles, history] : [postId, number, text, details, formerHandles],
+    fits: ([postId, number, text, details, handles, ...rest]) =>
+      isId(postId) &&
+      Number.isInteger(number) &&
+      isText(text) &&
+      (details === null || areDetails(details)) &&
+      (handles === null || (Array.isArray(handles) && handles.every(isText))) &&
+      rest.length <= 1 &&
+      rest.every(isPostHistory),
+    fromFields: ([postId, number, text, details, formerHandles, history]) => ({
+      type: 'PostEdited',
+      postId,
+      number,
+      text,
+      ...(details && { details }),
+      ...(formerHandles && { formerHandles }),
+      ...(history && { history }),
+    }),
+  }),
+};
+
+type Texts = Pick<PostEdited, 'text' | 'formerHandles' | 'history'>;
+
+/** Those that come into the text, and those that leave it. */
+export function changedHandles({ text, formerHandles = [] }: Texts): string[] {
+  const { handles } = entitiesOf(text);
+  return [...handles.filter((each) => !formerHandles.includes(each)), ...formerHandles.filter((each) => !handles.includes(each))];
+}
+
+export function newlyMentioned({ text, formerHandles = [], history }: Texts, namespace: string): UserId[] {
+  if (history) return [];
+  return entitiesOf(text).handles.flatMap((handle) => (formerHandles.includes(handle) ? [] : userIdOf(handle as Handle, namespace)));
+}
+
+/** As the read model has it. */
+export function rowAfterEdit(before: PostRow, { text, details, number, history }: PostEdited, time: number): PostRow {
+  const { media: _, ...row } = before;
+  const { contentWarning = null, sensitive = false, language = null, media, poll } = details ?? {};
+  return {
+    ...row,
+    text,
+    contentWarning,
+    sensitive,
+    language,
+    ...(media && { media }),
+    ...(poll && { poll }),
+    edited: { at: history?.editedAt ?? time, count: number },
+  };
+}
+
+/** After these, clients read a post again. */
+export const changesPost: readonly EventType[] = ['PostEdited', 'QuoteRevoked', 'PollEnded'];

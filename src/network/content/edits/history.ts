@@ -1,0 +1,50 @@
+import { doesFollow } from '../../visibility/accounts-sql.ts';
+import type { Context } from '../../model/context.ts';
+import { live } from '../../model/live-schema.ts';
+import type { PostRow } from '../../model/rows.ts';
+import { readVersions } from './versions.ts';
+import type { Version } from './versions.ts';
+
+/** Returns up to `count` of the versions that the viewer may read, newest first. The viewer must be allowed to see the post. */
+export async function readHistory(post: PostRow, count: number, context: Context): Promise<Version[]> {
+  if (!post.edited) return [];
+  if (post.edited.count === 0) return count > 0 ? [importedVersion(post, post.edited.at)] : [];
+  const readable = Math.min(count, await countReadableVersions(post, context));
+  // A version's poll may come from any earlier one.
+  return withPolls(await readVersions(context.services, post.id, post.poll ? null : readable)).slice(0, readable);
+}
+
+/** Of a post that was edited before its import, only the last version is known. */
+function importedVersion({ text, contentWarning, sensitive, language, poll, media = [] }: PostRow, createdAt: number): Version {
+  return {
+    text,
+    createdAt,
+    media,
+    ...(poll && { poll }),
+    ...(contentWarning && { contentWarning }),
+    ...(sensitive && { sensitive }),
+    ...(language && { language }),
+  };
+}
+
+/** Fills in the poll of the edits that left it unchanged. `versions` are ordered newest first. */
+export function withPolls(versions: readonly Version[]): Version[] {
+  return versions.map((version, at) => {
+    const poll = versions.slice(at).find((each) => each.poll)?.poll;
+    return poll ? { ...version, poll } : version;
+  });
+}
+
+/** Someone who can see a followers-only post only because it mentions them may read it from the version that added the mention. */
+async function countReadableVersions(post: PostRow, { services, viewerId }: Context): Promise<number> {
+  if (!post.closed) return Infinity;
+  const [found] = await services.database.query<{ readsAll: boolean | null; sinceMention: number }>({
+    name: 'readable versions',
+    text: `select $2 in (author_id, parent_author_id) or ${doesFollow('$2', 'posts.author_id')} or mentions.place = posts.place as "readsAll",
+        (select count(*)::int from ${live}.post_edits where post_id = $1 and post_edits.place >= mentions.place) as "sinceMention"
+      from ${live}.posts left join ${live}.mentions on post_id = $1 and handle = (select handle from ${live}.users where id = $2)
+      where posts.id = $1`,
+    values: [post.id, viewerId],
+  });
+  return found?.readsAll ? Infinity : (found?.sinceMention ?? 0);
+}

@@ -1,0 +1,28 @@
+import type { UserId } from '../../../events/ids.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { doesFollow, isHidden } from '../../visibility/accounts-sql.ts';
+import { live } from '../../model/live-schema.ts';
+import type { PostId } from '../posts/events.ts';
+
+/** The posts of the last edits, the oldest first. */
+export async function findLastEdited(session: Session, count: number): Promise<PostId[]> {
+  const found = await session.query<{ id: PostId }>({
+    text: `select post_id as id from ${live}.post_edits order by place desc limit $1`,
+    values: [count],
+  });
+  return found.map(({ id }) => id).toReversed();
+}
+
+/** Those viewers who wrote or reposted the post, or follow somebody who did. */
+export async function findHomesWith(session: Session, post: PostId, viewers: readonly UserId[]): Promise<UserId[]> {
+  const found = await session.query<{ id: UserId }>({
+    name: 'homes-with',
+    text: `select viewer.id from unnest($2::uuid[]) as viewer (id) join ${live}.posts on posts.id = $1
+      where not ${isHidden('viewer.id', 'posts.author_id')} and exists (
+        select from (select posts.author_id as id union all select user_id from ${live}.reposts where post_id = $1) owner
+        where owner.id = viewer.id or ${doesFollow('viewer.id', 'owner.id')})`,
+    values: [post, plainArray(viewers)],
+  });
+  return found.map(({ id }) => id);
+}

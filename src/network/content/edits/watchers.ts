@@ -1,0 +1,93 @@
+import type { UserId } from '../../../events/ids.ts';
+import { LiveStream } from '../../../gateway/live/live-stream.ts';
+import type { Metrics } from '../../../platform/metrics.ts';
+import type { PostId } from '../posts/events.ts';
+import type { ReadModel } from '../../read-model.ts';
+import type { PostRow } from '../../model/rows.ts';
+import { SetsByKey } from '../../../platform/collections/large-collections.ts';
+
+// A push names a post, which is read for each viewer when it is sent. So it is the newest text, and only for who may see that.
+
+/** So many changed posts are remembered, for who begins to watch later. To watch any others costs no statement. */
+const latelyMax = 10_000;
+
+interface Change {
+  readonly postId: PostId;
+  loaded: boolean;
+  gone: boolean;
+  /** Field of the Subscription type. */
+  postChanges?: PostRow;
+}
+
+type Stream = LiveStream<Change>;
+
+interface Ports {
+  readonly readModel: Pick<ReadModel, 'lastEdited' | 'homesWith'>;
+  readonly metrics: Metrics;
+}
+
+/** The subscriptions to changes of posts, of one gateway. */
+export class PostWatchers {
+  readonly streams = new Set<Stream>();
+  readonly #ports: Ports;
+  readonly #byPost = new SetsByKey<PostId, Stream>();
+  readonly #homes = new Map<Stream, UserId>();
+  /** The oldest first. */
+  #lately = new Set<PostId>();
+  #recalling: Promise<void> | undefined;
+
+  constructor(ports: Ports) {
+    this.#ports = ports;
+  }
+
+  /** Without `ids`: the posts of the viewer's home. `reads`: gathers what many viewers ask at once. */
+  async watch(viewer: UserId | null, ids: readonly PostId[] | undefined, reads: Pick<ReadModel, 'postsById'>): Promise<Stream> {
+    if (ids) await (this.#recalling ??= this.#recall());
+    const { subscribers } = this.#ports.metrics;
+    const watched = [...new Set(ids)];
+    const stream: Stream = new LiveStream<Change>({
+      // Only the next one: what waits for a slow client may be hidden before its turn.
+      async load([next]) {
+        const [row] = await reads.postsById([{ id: next!.postId, viewer }]);
+        Object.assign(next!, { loaded: true, gone: !row, postChanges: row });
+      },
+      onEnd: () => {
+        this.streams.delete(stream);
+        this.#homes.delete(stream);
+        for (const id of watched) this.#byPost.remove(id, stream);
+        subscribers.dec({ field: 'postChanges' });
+      },
+    });
+    subscribers.inc({ field: 'postChanges' });
+    this.streams.add(stream);
+    if (!ids && viewer) this.#homes.set(stream, viewer);
+    for (const id of watched) this.#byPost.add(id, stream);
+    stream.begin(watched.filter((id) => this.#lately.has(id)).map(changeOf));
+    return stream;
+  }
+
+  /** The read model has applied their changes. It does no harm when they come again. */
+  async push(changed: readonly PostId[]): Promise<void> {
+    for (const postId of new Set(changed)) {
+      this.#lately.delete(postId);
+      if (this.#lately.add(postId).size > latelyMax) this.#lately.delete(this.#lately.values().next().value!);
+      for (const stream of this.#byPost.get(postId)) stream.push(changeOf(postId));
+      if (this.#homes.size === 0) continue;
+      const viewers = new Set(await this.#ports.readModel.homesWith(postId, [...this.#homes.values()]));
+      for (const [stream, viewer] of this.#homes) if (viewers.has(viewer)) stream.push(changeOf(postId));
+    }
+  }
+
+  /** What was edited before this gateway started. */
+  async #recall(): Promise<void> {
+    try {
+      const before = await this.#ports.readModel.lastEdited(latelyMax);
+      this.#lately = new Set([...before, ...this.#lately]);
+    } catch (error) {
+      this.#recalling = undefined;
+      throw error;
+    }
+  }
+}
+
+const changeOf = (postId: PostId): Change => ({ postId, loaded: false, gone: false });

@@ -1,0 +1,51 @@
+import { limits } from '../../../config/limits.ts';
+import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { PostId } from '../posts/events.ts';
+import { accept, parsed, reject } from '../../../actors/decider.ts';
+import { IdSet } from '../../../actors/id-set.ts';
+import type { PostsState } from '../posts/commands.ts';
+import { parsePostId } from '../posts/events.ts';
+
+interface PinsState {
+  pins: IdSet | undefined;
+}
+
+// That everybody may read the post was looked up by the gateway.
+type Pin<Type> = { readonly type: Type; readonly postId: PostId };
+
+const rejections = ['cannot-pin-others', 'too-many-pins', 'post-not-found'] as const;
+type Entry<Type extends string> = CommandEntry<Pin<Type>, PinsState & PostsState, (typeof rejections)[number]>;
+
+function entry<const Type extends string>(type: Type, decide: Entry<Type>['decide']): Entry<Type> {
+  return {
+    type,
+    format: 6,
+    parse(body) {
+      const postId = parsed(body['postId'], parsePostId);
+      return postId && { type, postId };
+    },
+    wish: ({ postId }) => [postId],
+    // Each changes how many more there may be.
+    topic: () => undefined,
+    decide,
+  };
+}
+
+const pinPost = entry('PinPost', ({ postId }, state) => {
+  if (state.deletedPosts?.has(postId)) return reject('post-not-found');
+  if (!state.posts?.has(postId)) return reject('cannot-pin-others');
+  if (state.pins?.has(postId)) return accept();
+  return (state.pins?.size ?? 0) < limits.pinsMax ? accept({ type: 'PostPinned', postId }) : reject('too-many-pins');
+});
+
+const unpinPost = entry('UnpinPost', ({ postId }, state) =>
+  state.pins?.has(postId) ? accept({ type: 'PostUnpinned', postId }) : accept(),
+);
+
+const changes: Changes<PinsState> = {
+  PostPinned: (state, { postId }) => (state.pins ??= new IdSet()).add(postId),
+  PostUnpinned: (state, { postId }) => state.pins?.delete(postId),
+  PostDeleted: (state, { postId }) => state.pins?.delete(postId),
+};
+
+export const pins = { initial: { pins: undefined } as PinsState, rejections, commands: [pinPost, unpinPost], changes } as const;

@@ -1,0 +1,16 @@
+import type { Session } from '../../../projections/postgres/database.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { live } from '../../model/live-schema.ts';
+import type { PostId } from '../posts/events.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+
+/** For each user what is pinned, the last one first. */
+export async function findPins(session: Session, users: readonly UserId[]): Promise<PostId[][]> {
+  const found = await session.query<{ posts: PostId[] }>({
+    name: 'pins',
+    text: `select array(select post_id::text from ${live}.pins where user_id = owner.id order by place desc) as posts
+      from unnest($1::uuid[]) with ordinality as owner (id, number) order by number`,
+    values: [plainArray(users)],
+  });
+  return found.map(({ posts }) => posts);
+}

@@ -1,0 +1,13 @@
+import { table } from '../../../projections/tables/table.ts';
+
+/** The posts that people show at the top of their profiles. */
+export const pins = table({
+  name: 'pins',
+  columns: { user_id: 'uuid not null', post_id: 'uuid not null', place: 'bigint not null' },
+  key: ['user_id', 'post_id'],
+  addedBy: { PostPinned: ({ postId }, { user }) => ({ user_id: user, post_id: postId }) },
+  removedBy: {
+    PostUnpinned: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
+    PostDeleted: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
+  },
+});

@@ -1,0 +1,60 @@
+import { accept, parsed, reject } from '../../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import { IdSet } from '../../../actors/id-set.ts';
+import { limits } from '../../../config/limits.ts';
+import { changeIfPostHas, parsePostId } from '../posts/events.ts';
+import type { PostId } from '../posts/events.ts';
+
+export interface PollsState {
+  openPolls: IdSet | undefined;
+  votedIn: IdSet | undefined;
+}
+
+/** `isLate`: by the clock of the gateway. Then only a command that is a repeated one is accepted. */
+type Vote = { readonly type: 'Vote'; readonly postId: PostId; readonly choices: readonly number[]; readonly isLate: boolean };
+type EndPoll = { readonly type: 'EndPoll'; readonly postId: PostId };
+
+const rejections = ['already-voted', 'poll-ended'] as const;
+
+const vote: CommandEntry<Vote, PollsState, (typeof rejections)[number]> = {
+  type: 'Vote',
+  format: 6,
+  parse({ postId: id, choices, isLate }) {
+    const postId = parsed(id, parsePostId);
+    const isChoice = (choice: number) => Number.isInteger(choice) && choice >= 0 && choice < limits.pollOptionsMax;
+    if (!postId || !Array.isArray(choices) || choices.length === 0 || !choices.every(isChoice)) return undefined;
+    return { type: 'Vote', postId, choices, isLate: isLate === true };
+  },
+  wish: ({ postId, choices }) => [postId, choices],
+  topic: ({ postId }) => postId,
+  decide({ postId, choices, isLate }, state) {
+    if (isLate) return reject('poll-ended');
+    return state.votedIn?.has(postId) ? reject('already-voted') : accept({ type: 'PollVoted', postId, choices });
+  },
+};
+
+const endPoll: CommandEntry<EndPoll, PollsState, never> = {
+  type: 'EndPoll',
+  format: 6,
+  parse(body) {
+    const postId = parsed(body['postId'], parsePostId);
+    return postId && { type: 'EndPoll', postId };
+  },
+  wish: ({ postId }) => [postId],
+  topic: ({ postId }) => postId,
+  decide: ({ postId }, state) => (state.openPolls?.has(postId) ? accept({ type: 'PollEnded', postId }) : accept()),
+};
+
+const changes: Changes<PollsState> = {
+  PostCreated: changeIfPostHas('poll', (state, { postId }) => (state.openPolls ??= new IdSet()).add(postId)),
+  PostDeleted: (state, { postId }) => state.openPolls?.delete(postId),
+  PollEnded: (state, { postId }) => state.openPolls?.delete(postId),
+  PollVoted: (state, { postId }) => (state.votedIn ??= new IdSet()).add(postId),
+};
+
+export const polls = {
+  initial: { openPolls: undefined, votedIn: undefined } as PollsState,
+  rejections,
+  commands: [vote, endPoll],
+  changes,
+} as const;

@@ -1,0 +1,42 @@
+import { isDeepStrictEqual } from 'node:util';
+import { badUserInput } from '../../../gateway/errors.ts';
+import type { Context } from '../../model/context.ts';
+import { editEvents } from '../edits/events.ts';
+import { parseDuration, parseOptions } from './input.ts';
+import { pollSecondsMin } from '../../model/poll.ts';
+import type { Poll } from '../../model/poll.ts';
+
+export interface PollEditInput {
+  readonly options?: readonly string[] | null;
+  /** Counted from now. */
+  readonly seconds?: number | null;
+  /** The client sends `seconds` with every edit, whether or not the author touched it, as Mastodon apps do. */
+  readonly repeatsDuration?: boolean;
+}
+
+type Services = Pick<Context['services'], 'clock' | 'cluster'>;
+
+/** Returns the poll after an edit, or undefined if the edit leaves it as it is. @throws BAD_USER_INPUT */
+export function editPoll(poll: Poll, { options, seconds, repeatsDuration }: PollEditInput, services: Services): Poll | undefined {
+  const movesEnd = typeof seconds === 'number' && (!repeatsDuration || isNewDuration(seconds, poll, services));
+  const edited: Poll = {
+    ...poll,
+    ...(options && !isDeepStrictEqual(options, poll.options) && { options: reword(poll.options, options) }),
+    ...(movesEnd && parseDuration(seconds, services.clock.now())),
+  };
+  return isDeepStrictEqual(edited, poll) ? undefined : edited;
+}
+
+/** Votes refer to options by position, so options cannot be added, removed or moved. */
+function reword(before: readonly string[], typed: readonly string[]): string[] {
+  const options = parseOptions(typed);
+  if (options.length === before.length && options.every((text, at) => text === before[at] || !before.includes(text))) return options;
+  throw badUserInput('You can reword the options of a poll, but not add, remove or reorder them.');
+}
+
+/** A duration that only repeats the original or the remaining time, or that cannot be applied, must not affect an edit of the text. */
+function isNewDuration(seconds: number, poll: Poll, { clock, cluster }: Services): boolean {
+  const remaining = (poll.endsAt - clock.now()) / 1_000;
+  if (remaining <= 0 || seconds < pollSecondsMin || !cluster.understands?.(editEvents.PostEdited.generation)) return false;
+  return seconds !== poll.seconds && Math.abs(seconds - remaining) >= pollSecondsMin;
+}

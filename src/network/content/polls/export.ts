@@ -1,0 +1,20 @@
+import { batchesOf, collectionOf } from '../../model/export/part.ts';
+import type { ExportedFile, Source } from '../../model/export/part.ts';
+import { urlOf } from '../../reporting/export/posts.ts';
+import { live } from '../../model/live-schema.ts';
+import { maySee } from '../../visibility/sql.ts';
+import type { Poll } from '../../model/poll.ts';
+import { isChosen } from './queries.ts';
+
+type Vote = { place: string; choices: number; poll: Poll; handle: string; post_place: string };
+
+const ownVotes = `select votes.place, choices, posts.poll::json, author.handle, posts.place as post_place from ${live}.votes
+  join ${live}.posts on posts.id = votes.post_id join ${live}.users author on author.id = posts.author_id
+  where votes.user_id = $1 and ${maySee('$1')}`;
+
+export async function* votes(source: Source): AsyncGenerator<ExportedFile> {
+  yield collectionOf('votes.json', batchesOf<Vote>(source, ownVotes), ({ choices, poll, handle, post_place }) => ({
+    inReplyTo: urlOf(source, handle, post_place),
+    choices: poll.options.filter((_, at) => isChosen(choices, at)),
+  }));
+}

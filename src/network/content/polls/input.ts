@@ -1,0 +1,21 @@
+import { badUserInput } from '../../../gateway/errors.ts';
+import { limits } from '../../../config/limits.ts';
+import { isFitPoll, pollSecondsMax, pollSecondsMin } from '../../model/poll.ts';
+import type { Poll } from '../../model/poll.ts';
+
+/** @throws BAD_USER_INPUT */
+export function parseOptions(typed: readonly string[]): string[] {
+  // Normalizing takes quadratic time in a run of combining marks. An option that is cut here is still too long.
+  const options = typed.map((text) => text.trim().replace(/\s+/g, ' ').slice(0, limits.postBytesMax).normalize());
+  if (isFitPoll({ options })) return options;
+  throw badUserInput(
+    `A poll has 2 to ${limits.pollOptionsMax} different options, each of 1 to ${limits.pollOptionGraphemesMax} characters.`,
+  );
+}
+
+/** `now` is in milliseconds since the epoch. @throws BAD_USER_INPUT */
+export function parseDuration(seconds: number, now: number): Pick<Poll, 'endsAt' | 'seconds'> {
+  if (seconds < pollSecondsMin || seconds > pollSecondsMax)
+    throw badUserInput(`"seconds" is ${pollSecondsMin} to ${pollSecondsMax}, 31 days.`);
+  return { endsAt: Math.round(now) + seconds * 1_000, seconds };
+}

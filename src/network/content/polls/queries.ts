@@ -1,0 +1,55 @@
+import type { UserId } from '../../../events/ids.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { live } from '../../model/live-schema.ts';
+import type { PostId } from '../posts/events.ts';
+import type { Poll } from '../../model/poll.ts';
+import { rewordingsOf } from './versions.ts';
+
+/** `choices` and `own` have one bit for each option. */
+export interface Tally {
+  /** Does the log say so? */
+  readonly ended: boolean;
+  readonly ballots: readonly { readonly choices: number; readonly count: number }[] | null;
+  readonly own: number | null;
+  /** Whether a vote precedes the last change of the question or options. Null if they never changed. */
+  readonly hasEarlierVotes: boolean | null;
+}
+
+/** SQL of a `Tally`; null for a post without a poll. */
+export const tallyOf = (post: string, viewer: string): string => `(
+  select json_build_object('ended', polls.ended is not null,
+    'ballots', (select json_agg(alike) from (select choices, count(*) from ${live}.votes where post_id = polls.post_id group by choices) alike),
+    'hasEarlierVotes', (select exists (select from ${live}.votes where post_id = polls.post_id and votes.place < reworded.place)
+      from (${rewordingsOf(live, 'polls.post_id')} order by place desc limit 1) reworded),
+    'own', (select choices from ${live}.votes where post_id = polls.post_id and user_id = ${viewer}))
+  from ${live}.polls where polls.post_id = ${post})`;
+
+export async function findTallies(session: Session, viewer: UserId | null, posts: readonly PostId[]): Promise<(Tally | null)[]> {
+  const found = await session.query<{ tally: Tally | null }>({
+    name: 'tallies',
+    text: `select ${tallyOf('wanted.id', '$2::uuid')} as tally from unnest($1::uuid[]) with ordinality as wanted (id, number) order by number`,
+    values: [plainArray(posts), viewer],
+  });
+  return found.map(({ tally }) => tally);
+}
+
+export const isChosen = (choices: number | null, option: number): boolean => (((choices ?? 0) >> option) & 1) === 1;
+
+export function resultOf({ options, endsAt, multiple, hidesTotals, imported }: Poll, { ended, ballots, own, hasEarlierVotes }: Tally) {
+  const count = (counts: (choices: number) => boolean, before = 0) =>
+    (ballots ?? []).reduce((sum, alike) => sum + (counts(alike.choices) ? alike.count : 0), before);
+  return {
+    options: options.map((text, at) => ({
+      text,
+      voteCount: hidesTotals && !ended ? null : count((choices) => isChosen(choices, at), imported?.votes[at]),
+    })),
+    multiple: multiple ?? false,
+    endsAt,
+    ended,
+    voterCount: count(() => true, imported?.voters),
+    // Imported votes precede every edit.
+    changedAfterVoting: hasEarlierVotes !== null && (hasEarlierVotes || Boolean(imported?.voters)),
+    viewerChoices: [...options.keys()].filter((at) => isChosen(own, at)),
+  };
+}

@@ -1,0 +1,63 @@
+import { table } from '../../../projections/tables/table.ts';
+import { rowsIfPostHas } from '../posts/events.ts';
+import { wasDeleted } from '../../identity/accounts/absences.ts';
+import { pollBefore, pollVersions } from './versions.ts';
+
+/** When polls end. What they ask stands in the row of their post. */
+const polls = table({
+  name: 'polls',
+  columns: {
+    post_id: 'uuid not null',
+    author_id: 'uuid not null',
+    place: 'bigint not null',
+    // Milliseconds since the epoch.
+    ends_at: 'bigint not null',
+    // The place of the event that ended it.
+    ended: 'bigint',
+  },
+  key: ['post_id'],
+  indexes: { polls_by_end: '(ends_at) where ended is null' },
+  addedBy: {
+    // Nobody is told of the end of one that was imported after it.
+    PostCreated: rowsIfPostHas(['poll'], ({ postId }, { user, time, place }, { endsAt }) => ({
+      post_id: postId,
+      author_id: user,
+      ends_at: endsAt,
+      ended: endsAt <= time ? place : null,
+    })),
+  },
+  changedBy: {
+    PollEnded: ({ postId }, { place }) => ({ post_id: postId, ended: place }),
+    PostEdited: ({ postId, details }) => (details?.poll ? { post_id: postId, ends_at: details.poll.endsAt } : []),
+  },
+  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+});
+
+/** Those that count: by their time in the log, and by their place, so that a result which was told stands whatever clocks say. */
+const votes = table({
+  name: 'votes',
+  columns: {
+    post_id: 'uuid not null',
+    user_id: 'uuid not null',
+    place: 'bigint not null',
+    voted_at: 'bigint not null',
+    // One bit for each option.
+    choices: 'int not null',
+  },
+  key: ['post_id', 'user_id'],
+  indexes: { votes_by_user: '(user_id, place)' },
+  addedBy: {
+    PollVoted: ({ postId, choices = [] }, { user, time }) => ({
+      post_id: postId,
+      user_id: user,
+      voted_at: time,
+      choices: choices.reduce((bits, choice) => bits | (1 << choice), 0),
+    }),
+  },
+  unless: `not exists (select from schema.polls where polls.post_id = new.post_id
+    and new.voted_at < (${pollBefore('schema', 'new')} -> 'endsAt')::bigint
+    and (ended is null or new.place < ended) and not ${wasDeleted('polls.author_id')})`,
+  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }), AccountDeleted: (_, { user }) => ({ user_id: user }) },
+});
+
+export const pollTables = [polls, pollVersions, votes];

@@ -1,0 +1,38 @@
+import { hash } from 'node:crypto';
+import { table } from '../../../projections/tables/table.ts';
+import { rowsIfPostHas } from '../posts/events.ts';
+import type { PostContent } from '../posts/events.ts';
+
+const versionOf = ({ postId, text, details }: PostContent) => ({
+  post_id: postId,
+  question: hash('sha256', JSON.stringify([text, details?.contentWarning, details?.media?.map(({ id }) => id)]), 'base64url'),
+  poll: details?.poll ? JSON.stringify(details.poll) : null,
+});
+
+/** Every version of each post with a poll. Votes are judged by the version at their place in the log, so batch boundaries do not matter. */
+export const pollVersions = table({
+  name: 'poll_versions',
+  columns: {
+    post_id: 'uuid not null',
+    place: 'bigint not null',
+    // A hash of everything that can pose the question: the text, the content warning and the pictures.
+    question: 'text not null',
+    // As JSON. Null if the edit left the options and the end as they were.
+    poll: 'text',
+  },
+  key: ['post_id', 'place'],
+  addedBy: { PostCreated: rowsIfPostHas(['poll'], versionOf), PostEdited: versionOf },
+  unless: 'not exists (select from schema.polls where polls.post_id = new.post_id)',
+  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+});
+
+/** SQL of the poll, as jsonb, just before `row`, which has the columns `post_id` and `place`. */
+export const pollBefore = (schema: string, row: string): string => `(
+  select earlier.poll::jsonb from ${schema}.poll_versions earlier
+  where earlier.post_id = ${row}.post_id and earlier.place < ${row}.place and earlier.poll is not null order by earlier.place desc limit 1)`;
+
+/** SQL of the places of the edits that changed a poll's question or options. */
+export const rewordingsOf = (schema: string, post: string): string => `
+  select place from (
+    select *, lag(question) over (order by place) as former_question from ${schema}.poll_versions where post_id = ${post}) edit
+  where question <> former_question or edit.poll::jsonb -> 'options' <> ${pollBefore(schema, 'edit')} -> 'options'`;

@@ -1,0 +1,197 @@
+import { areDetails, isOpen, isPostHistory, parsePostId } from './events.ts';
+import { parseUserId } from '../../../events/ids.ts';
+import type { PostDetails, PostHistory, PostId } from './events.ts';
+import type { UserId } from '../../../events/ids.ts';
+import type { Operated } from '../../model/operated.ts';
+import { limits } from '../../../config/limits.ts';
+import { isVisible } from '../../../text/visible-text.ts';
+import { accept, isStorable, parsed, reject, storableText } from '../../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import { isRecord } from '../../../platform/json.ts';
+import { formatOfOperators, parseOperated } from '../../model/operated.ts';
+import { isFitPoll, wishOfPoll } from '../../model/poll.ts';
+import type { LockState } from '../../graph/follow-requests/commands.ts';
+import { IdSet } from '../../../actors/id-set.ts';
+import { fitIntoPost } from '../../model/picture.ts';
+import { isLongerThan } from '../../../text/text-length.ts';
+
+/** Characters of a language tag, which are 35 in the longest that BCP 47 asks programs to take. */
+const languageLengthMax = 35;
+
+export interface PostsState {
+  posts: IdSet | undefined;
+  /** Kept apart for ever: to delete a post again is no mistake, and its id never comes back. */
+  deletedPosts: IdSet | undefined;
+}
+
+/** `postId` is proposed by the sender; when the command is a repeated one, the answer names the post of the first time. */
+export type CreatePost = {
+  readonly type: 'CreatePost';
+  readonly postId: PostId;
+  readonly text: string;
+  /** Without its author when the parent is gone: then only a command that is a repeated one is accepted. */
+  readonly inReplyTo?: { readonly postId: PostId; readonly authorId?: UserId };
+  readonly details?: PostDetails;
+  /** Where the details name no visibility: is it for followers? Without this it is, if the account is locked. */
+  readonly closed?: boolean;
+  /** What it quotes is gone: only a command that is a repeated one is accepted. */
+  readonly quotesNothing?: true;
+};
+/** Creates a post from a personal archive: see `PostHistory`. */
+export type ImportPost = Omit<CreatePost, 'type'> & { readonly type: 'ImportPost'; readonly history: PostHistory };
+export type DeletePost = { readonly type: 'DeletePost'; readonly postId: PostId; readonly authorId: UserId } & Operated;
+
+const rejections = ['post-not-found', 'not-the-author', 'post-empty', 'post-too-long'] as const;
+type Entry<Command extends { readonly type: string }> = CommandEntry<
+  Command,
+  PostsState & LockState & { readonly userId: UserId },
+  (typeof rejections)[number]
+>;
+
+const createPost: Entry<CreatePost> = {
+  type: 'CreatePost',
+  format: 3,
+  newerFormat: ({ details, closed }) =>
+    closed || !isOpen(details) ? 6 : details && (details.media || details.to || details.answers || details.quote || details.poll ? 6 : 4),
+  parse(body) {
+    const postId = parsed(body['postId'], parsePostId);
+    const text = parsed(body['text'], storableText);
+    const inReplyTo = body['inReplyTo'] === undefined ? undefined : parseParent(body['inReplyTo']);
+    const details = body['details'] === undefined ? undefined : parseDetails(body['details']);
+    if (!postId || text === undefined || (body['inReplyTo'] !== undefined && !inReplyTo) || (body['details'] !== undefined && !details))
+      return undefined;
+    const closed = typeof body['closed'] === 'boolean' && { closed: body['closed'] };
+    return {
+      type: 'CreatePost',
+      postId,
+      text,
+      ...closed,
+      ...(body['quotesNothing'] === true && { quotesNothing: true }),
+      ...(inReplyTo && { inReplyTo }),
+      ...(details && { details }),
+    };
+  },
+  wish({ text, inReplyTo, details }) {
+    const plain = [text, inReplyTo?.postId ?? null];
+    // `to` was looked up, and may be another at the next try.
+    if (details === undefined || Object.keys(details).join() === 'to') return plain;
+    const { contentWarning = null, sensitive = null, language = null, visibility = null } = details;
+    const pictures = details.media?.map(({ id, description = null, focus }) => [id, description, focus?.x ?? null, focus?.y ?? null]) ?? [];
+    const more = [details.answers, details.quote?.postId, details.poll && wishOfPoll(details.poll)].filter((each) => each !== undefined);
+    return [...plain, contentWarning, sensitive, language, visibility, ...pictures, ...more];
+  },
+  topic: ({ postId }) => postId,
+  decide: (command, state) => decidePost(command, state),
+  // A post that was only noted had been there already under the id that the command brought.
+  made: ({ postId }, recorded) => ({ postId: recorded.find((event) => event.type === 'PostCreated')?.postId ?? postId }),
+};
+
+const importPost: Entry<ImportPost> = {
+  type: 'ImportPost',
+  format: 7,
+  parse(body) {
+    const [post, history] = [createPost.parse(body), body['history']];
+    if (!post || !isPostHistory(history) || (history.parentUnavailable && post.inReplyTo)) return undefined;
+    return { ...post, type: 'ImportPost', history };
+  },
+  wish: ({ postId }) => [postId],
+  topic: ({ postId }) => postId,
+  decide: (command, state) => decidePost(command, state, command.history),
+  made: ({ postId }) => ({ postId }),
+};
+
+function decidePost(
+  { postId, text, inReplyTo, details: given, closed, quotesNothing }: CreatePost | ImportPost,
+  state: PostsState & LockState,
+  history?: PostHistory,
+): ReturnType<Entry<CreatePost>['decide']> {
+  if (quotesNothing) return reject('post-not-found');
+  const details: PostDetails | undefined = (closed ?? state.locked) ? { visibility: 'followers', ...given } : given;
+  if (inReplyTo !== undefined && inReplyTo.authorId === undefined) return reject('post-not-found');
+  const rejection = history ? rejectionOfHistoryText(text) : rejectionOfPostText(text);
+  if (rejection !== undefined && !(rejection === 'post-empty' && details?.media)) return reject(rejection);
+  // An id that derives from content (an import begun again) comes twice, even when the command itself is forgotten.
+  if (state.posts?.has(postId) || state.deletedPosts?.has(postId)) return accept();
+  const parent = inReplyTo?.authorId && { postId: inReplyTo.postId, authorId: inReplyTo.authorId };
+  return accept({
+    type: 'PostCreated',
+    postId,
+    text,
+    ...(parent && { inReplyTo: parent }),
+    ...(details && { details }),
+    ...(history && { history }),
+  });
+}
+
+const deletePost: Entry<DeletePost> = {
+  type: 'DeletePost',
+  format: 3,
+  newerFormat: formatOfOperators,
+  parse(body) {
+    const postId = parsed(body['postId'], parsePostId);
+    const authorId = parsed(body['authorId'], parseUserId);
+    return postId && authorId && { type: 'DeletePost', postId, authorId, ...parseOperated(body) };
+  },
+  wish: ({ postId }) => [postId],
+  topic: ({ postId }) => postId,
+  decide({ postId, authorId, byOperator }, state) {
+    if (authorId !== state.userId) return reject('not-the-author');
+    if (state.posts?.has(postId)) return accept({ type: 'PostDeleted', postId, ...(byOperator && { byOperator }) });
+    return state.deletedPosts?.has(postId) ? accept() : reject('post-not-found');
+  },
+};
+
+function parseParent(body: unknown): CreatePost['inReplyTo'] {
+  if (!isRecord(body)) return undefined;
+  const postId = parsed(body['postId'], parsePostId);
+  if (body['authorId'] === undefined) return postId && { postId };
+  const authorId = parsed(body['authorId'], parseUserId);
+  return postId && authorId && { postId, authorId };
+}
+
+export function parseDetails(details: unknown): PostDetails | undefined {
+  if (!areDetails(details) || !isBuilt(details)) return undefined;
+  const { contentWarning = '', language = '', media, to = [], quote, poll } = details;
+  if ((quote && !parseParent(quote)) || (poll && !isFitPoll(poll))) return undefined;
+  if (to.length > limits.addresseesMax || !to.every((id) => parseUserId(id))) return undefined;
+  if (contentWarning.length > limits.postBytesMax || language.length > languageLengthMax) return undefined;
+  return isStorable(contentWarning) && isStorable(language) && (!media || fitIntoPost(media)) ? details : undefined;
+}
+
+/** Events can say more than is carried out so far. To drop such a wish could make a closed post public. */
+function isBuilt(details: PostDetails): boolean {
+  return isOpen(details) || details.visibility === 'followers';
+}
+
+/** Why a text cannot be a post, or undefined when it can. The cheap questions come first, so that a megabyte costs no more than a line. */
+export function rejectionOfPostText(text: string): 'post-empty' | 'post-too-long' | undefined {
+  if (text.length > limits.postBytesMax) return 'post-too-long';
+  if (!isVisible(text)) return 'post-empty';
+  if (text.length <= limits.postGraphemesMax && text.length * 3 <= limits.postBytesMax) return undefined;
+  if (Buffer.byteLength(text) > limits.postBytesMax || isLongerThan(text, limits.postGraphemesMax)) return 'post-too-long';
+  return undefined;
+}
+
+/** The same for history, which only had to fit where it was written. */
+export function rejectionOfHistoryText(text: string): 'post-empty' | 'post-too-long' | undefined {
+  // Commands travel as JSON, where a control character takes six bytes.
+  if (Buffer.byteLength(JSON.stringify(text).slice(1, -1)) > limits.historyPostBytesMax) return 'post-too-long';
+  return isVisible(text) ? undefined : 'post-empty';
+}
+
+const changes: Changes<PostsState> = {
+  PostCreated(state, { postId }) {
+    (state.posts ??= new IdSet()).add(postId);
+  },
+  PostDeleted(state, { postId }) {
+    state.posts?.delete(postId);
+    (state.deletedPosts ??= new IdSet()).add(postId);
+  },
+};
+
+export const posts = {
+  initial: { posts: undefined, deletedPosts: undefined } as PostsState,
+  rejections,
+  commands: [createPost, importPost, deletePost],
+  changes,
+} as const;

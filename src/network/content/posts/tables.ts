@@ -1,0 +1,193 @@
+import { table } from '../../../projections/tables/table.ts';
+import { faces } from '../../identity/accounts/events.ts';
+import { createdAtOf, isOpen, isPublic } from './events.ts';
+import type { PostContent } from './events.ts';
+import type { EventAbout } from '../../../projections/tables/table.ts';
+import { changedHandles } from '../edits/events.ts';
+import { entitiesOf } from '../../../text/entities.ts';
+
+/** What people have written and not deleted. */
+export const posts = table({
+  name: 'posts',
+  columns: {
+    id: 'uuid not null',
+    author_id: 'uuid not null',
+    place: 'bigint not null',
+    // Milliseconds since the epoch.
+    created_at: 'bigint not null',
+    // Also of a post that is gone.
+    in_reply_to: 'uuid',
+    parent_author_id: 'uuid',
+    text: 'text not null',
+    content_warning: 'text',
+    sensitive: 'boolean not null',
+    language: 'text',
+    // Also of a closed one.
+    unlisted: 'boolean not null',
+    // Not everybody may see it: ask `maySee`.
+    closed: 'boolean not null',
+    // Imported from a personal archive: see `PostHistory`.
+    history: 'boolean not null',
+    parent_unavailable: 'boolean not null',
+    // As JSON.
+    media: 'text',
+    poll: 'text',
+    quoted_id: 'uuid',
+    edited_at: 'bigint',
+    // 0 for history that was only edited before its import.
+    edit_count: 'int',
+    reply_count: 'count',
+    repost_count: 'count',
+    like_count: 'count',
+  },
+  key: ['id'],
+  uniqueIndexes: { posts_by_place: '(place)' },
+  indexes: {
+    posts_by_author: '(author_id, place)',
+    // Without these two, a page of a timeline would skip a whole archive row by row.
+    regular_posts_by_place: '(place) where not history',
+    regular_posts_by_author: '(author_id, place) where not history',
+    history_by_author: '(author_id, created_at, place) where history',
+  },
+  addedBy: {
+    PostCreated: ({ postId, text, inReplyTo, details, history }, { user, time }) => ({
+      id: postId,
+      author_id: user,
+      created_at: createdAtOf(postId, history, time),
+      in_reply_to: inReplyTo?.postId ?? null,
+      parent_author_id: inReplyTo?.authorId ?? null,
+      text,
+      content_warning: details?.contentWarning ?? null,
+      sensitive: details?.sensitive ?? false,
+      language: details?.language ?? null,
+      unlisted: !isPublic(details),
+      closed: !isOpen(details),
+      history: history !== undefined,
+      parent_unavailable: history?.parentUnavailable ?? false,
+      media: details?.media ? JSON.stringify(details.media) : null,
+      poll: details?.poll ? JSON.stringify(details.poll) : null,
+      quoted_id: details?.quote?.postId ?? null,
+      edited_at: history?.editedAt ?? null,
+      edit_count: history?.editedAt === undefined ? null : 0,
+    }),
+  },
+  changedBy: {
+    PostEdited: ({ postId, number, text, details, history }, { time }) => ({
+      id: postId,
+      text,
+      content_warning: details?.contentWarning ?? null,
+      sensitive: details?.sensitive ?? false,
+      language: details?.language ?? null,
+      media: details?.media ? JSON.stringify(details.media) : null,
+      edited_at: history?.editedAt ?? time,
+      edit_count: number,
+      ...(details?.poll && { poll: JSON.stringify(details.poll) }),
+    }),
+  },
+  removedBy: {
+    PostDeleted: ({ postId }, { user }) => ({ id: postId, author_id: user }),
+  },
+  countedIn: { 'users.post_count': 'author_id' },
+  appendedByReplay: true,
+});
+
+/** When the history post at a place was written. A row outlives its post, so that a cursor stays valid. */
+export const historyDates = table({
+  name: 'history_dates',
+  columns: { place: 'bigint not null', created_at: 'bigint not null' },
+  key: ['place'],
+  addedBy: { PostCreated: ({ postId, history }, { time }) => (history ? { created_at: createdAtOf(postId, history, time) } : []) },
+  appendedByReplay: true,
+});
+
+const picturesOf = ({ postId, details }: PostContent, { user }: EventAbout) =>
+  details?.media?.map(({ id }) => ({ id, ended: null, owner: user, shown_by: postId, purpose: 'post', open: isOpen(details) })) ?? [];
+
+/** Which post or profile shows a picture, or once did. It decides who gets the files, and when they go. */
+export const pictureUses = table({
+  name: 'picture_uses',
+  columns: {
+    id: 'text collate "C" not null',
+    place: 'bigint not null',
+    ended: 'bigint',
+    owner: 'uuid not null',
+    // The post, the message, or the user.
+    shown_by: 'uuid not null',
+    purpose: 'text not null',
+    open: 'boolean not null',
+  },
+  key: ['id', 'place'],
+  indexes: { picture_uses_shown_by: '(shown_by)', picture_uses_of: '(owner, purpose)' },
+  addedBy: {
+    PostCreated: picturesOf,
+    PostEdited: picturesOf,
+    ProfileChanged: (event, { user }) =>
+      faces.flatMap((purpose) =>
+        event[purpose] ? { id: event[purpose].id, ended: null, owner: user, shown_by: user, purpose, open: true } : [],
+      ),
+    MessageSent: ({ messageId, media = [] }, { user }) =>
+      media.map(({ id }) => ({ id, ended: null, owner: user, shown_by: messageId, purpose: 'message', open: false })),
+  },
+  removedBy: {
+    PostEdited: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
+    PostDeleted: ({ postId }, { user }) => ({ shown_by: postId, owner: user }),
+    ProfileChanged: (event, { user }) => faces.filter((face) => event[face] !== undefined).map((purpose) => ({ shown_by: user, purpose })),
+    MessageDeleted: ({ messageId }, { user }) => ({ shown_by: messageId, owner: user }),
+    AccountDeleted: (_, { user }) => [{ shown_by: user }, { owner: user, purpose: 'message' }],
+  },
+  keepsRemovedIn: 'ended',
+});
+
+const hashtagsOf = ({ postId, text, details }: PostContent) =>
+  isPublic(details) ? entitiesOf(text).hashtags.map(({ key }) => ({ tag: key, post_id: postId })) : [];
+
+/** Hashtags of public posts. Unlisted posts and history appear in no hashtag timeline. */
+export const hashtags = table({
+  name: 'hashtags',
+  columns: {
+    tag: 'text collate "C" not null',
+    post_id: 'uuid not null',
+    place: 'bigint not null',
+  },
+  key: ['post_id', 'tag'],
+  indexes: { hashtags_by_tag: '(tag, place) include (post_id)' },
+  addedBy: { PostCreated: (post) => (post.history ? [] : hashtagsOf(post)), PostEdited: hashtagsOf },
+  // Those of an edit stand where their post does.
+  completedBy: 'select tag, post_id, posts.place from batch join schema.posts on posts.id = post_id where not posts.history',
+  completedAfterLoad: 'place in (select place from schema.post_edits)',
+  removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  appendedByReplay: true,
+});
+
+const mentionsOf = ({ postId, text }: PostContent) =>
+  entitiesOf(text).handles.map((handle, number) => ({ post_id: postId, handle, number }));
+
+const newMentionsOf = (post: PostContent) => mentionsOf(post).map((mention) => ({ silent: post.history !== undefined, ...mention }));
+
+/** Who is mentioned in which post, by handle, if the user existed by then. */
+export const mentions = table({
+  name: 'mentions',
+  columns: {
+    post_id: 'uuid not null',
+    handle: 'text collate "C" not null',
+    place: 'bigint not null',
+    // Where the mention stands among those of the post.
+    number: 'int not null',
+    // It came with an import, so it is no notification.
+    silent: 'boolean not null',
+  },
+  key: ['post_id', 'handle'],
+  indexes: { mentions_by_handle: '(handle, place)' },
+  addedBy: {
+    PostCreated: newMentionsOf,
+    // One that stays keeps its place, so nobody is told twice.
+    PostEdited: (edit) => newMentionsOf(edit).filter(({ handle }) => !edit.formerHandles?.includes(handle)),
+  },
+  changedBy: { PostEdited: mentionsOf },
+  unless: 'not exists (select from schema.users where users.handle = new.handle and users.place < new.place)',
+  removedBy: {
+    PostEdited: (edit) => changedHandles(edit).map((handle) => ({ post_id: edit.postId, handle })),
+    PostDeleted: ({ postId }) => ({ post_id: postId }),
+  },
+  appendedByReplay: true,
+});

@@ -1,0 +1,37 @@
+import { accept, parsed, reject } from '../../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import { IdSet } from '../../../actors/id-set.ts';
+import type { PostsState } from '../posts/commands.ts';
+import { parsePostId } from '../posts/events.ts';
+import type { PostId } from '../posts/events.ts';
+
+interface QuotesState {
+  revokedQuotes: IdSet | undefined;
+}
+
+/** That the one quotes the other was looked up by the gateway. */
+type RevokeQuote = { readonly type: 'RevokeQuote'; readonly postId: PostId; readonly quotedId: PostId };
+
+const revokeQuote: CommandEntry<RevokeQuote, QuotesState & PostsState, 'not-quoted'> = {
+  type: 'RevokeQuote',
+  format: 6,
+  parse(body) {
+    const [postId, quotedId] = [parsed(body['postId'], parsePostId), parsed(body['quotedId'], parsePostId)];
+    return postId && quotedId && { type: 'RevokeQuote', postId, quotedId };
+  },
+  wish: ({ postId }) => [postId],
+  topic: ({ quotedId }) => quotedId,
+  decide({ postId, quotedId }, state) {
+    if (state.revokedQuotes?.has(postId) || state.deletedPosts?.has(quotedId)) return accept();
+    return state.posts?.has(quotedId) ? accept({ type: 'QuoteRevoked', postId }) : reject('not-quoted');
+  },
+};
+
+const changes: Changes<QuotesState> = { QuoteRevoked: (state, { postId }) => (state.revokedQuotes ??= new IdSet()).add(postId) };
+
+export const quotes = {
+  initial: { revokedQuotes: undefined } as QuotesState,
+  rejections: ['not-quoted'],
+  commands: [revokeQuote],
+  changes,
+} as const;

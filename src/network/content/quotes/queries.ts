@@ -1,0 +1,59 @@
+import type { LogId, UserId } from '../../../events/ids.ts';
+import { readPages } from '../../../projections/pages.ts';
+import type { List, PageRange } from '../../../projections/pages.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { isBlocked, isHidden } from '../../visibility/accounts-sql.ts';
+import { live } from '../../model/live-schema.ts';
+import type { PostId } from '../posts/events.ts';
+import { maySee } from '../../visibility/sql.ts';
+import { entryRows } from '../../model/rows.ts';
+
+export type QuoteState = 'SHOWN' | 'REVOKED' | 'UNAVAILABLE';
+
+/** Over a row of `quotes`. A block between the two hides the quoted post from everybody, since the one cannot see the quote to revoke it. */
+export const isCutOff = isBlocked('quotes.author_id', 'quotes.quoted_author_id');
+
+/** Of posts that quote. Whether the viewer may see the quoted post is still to be asked. */
+export async function findQuoteStates(session: Session, viewer: UserId | null, posts: readonly PostId[]): Promise<QuoteState[]> {
+  const found = await session.query<{ state: QuoteState }>({
+    name: 'quote-states',
+    text: `select coalesce((
+        select case when ${isCutOff} or ${isHidden('$2::uuid', 'quotes.quoted_author_id')} then 'UNAVAILABLE' else 'SHOWN' end
+        from ${live}.quotes where post_id = wanted.id), 'REVOKED') as state
+      from unnest($1::uuid[]) with ordinality as wanted (id, number) order by number`,
+    values: [plainArray(posts), viewer],
+  });
+  return found.map(({ state }) => state);
+}
+
+/** Of the post `owner`, as `$4` sees them. */
+const quoting: List = {
+  name: 'quotes',
+  schema: live,
+  entries: (condition) => `
+    select place, post_id, null::uuid as reposted_by from ${live}.quotes where quoted_id = owner.id and not ${isCutOff}
+      and exists (select from ${live}.posts where posts.id = quotes.post_id and ${maySee('$4::uuid')}) and ${condition}`,
+};
+
+export function readQuotes(session: Session, logId: LogId, viewer: UserId | null, posts: readonly PostId[], range: PageRange) {
+  return readPages(session, logId, quoting, entryRows, range, posts, [viewer]);
+}
+
+/** The post of `author` that `quotingId` quotes, even if the quote is already revoked. */
+export async function findOwnQuotedPost(session: Session, author: UserId, quotingId: PostId): Promise<PostId | undefined> {
+  const [found] = await session.query<{ id: PostId }>({
+    text: `select quoted_id as id from ${live}.posts join ${live}.entries on entries.post_id = quoted_id and not reposted
+      where posts.id = $2 and owner_id = $1`,
+    values: [author, quotingId],
+  });
+  return found?.id;
+}
+
+export async function listHiddenQuotes(session: Session, viewer: UserId, quotedId: PostId): Promise<PostId[]> {
+  const found = await session.query<{ id: PostId }>({
+    text: `select posts.id from ${live}.quotes join ${live}.posts on posts.id = quotes.post_id where quotes.quoted_id = $2 and not ${maySee('$1::uuid')}`,
+    values: [viewer, quotedId],
+  });
+  return found.map(({ id }) => id);
+}

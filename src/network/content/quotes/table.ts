@@ -1,0 +1,25 @@
+import { table } from '../../../projections/tables/table.ts';
+import { rowsIfPostHas } from '../posts/events.ts';
+
+/** Quotes that are not revoked, also of posts that are gone. */
+export const quotes = table({
+  name: 'quotes',
+  columns: {
+    post_id: 'uuid not null',
+    author_id: 'uuid not null',
+    quoted_id: 'uuid not null',
+    quoted_author_id: 'uuid not null',
+    place: 'bigint not null',
+  },
+  key: ['post_id'],
+  indexes: { quotes_of_post: '(quoted_id, place)' },
+  addedBy: {
+    PostCreated: rowsIfPostHas(['quote'], ({ postId }, { user }, quote) => ({
+      post_id: postId,
+      author_id: user,
+      quoted_id: quote.postId,
+      quoted_author_id: quote.authorId,
+    })),
+  },
+  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }), QuoteRevoked: ({ postId }) => ({ post_id: postId }) },
+});

@@ -1,0 +1,49 @@
+import type { UserEvent } from '../../../events/event-types.ts';
+import { parsePostId } from '../posts/events.ts';
+import { parseUserId } from '../../../events/ids.ts';
+import type { PostId } from '../posts/events.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { accept, parsed } from '../../../actors/decider.ts';
+import type { CommandEntry } from '../../../actors/decider.ts';
+
+// Likes, reposts and bookmarks. No decision depends on them, so actors hold nothing of them: each is recorded, and the read models ignore one that
+// changes nothing. That the post exists, who wrote it, and that the user may see it was looked up by the gateway.
+
+interface Reaction<Type extends string> {
+  readonly type: Type;
+  readonly postId: PostId;
+  readonly authorId: UserId;
+}
+type ReactionType = 'LikePost' | 'UnlikePost' | 'Repost' | 'UndoRepost' | 'BookmarkPost' | 'RemoveBookmark';
+
+function reaction<const Type extends ReactionType>(
+  type: Type,
+  eventOf: (about: { readonly postId: PostId; readonly authorId: UserId }) => UserEvent,
+): CommandEntry<Reaction<Type>, object, never> {
+  return {
+    type,
+    format: 4,
+    parse(body) {
+      const postId = parsed(body['postId'], parsePostId);
+      const authorId = parsed(body['authorId'], parseUserId);
+      return postId && authorId && { type, postId, authorId };
+    },
+    wish: ({ postId }) => [postId],
+    topic: ({ postId }) => postId,
+    decide: ({ postId, authorId }) => accept(eventOf({ postId, authorId })),
+  };
+}
+
+export const reactions = {
+  initial: {},
+  rejections: [],
+  commands: [
+    reaction('LikePost', (about) => ({ type: 'PostLiked', ...about })),
+    reaction('UnlikePost', (about) => ({ type: 'PostUnliked', ...about })),
+    reaction('Repost', (about) => ({ type: 'PostReposted', ...about })),
+    reaction('UndoRepost', (about) => ({ type: 'RepostUndone', ...about })),
+    reaction('BookmarkPost', ({ postId }) => ({ type: 'PostBookmarked', postId })),
+    reaction('RemoveBookmark', ({ postId }) => ({ type: 'BookmarkRemoved', postId })),
+  ],
+  changes: {},
+} as const;

@@ -1,0 +1,32 @@
+import { defineEvent, eventAbout, isId } from '../../../events/event-types.ts';
+import type { PostId } from '../posts/events.ts';
+import type { UserId } from '../../../events/ids.ts';
+
+// What users do with posts, of others or their own. One that changes nothing, such as a second like, may stand here too: the read models ignore it.
+
+export type PostLiked = { readonly type: 'PostLiked'; readonly postId: PostId; readonly authorId: UserId };
+export type PostUnliked = { readonly type: 'PostUnliked'; readonly postId: PostId; readonly authorId: UserId };
+export type PostReposted = { readonly type: 'PostReposted'; readonly postId: PostId; readonly authorId: UserId };
+export type RepostUndone = { readonly type: 'RepostUndone'; readonly postId: PostId; readonly authorId: UserId };
+export type PostBookmarked = { readonly type: 'PostBookmarked'; readonly postId: PostId };
+export type BookmarkRemoved = { readonly type: 'BookmarkRemoved'; readonly postId: PostId };
+
+export const reactionEvents = {
+  PostLiked: reaction<PostLiked>('PostLiked'),
+  PostUnliked: reaction<PostUnliked>('PostUnliked'),
+  PostReposted: reaction<PostReposted>('PostReposted'),
+  RepostUndone: reaction<RepostUndone>('RepostUndone'),
+  PostBookmarked: eventAbout<PostBookmarked>('PostBookmarked', 'postId', 2),
+  BookmarkRemoved: eventAbout<BookmarkRemoved>('BookmarkRemoved', 'postId', 2),
+};
+
+function reaction<Event extends PostLiked | PostUnliked | PostReposted | RepostUndone>(type: Event['type']) {
+  return defineEvent<Event, [PostId, UserId]>({
+    version: 1,
+    generation: 2,
+    personal: [],
+    toFields: ({ postId, authorId }) => [postId, authorId],
+    fits: (fields) => fields.length === 2 && fields.every(isId),
+    fromFields: ([postId, authorId]) => ({ type, postId, authorId }) as Event,
+  });
+}

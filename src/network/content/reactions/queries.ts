@@ -1,0 +1,43 @@
+import type { LogId, UserId } from '../../../events/ids.ts';
+import type { PostId } from '../posts/events.ts';
+import type { Position } from '../../../events/position.ts';
+import { placeText, positionOrNull } from '../../../events/position.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { live } from '../../model/live-schema.ts';
+import { sharedStatement } from '../../model/shared-statement.ts';
+
+/** What a user did with a post. */
+export interface Marks {
+  readonly liked: boolean;
+  readonly reposted: boolean;
+  readonly bookmarked: boolean;
+}
+
+/** For each of the posts, in their order: has the user liked, reposted, bookmarked it? */
+export function findMarks(session: Session, user: UserId, posts: readonly PostId[]): Promise<Marks[]> {
+  return readMarks(session, { viewer: user, posts });
+}
+
+const has = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = post.id)`;
+
+const readMarks = sharedStatement<Marks, 'posts'>(
+  'marks',
+  ['posts'],
+  `select ${has('likes')} as liked, ${has('reposts')} as reposted, ${has('bookmarks')} as bookmarked
+  from unnest(asked.posts::uuid[]) with ordinality as post (id, number) order by number`,
+);
+
+/** Whether a repost in force stands at each position, with the position that they were read at. */
+export async function findReposts(session: Session, logId: LogId, reposts: readonly Position[]) {
+  const places = reposts.map(placeText);
+  const [found] = await session.query<{ read_at: string | null; places: string | null }>({
+    name: 'reposts',
+    text: `
+      select (select place from starling.checkpoints where projection = '${live}') as read_at,
+        (select string_agg(place::text, ',') from ${live}.reposts where place = any($1::bigint[])) as places`,
+    values: [plainArray(places)],
+  });
+  const inForce = new Set(found?.places?.split(','));
+  return { position: positionOrNull(logId, found?.read_at ?? null), inForce: places.map((place) => inForce.has(place)) };
+}

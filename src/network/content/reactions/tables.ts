@@ -1,0 +1,56 @@
+import { table } from '../../../projections/tables/table.ts';
+import { wasDeleted } from '../../identity/accounts/absences.ts';
+
+// What users did with posts that are still there. What comes after the end of a post adds nothing.
+const columns = {
+  user_id: 'uuid not null',
+  post_id: 'uuid not null',
+  place: 'bigint not null',
+  // Milliseconds since the epoch.
+  reacted_at: 'bigint not null',
+} as const;
+const thePostIsGone = `not exists (select from schema.posts where posts.id = new.post_id and not ${wasDeleted('posts.author_id')})`;
+
+export const likes = table({
+  name: 'likes',
+  columns,
+  key: ['user_id', 'post_id'],
+  indexes: { likes_by_post: '(post_id, place)', likes_by_user: '(user_id, place)' },
+  addedBy: { PostLiked: ({ postId }, { user, time }) => ({ user_id: user, post_id: postId, reacted_at: time }) },
+  unless: thePostIsGone,
+  removedBy: {
+    PostUnliked: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
+    PostDeleted: ({ postId }) => ({ post_id: postId }),
+  },
+  countedIn: { 'posts.like_count': 'post_id' },
+});
+
+/** Each stands in timelines as an entry of its own. */
+export const reposts = table({
+  name: 'reposts',
+  columns,
+  key: ['user_id', 'post_id'],
+  uniqueIndexes: { reposts_by_place: '(place)' },
+  indexes: { reposts_by_post: '(post_id, place)', reposts_by_user: '(user_id, place)' },
+  addedBy: { PostReposted: ({ postId }, { user, time }) => ({ user_id: user, post_id: postId, reacted_at: time }) },
+  // Timelines rely on it that no closed post is reposted.
+  unless: [thePostIsGone, 'exists (select from schema.posts where posts.id = new.post_id and closed)'],
+  removedBy: {
+    RepostUndone: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
+    PostDeleted: ({ postId }) => ({ post_id: postId }),
+  },
+  countedIn: { 'posts.repost_count': 'post_id' },
+});
+
+export const bookmarks = table({
+  name: 'bookmarks',
+  columns,
+  key: ['user_id', 'post_id'],
+  indexes: { bookmarks_of_post: '(post_id)', bookmarks_by_user: '(user_id, place)' },
+  addedBy: { PostBookmarked: ({ postId }, { user, time }) => ({ user_id: user, post_id: postId, reacted_at: time }) },
+  unless: thePostIsGone,
+  removedBy: {
+    BookmarkRemoved: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
+    PostDeleted: ({ postId }) => ({ post_id: postId }),
+  },
+});

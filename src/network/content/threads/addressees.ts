@@ -1,0 +1,64 @@
+import { userIdOf } from '../../../events/ids.ts';
+import type { Handle, UserId } from '../../../events/ids.ts';
+import { limits } from '../../../config/limits.ts';
+import { entitiesOf } from '../../../text/entities.ts';
+import { isBlocked } from '../../visibility/accounts-sql.ts';
+import type { Context } from '../../model/context.ts';
+import { live } from '../../model/live-schema.ts';
+import { isInside } from '../../visibility/sql.ts';
+import type { PostRow } from '../../model/rows.ts';
+import { loaderOfPosts } from './standing.ts';
+
+// Who was told of a post is told of its answers. Who has left the thread stays in these lists, so that nobody sees it.
+
+/** Posts above an answer whose authors go first, where not all names fit. */
+const speakersMax = 40;
+
+/** The first generation of events in which a post can have `to`. */
+const addresseesGeneration = 4;
+
+const loadTold = loaderOfPosts<{ readonly ids: readonly UserId[] }>(
+  'told-of-posts',
+  `select array(
+    with recursive speakers (id, parent_id, number) as (
+      select parent_author_id, in_reply_to, 1 from ${live}.posts where id = wanted.id and in_reply_to is not null
+      union all
+      select next.*, number + 1 from speakers
+        cross join lateral (select parent_author_id, in_reply_to from ${live}.posts where id = speakers.parent_id limit 1) next
+        where number < ${speakersMax})
+    select told.id::text from (
+      select id, 0 as rank from speakers where number = 1
+      union all select recipient, 0 from ${live}.notifications
+        where about = wanted.id and (kind = 'CONVERSATION' or kind = 'QUOTE' and exists (select from speakers))
+      union all select users.id, mentions.number + 1 from ${live}.mentions join ${live}.users using (handle) where post_id = wanted.id
+    ) told where not ${isBlocked('$2::uuid', 'told.id')}
+    group by told.id order by (select min(number) from speakers where speakers.id = told.id), min(rank), told.id) as ids
+  from unnest($1::uuid[]) with ordinality as wanted (id, at) order by at`,
+);
+
+/** Whom an answer of the viewer would reach, besides the author of the post. */
+export async function othersInTalk({ id, author, inReplyTo, text }: PostRow, context: Context): Promise<UserId[]> {
+  if (inReplyTo === null && entitiesOf(text).handles.length === 0) return [];
+  const { ids } = await loadTold(id, context);
+  return ids.filter((user) => user !== author.id && user !== context.viewerId).slice(0, limits.addresseesMax);
+}
+
+/** `to` of a new answer. Whom its text mentions is told by that. */
+export async function addresseesOfAnswer(parent: PostRow, text: string, without: readonly string[], context: Context): Promise<UserId[]> {
+  const { namespace, cluster } = context.services;
+  const others = await othersInTalk(parent, context);
+  if (others.length === 0 || text.length > limits.postBytesMax) return [];
+  // While a cluster is upgraded, answers go on as they did before.
+  if (cluster.nodes().some(({ understands }) => understands.events < addresseesGeneration)) return [];
+  const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
+  return others.filter((user) => !mentioned.includes(user) && !without.includes(user));
+}
+
+/** `to` of a post that is there, without those whom a block hides from the viewer, and those to whom it is closed. */
+export const loadAddressees = loaderOfPosts<{ readonly ids: readonly UserId[] }>(
+  'addressees',
+  `select array(select recipient::text from ${live}.notifications
+    join ${live}.posts on posts.id = about and ${isInside('notifications.recipient', 'posts')}
+    where about = wanted.id and kind = 'CONVERSATION' and not ${isBlocked('$2::uuid', 'notifications.recipient')} order by recipient) as ids
+  from unnest($1::uuid[]) with ordinality as wanted (id, number) order by number`,
+);

@@ -1,0 +1,59 @@
+import { accept, parsed, reject } from '../../../actors/decider.ts';
+import type { CommandEntry } from '../../../actors/decider.ts';
+import type { PostsState } from '../posts/commands.ts';
+import { parsePostId } from '../posts/events.ts';
+import type { PostId } from '../posts/events.ts';
+import { parseAnswerRule } from './events.ts';
+import type { AnswerRule } from './events.ts';
+
+// Where a post stands in its thread was looked up by the gateway. Actors remember nothing of this: the tables do not mind what is said twice.
+
+type About<Type> = { readonly type: Type; readonly postId: PostId };
+
+const rejections = ['not-your-thread', 'post-not-found'] as const;
+type Entry<Command extends { readonly type: string }> = CommandEntry<Command, PostsState, (typeof rejections)[number]>;
+
+const changeAnswerRule: Entry<About<'ChangeAnswerRule'> & { readonly rule: AnswerRule }> = {
+  type: 'ChangeAnswerRule',
+  format: 6,
+  parse(body) {
+    const [postId, rule] = [parsed(body['postId'], parsePostId), parseAnswerRule(body['rule'])];
+    return postId && rule && { type: 'ChangeAnswerRule', postId, rule };
+  },
+  wish: ({ postId, rule }) => [postId, rule],
+  topic: ({ postId }) => postId,
+  decide({ postId, rule }, state) {
+    if (state.deletedPosts?.has(postId)) return reject('post-not-found');
+    return state.posts?.has(postId) ? accept({ type: 'AnswerRuleChanged', postId, rule }) : reject('not-your-thread');
+  },
+};
+
+function recording<const Type extends string>(
+  type: Type,
+  event: 'AnswerHidden' | 'AnswerUnhidden' | 'ThreadLeft' | 'ThreadRejoined',
+): Entry<About<Type>> {
+  return {
+    type,
+    format: 6,
+    parse(body) {
+      const postId = parsed(body['postId'], parsePostId);
+      return postId && { type, postId };
+    },
+    wish: ({ postId }) => [postId],
+    topic: ({ postId }) => postId,
+    decide: ({ postId }) => accept({ type: event, postId }),
+  };
+}
+
+export const threads = {
+  initial: {},
+  rejections,
+  commands: [
+    changeAnswerRule,
+    recording('HideAnswer', 'AnswerHidden'),
+    recording('UnhideAnswer', 'AnswerUnhidden'),
+    recording('LeaveThread', 'ThreadLeft'),
+    recording('RejoinThread', 'ThreadRejoined'),
+  ],
+  changes: {},
+} as const;

@@ -1,0 +1,139 @@
+import type { LogId, UserId } from '../../../events/ids.ts';
+import type { PostId } from '../posts/events.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import type { PostRow } from '../../model/rows.ts';
+import { findPosts as readPosts } from '../posts/queries.ts';
+import { hiddenFrom, showsNobodyHidden } from '../../visibility/accounts-sql.ts';
+import { live } from '../../model/live-schema.ts';
+import { isMeantFor, maySee } from '../../visibility/sql.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import { threadOf } from './rules.ts';
+
+/** Posts of one thread that are looked at, the nearest to its start first: of a larger one the rest is left out. */
+const threadPostsMax = 20_000;
+
+const isShown = `${showsNobodyHidden('$1::uuid')} and ${isMeantFor('$1::uuid')}`;
+
+/** Posts above one, at most `count`, the one that it answers last. What is above a deleted or hidden post is not found. */
+export async function readAncestors(
+  session: Session,
+  logId: LogId,
+  viewer: UserId | null,
+  post: PostId,
+  count: number,
+): Promise<readonly PostRow[]> {
+  const found = await session.query<{ id: PostId }>({
+    name: 'ancestors',
+    text: `
+      with recursive ${hiddenFrom('$1::uuid')},
+      above (id, number) as (
+        select in_reply_to, 1 from ${live}.posts where id = $2
+        union all
+        select posts.in_reply_to, number + 1 from above join ${live}.posts on posts.id = above.id where number < $3 and ${isShown})
+      select posts.id from above join ${live}.posts on posts.id = above.id where ${isShown} order by number desc`,
+    values: [viewer, post, count],
+  });
+  return findPosts(session, logId, viewer, found);
+}
+
+/** Answers below a post, depth first, the older before the newer. What hangs below a deleted or hidden post is left out. */
+export async function readThread(
+  session: Session,
+  logId: LogId,
+  viewer: UserId | null,
+  post: PostId,
+  skip: number,
+  count: number,
+): Promise<readonly PostRow[]> {
+  // Of the answers to one post, the first so many are enough: each stands in the thread itself, before the next one.
+  const answers = (parent: string) => `
+    select replies.post_id, replies.parent_id, replies.place from ${live}.replies join ${live}.posts on posts.id = replies.post_id
+    where replies.parent_id = ${parent} and ${isShown} order by replies.place limit $3`;
+  const found = await session.query<Link>({
+    name: 'thread',
+    text: `
+      with recursive ${hiddenFrom('$1::uuid')},
+      below (id, parent_id, place) as (
+        (${answers('$2')})
+        union all
+        select answers.* from below cross join lateral (${answers('below.id')}) answers)
+      select id, parent_id from (select * from below limit ${threadPostsMax}) found order by place`,
+    values: [viewer, post, skip + count],
+  });
+  return findPosts(session, logId, viewer, depthFirst(found, post, skip + count).slice(skip));
+}
+
+/** All that ever stood above a post, at most `count`, the one that it answers last. */
+export async function readIdsAbove(session: Session, post: PostId, count: number): Promise<PostId[]> {
+  const found = await session.query<{ id: PostId }>({
+    name: 'ids-above',
+    text: `
+      with recursive above (id, number) as (
+        select $1::uuid, 0
+        union all
+        select (select parent_id from ${live}.thread_links where post_id = above.id), number + 1 from above where id is not null and number < $2)
+      select id from above where id <> $1 order by number desc`,
+    values: [post, count],
+  });
+  return found.map(({ id }) => id);
+}
+
+/** All that ever stood below a post, depth first. A closed answer that the viewer may not see is left out, unless others hang below it. */
+export async function readIdsBelow(session: Session, viewer: UserId | null, post: PostId): Promise<PostId[]> {
+  const answers = (parent: string) => `
+    select post_id, parent_id, place, closed from ${live}.thread_links where parent_id = ${parent} and post_id <> $1 order by place`;
+  const found = await session.query<Link & { readonly shown: boolean }>({
+    name: 'ids-below',
+    text: `
+      with recursive below (id, parent_id, place, closed) as (
+        (${answers('$1')})
+        union all
+        select answers.* from below cross join lateral (${answers('below.id')}) answers)
+      select id, parent_id, not closed or exists (select from ${live}.posts where posts.id = found.id and ${maySee('$2::uuid')} offset 0) as shown
+      from (select * from below limit ${threadPostsMax}) found order by place`,
+    values: [post, viewer],
+  });
+  const kept = new Set<PostId>();
+  for (const { id, parent_id: parent, shown } of found.toReversed()) if (shown || kept.has(id)) kept.add(id).add(parent);
+  return depthFirst(found, post, threadPostsMax).flatMap(({ id }) => (kept.has(id) ? id : []));
+}
+
+/** Those of `posts` that are closed answers, or were. */
+export async function findClosedAnswers(session: Session, posts: readonly PostId[]): Promise<PostId[]> {
+  const text = `select post_id as id from ${live}.thread_links where post_id = any($1::uuid[]) and closed`;
+  return (await session.query<{ id: PostId }>({ name: 'closed-answers', text, values: [plainArray(posts)] })).map(({ id }) => id);
+}
+
+/** In the order of `posts`. */
+export async function findThreadIds(session: Session, posts: readonly PostId[]): Promise<PostId[]> {
+  const text = `select ${threadOf('wanted.id')} as id from unnest($1::uuid[]) with ordinality as wanted (id, number) order by number`;
+  return (await session.query<{ id: PostId }>({ name: 'thread-ids', text, values: [plainArray(posts)] })).map(({ id }) => id);
+}
+
+interface Link {
+  readonly id: PostId;
+  readonly parent_id: PostId;
+}
+
+function depthFirst(links: readonly Link[], start: PostId, count: number): { readonly id: PostId }[] {
+  const answersTo = new Map(links.map(({ parent_id: parent }): [PostId, PostId[]] => [parent, []]));
+  for (const { id, parent_id: parent } of links) answersTo.get(parent)!.push(id);
+  const found: { readonly id: PostId }[] = [];
+  const waiting = (answersTo.get(start) ?? []).toReversed();
+  for (let id = waiting.pop(); id !== undefined && found.length < count; id = waiting.pop()) {
+    found.push({ id });
+    waiting.push(...(answersTo.get(id) ?? []).toReversed());
+  }
+  return found;
+}
+
+async function findPosts(session: Session, logId: LogId, viewer: UserId | null, found: readonly { readonly id: PostId }[]) {
+  if (found.length === 0) return [];
+  const { posts } = await readPosts(
+    session,
+    logId,
+    found.map(({ id }) => ({ id, viewer })),
+  );
+  // One that was deleted in between is gone.
+  return posts.filter((post) => post !== null);
+}

@@ -1,0 +1,93 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { Position } from '../../../events/position.ts';
+import type { Clock } from '../../../platform/clock.ts';
+import { TimeSlice } from '../../../gateway/live/live-stream.ts';
+import type { LiveStream } from '../../../gateway/live/live-stream.ts';
+import type { PostId } from '../posts/events.ts';
+import type { ReadModel } from '../../read-model.ts';
+import type { FeedItem } from '../../feeds/timelines/entry.ts';
+import { SetsByKey } from '../../../platform/collections/large-collections.ts';
+import { changesAccount, otherUserOf } from '../../feeds/timelines/pushes/who-gets-a-push.ts';
+import type { FeedEvent } from '../../feeds/timelines/pushes/who-gets-a-push.ts';
+
+// A push names a post, and its line is read for each viewer when it is sent. So it is never out of date, and does no harm when it comes twice.
+
+export interface ThreadChange {
+  readonly position: Position;
+  /** Null: anything may have changed. */
+  readonly postId: PostId | null;
+}
+
+type Stream = LiveStream<FeedItem>;
+
+interface Ports {
+  readonly readModel: Pick<ReadModel, 'threadIds' | 'closedAnswers'>;
+  readonly clock: Clock;
+}
+
+/** The subscriptions to threads of one gateway. */
+export class ThreadWatchers {
+  readonly #ports: Ports;
+  readonly #all = new Set<Stream>();
+  /** By their thread, and by their viewer. */
+  readonly #by = new SetsByKey<PostId | UserId | null, Stream>();
+
+  constructor(ports: Ports) {
+    this.#ports = ports;
+  }
+
+  join(stream: Stream, threadId: PostId, viewerId: UserId | null, position: Position): void {
+    this.#all.add(stream);
+    for (const key of [threadId, viewerId]) this.#by.add(key, stream);
+    stream.begin([itemOf({ position, postId: null })]);
+  }
+
+  leave(stream: Stream, threadId: PostId, viewerId: UserId | null): void {
+    this.#all.delete(stream);
+    for (const key of [threadId, viewerId]) this.#by.remove(key, stream);
+  }
+
+  async hear(events: readonly FeedEvent[]): Promise<void> {
+    const slice = new TimeSlice(this.#ports.clock);
+    for (const [item, streams] of await this.#pushesOf(events)) {
+      for (const stream of streams) {
+        stream.push(item);
+        await slice.step();
+      }
+    }
+  }
+
+  /** What the events push, and to whom. */
+  async #pushesOf(events: readonly FeedEvent[]): Promise<[FeedItem, ReadonlySet<Stream>][]> {
+    const { readModel } = this.#ports;
+    const posts = events.flatMap((each) => changedPost(each) ?? []);
+    const [threadIds, closed] =
+      posts.length === 0 ? [[], []] : await Promise.all([readModel.threadIds(posts), readModel.closedAnswers(posts)]);
+    const threadOf = new Map(posts.map((post, at) => [post, threadIds[at]!]));
+    return events.flatMap((each) => {
+      const postId = changedPost(each);
+      const streams = postId === null ? this.#whoReadsAgain(each) : this.#by.get(threadOf.get(postId)!);
+      // Not even the id of a closed answer is for everybody.
+      const named = closed.some((id) => id === postId) ? null : postId;
+      return streams.size === 0 ? [] : [[itemOf({ position: each.position, postId: named }), streams]];
+    });
+  }
+
+  #whoReadsAgain({ event, user }: FeedEvent): ReadonlySet<Stream> {
+    if (event.type === 'AnswerRuleChanged') return this.#by.get(event.postId);
+    if (changesAccount(event)) return this.#all;
+    // Who is muted must not notice it.
+    if (event.type === 'UserBlocked' || event.type === 'UserUnblocked')
+      return new Set([...this.#by.get(user), ...this.#by.get(event.blockedId)]);
+    return otherUserOf(event) === undefined ? new Set() : this.#by.get(user);
+  }
+}
+
+function changedPost({ event }: FeedEvent): PostId | null {
+  if (event.type === 'PostCreated') return event.inReplyTo ? event.postId : null;
+  return event.type === 'PostDeleted' || event.type === 'AnswerHidden' || event.type === 'AnswerUnhidden' ? event.postId : null;
+}
+
+function itemOf(threadChanges: ThreadChange): FeedItem & { readonly threadChanges: ThreadChange } {
+  return { loaded: true, gone: false, position: threadChanges.position, threadChanges };
+}

@@ -1,0 +1,152 @@
+import { hash } from 'node:crypto';
+import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import { parseUserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { limits } from '../../../config/limits.ts';
+import type { FollowState } from '../../graph/follows/commands.ts';
+import { defaultReplyPolicy, parseListId, parseReplyPolicy } from './events.ts';
+import type { ListId, ReplyPolicy, WithMember, WithReplyPolicy, WithTitle } from './events.ts';
+
+interface ListsState {
+  lists: Record<string, KeptList> | null;
+}
+
+interface KeptList {
+  /** Actors and their snapshots hold no text. */
+  titleHash: string;
+  members: UserId[];
+  /** Absent until it is changed. */
+  replyPolicy?: ReplyPolicy;
+}
+
+const rejections = ['list-not-found', 'too-many-lists', 'too-many-list-members', 'member-not-followed'] as const;
+type Entry<Command extends { readonly type: string }> = CommandEntry<
+  Command,
+  ListsState & FollowState & { readonly userId: UserId },
+  (typeof rejections)[number]
+>;
+
+/** `listId` is proposed by the sender; when the command is a repeated one, the answer names the list of the first time. */
+const createList: Entry<WithTitle<'CreateList'> & { readonly replyPolicy?: ReplyPolicy }> = {
+  type: 'CreateList',
+  format: 6,
+  newerFormat: ({ replyPolicy = defaultReplyPolicy }) => (replyPolicy === defaultReplyPolicy ? undefined : 7),
+  parse(body) {
+    const list = parseTitled('CreateList', body);
+    if (body['replyPolicy'] === undefined) return list;
+    const replyPolicy = parseReplyPolicy(body['replyPolicy']);
+    return list && replyPolicy && { ...list, replyPolicy };
+  },
+  wish: ({ title, replyPolicy = defaultReplyPolicy }) => (replyPolicy === defaultReplyPolicy ? [title] : [title, replyPolicy]),
+  topic: () => undefined,
+  decide({ listId, title, replyPolicy = defaultReplyPolicy }, state) {
+    if (state.lists?.[listId]) return accept();
+    if (Object.keys(state.lists ?? {}).length >= limits.listsMax) return reject('too-many-lists');
+    const created = { type: 'ListCreated', listId, title } as const;
+    return replyPolicy === defaultReplyPolicy ? accept(created) : accept(created, { type: 'ListReplyPolicyChanged', listId, replyPolicy });
+  },
+  made: ({ listId }, recorded) => ({ listId: recorded.find((event) => event.type === 'ListCreated')?.listId ?? listId }),
+};
+
+const renameList: Entry<WithTitle<'RenameList'>> = {
+  type: 'RenameList',
+  format: 6,
+  parse: (body) => parseTitled('RenameList', body),
+  wish: ({ listId, title }) => [listId, title],
+  topic: () => undefined,
+  decide({ listId, title }, state) {
+    const list = state.lists?.[listId];
+    if (list === undefined) return reject('list-not-found');
+    return list.titleHash === hashOf(title) ? accept() : accept({ type: 'ListRenamed', listId, title });
+  },
+};
+
+const setReplyPolicy: Entry<WithReplyPolicy<'SetListReplyPolicy'>> = {
+  type: 'SetListReplyPolicy',
+  format: 7,
+  parse(body) {
+    const [listId, replyPolicy] = [parsed(body['listId'], parseListId), parseReplyPolicy(body['replyPolicy'])];
+    return listId && replyPolicy && { type: 'SetListReplyPolicy', listId, replyPolicy };
+  },
+  wish: ({ listId, replyPolicy }) => [listId, replyPolicy],
+  topic: () => undefined,
+  decide({ listId, replyPolicy }, state) {
+    const list = state.lists?.[listId];
+    if (list === undefined) return reject('list-not-found');
+    return (list.replyPolicy ?? defaultReplyPolicy) === replyPolicy
+      ? accept()
+      : accept({ type: 'ListReplyPolicyChanged', listId, replyPolicy });
+  },
+};
+
+const deleteList: Entry<{ readonly type: 'DeleteList'; readonly listId: ListId }> = {
+  type: 'DeleteList',
+  format: 6,
+  parse(body) {
+    const listId = parsed(body['listId'], parseListId);
+    return listId && { type: 'DeleteList', listId };
+  },
+  wish: ({ listId }) => [listId],
+  topic: () => undefined,
+  decide: ({ listId }, state) => (state.lists?.[listId] ? accept({ type: 'ListDeleted', listId }) : reject('list-not-found')),
+};
+
+const addToList = withMember('AddToList', ({ listId, memberId }, state) => {
+  const members = state.lists?.[listId]?.members;
+  if (members === undefined) return reject('list-not-found');
+  if (memberId !== state.userId && !state.followees?.has(memberId)) return reject('member-not-followed');
+  if (members.includes(memberId)) return accept();
+  return members.length < limits.listMembersMax ? accept({ type: 'ListMemberAdded', listId, memberId }) : reject('too-many-list-members');
+});
+
+const removeFromList = withMember('RemoveFromList', ({ listId, memberId }, state) => {
+  const members = state.lists?.[listId]?.members;
+  if (members === undefined) return reject('list-not-found');
+  return members.includes(memberId) ? accept({ type: 'ListMemberRemoved', listId, memberId }) : accept();
+});
+
+const changes: Changes<ListsState> = {
+  ListCreated: (state, { listId, title }) => ((state.lists ??= {})[listId] = { titleHash: hashOf(title), members: [] }),
+  ListRenamed: (state, { listId, title }) => (state.lists![listId]!.titleHash = hashOf(title)),
+  ListReplyPolicyChanged: (state, { listId, replyPolicy }) => (state.lists![listId]!.replyPolicy = replyPolicy),
+  ListDeleted: (state, { listId }) => delete state.lists![listId],
+  ListMemberAdded: (state, { listId, memberId }) => state.lists![listId]!.members.push(memberId),
+  ListMemberRemoved: (state, { listId, memberId }) => takeOut(memberId, [state.lists![listId]!]),
+  UserUnfollowed: (state, { followeeId }) => takeOut(followeeId, Object.values(state.lists ?? {})),
+  UserBlocked: (state, { blockedId }) => takeOut(blockedId, Object.values(state.lists ?? {})),
+};
+
+export const lists = {
+  initial: { lists: null } as ListsState,
+  rejections,
+  commands: [createList, renameList, setReplyPolicy, deleteList, addToList, removeFromList],
+  changes,
+} as const;
+
+function takeOut(memberId: UserId, from: readonly KeptList[]): void {
+  for (const list of from) list.members = list.members.filter((id) => id !== memberId);
+}
+
+function hashOf(title: string): string {
+  return hash('sha256', title, 'base64url').slice(0, 16);
+}
+
+function parseTitled<const Type extends string>(type: Type, body: Readonly<Record<string, unknown>>): WithTitle<Type> | undefined {
+  const [listId, title] = [parsed(body['listId'], parseListId), parsed(body['title'], storableText)];
+  return listId && title ? { type, listId, title } : undefined;
+}
+
+function withMember<const Type extends string>(type: Type, decide: Entry<WithMember<Type>>['decide']): Entry<WithMember<Type>> {
+  return {
+    type,
+    format: 6,
+    parse(body) {
+      const [listId, memberId] = [parsed(body['listId'], parseListId), parsed(body['memberId'], parseUserId)];
+      return listId && memberId && { type, listId, memberId };
+    },
+    wish: ({ listId, memberId }) => [listId, memberId],
+    topic: () => undefined,
+    decide,
+  };
+}

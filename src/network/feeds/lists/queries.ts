@@ -1,0 +1,49 @@
+import type { LogId, UserId } from '../../../events/ids.ts';
+import { readPages } from '../../../projections/pages.ts';
+import type { List, PageRange } from '../../../projections/pages.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { doesFollow, isAway } from '../../visibility/accounts-sql.ts';
+import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { relatedRows } from '../../graph/follows/queries.ts';
+import { live } from '../../model/live-schema.ts';
+import type { ListId, ReplyPolicy } from './events.ts';
+
+export interface ListRow {
+  readonly id: ListId;
+  readonly title: string;
+  readonly replyPolicy: ReplyPolicy;
+  readonly memberCount: number;
+}
+
+/** SQL from `from` on. A member counts only while the owner follows it, so a list shows no post that the owner may not see. */
+export function membersOf(owner: UserSql, list: string): string {
+  return `from ${live}.list_members member where member.owner_id = ${owner} and member.list_id = ${list}
+    and (member.member_id = ${owner} or ${doesFollow(owner, 'member.member_id')})`;
+}
+
+export const presentMembersOf = (owner: UserSql, list: string): string => `${membersOf(owner, list)} and not ${isAway('member.member_id')}`;
+
+/** The oldest first. */
+export function findLists(session: Session, owner: UserId, only: { readonly id?: ListId; readonly member?: UserId } = {}) {
+  return session.query<ListRow>({
+    name: 'lists',
+    text: `select id, title, reply_policy as "replyPolicy",
+        (select count(*)::int ${presentMembersOf('$1', 'lists.id')}) as "memberCount" from ${live}.lists
+      where owner_id = $1 and ($2::uuid is null or id = $2)
+        and ($3::uuid is null or exists (select ${presentMembersOf('$1', 'lists.id')} and member_id = $3))
+      order by place`,
+    values: [owner, only.id ?? null, only.member ?? null],
+  });
+}
+
+const members: List = {
+  name: 'list-members',
+  schema: live,
+  entries: (condition) =>
+    `select member_id as other, place, null::bigint as related_at ${presentMembersOf('$4::uuid', 'owner.id')} and ${condition}`,
+};
+
+/** In the order of `lists`. */
+export function readMembers(session: Session, logId: LogId, owner: UserId, lists: readonly ListId[], range: PageRange) {
+  return readPages(session, logId, members, relatedRows, range, lists, [owner]);
+}

@@ -1,0 +1,43 @@
+import { table } from '../../../projections/tables/table.ts';
+import { wasDeleted } from '../../identity/accounts/absences.ts';
+import { defaultReplyPolicy } from './events.ts';
+
+const lists = table({
+  name: 'lists',
+  columns: {
+    owner_id: 'uuid not null',
+    id: 'uuid not null',
+    place: 'bigint not null',
+    title: 'text not null',
+    reply_policy: 'text not null',
+  },
+  key: ['owner_id', 'id'],
+  addedBy: { ListCreated: ({ listId, title }, { user }) => ({ owner_id: user, id: listId, title, reply_policy: defaultReplyPolicy }) },
+  changedBy: {
+    ListRenamed: ({ listId, title }, { user }) => ({ owner_id: user, id: listId, title }),
+    ListReplyPolicyChanged: ({ listId, replyPolicy }, { user }) => ({ owner_id: user, id: listId, reply_policy: replyPolicy }),
+  },
+  removedBy: {
+    ListDeleted: ({ listId }, { user }) => ({ owner_id: user, id: listId }),
+    AccountDeleted: (_, { user }) => ({ owner_id: user }),
+  },
+});
+
+/** Where the member has ended the follow, the row stays as the owner's actor has it, and counts no more: see `membersOf`. */
+const listMembers = table({
+  name: 'list_members',
+  columns: { owner_id: 'uuid not null', list_id: 'uuid not null', member_id: 'uuid not null', place: 'bigint not null' },
+  key: ['owner_id', 'list_id', 'member_id'],
+  indexes: { list_members_by_member: '(member_id, owner_id)' },
+  addedBy: { ListMemberAdded: ({ listId, memberId }, { user }) => ({ owner_id: user, list_id: listId, member_id: memberId }) },
+  unless: wasDeleted('new.member_id'),
+  removedBy: {
+    ListMemberRemoved: ({ listId, memberId }, { user }) => ({ owner_id: user, list_id: listId, member_id: memberId }),
+    ListDeleted: ({ listId }, { user }) => ({ owner_id: user, list_id: listId }),
+    UserUnfollowed: ({ followeeId }, { user }) => ({ owner_id: user, member_id: followeeId }),
+    UserBlocked: ({ blockedId }, { user }) => ({ owner_id: user, member_id: blockedId }),
+    AccountDeleted: (_, { user }) => [{ owner_id: user }, { member_id: user }],
+  },
+});
+
+export const listTables = [lists, listMembers];

@@ -1,0 +1,55 @@
+import type { LogId, UserId } from '../../../events/ids.ts';
+import { placeText } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
+import { readPage } from '../../../projections/pages.ts';
+import type { List, PageRange } from '../../../projections/pages.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { live } from '../../model/live-schema.ts';
+import { entryRows } from '../../model/rows.ts';
+import { afterCursor, idsOf, readHandOver } from '../timelines/hand-over.ts';
+import { entriesOfOwners, homeWith, viewerAndFollowees } from '../timelines/home.ts';
+import { defaultReplyPolicy } from './events.ts';
+import type { ListId, ReplyPolicy } from './events.ts';
+import { membersOf } from './queries.ts';
+
+// A list has the rules of a home whose viewer knows the members alone, except that its reply policy decides which replies show. `$4` is the list.
+
+const replyPolicyOf = (viewer: UserSql): string => `(select reply_policy from ${live}.lists where owner_id = ${viewer} and id = $4)`;
+
+/** `isReplyTarget` in `timelines/entry.ts` says the same for subscriptions. */
+const replyTargets = (viewer: UserSql): string => `
+  select id from known where ${replyPolicyOf(viewer)} = 'list'
+  union all select id from (${viewerAndFollowees(viewer)}) followed where ${replyPolicyOf(viewer)} = 'followed'`;
+
+const listWith = (viewer: UserSql) => homeWith(viewer, `select member_id as id ${membersOf(viewer, '$4')}`, replyTargets(viewer));
+
+const timeline: List = {
+  name: 'list-timeline',
+  schema: live,
+  with: `${listWith('$3')},`,
+  entries: (condition) => entriesOfOwners('$3', condition),
+  page: ({ condition, order, limit }) => `${entriesOfOwners('$3', condition)} order by place ${order} limit ${limit}`,
+};
+
+export function readListTimeline(session: Session, logId: LogId, viewer: UserId, list: ListId, range: PageRange) {
+  return readPage(session, logId, timeline, entryRows, range, [viewer, list]);
+}
+
+const missed = {
+  name: 'list-hand-over',
+  with: listWith('$1'),
+  entries: `${entriesOfOwners('$1', afterCursor)} order by place limit $3`,
+  more: `, (select string_agg(id::text, ',') from known) as members, ${replyPolicyOf('$1')} as reply_policy`,
+};
+
+export async function readListHandOver(session: Session, logId: LogId, viewer: UserId, list: ListId, after: Position, limit: number) {
+  const values = [viewer, placeText(after), limit + 1, list];
+  const { handOver, more } = await readHandOver<{ members: string | null; reply_policy: ReplyPolicy | null }>(
+    session,
+    logId,
+    missed,
+    values,
+  );
+  return { ...handOver, members: idsOf(more?.members), replyPolicy: more?.reply_policy ?? defaultReplyPolicy };
+}

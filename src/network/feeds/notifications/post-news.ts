@@ -1,0 +1,69 @@
+import type { UserId } from '../../../events/ids.ts';
+import { placeText } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { table } from '../../../projections/tables/table.ts';
+import type { EventAbout } from '../../../projections/tables/table.ts';
+import { live } from '../../model/live-schema.ts';
+import { rewordingsOf } from '../../content/polls/versions.ts';
+import type { PostId } from '../../content/posts/events.ts';
+
+/** An event does not name whom it tells. So it gives one row, of which `completedBy` makes one for each of them. */
+const toAll =
+  (kind: string) =>
+  ({ postId }: { readonly postId: PostId }, { user, time, place }: EventAbout) => ({
+    post_id: postId,
+    recipient: user,
+    cause: String(place),
+    kind,
+    actor: user,
+    notified_at: time,
+  });
+
+/** Who reposted or quoted a post is told of its next edit; who voted in a poll, and its author, of its end. */
+export const postNews = table({
+  name: 'post_news',
+  columns: {
+    post_id: 'uuid not null',
+    recipient: 'uuid not null',
+    // `repost`, `poll`, or the id of the post that quotes.
+    // Voters are notified of every edit that rewords the poll. That cause is `#` and the edit's place, which sorts before the others.
+    cause: 'text collate "C" not null',
+    kind: 'text collate "C" not null',
+    actor: 'uuid not null',
+    place: 'bigint not null',
+    // Milliseconds since the epoch.
+    notified_at: 'bigint not null',
+  },
+  key: ['post_id', 'recipient', 'cause'],
+  indexes: { post_news_by_place: '(recipient, place)', post_news_by_cause: '(cause, post_id, recipient)' },
+  addedBy: { PostEdited: (edit, about) => (edit.history ? [] : toAll('EDIT')(edit, about)), PollEnded: toAll('POLL') },
+  completedBy: `
+    select distinct on (1, 2, 3) batch.post_id, told.id, told.cause, kind, actor, batch.place, notified_at from batch cross join lateral (
+      select user_id as id, 'repost' as cause, place from schema.reposts where kind = 'EDIT' and post_id = batch.post_id and user_id <> actor
+      union all select author_id, post_id::text, place from schema.quotes where kind = 'EDIT' and quoted_id = batch.post_id and author_id <> actor
+      union all select user_id, 'poll', place from schema.votes where kind = 'POLL' and post_id = batch.post_id
+      union all select user_id, '#' || batch.place, place from schema.votes where kind = 'EDIT' and post_id = batch.post_id and user_id <> actor
+        and batch.place in (${rewordingsOf('schema', 'batch.post_id')})
+      union all select actor, 'poll', 0 where kind = 'POLL') told
+    where told.place < batch.place and not exists (select from schema.absences where user_id = told.id and state <> 'suspended')
+    order by 1, 2, 3, batch.place`,
+  removedBy: {
+    PostDeleted: ({ postId }) => [{ post_id: postId }, { cause: postId }],
+    QuoteRevoked: ({ postId }) => ({ cause: postId }),
+    RepostUndone: ({ postId }, { user }) => ({ post_id: postId, recipient: user, cause: 'repost' }),
+    AccountDeleted: (_, { user }) => ({ recipient: user }),
+  },
+  appendedByReplay: true,
+  completedAfterLoad: 'true',
+});
+
+/** Whom the event at a position may tell of a post. */
+export async function findToldOfPost(session: Session, post: PostId, position: Position): Promise<UserId[]> {
+  const found = await session.query<{ recipient: UserId }>({
+    name: 'told-of-post',
+    text: `select distinct recipient from ${live}.post_news where post_id = $1 and place = $2`,
+    values: [post, placeText(position)],
+  });
+  return found.map(({ recipient }) => recipient);
+}

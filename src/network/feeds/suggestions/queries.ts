@@ -1,0 +1,101 @@
+import type { Handle, UserId } from '../../../events/ids.ts';
+import { textArray } from '../../../projections/postgres/database.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { doesFollow, isHidden } from '../../visibility/accounts-sql.ts';
+import { live } from '../../model/live-schema.ts';
+import { hasRequested } from '../../graph/follow-requests/queries.ts';
+import { isLimited } from '../../moderation/cases/limited.ts';
+import { record } from '../../moderation/cases/record.ts';
+import { hasChosen } from '../../identity/privacy/table.ts';
+import { userColumns, userRow } from '../../model/rows.ts';
+import type { UserColumns, UserRow } from '../../model/rows.ts';
+
+// Each source looks at a bounded number of rows, however large the network is. In all SQL `$1` is the viewer, or null.
+
+export interface Suggestion {
+  readonly user: UserRow;
+  readonly reason: keyof typeof sources;
+  /** Some whom the viewer follows, and who follow this one. */
+  readonly through: readonly UserId[];
+}
+
+/** The latest follows of the viewer, and of each of those. */
+const followsMax = 100;
+/** The newest posts say who is read and answered. */
+const postsMax = 2_000;
+const candidatesMax = 500;
+const sanctionCountsMs = 30 * 86_400_000;
+
+const latestFollows = (user: string) =>
+  `select followee from ${live}.follows where follower = ${user} order by place desc limit ${followsMax}`;
+const followersOf = (user: string) => `(select follower_count from ${live}.users where users.id = ${user})`;
+
+/** Rows (id, score, through), in the order in which they are asked. */
+const sources = {
+  // Several ways there come before a single one. Large accounts are weighed down: a way leads to them from everywhere.
+  FRIENDS: `
+    select id, (ways > 1)::int + ways / ln(10 + ${followersOf('found.id')}) as score, through from (
+      select next.followee as id, count(*) as ways, (array_agg(friend.followee))[1:3]::text[] as through
+      from (select * from (${latestFollows('$1')}) latest where not ${isHidden('$1', 'latest.followee')} offset 0) friend
+      cross join lateral (${latestFollows('friend.followee')}) next
+      where next.followee not in (select followee from ${live}.follows where follower = $1)
+      group by 1 order by ways desc, id limit ${candidatesMax}) found`,
+
+  CHOSEN: `
+    select id, -number as score, '{}'::text[] as through
+    from unnest($4::text[]) with ordinality as chosen (handle, number) join ${live}.users on users.handle = chosen.handle`,
+
+  // People count, not posts: to write much, or to answer oneself, brings nothing. Nor does an answer or a mention that nobody likes: it may be an insult.
+  POPULAR: `
+    with newest as materialized (
+      select id as post_id, author_id, parent_author_id, like_count + repost_count as marks from ${live}.posts where not unlisted and not history order by place desc limit ${postsMax})
+      select id, points + ln(1 + ${followersOf('found.id')}) as score, '{}'::text[] as through from (
+        select id, sum(points) as points from (
+          select author_id as id, max(marks) as points from newest
+          where marks > 0 or (select post_id from ${live}.post_patterns where post_id = newest.post_id) is null group by 1
+          union all select parent_author_id, 2 * count(distinct author_id) from newest where parent_author_id <> author_id group by 1
+        ) counted group by id order by points desc, id limit ${candidatesMax}) found`,
+};
+
+const hasTold = (actor: string, recipient: string, kinds: string) =>
+  `exists (select from ${live}.notifications where recipient = ${recipient} and kind in (${kinds}) and actor = ${actor} and not undone)`;
+
+/** Who has written to the viewer, and got neither an answer nor a like, may be somebody whom the viewer avoids. */
+const isIgnored = `((${hasTold('candidate.id', '$1', "'REPLY'")} or candidate.id in (
+    select (select author_id from ${live}.posts where posts.id = post_id) from ${live}.mentions
+    where handle = (select handle from ${live}.users where id = $1) order by place desc limit ${postsMax}))
+  and not ${hasTold('$1', 'candidate.id', "'REPLY', 'LIKE', 'REPOST'")})`;
+
+/** `$2`: since when a sanction counts. */
+const never = [
+  'candidate.id = $1',
+  doesFollow('$1', 'candidate.id'),
+  hasRequested('$1', 'candidate.id'),
+  isHidden('$1', 'candidate.id'),
+  `candidate.id in (select user_id from ${live}.reports where reporter_id = $1)`,
+  isLimited('candidate.id'),
+  `exists (select from ${live}.${record.name} where user_id = candidate.id and at > $2 and measures && '{WARN,DELETE,LIMIT,SUSPEND}')`,
+  hasChosen('candidate.id', 'notSuggested'),
+  isIgnored,
+].join(' or ');
+
+/** `chosen`: by the operators. `now`: milliseconds since the epoch. */
+export async function findSuggestions(
+  session: Session,
+  viewer: UserId | null,
+  { count, chosen, now }: { readonly count: number; readonly chosen: readonly Handle[]; readonly now: number },
+): Promise<Suggestion[]> {
+  const found = new Map<UserId, Suggestion>();
+  for (const reason of Object.keys(sources) as Suggestion['reason'][]) {
+    if (found.size >= count || (reason === 'CHOSEN' && chosen.length === 0)) continue;
+    const rows = await session.query<UserColumns & { through: UserId[] }>({
+      name: `suggestions ${reason}`,
+      text: `select through, ${userColumns} from (
+          select * from (${sources[reason]} order by score desc, id offset 0) candidate where (${never}) is not true limit $3
+        ) best join ${live}.users using (id) order by score desc, id`,
+      values: [viewer, Math.round(now - sanctionCountsMs), count, ...(reason === 'CHOSEN' ? [textArray(chosen)] : [])],
+    });
+    for (const row of rows) if (!found.has(row.user_id)) found.set(row.user_id, { user: userRow(row), reason, through: row.through });
+  }
+  return [...found.values()].slice(0, count);
+}

@@ -1,0 +1,100 @@
+import type { LogId, UserId } from '../../../events/ids.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { live } from '../../model/live-schema.ts';
+import type { PostId } from '../../content/posts/events.ts';
+import type { Marks } from '../../content/reactions/queries.ts';
+import { postColumns, postCountColumns, postCounts, postRow, userColumns, userRow } from '../../model/rows.ts';
+import type { PostColumns, PostCountColumns, PostCounts, PostRow, UserColumns, UserRow } from '../../model/rows.ts';
+
+// For each column that is read here, `Facts.take` must know the events that change it.
+
+export async function readCounts(session: Session, ids: readonly PostId[]): Promise<Map<PostId, PostCounts>> {
+  const found = await session.query<PostCountColumns & { id: PostId }>({
+    name: 'known-counts',
+    text: `select id, ${postCountColumns} from ${live}.posts post where id = any($1::uuid[])`,
+    values: [plainArray(ids)],
+  });
+  return new Map(found.map((columns) => [columns.id, postCounts(columns)]));
+}
+
+export interface KnownPost {
+  /** Its counts and its author's profile are old. */
+  readonly row: PostRow;
+  readonly mentioned: readonly UserId[];
+  readonly isHiddenAnswer: boolean;
+  /** Null also when the quote is revoked. */
+  readonly quotedAuthorId: UserId | null;
+}
+
+export async function readPosts(session: Session, logId: LogId, ids: readonly PostId[]): Promise<Map<PostId, KnownPost>> {
+  const found = await session.query<PostColumns & Omit<KnownPost, 'row'>>({
+    name: 'known-posts',
+    text: `select ${postColumns},
+        to_json(array(select named.id from ${live}.mentions join ${live}.users named using (handle) where post_id = post.id)) as mentioned,
+        exists (select from ${live}.hidden_answers where post_id = post.id and hides offset 0) as "isHiddenAnswer",
+        (select quoted_author_id from ${live}.quotes where post_id = post.id) as "quotedAuthorId"
+      from ${live}.posts post join ${live}.users on users.id = post.author_id where post.id = any($1::uuid[])`,
+    values: [plainArray(ids)],
+  });
+  return new Map(
+    found.map((columns) => {
+      const { mentioned, isHiddenAnswer, quotedAuthorId } = columns;
+      return [columns.post_id, { row: postRow(logId, columns), mentioned, isHiddenAnswer, quotedAuthorId }];
+    }),
+  );
+}
+
+export interface KnownPerson {
+  readonly row: UserRow;
+  readonly locked: boolean;
+  /** Somebody waits to follow. */
+  readonly isAsked: boolean;
+  /** It holds all events up to this place. */
+  readonly upTo: number;
+}
+
+export async function readPeople(session: Session, ids: readonly UserId[]): Promise<Map<UserId, KnownPerson>> {
+  const found = await session.query<UserColumns & { locked: boolean; asked: boolean; read_at: string }>({
+    name: 'known-people',
+    text: `select ${userColumns}, exists (select from ${live}.locks where user_id = users.id and ended is null offset 0) as locked,
+        exists (select from ${live}.follow_requests where followee = users.id offset 0) as asked,
+        (select place from starling.checkpoints where projection = '${live}') as read_at
+      from ${live}.users where id = any($1::uuid[])`,
+    values: [plainArray(ids)],
+  });
+  return new Map(
+    found.map((columns) => {
+      const { locked, asked: isAsked, read_at } = columns;
+      return [columns.user_id, { row: userRow(columns), locked, isAsked, upTo: Number(read_at) }];
+    }),
+  );
+}
+
+/** Of each kind, for one viewer. */
+export const newestMarksMax = 50;
+
+/** `posts`: their ids in one text. A mark is younger than its post, so none is missing of the posts from the place `since` on. */
+export type NewestMarks = Readonly<Record<keyof Marks, { readonly posts: string; readonly since: number }>>;
+
+const newest = (table: string) => `(
+  select json_build_object('posts', coalesce(string_agg(post_id::text, ' '), ''),
+    'since', case when count(*) = ${newestMarksMax} then min(place) else 0 end)
+  from (select post_id, place from ${live}.${table} where user_id = viewer.id order by place desc limit ${newestMarksMax}) newest)`;
+
+export async function readNewestMarks(session: Session, ids: readonly UserId[]): Promise<Map<UserId, NewestMarks>> {
+  const found = await session.query<NewestMarks & { id: UserId }>({
+    name: 'known-marks',
+    text: `select id, ${newest('likes')} as liked, ${newest('reposts')} as reposted, ${newest('bookmarks')} as bookmarked
+      from unnest($1::uuid[]) as viewer (id)`,
+    values: [plainArray(ids)],
+  });
+  return new Map(found.map(({ id, ...marks }) => [id, marks]));
+}
+
+/** The rows of a deleted account go in steps, and no event tells of those. */
+export async function isAnybodyLeaving(session: Session): Promise<boolean> {
+  return (
+    (await session.query({ name: 'anybody-leaving', text: `select from ${live}.absences where state = 'leaving' limit 1` })).length > 0
+  );
+}

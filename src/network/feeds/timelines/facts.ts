@@ -1,0 +1,385 @@
+import DataLoader from 'dataloader';
+import { LRUCache } from 'lru-cache';
+import type { Clock } from '../../../platform/clock.ts';
+import type { DomainEvent, EventType } from '../../../events/event-types.ts';
+import type { LogId, UserId } from '../../../events/ids.ts';
+import type { Position } from '../../../events/position.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { entitiesOf } from '../../../text/entities.ts';
+import type { Relation } from '../../graph/follows/queries.ts';
+import { isJustWritten } from '../../content/posts/events.ts';
+import type { PostCreated, PostId } from '../../content/posts/events.ts';
+import type { QuoteState } from '../../content/quotes/queries.ts';
+import type { Marks } from '../../content/reactions/queries.ts';
+import { countedRow } from '../../model/rows.ts';
+import type { PostCounts, PostRow, UserRow } from '../../model/rows.ts';
+import { sharedByRequests } from '../../model/shared-statement.ts';
+import { rowOfNewPost } from './entry.ts';
+import { isAnybodyLeaving, readCounts, readNewestMarks, readPeople, readPosts } from './facts-queries.ts';
+import type { KnownPerson, KnownPost, NewestMarks } from './facts-queries.ts';
+import { placeOf } from './memory/timeline-index.ts';
+import type { TimelineIndex } from './memory/timeline-index.ts';
+
+// What a page shows around its entries: counts, marks, people, and the posts that are answered or quoted. Each fact is read from PostgreSQL once, and
+// forgotten when the follower of the log brings an event that changes it. Only a new post brings its own. None is about a viewer and a post together,
+// so a page that somebody sees for the first time needs no statement either.
+// Who may see what is decided for each request; a test holds these rules against those in SQL.
+
+/** Room for each of the four kinds. What was not asked for longest goes first. */
+const kindBytesMax = 12 * 1024 ** 2;
+
+const noCounts: PostCounts = { replyCount: 0, repostCount: 0, likeCount: 0 };
+
+/** Without a promise where it is known: a page asks for hundreds. */
+export type Soon<Value> = Value | Promise<Value>;
+
+export class Facts {
+  readonly departures: Departures;
+  readonly #index: TimelineIndex;
+  readonly #counts: Remembered<PostId, PostCounts>;
+  readonly #posts: Remembered<PostId, KnownPost>;
+  readonly #people: Remembered<UserId, KnownPerson>;
+  readonly #marks: Remembered<UserId, NewestMarks>;
+
+  constructor(database: Session, logId: LogId, index: TimelineIndex, clock: Clock) {
+    this.departures = new Departures(() => isAnybodyLeaving(database), clock);
+    this.#index = index;
+    this.#counts = new Remembered((ids) => readCounts(database, ids), this.departures);
+    this.#posts = new Remembered((ids) => readPosts(database, logId, ids), this.departures);
+    this.#people = new Remembered((ids) => readPeople(database, ids), this.departures);
+    this.#marks = new Remembered((ids) => readNewestMarks(database, ids), this.departures);
+  }
+
+  /** An event that the read model has applied, and the index has not. False: it may have changed anything. */
+  take(event: DomainEvent, user: UserId, position: Position, time: number): boolean {
+    // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- a new event is safe without a case
+    switch (event.type) {
+      case 'PostCreated':
+        if (event.inReplyTo) this.#counts.forget(event.inReplyTo.postId);
+        this.#takePost(event, user, position, time);
+        return true;
+      case 'PostDeleted': {
+        const entry = this.#index.entries.find(event.postId);
+        // The event does not say which post has an answer less.
+        if (entry === undefined) this.#counts.forgetAll();
+        else if (entry.row.inReplyTo) this.#counts.forget(entry.row.inReplyTo);
+        this.#posts.forget(event.postId);
+        this.#people.forget(user);
+        return true;
+      }
+      case 'PostEdited':
+      case 'QuoteRevoked':
+      case 'AnswerHidden':
+      case 'AnswerUnhidden':
+        this.#posts.forget(event.postId);
+        return true;
+      case 'PostLiked':
+      case 'PostUnliked':
+      case 'PostReposted':
+      case 'RepostUndone':
+      case 'PostBookmarked':
+      case 'BookmarkRemoved':
+        this.#counts.forget(event.postId);
+        this.#marks.forget(user);
+        return true;
+      case 'UserRegistered':
+      case 'ProfileChanged':
+      case 'AccountLocked':
+        this.#people.forget(user);
+        return true;
+      case 'UserFollowed':
+      case 'UserUnfollowed':
+        this.#people.forget(user, event.followeeId);
+        return true;
+      case 'FollowerAccepted':
+      case 'FollowerRemoved':
+        this.#people.forget(user, event.followerId);
+        return true;
+      case 'UserBlocked':
+        this.#people.forget(user, event.blockedId);
+        return true;
+      case 'AccountDeleted':
+        this.#people.forget(user);
+        this.departures.begin();
+        return true;
+      default:
+        return changesNoFact.has(event.type);
+    }
+  }
+
+  /** The next pages will show it. If they have shown its author before, they need no statement for that. */
+  #takePost(post: PostCreated, user: UserId, position: Position, time: number): void {
+    const { postId, text, details } = post;
+    const [author, place] = [this.#people.peek(user), placeOf(position)];
+    // An import may bring a post after its answers.
+    if (!author || author.upTo >= place || post.history || !isJustWritten(postId, time)) {
+      this.#counts.forget(postId);
+      this.#posts.forget(postId);
+      return this.#people.forget(user);
+    }
+    this.#people.replace(user, { ...author, row: { ...author.row, postCount: author.row.postCount + 1 }, upTo: place });
+    this.#counts.foresee(postId, noCounts);
+    // Only the read model knows who is mentioned, and whether a quote holds.
+    if (details?.quote || entitiesOf(text).handles.length > 0) return this.#posts.forget(postId);
+    const row = rowOfNewPost(post, author.row, position, time);
+    this.#posts.foresee(postId, { row, mentioned: [], isHiddenAnswer: false, quotedAuthorId: null });
+  }
+
+  /** The posts of entries as they are now. Undefined if one of them is gone. */
+  rowsOf(entries: readonly { readonly row: PostRow }[]): Soon<readonly PostRow[] | undefined> {
+    return when(all(entries.map(({ row }) => this.counted(row))), (rows) => (rows.every((row) => row !== null) ? rows : undefined));
+  }
+
+  /** With the counts and the author of now. Null if it is gone. */
+  counted(row: PostRow): Soon<PostRow | null> {
+    const counts = this.#counts.get(row.id);
+    const author = this.#people.get(row.author.id);
+    if (counts instanceof Promise || author instanceof Promise) return Promise.all([counts, author]).then((both) => rowOf(row, ...both));
+    return rowOf(row, counts, author);
+  }
+
+  /** Whoever may see it. */
+  known(id: PostId): Soon<KnownPost | null> {
+    return this.#posts.get(id);
+  }
+
+  /** As `maySee` in SQL. */
+  post(viewer: UserId | null, id: PostId): Soon<PostRow | null> {
+    return when(this.known(id), (post) =>
+      post && !this.#isBlocked(viewer, post.row.author.id) && this.#isMeantFor(viewer, post) ? this.counted(post.row) : null,
+    );
+  }
+
+  /** May an answer bring it along? As `aboveSql`. */
+  showsAbove(viewer: UserId | null, post: KnownPost): boolean {
+    const { author, parentAuthorId } = post.row;
+    if (post.isHiddenAnswer || this.#index.relations.isAway(author.id) || !this.#isMeantFor(viewer, post)) return false;
+    return author.id === viewer || ![author.id, parentAuthorId, ...post.mentioned].some((id) => id !== null && this.#hides(viewer, id));
+  }
+
+  /** As `findQuoteStates`. */
+  quoteState(viewer: UserId | null, id: PostId): Soon<QuoteState> {
+    return when(this.known(id), (post): QuoteState => {
+      if (!post?.quotedAuthorId) return 'REVOKED';
+      return this.#isBlocked(post.row.author.id, post.quotedAuthorId) || this.#hides(viewer, post.quotedAuthorId) ? 'UNAVAILABLE' : 'SHOWN';
+    });
+  }
+
+  user(id: UserId): Soon<UserRow | null> {
+    return this.#index.relations.isAway(id) ? null : when(this.#people.get(id), (person) => person?.row ?? null);
+  }
+
+  /** Undefined: the post is older than the marks that are known. */
+  mark(viewer: UserId, { id, position }: PostRow, name: keyof Marks): Soon<boolean | undefined> {
+    return when(this.#marks.get(viewer), (marks) => {
+      const { posts, since } = marks![name];
+      return posts.includes(id) || (placeOf(position) >= since ? false : undefined);
+    });
+  }
+
+  /** Undefined: only PostgreSQL knows. */
+  relation(viewer: UserId | null, other: UserId, name: keyof Relation): Soon<boolean | undefined> {
+    if (name === 'locked') return when(this.#people.get(other), (person) => person?.locked);
+    if (viewer === null) return false;
+    const { relations } = this.#index;
+    switch (name) {
+      case 'follows':
+        return relations.follows(viewer, other);
+      case 'followedBy':
+        return relations.follows(other, viewer);
+      case 'blocks':
+        return relations.blocked.get(viewer).has(other);
+      case 'blockedBy':
+        return relations.blockedBy.get(viewer).has(other);
+      case 'mutes':
+        return relations.muted.get(viewer).has(other);
+      case 'requested':
+        return this.#hasRequested(viewer, other);
+      case 'requestedBy':
+        return this.#hasRequested(other, viewer);
+    }
+  }
+
+  #hasRequested(follower: UserId, followee: UserId): Soon<false | undefined> {
+    return when(this.#people.get(followee), (person) =>
+      person?.isAsked && !this.#index.relations.follows(follower, followee) ? undefined : false,
+    );
+  }
+
+  #isMeantFor(viewer: UserId | null, { row, mentioned }: KnownPost): boolean {
+    const { relations } = this.#index;
+    const isLimited = relations.limited.has(row.author.id);
+    if (!isLimited && !row.closed) return true;
+    if (viewer === null) return false;
+    if (viewer === row.author.id || relations.follows(viewer, row.author.id)) return true;
+    return !isLimited && (viewer === row.parentAuthorId || mentioned.includes(viewer));
+  }
+
+  /** Also where the other is away. */
+  #isBlocked(viewer: UserId | null, other: UserId): boolean {
+    return this.#index.relations.isAway(other) || (viewer !== null && this.#hasBlock(viewer, other));
+  }
+
+  #hides(viewer: UserId | null, other: UserId): boolean {
+    return viewer !== null && (this.#hasBlock(viewer, other) || this.#index.relations.muted.get(viewer).has(other));
+  }
+
+  #hasBlock(one: UserId, other: UserId): boolean {
+    const { blocked, blockedBy } = this.#index.relations;
+    return blocked.get(one).has(other) || blockedBy.get(one).has(other);
+  }
+}
+
+/** For `shortMs` each request looks whether the rows are gone, and later only so often. */
+const departure = { shortMs: 1_000, lookEveryMs: 200, roundMs: 30_000 };
+
+/** More than a quiet gateway is asked for, and a few per cent of the work of a busy one. */
+export const renewalsPerSecond = 1_000;
+
+/**
+ * The rows of a deleted account go without events, and for somebody famous that takes minutes. So a new round begins with the deletion, now and then,
+ * and when the rows are gone. Facts of earlier rounds are read again, but only so many in a second: all at once would overload a busy gateway.
+ * No fact shows the account itself meanwhile, since the index knows that it is away.
+ */
+export class Departures {
+  round = 0;
+  readonly #clock: Pick<Clock, 'monotonicMs'>;
+  readonly #isLeaving: DataLoader<true, boolean>;
+  /** Undefined while nobody leaves. */
+  #times: { readonly begun: number; round: number; look: number } | undefined;
+  #renewals = { left: 0, since: -Infinity };
+
+  constructor(isLeaving: () => Promise<boolean>, clock: Pick<Clock, 'monotonicMs'>) {
+    this.#clock = clock;
+    this.#isLeaving = new DataLoader((askers) => isLeaving().then((is) => askers.map(() => is)), sharedByRequests);
+    // Somebody may be leaving already.
+    this.begin();
+  }
+
+  begin(): void {
+    const now = this.#clock.monotonicMs();
+    this.#times = { begun: now, round: now, look: now };
+    this.round += 1;
+  }
+
+  /** Before a request uses facts. @throws {DatabaseUnavailable} */
+  async look(): Promise<void> {
+    const times = this.#times;
+    if (times === undefined) return;
+    const now = this.#clock.monotonicMs();
+    if (now - times.begun > departure.shortMs && now - times.look < departure.lookEveryMs) return;
+    times.look = now;
+    const goesOn = await this.#isLeaving.load(true);
+    if (this.#times !== times || (goesOn && now - times.round < departure.roundMs)) return;
+    this.round += 1;
+    times.round = now;
+    if (!goesOn) this.#times = undefined;
+  }
+
+  /** May one more fact of an earlier round be read again? */
+  mayRenew(): boolean {
+    const now = this.#clock.monotonicMs();
+    if (now - this.#renewals.since >= 1_000) this.#renewals = { left: renewalsPerSecond, since: now };
+    return this.#renewals.left-- > 0;
+  }
+}
+
+/** Only frequent ones need to stand here. Who blocks and mutes whom is no fact: the index knows it. */
+const changesNoFact: ReadonlySet<EventType> = new Set([
+  ...(['FilterSaved', 'FilterDeleted', 'FilterKeywordSaved', 'FilterKeywordRemoved'] as const),
+  ...(['CommandNoted', 'UserUnblocked', 'UserMuted', 'UserUnmuted', 'MuteTimed', 'WordMuted', 'WordUnmuted'] as const),
+  'ListReplyPolicyChanged',
+  ...(['TagFollowed', 'TagUnfollowed', 'ListCreated', 'ListRenamed', 'ListDeleted', 'ListMemberAdded', 'ListMemberRemoved'] as const),
+  ...(['PollVoted', 'PollEnded', 'PostPinned', 'PostUnpinned', 'AnswerRuleChanged', 'ThreadLeft', 'ThreadRejoined'] as const),
+  ...([
+    'MessageSent',
+    'MessageDeleted',
+    'MessageLiked',
+    'MessageUnliked',
+    'ReportMade',
+    'PrivacyChosen',
+    'DefaultVisibilityChosen',
+  ] as const),
+  ...(['PasswordChanged', 'SessionsEnded', 'RecoveryCodeMade', 'PasskeyAdded', 'IdentityLinked'] as const),
+]);
+
+function rowOf(row: PostRow, counts: PostCounts | null, author: KnownPerson | null): PostRow | null {
+  return counts && author && countedRow(row, counts, author.row);
+}
+
+export function when<Value, Result>(value: Soon<Value>, use: (value: Value) => Soon<Result>): Soon<Result> {
+  return value instanceof Promise ? value.then(use) : use(value);
+}
+
+function all<Value>(values: Soon<Value>[]): Soon<Value[]> {
+  return values.some((value) => value instanceof Promise) ? Promise.all(values as Promise<Value>[]) : (values as Value[]);
+}
+
+/** What a fact takes besides twice the length of its JSON. */
+const bytesPerFact = 200;
+
+/** One kind of facts. What all requests miss in one turn is read together. Null: there is no such row. */
+export class Remembered<Id extends string, Fact extends object> {
+  readonly #known: LRUCache<Id, { readonly fact: Fact | null; readonly round: number }>;
+  readonly #reading = new Map<Id, Promise<Fact | null>>();
+  readonly #loader: DataLoader<Id, Fact | null>;
+  readonly #rounds: Pick<Departures, 'round' | 'mayRenew'>;
+
+  constructor(
+    read: (ids: readonly Id[]) => Promise<ReadonlyMap<Id, Fact>>,
+    rounds: Pick<Departures, 'round' | 'mayRenew'>,
+    bytesMax = kindBytesMax,
+  ) {
+    this.#known = new LRUCache({ maxSize: bytesMax, sizeCalculation: ({ fact }) => bytesPerFact + 2 * JSON.stringify(fact).length });
+    this.#loader = new DataLoader((ids) => read(ids).then((found) => ids.map((id) => found.get(id) ?? null)), sharedByRequests);
+    this.#rounds = rounds;
+  }
+
+  get(id: Id): Soon<Fact | null> {
+    const known = this.#known.get(id);
+    if (known === undefined) return this.#reading.get(id) ?? this.#read(id);
+    if (known.round === this.#rounds.round || !this.#rounds.mayRenew()) return known.fact;
+    this.#known.delete(id);
+    return this.#read(id);
+  }
+
+  /** Reads nothing. */
+  peek(id: Id): Fact | null | undefined {
+    return this.#known.peek(id)?.fact;
+  }
+
+  /** Only a fact that is known. It stays in its round. */
+  replace(id: Id, fact: Fact): void {
+    const known = this.#known.peek(id);
+    if (known) this.#known.set(id, { fact, round: known.round });
+  }
+
+  /** Keeps the first value of a new row. If the row was read already, that may be newer, so both are dropped. */
+  foresee(id: Id, fact: Fact): void {
+    if (this.#known.has(id) || this.#reading.has(id)) this.forget(id);
+    else this.#known.set(id, { fact, round: this.#rounds.round });
+  }
+
+  forget(...ids: readonly Id[]): void {
+    for (const id of ids) {
+      this.#known.delete(id);
+      this.#reading.delete(id);
+    }
+  }
+
+  forgetAll(): void {
+    // It takes its time also where it is empty, and deletions come in thousands.
+    if (this.#known.size > 0) this.#known.clear();
+    this.#reading.clear();
+  }
+
+  #read(id: Id): Promise<Fact | null> {
+    const { round } = this.#rounds;
+    const reading = this.#loader.load(id);
+    this.#reading.set(id, reading);
+    // What was forgotten while it was read may be old already.
+    const end = () => this.#reading.get(id) === reading && this.#reading.delete(id);
+    reading.then((fact) => end() && this.#known.set(id, { fact, round }), end);
+    return reading;
+  }
+}

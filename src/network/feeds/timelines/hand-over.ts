@@ -1,0 +1,251 @@
+import type { LogId, UserId } from '../../../events/ids.ts';
+import type { PostId } from '../../content/posts/events.ts';
+import { placeText, positionOf, positionOrNull } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { hiddenFrom, isInHidden, isBlocked } from '../../visibility/accounts-sql.ts';
+import { homeEntries, homeWith } from './home.ts';
+import { entryRows } from '../../model/rows.ts';
+import type { EntryColumns, PostRow } from '../../model/rows.ts';
+import { live } from '../../model/live-schema.ts';
+import { isMeantFor, maySee } from '../../visibility/sql.ts';
+import { isListedFor } from './queries.ts';
+
+/** A post or a repost that stands in timelines no more. */
+export interface GoneEntry {
+  readonly postId: PostId;
+  /** Who posted or reposted it. */
+  readonly ownerId: UserId;
+  /** Where it stood. */
+  readonly position: Position;
+  readonly endedAt: Position;
+}
+
+/** What a live subscription starts from, read in one snapshot (see "hand-over" in gateway/live). */
+export interface HandOver {
+  /** R: the position of the read model in this snapshot. */
+  readonly position: Position | null;
+  /** How the viewer stood to others. */
+  readonly followees: readonly UserId[];
+  readonly blocked: readonly UserId[];
+  readonly blockedBy: readonly UserId[];
+  readonly muted: readonly UserId[];
+  /** Keys of the followed hashtags, if there are any. */
+  readonly tags?: readonly string[];
+  /** Entries after the cursor up to R, oldest first; at most `limit + 1`, so that the caller sees when it is too many. */
+  readonly entries: readonly PostRow[];
+}
+
+export interface ChangesHandOver extends HandOver {
+  /** What went after the cursor, up to R; at most `limit + 1`. */
+  readonly gone: readonly GoneEntry[];
+  /** Has anything changed since the cursor in whom the viewer follows, mutes or blocks, or is blocked by, or in who is there at all? */
+  readonly reset: boolean;
+}
+
+/** SQL in which `$1` is the viewer, `$2` the place of the cursor, null without one, and `$3` the most entries. */
+interface Timeline {
+  readonly name: string;
+  readonly with?: string;
+  /** Entries after the cursor, oldest first. */
+  readonly entries: string;
+  /** SQL of more columns, as texts. */
+  readonly more?: string;
+}
+
+export const afterCursor = 'place > $2 order by place limit $3';
+
+const home: Timeline = {
+  name: 'home-hand-over',
+  with: homeWith('$1'),
+  entries: `select * from (${homeEntries('$1', afterCursor)}) entries order by place limit $3`,
+};
+
+/** With what went from it, and whether it may be another one altogether. Any deleted post may have had a followed hashtag. */
+const homeChanges: Timeline = {
+  ...home,
+  name: 'home-changes-hand-over',
+  more: `,
+    (select string_agg(concat_ws(' ', post_id, owner_id, place, ended), ',') from (
+      select entries.* from known cross join lateral (
+        select post_id, owner_id, place, ended from ${live}.entries where owner_id = known.id and ended > $2 order by ended limit $3
+      ) entries where not ${isInHidden('known.id')} order by ended limit $3
+    ) entries) as gone,
+    exists (
+      select from ${live}.ended_relations where user_id = $1 and place > $2
+      union all select from ${live}.follows where follower = $1 and place > $2
+      union all select from ${live}.locks where ended > $2 and user_id in (select id from known)
+      union all select from ${live}.blocks where (blocker = $1 or blocked = $1) and place > $2
+      union all select from ${live}.mutes where muter = $1 and place > $2
+      union all select from ${live}.followed_tags
+        where user_id = $1 and (place > $2 or (select max(ended) from ${live}.entries where not reposted) > $2)
+      union all select from ${live}.account_changes where place > $2
+    ) as reset`,
+};
+
+/** `$4` is whose posts and reposts they are. */
+const ofUser: Timeline = {
+  name: 'user-hand-over',
+  entries: `
+    select * from (
+      (select place, id as post_id, null::uuid as reposted_by from ${live}.posts
+        where author_id = $4 and not history and ${isMeantFor('$1::uuid')} and ${afterCursor})
+      union all
+      (select place, post_id, user_id from ${live}.reposts
+        where user_id = $4 and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$1::uuid')})
+          and ${afterCursor})
+    ) entries where not ${isBlocked('$1::uuid', '$4::uuid')} order by place limit $3`,
+};
+
+const everybody: Timeline = {
+  name: 'public-hand-over',
+  with: hiddenFrom('$1::uuid'),
+  entries: `select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and not history and ${isListedFor('$1::uuid')} and ${afterCursor}`,
+};
+
+/** `$4` is the tag. */
+const withHashtag: Timeline = {
+  name: 'hashtag-hand-over',
+  with: hiddenFrom('$1::uuid'),
+  entries: `
+    select place, post_id, null::uuid as reposted_by from ${live}.hashtags
+    where tag = $4 and exists (select from ${live}.posts where posts.id = post_id and ${isListedFor('$1::uuid')}) and ${afterCursor}`,
+};
+
+export async function readHomeHandOver(
+  session: Session,
+  logId: LogId,
+  viewer: UserId,
+  after: Position | undefined,
+  limit: number,
+): Promise<HandOver> {
+  return (await readHandOver(session, logId, home, [viewer, placeOrNull(after), limit + 1])).handOver;
+}
+
+export async function readHomeChangesHandOver(
+  session: Session,
+  logId: LogId,
+  viewer: UserId,
+  after: Position,
+  limit: number,
+): Promise<ChangesHandOver> {
+  const { handOver, more } = await readHandOver<ChangesColumns>(session, logId, homeChanges, [viewer, placeText(after), limit + 1]);
+  const gone = (more?.gone?.split(',') ?? []).map((text): GoneEntry => {
+    const [postId, ownerId, place, ended] = text.split(' ') as [PostId, UserId, string, string];
+    return { postId, ownerId, position: positionOf(logId, place), endedAt: positionOf(logId, ended) };
+  });
+  return { ...handOver, gone, reset: more?.reset ?? false };
+}
+
+/** Entries of these posts that went, with the position that they were read at. */
+export async function findGoneEntries(session: Session, logId: LogId, posts: readonly PostId[]) {
+  const found = await session.query<{ read_at: string | null } & (GoneColumns | { post_id: null })>({
+    name: 'gone-entries',
+    text: `
+      select always.read_at, entries.*
+      from (select (select place from starling.checkpoints where projection = '${live}') as read_at) always
+      left join (select post_id, owner_id, place, ended from ${live}.entries where post_id = any($1::uuid[]) and ended is not null) entries on true`,
+    values: [plainArray(posts)],
+  });
+  const entries = found.flatMap((columns): GoneEntry[] => {
+    if (columns.post_id === null) return [];
+    const { post_id: postId, owner_id: ownerId, place, ended } = columns;
+    return [{ postId, ownerId, position: positionOf(logId, place), endedAt: positionOf(logId, ended) }];
+  });
+  return { position: positionOrNull(logId, found[0]?.read_at ?? null), entries };
+}
+
+interface GoneColumns {
+  readonly post_id: PostId;
+  readonly owner_id: UserId;
+  readonly place: string;
+  readonly ended: string;
+}
+
+interface ChangesColumns {
+  readonly gone: string | null;
+  readonly reset: boolean;
+}
+
+export async function readUserHandOver(
+  session: Session,
+  logId: LogId,
+  viewer: UserId | null,
+  owner: UserId,
+  after: Position | undefined,
+  limit: number,
+): Promise<HandOver> {
+  return (await readHandOver(session, logId, ofUser, [viewer, placeOrNull(after), limit + 1, owner])).handOver;
+}
+
+export async function readPublicHandOver(
+  session: Session,
+  logId: LogId,
+  viewer: UserId | null,
+  tag: string | null,
+  after: Position | undefined,
+  limit: number,
+): Promise<HandOver> {
+  const values = [viewer, placeOrNull(after), limit + 1];
+  const [timeline, more] = tag === null ? [everybody, []] : [withHashtag, [tag]];
+  return (await readHandOver(session, logId, timeline, [...values, ...more])).handOver;
+}
+
+function placeOrNull(position: Position | undefined): string | null {
+  return position === undefined ? null : placeText(position);
+}
+
+interface Standing {
+  readonly read_at: string | null;
+  readonly followees: string | null;
+  readonly blocked: string | null;
+  readonly blocked_by: string | null;
+  readonly muted: string | null;
+  readonly tags: string | null;
+}
+
+/** One statement, so that relations, entries and position are of one snapshot. The first row alone has the relations, of which there may be thousands. */
+export async function readHandOver<More extends object>(
+  session: Session,
+  logId: LogId,
+  { name, with: before, entries, more = '' }: Timeline,
+  values: readonly unknown[],
+): Promise<{ readonly handOver: HandOver; readonly more: Partial<More> | undefined }> {
+  const ids = (column: string, from: string) => `(select string_agg(${column}::text, ',') from ${live}.${from} = $1)`;
+  const found = await session.query<EntryColumns & Standing & More>({
+    name,
+    text: `
+      ${before === undefined ? '' : `with ${before}`}
+      select standing.*, rows.*
+      from (select 1::bigint as row_number,
+          (select place from starling.checkpoints where projection = '${live}') as read_at,
+          ${ids('followee', 'follows where follower')} as followees,
+          ${ids('blocked', 'blocks where blocker')} as blocked,
+          ${ids('blocker', 'blocks where blocked')} as blocked_by,
+          ${ids('tag', 'followed_tags where user_id')} as tags,
+          ${ids('muted', 'mutes where muter')} as muted
+          ${more}
+      ) standing
+      full join (
+        select row_number() over (order by entry.place), ${entryRows.columns} from (${entries}) ${entryRows.from}
+      ) rows using (row_number)
+      order by rows.place`,
+    values,
+  });
+  const [standing] = found;
+  const handOver = {
+    position: positionOrNull(logId, standing?.read_at ?? null),
+    followees: idsOf(standing?.followees),
+    blocked: idsOf(standing?.blocked),
+    blockedBy: idsOf(standing?.blocked_by),
+    muted: idsOf(standing?.muted),
+    ...(standing?.tags ? { tags: standing.tags.split(',') } : {}),
+    entries: found.filter(({ place }) => place !== null).map((columns) => entryRows.toRow(logId, columns)),
+  };
+  return { handOver, more: standing };
+}
+
+export function idsOf(text: string | null | undefined): readonly UserId[] {
+  return (text?.split(',') ?? []) as UserId[];
+}

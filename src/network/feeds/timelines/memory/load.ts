@@ -1,0 +1,103 @@
+import { positionOrNull } from '../../../../events/position.ts';
+import type { Session } from '../../../../projections/postgres/database.ts';
+import type { LogId, UserId } from '../../../../events/ids.ts';
+import { entryRows } from '../../../model/rows.ts';
+import type { EntryColumns } from '../../../model/rows.ts';
+import { Entry } from '../entry.ts';
+import { TimelineIndex, bytesPerEntryMin, entriesPerOwnerMax } from './timeline-index.ts';
+import { findCheckpoint } from '../../../../projections/runner/checkpoints.ts';
+import { live } from '../../../model/live-schema.ts';
+
+/** Few enough that requests hardly wait while they are taken in. */
+const rowsPerFetch = 250;
+
+/** SQL of the rows that are loaded of a table. The newest public posts are loaded in any case. */
+export type RowsOf = (table: 'absences' | 'blocks' | 'mutes' | 'limitations' | 'followed_tags' | 'follows' | 'posts' | 'reposts') => string;
+const allRows: RowsOf = (table) => `${live}.${table}`;
+
+/** Makes an index of the tables. `session`: a transaction that sees one state. */
+export async function loadTimelineIndex(
+  session: Session,
+  log: { id: LogId; namespace: string },
+  bytesMax: number,
+  { rowsOf = allRows, postsBytesMax }: { rowsOf?: RowsOf; postsBytesMax?: number | undefined } = {},
+): Promise<TimelineIndex> {
+  const checkpoint = await findCheckpoint(session, live);
+  const index = new TimelineIndex(log.namespace, positionOrNull(log.id, checkpoint?.place ?? null), checkpoint?.generation);
+  await loadRelations(session, index, rowsOf);
+  for await (const rows of batches<{ author_id: UserId }>(session, `select distinct author_id from ${rowsOf('posts')} where history`))
+    for (const row of rows) index.authorsWithHistory.add(row.author_id);
+  await loadEntries(session, log.id, index, index.roomWithin(bytesMax, postsBytesMax), rowsOf);
+  return index;
+}
+
+async function loadRelations(session: Session, { relations }: TimelineIndex, rowsOf: RowsOf): Promise<void> {
+  type Absence = { user_id: UserId; state: 'suspended' | 'leaving' | 'gone' };
+  for await (const rows of batches<Absence>(session, `select user_id, state from ${rowsOf('absences')}`))
+    for (const row of rows) relations.addAbsence(row.user_id, row.state);
+  for await (const rows of batches<{ blocker: UserId; blocked: UserId }>(session, `select blocker, blocked from ${rowsOf('blocks')}`))
+    for (const row of rows) relations.addBlock(row.blocker, row.blocked);
+  for await (const rows of batches<{ muter: UserId; muted: UserId }>(session, `select muter, muted from ${rowsOf('mutes')}`))
+    for (const row of rows) relations.addMute(row.muter, row.muted);
+  for await (const rows of batches<{ user_id: UserId }>(session, `select user_id from ${rowsOf('limitations')}`))
+    for (const row of rows) relations.limited.add(row.user_id);
+  for await (const rows of batches<{ user_id: UserId; tag: string }>(session, `select user_id, tag from ${rowsOf('followed_tags')}`))
+    for (const row of rows) relations.tags.add(row.user_id, row.tag);
+  const follows = `select follower, string_agg(uuid_send(followee), '') as followees from ${rowsOf('follows')} group by follower`;
+  for await (const rows of batches<{ follower: UserId; followees: Buffer }>(session, follows))
+    for (const row of rows) relations.addFollowees(row.follower, row.followees);
+}
+
+/** The newest that there is room for. One public post too many shows whether there are older ones. */
+async function loadEntries(session: Session, logId: LogId, index: TimelineIndex, bytesMax: number, rowsOf: RowsOf): Promise<void> {
+  type Columns = EntryColumns & { readonly reacted_at: string | null };
+  const entryOf = (found: Columns) => {
+    const repost = found.reposted_by === null ? null : { by: found.reposted_by, at: Number(found.reacted_at) };
+    return new Entry(entryRows.toRow(logId, found), repost);
+  };
+  for await (const rows of batches<Columns>(session, newestPublic(entriesPerOwnerMax + 1)))
+    for (const row of rows) index.addPublic(entryOf(row));
+  // Entries that are not kept fill no room, so a few who write very much could make it read all there is.
+  let rowsLeft = bytesMax / bytesPerEntryMin;
+  for await (const rows of batches<Columns>(session, newestOfAll(rowsOf))) {
+    if (index.bytes >= bytesMax || rowsLeft <= 0) {
+      index.entries.lackUpTo(Number(rows[0]!.place));
+      break;
+    }
+    for (const row of rows) index.add(entryOf(row), 'oldest');
+    rowsLeft -= rows.length;
+  }
+  index.shrinkTo(bytesMax);
+}
+
+/** `offset 0` keeps the plan that gives its first rows at once. */
+const newestOfAll = (rowsOf: RowsOf) => `
+    select found.* from (
+      select place, id as post_id, null::uuid as reposted_by, null::bigint as reacted_at from ${rowsOf('posts')} where not history
+      union all select place, post_id, user_id, reacted_at from ${rowsOf('reposts')} order by place desc
+    ) newest, lateral (select entry.reacted_at, ${entryRows.columns} from (select newest.*) ${entryRows.from} offset 0) found
+    order by newest.place desc`;
+
+const newestPublic = (count: number) => `
+    select null::bigint as reacted_at, ${entryRows.columns} from (
+      select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and not history order by place desc limit ${count}
+    ) ${entryRows.from} order by entry.place`;
+
+async function* batches<Row extends object>(session: Session, query: string): AsyncGenerator<readonly Row[]> {
+  await session.query({ text: `declare timeline_state no scroll cursor for ${query}` });
+  const fetch = () => Promise.allSettled([session.query<Row>({ text: `fetch ${rowsPerFetch} from timeline_state` })]);
+  let next = fetch();
+  try {
+    for (;;) {
+      const [fetched] = await next;
+      if (fetched.status === 'rejected') throw fetched.reason;
+      if (fetched.value.length === 0) break;
+      // PostgreSQL makes the next rows while these are taken in.
+      next = fetch();
+      yield fetched.value;
+    }
+  } finally {
+    const [last] = await next;
+    if (last.status === 'fulfilled') await session.query({ text: 'close timeline_state' });
+  }
+}

@@ -1,0 +1,392 @@
+import type { PostId } from '../../content/posts/events.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { comparePositions, positionOrNull } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
+import { connectionOf } from '../../../gateway/connections.ts';
+import type { Connection } from '../../../gateway/connections.ts';
+import type { CountsOfPost, PostRow } from '../../model/rows.ts';
+import type { HandOver } from './hand-over.ts';
+import type { ProfileFilter } from './queries.ts';
+import type { ReadModel } from '../../read-model.ts';
+import type { PageRange } from '../../../projections/pages.ts';
+import { comesByTag, isInside, postEdge, showsInHome, showsInPublic, showsOnProfile, withCounts } from './entry.ts';
+import type { Entry, Viewpoint } from './entry.ts';
+import { Facts } from './facts.ts';
+import type { FollowedIndex, FollowerPorts } from './follower.ts';
+import { everybody, placeOf, placeOfEntry } from './memory/timeline-index.ts';
+import type { EntryLists, Shows, TimelineIndex } from './memory/timeline-index.ts';
+import { findCheckpoint } from '../../../projections/runner/checkpoints.ts';
+import type { Checkpoint } from '../../../projections/runner/checkpoints.ts';
+import { live } from '../../model/live-schema.ts';
+
+// The way of a page of a home, a profile or the public timeline:
+//
+// 1. Who: how the viewer stands to others (`viewOf`).
+// 2. Which rows: the newest entries of some owners, merged (`homeIn`, `profileIn`, `publicIn`).
+// 3. Rules: nobody who is away, and only what the viewer may see, as with pushes.
+// 4. Shape: edges that all viewers share, with the counts of now if they are asked for (`TimelinePages`).
+//
+// Where memory is behind or has dropped entries of the page, it gives undefined, and PostgreSQL answers.
+
+/** `own`: with what the viewer wrote and reposted. */
+export function homeIn(index: TimelineIndex, viewer: UserId, own: boolean, range: IndexedRange): IndexedPage | undefined {
+  const view = viewOf(index, viewer);
+  const shows = (entry: Entry) => isThere(index, entry, view) && showsInHome(entry, view, index.namespace);
+  const page = mergePage(index.entries, ownersOfHome(index, viewer, own), shows, range);
+  const tags = index.relations.tags.get(viewer);
+  if (page === undefined || tags.size === 0) return page;
+  const isAdded = (entry: Entry) =>
+    comesByTag(entry, tags, view, index.namespace) && isThere(index, entry, signedOut) && !(view.owners.has(entry.ownerId) && shows(entry));
+  return withPublicPosts(page, index, isAdded, range);
+}
+
+function withPublicPosts(page: IndexedPage, index: TimelineIndex, shows: Shows, range: IndexedRange): IndexedPage | undefined {
+  // What is older than a full page cannot come into it.
+  const before = page.hasNextPage ? page.entries.at(-1)?.position : undefined;
+  const added = mergePage(index.publicEntries, Int32Array.of(everybody), shows, { ...range, ...(before && { before }) });
+  if (added === undefined) return undefined;
+  const entries = [...page.entries, ...added.entries].toSorted((a, b) => placeOfEntry(b) - placeOfEntry(a));
+  return {
+    entries: entries.slice(0, range.count),
+    hasNextPage: page.hasNextPage || added.hasNextPage || entries.length > range.count,
+    hasPreviousPage: page.hasPreviousPage || added.hasPreviousPage,
+  };
+}
+
+export function profileIn(
+  index: TimelineIndex,
+  viewer: UserId | null,
+  user: UserId,
+  { replies, reposts }: ProfileFilter,
+  range: IndexedRange,
+): IndexedPage | undefined {
+  const view = viewOf(index, viewer);
+  const isWanted = ({ row, repost }: Entry) =>
+    repost === null ? replies === true || row.inReplyTo === null || (replies === 'to-self' && row.parentAuthorId === user) : reposts;
+  const shows = (entry: Entry) =>
+    isThere(index, entry, view) &&
+    isWanted(entry) &&
+    isInside(entry, viewer, view.owners, index.namespace) &&
+    showsOnProfile([user, entry.row.author.id], view);
+  // A handle that was registered after the post is no mention, and only the read model knows that.
+  let isUnsure = false;
+  const showsSurely = (entry: Entry) => {
+    if (!shows(entry)) return false;
+    if (entry.row.closed && !view.owners.has(user) && entry.row.parentAuthorId !== viewer) isUnsure = true;
+    return true;
+  };
+  const page = mergePage(index.entries, Int32Array.of(index.relations.numberOf(user)), showsSurely, range);
+  const mayReachHistory =
+    index.authorsWithHistory.has(user) && (range.after !== undefined || range.before !== undefined || !page?.hasNextPage);
+  return isUnsure || mayReachHistory ? undefined : page;
+}
+
+export function publicIn(index: TimelineIndex, viewer: UserId | null, range: IndexedRange): IndexedPage | undefined {
+  const view = viewOf(index, viewer);
+  const shows = (entry: Entry) => isThere(index, entry, signedOut) && showsInPublic(entry, null, view, index.namespace);
+  return mergePage(index.publicEntries, Int32Array.of(everybody), shows, range);
+}
+
+const nobody: ReadonlySet<never> = new Set();
+const signedOut: Viewpoint = { viewerId: null, owners: nobody, blocked: nobody, blockedBy: nobody, muted: nobody };
+
+function viewOf({ relations }: TimelineIndex, viewerId: UserId | null): Viewpoint {
+  if (viewerId === null) return signedOut;
+  return {
+    viewerId,
+    owners: { has: (other) => other === viewerId || relations.follows(viewerId, other) },
+    blocked: relations.blocked.get(viewerId),
+    blockedBy: relations.blockedBy.get(viewerId),
+    muted: relations.muted.get(viewerId),
+  };
+}
+
+function ownersOfHome({ relations }: TimelineIndex, viewer: UserId, own: boolean): Int32Array {
+  const followees = relations.followees(viewer);
+  if (!own) return followees;
+  const owners = new Int32Array(followees.length + 1);
+  owners.set(followees, 1);
+  owners[0] = relations.numberOf(viewer);
+  return owners;
+}
+
+/** A limited account is there for its followers alone, and in no public list. */
+function isThere({ relations }: TimelineIndex, { ownerId, row }: Entry, { owners }: Viewpoint): boolean {
+  if (relations.limited.size > 0 && relations.limited.has(row.author.id) && !owners.has(row.author.id)) return false;
+  return !relations.isAway(ownerId) && !relations.isAway(row.author.id);
+}
+
+/** Entries of a page, the newest first. */
+export interface IndexedPage {
+  readonly entries: readonly Entry[];
+  readonly hasNextPage: boolean;
+  readonly hasPreviousPage: boolean;
+}
+
+type IndexedRange = Omit<PageRange, 'take'>;
+
+/** What some owners have, as one timeline. Undefined if dropped entries would be part of it, or if it lies too far back. */
+function mergePage(lists: EntryLists, owners: Int32Array, shows: Shows, { count, after, before }: IndexedRange): IndexedPage | undefined {
+  const below = after === undefined ? Infinity : placeOf(after);
+  const end = before === undefined ? -1 : placeOf(before);
+  const entries = lists.newestOf(owners, shows, { below, end, count: count + 1 });
+  if (entries === undefined) return undefined;
+  const oldest = entries.length > count ? placeOfEntry(entries.at(-1)!) : end;
+  if (lists.lacksAnyAfter(oldest, owners)) return undefined;
+  return {
+    entries: entries.slice(0, count),
+    hasNextPage: entries.length > count,
+    hasPreviousPage: after !== undefined && lists.newestOf(owners, shows, { below: Infinity, end: below - 1, count: 1 })?.length === 1,
+  };
+}
+
+/**
+ * The index is mostly a few milliseconds behind the read model, and more on a busy gateway. Pages wait long for it: those from PostgreSQL cost several
+ * times as much, which would keep the gateway busy and the index behind.
+ */
+export const indexBehindMs = 1_000;
+
+/** While a projection is at work elsewhere its news may be on their way. So often PostgreSQL is asked all the same. */
+const askAgainMs = 20;
+
+/** Whether counts of posts and their authors are looked at; otherwise they may be old. An operation that gives its loaders gets them, and the facts. */
+export type Counts = boolean | TakesFacts;
+
+interface TakesFacts {
+  knowFacts(facts: Facts, position: Position): void;
+}
+
+type EdgeOf = (entry: Entry) => Connection<PostRow>['edges'][number];
+
+interface FromMemory {
+  /** Undefined for a page that memory does not know. */
+  readonly find: (index: TimelineIndex) => readonly (IndexedPage | undefined)[];
+  /** All viewers share it. */
+  readonly edgeOf: EdgeOf;
+}
+
+/** Timelines: from memory, or from the read model where memory does not know the answer. They are never older than what the read model has told. */
+export class TimelinePages {
+  readonly #ports: FollowerPorts;
+  readonly #memory: FollowedIndex;
+  readonly #counts: FreshCounts;
+  readonly #checkpoint: SharedRead<Checkpoint | undefined>;
+  /** The index did not get there in time. Until it does, no page waits for it. */
+  #overdue: Position | undefined;
+  /** PostgreSQL had all rows of this index then. That holds as long as `told` stays the same map. */
+  #checked: { readonly index: TimelineIndex; readonly told: unknown; readonly position: Position; readonly at: number } | undefined;
+
+  constructor(ports: FollowerPorts, memory: FollowedIndex) {
+    this.#ports = ports;
+    this.#memory = memory;
+    this.#counts = new FreshCounts(ports.readModel);
+    this.#checkpoint = new SharedRead(() => findCheckpoint(ports.database, live));
+  }
+
+  /** `own`: with what the viewer wrote and reposted. */
+  async home(viewer: UserId, own: boolean, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
+    const { readModel, log } = this.#ports;
+    const found = await this.#remember(range, counts, {
+      find: (index) => [homeIn(index, viewer, own, range)],
+      edgeOf: (entry) => entry.homeEdge,
+    });
+    return found?.[0] ?? connectionOf(await readModel.homeTimeline(viewer, range, own), log.id, (row) => postEdge('home', row));
+  }
+
+  /** `viewer`: null when nobody is signed in. */
+  async public(viewer: UserId | null, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
+    const { readModel, log } = this.#ports;
+    const found = await this.#remember(range, counts, {
+      find: (index) => [publicIn(index, viewer, range)],
+      edgeOf: (entry) => entry.publicEdge,
+    });
+    return found?.[0] ?? connectionOf(await readModel.publicTimeline(viewer, range), log.id, (row) => postEdge('public', row));
+  }
+
+  /** What `users` wrote and reposted, in their order. */
+  async profiles(
+    viewer: UserId | null,
+    users: readonly UserId[],
+    filter: ProfileFilter,
+    range: PageRange,
+    counts: Counts,
+  ): Promise<readonly Connection<PostRow>[]> {
+    const { readModel, log } = this.#ports;
+    const found = await this.#remember(range, counts, {
+      find: (index) => users.map((user) => profileIn(index, viewer, user, filter, range)),
+      edgeOf: (entry) => entry.profileEdge,
+    });
+    if (found !== undefined) return found;
+    const pages = await readModel.userTimelines(viewer, users, filter, range);
+    return pages.map((page, index) => connectionOf(page, log.id, (row) => postEdge(`user/${users[index]!}`, row)));
+  }
+
+  /** For an operation that begins with one post or person. It waits for memory as a page does, and gets no facts where a page would not. */
+  async giveFacts(loaders: TakesFacts): Promise<void> {
+    if (this.#ports.caughtUp.told === undefined) return;
+    const index = await this.#currentIndex();
+    if (index === undefined) return;
+    const { position } = index;
+    const facts = await this.#factsOf(index);
+    if (facts) loaders.knowFacts(facts, position!);
+  }
+
+  /** What subscriptions begin with, as the read model gives it. */
+  readonly handOvers: Pick<ReadModel, 'homeHandOver' | 'homeChangesHandOver'> = {
+    homeHandOver: async (...args) => (await this.#handOver(...args)) ?? this.#ports.readModel.homeHandOver(...args),
+    homeChangesHandOver: async (...args) => {
+      const found = await this.#handOver(...args, (index) => index.hasOnlyGrownSince(args[1]));
+      return found ? { ...found, gone: [], reset: false } : this.#ports.readModel.homeChangesHandOver(...args);
+    },
+  };
+
+  /** Undefined if memory does not know all of the pages. */
+  async #remember(range: PageRange, counts: Counts, { find, edgeOf }: FromMemory): Promise<readonly Connection<PostRow>[] | undefined> {
+    if (range.take === 'last' || range.count === 0) return undefined;
+    const index = await this.#currentIndex();
+    if (index === undefined) return undefined;
+    const { position } = index;
+    const pages = find(index);
+    const facts = counts ? await this.#factsOf(index) : undefined;
+    if (facts && typeof counts === 'object') counts.knowFacts(facts, position!);
+    if (!pages.every((page) => page !== undefined)) return undefined;
+    const toEdge = counts ? await this.#countedEdges(edgeOf, pages, facts) : edgeOf;
+    return toEdge && pages.map(({ entries, ...page }) => connectionOf({ rows: entries, position, ...page }, this.#ports.log.id, toEdge));
+  }
+
+  /** The index, if it knows all that the read model knows. It changes with the log, so take what you need at once. */
+  async #currentIndex(): Promise<TimelineIndex | undefined> {
+    const memory = this.#memory;
+    const { index } = memory;
+    if (!index?.position) return undefined;
+    const position = this.#toldPosition(index) ?? (await this.#askPosition(index));
+    if (position === undefined) return undefined;
+    if (!index.hasReached(position)) {
+      if (this.#overdue !== undefined && !index.hasReached(this.#overdue)) return undefined;
+      if (!(await memory.waitFor(position, indexBehindMs))) {
+        this.#overdue = position;
+        return undefined;
+      }
+    }
+    return memory.index === index ? index : undefined;
+  }
+
+  #toldPosition(index: TimelineIndex): Position | undefined {
+    const { caughtUp, clock } = this.#ports;
+    const { told } = caughtUp;
+    const checked = this.#checked;
+    if (told === undefined || checked?.told !== told || checked.index !== index) return undefined;
+    if (this.#memory.isWaiting && !caughtUp.runsHere('network') && clock.monotonicMs() - checked.at > askAgainMs) return undefined;
+    const position = told.get('network');
+    return position && comparePositions(position, checked.position) > 0 ? position : checked.position;
+  }
+
+  /** Undefined if a replay has swapped other rows in, or a crash of the database has taken rows back. */
+  async #askPosition(index: TimelineIndex): Promise<Position | undefined> {
+    const {
+      caughtUp: { told },
+      clock,
+    } = this.#ports;
+    const [memory, before] = [this.#memory, index.position!];
+    const checkpoint = await this.#checkpoint.ask();
+    if (checkpoint?.generation !== index.generation) memory.reload(index);
+    const position = positionOrNull(before.logId, checkpoint?.place ?? null);
+    const holds = memory.index === index && position !== null && comparePositions(position, before) >= 0;
+    if (this.#checked?.told !== told) memory.facts = undefined;
+    this.#checked = holds ? { index, told, position, at: clock.monotonicMs() } : undefined;
+    return this.#checked?.position;
+  }
+
+  /** Undefined unless every change of them would be heard of. */
+  async #factsOf(index: TimelineIndex): Promise<Facts | undefined> {
+    const { database, log, clock } = this.#ports;
+    const memory = this.#memory;
+    if (this.#checked?.told === undefined || memory.index !== index) return undefined;
+    const facts = (memory.facts ??= new Facts(database, log.id, index, clock));
+    await facts.departures.look();
+    return facts;
+  }
+
+  /** Edges with the counts of now. Undefined if one of the posts is gone by now. */
+  async #countedEdges(edgeOf: EdgeOf, pages: readonly IndexedPage[], facts: Facts | undefined): Promise<EdgeOf | undefined> {
+    const entries = pages.flatMap((page) => page.entries);
+    const rows = await (facts ?? this.#counts).rowsOf(entries);
+    const nodes = rows && new Map(entries.map((entry, index) => [entry, rows[index]!]));
+    return nodes && ((entry) => ({ cursor: edgeOf(entry).cursor, node: nodes.get(entry)! }));
+  }
+
+  async #handOver(
+    viewer: UserId,
+    after: Position | undefined,
+    limit: number,
+    knows: (index: TimelineIndex) => boolean = () => true,
+  ): Promise<HandOver | undefined> {
+    const index = await this.#currentIndex();
+    if (index === undefined || after === undefined || !knows(index)) return undefined;
+    const { position } = index;
+    const found = homeIn(index, viewer, true, { count: limit, before: after });
+    if (found === undefined || found.hasNextPage) return undefined;
+    const standing = index.relations.standingOf(viewer);
+    const rows = await this.#counts.rowsOf(found.entries);
+    return rows && { position, ...standing, entries: rows.toReversed() };
+  }
+}
+
+/** The counts of posts where there are no facts: read in one statement for all pages that ask at the same time. */
+export class FreshCounts {
+  readonly #read: SharedRead<ReadonlyMap<PostId, CountsOfPost>>;
+  /** Whose counts the next statement reads. */
+  #wanted = new Set<PostId>();
+
+  constructor({ countsOfPosts }: Pick<ReadModel, 'countsOfPosts'>) {
+    this.#read = new SharedRead(() => {
+      const posts = [...this.#wanted];
+      this.#wanted = new Set();
+      return countsOfPosts(posts);
+    });
+  }
+
+  /** The posts of entries as they are now. Undefined if one of them is gone. */
+  async rowsOf(entries: readonly Entry[]): Promise<readonly PostRow[] | undefined> {
+    if (entries.length === 0) return [];
+    for (const { postId } of entries) this.#wanted.add(postId);
+    const counts = await this.#read.ask();
+    const rows: PostRow[] = [];
+    for (const { postId, row } of entries) {
+      const found = counts.get(postId);
+      if (found === undefined) return undefined;
+      rows.push(withCounts(row, found));
+    }
+    return rows;
+  }
+}
+
+/** Answers many who ask at the same time with one read. It begins after all of them have asked, so that none gets an old answer. */
+class SharedRead<Answer> {
+  readonly #read: () => Promise<Answer>;
+  #running: Promise<Answer> | undefined;
+  #next: Promise<Answer> | undefined;
+
+  constructor(read: () => Promise<Answer>) {
+    this.#read = read;
+  }
+
+  ask(): Promise<Answer> {
+    if (this.#running === undefined) return this.#begin();
+    return (this.#next ??= this.#running.then(
+      () => this.#begin(),
+      () => this.#begin(),
+    ));
+  }
+
+  #begin(): Promise<Answer> {
+    this.#next = undefined;
+    const running = this.#read();
+    this.#running = running;
+    const end = () => {
+      if (this.#running === running) this.#running = undefined;
+    };
+    running.then(end, end);
+    return running;
+  }
+}

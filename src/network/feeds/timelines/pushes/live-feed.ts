@@ -1,0 +1,324 @@
+import type { UserId } from '../../../../events/ids.ts';
+import type { Position } from '../../../../events/position.ts';
+import { observeDelay } from '../../../../platform/metrics.ts';
+import type { Metrics } from '../../../../platform/metrics.ts';
+import type { PostTraces } from '../../../reporting/dashboard/post-traces.ts';
+import type { ListId } from '../../lists/events.ts';
+import { HandOvers } from './hand-over.ts';
+import type { LogCorrupt } from '../../../../events/event-log.ts';
+import { comparePositions, placeOf } from '../../../../events/position.ts';
+import { LiveStream, TimeSlice } from '../../../../gateway/live/live-stream.ts';
+import { Entry, PushedPost, withCounts } from '../entry.ts';
+import type { FeedItem, TakenBack } from '../entry.ts';
+import { checkNotBehind } from '../follower.ts';
+import type { Batch, Follower, FollowerPorts, Happened } from '../follower.ts';
+import type { Recording } from './hand-over.ts';
+import { NotificationEntry, removalsOf } from './items.ts';
+import { Audiences, feedEventOf, shows, takenBackBy } from './who-gets-a-push.ts';
+import type { FeedEvent, Timeline } from './who-gets-a-push.ts';
+import type { PostId } from '../../../content/posts/events.ts';
+import { changesPost, newlyMentioned } from '../../../content/edits/events.ts';
+import { PostWatchers } from '../../../content/edits/watchers.ts';
+import { ThreadWatchers } from '../../../content/threads/watchers.ts';
+
+// The subscriptions of one gateway. For each batch of the follower:
+//
+// 1. Posts that somebody here may see take the entries that the index has made. All else is read, in one statement for each kind.
+// 2. Each item goes to its subscribers (who-gets-a-push.ts), in the order of the log.
+//
+// A new subscriber first gets what it has missed (hand-over.ts). A slow one has a line of its own (live-stream.ts).
+
+export type PostStream = LiveStream<PushedPost>;
+
+export interface LiveFeedPorts extends Pick<FollowerPorts, 'log' | 'readModel' | 'caughtUp' | 'clock' | 'mutedWords'> {
+  /** Told the way of new posts. */
+  readonly posts?: Pick<PostTraces, 'add'>;
+  readonly metrics: Metrics;
+}
+
+/** A subject that feeds subscriptions of its own. While it has any, it hears of all events that the read model has applied, of some perhaps twice. */
+export interface Watchers {
+  hear(events: readonly FeedEvent[]): Promise<void>;
+}
+
+/** A post that comes later than this may be deleted or hidden by events that the follower has not seen yet. So the read model is asked. */
+export const lateMs = 500;
+
+export class LiveFeed {
+  /** Resolves when the feed knows the end of the log. Subscriptions wait for it. */
+  readonly started: Promise<void>;
+  readonly posts: PostWatchers;
+  readonly #ports: LiveFeedPorts;
+  readonly #follower: Follower;
+  /** All open subscriptions. They join the audiences once they have got what they missed. */
+  readonly #streams = new Set<LiveStream<FeedItem>>();
+  readonly #audiences = new Audiences();
+  readonly #threads: ThreadWatchers;
+  /** With the number of their subscriptions. */
+  readonly #watchers = new Map<Watchers, number>();
+  readonly #handOvers: HandOvers;
+  readonly #recordings = new Set<Recording>();
+  /** Read after they were pushed, perhaps anew after an edit. Subscribers share them, so each must be checked, whoever had them read. */
+  readonly #readLate = new WeakSet<FeedItem>();
+  #streamsWithCounts = 0;
+  #position: Position;
+  #damage: LogCorrupt | undefined;
+
+  /** Starts the follower. */
+  constructor(ports: LiveFeedPorts, follower: Follower) {
+    this.#ports = ports;
+    this.#follower = follower;
+    this.posts = new PostWatchers(ports);
+    this.#threads = new ThreadWatchers(ports);
+    this.#position = follower.position;
+    this.#handOvers = new HandOvers({ ...ports, audiences: this.#audiences, recordings: this.#recordings, position: () => this.#position });
+    this.started = follower.start({
+      begin: (position) => (this.#position = position),
+      push: (batches) => this.#push(batches),
+      fail: (damage) => {
+        this.#damage = damage;
+        for (const stream of [...this.#streams, ...this.posts.streams]) stream.fail(damage);
+      },
+    });
+  }
+
+  // `since`: first everything after it. Undefined: from now. `viewerId` is null when nobody is signed in.
+  // `counts` false: the subscriber does not look at the counts of posts and their authors, so they may be old.
+
+  /** Posts of the viewer and of users whom the viewer follows. */
+  homeTimeline(viewerId: UserId, since: Position | undefined, counts = true): PostStream {
+    return this.#subscribe('homeTimeline', { kind: 'home', viewerId }, since, counts);
+  }
+
+  /** The same, and also what goes. */
+  homeTimelineChanges(viewerId: UserId, since: Position | undefined, counts = true): LiveStream<FeedItem> {
+    return this.#subscribe('homeTimelineChanges', { kind: 'changes', viewerId }, since, counts);
+  }
+
+  listTimeline(viewerId: UserId, listId: ListId, since: Position | undefined, counts = true): PostStream {
+    return this.#subscribe('listTimeline', { kind: 'list', listId, viewerId }, since, counts);
+  }
+
+  /** What a user posts and reposts, as the viewer sees it. */
+  userTimeline(viewerId: UserId | null, ownerId: UserId, since: Position | undefined, counts = true): PostStream {
+    return this.#subscribe('userTimeline', { kind: 'user', ownerId, viewerId }, since, counts);
+  }
+
+  /** Public posts of everybody, as the viewer sees them; with a tag only those that have it. */
+  publicTimeline(viewerId: UserId | null, tag: string | null, since: Position | undefined, counts = true): PostStream {
+    return this.#subscribe(tag === null ? 'publicTimeline' : 'hashtagTimeline', { kind: 'public', tag, viewerId }, since, counts);
+  }
+
+  /** What others do that concerns the viewer. */
+  notifications(viewerId: UserId, since: Position | undefined): LiveStream<NotificationEntry> {
+    return this.#subscribe('notifications', { kind: 'notifications', viewerId }, since, false);
+  }
+
+  /** What changes in a thread from now on. */
+  threadChanges(viewerId: UserId | null, threadId: PostId): Promise<LiveStream<FeedItem>> {
+    return this.watch('threadChanges', this.#threads, (stream, position) => {
+      this.#threads.join(stream, threadId, viewerId, position);
+      return () => this.#threads.leave(stream, threadId, viewerId);
+    });
+  }
+
+  /** A subscription from now on, which `watchers` feed. `join` returns what ends that. */
+  async watch(
+    field: string,
+    watchers: Watchers,
+    join: (stream: LiveStream<FeedItem>, position: Position) => () => void,
+  ): Promise<LiveStream<FeedItem>> {
+    await this.started;
+    // What came before the feed began is never pushed, so it must be there to be read.
+    await this.#follower.waitForReadModel(this.#position);
+    if (this.#damage !== undefined) throw this.#damage;
+    const { subscribers } = this.#ports.metrics;
+    const stream = new LiveStream<FeedItem>({
+      onEnd: () => {
+        this.#streams.delete(stream);
+        leave();
+        this.#countWatch(watchers, -1);
+        subscribers.dec({ field });
+      },
+    });
+    this.#streams.add(stream);
+    subscribers.inc({ field });
+    this.#countWatch(watchers, 1);
+    const leave = join(stream, this.#position);
+    return stream;
+  }
+
+  #countWatch(watchers: Watchers, more: 1 | -1): void {
+    const count = (this.#watchers.get(watchers) ?? 0) + more;
+    if (count > 0) this.#watchers.set(watchers, count);
+    else this.#watchers.delete(watchers);
+  }
+
+  /** What subscribers have been handed, or are handed now. */
+  get position(): Position {
+    return this.#position;
+  }
+
+  /** Why nothing is pushed any more; null while all is well. */
+  get stoppedBy(): string | null {
+    return this.#damage?.message ?? null;
+  }
+
+  /** Ends all subscriptions, and the follower. */
+  async close(): Promise<void> {
+    for (const stream of [...this.#streams, ...this.posts.streams]) stream.end();
+    await this.#follower.close();
+  }
+
+  /** A timeline decides which items come. */
+  #subscribe<Item extends FeedItem>(field: string, timeline: Timeline, since: Position | undefined, counts: boolean): LiveStream<Item> {
+    const { log, metrics, mutedWords } = this.#ports;
+    const stream = new LiveStream<Item>({
+      load: (items) => {
+        for (const item of items) this.#readLate.add(item);
+        return this.#load(items);
+      },
+      hides: (item) => {
+        if (!(item instanceof PushedPost)) return false;
+        const audience = this.#readLate.has(item) ? this.#audiences.find(timeline) : undefined;
+        if (audience !== undefined && !shows(audience, item, log.namespace)) return true;
+        return (
+          timeline.kind !== 'user' && mutedWords?.hides(item.entry?.row, timeline.viewerId, timeline.kind === 'public' ? 'public' : 'home')
+        );
+      },
+      onEnd: () => {
+        this.#streams.delete(stream);
+        if (counts) this.#streamsWithCounts -= 1;
+        this.#audiences.leave(timeline, stream);
+        metrics.subscribers.dec({ field });
+      },
+    });
+    this.#streams.add(stream);
+    if (counts) this.#streamsWithCounts += 1;
+    metrics.subscribers.inc({ field });
+    this.#begin(timeline, stream, since).catch((error: unknown) => stream.fail(error instanceof Error ? error : new Error(String(error))));
+    return stream;
+  }
+
+  async #begin(timeline: Timeline, stream: LiveStream<FeedItem>, since: Position | undefined): Promise<void> {
+    await this.started;
+    if (this.#damage !== undefined) throw this.#damage;
+    await this.#ports.mutedWords?.prepare(timeline.viewerId);
+    await this.#handOvers.run(timeline, stream, since);
+  }
+
+  async #push(batches: readonly Batch[]): Promise<void> {
+    const { log, clock, metrics, posts } = this.#ports;
+    const { end } = batches.at(-1)!;
+    // An earlier try has failed half-way: nothing may come twice.
+    if (comparePositions(end, this.#position) <= 0) return;
+    const happened = batches.flatMap((batch) => batch.events);
+    const changed = happened.flatMap(({ event }) => (changesPost.includes(event.type) && 'postId' in event && event.postId) || []);
+    if (changed.length > 0) await this.posts.push(changed);
+    const events = this.#streams.size === 0 ? [] : happened.map((each) => feedEventOf(each, log.namespace));
+    const taken = takenBackBy(events);
+    if (events.length > 0) {
+      await this.#addNews(events);
+      const wanted = events.flatMap(({ items }) => items.filter((item) => this.#audiences.want(item)));
+      await this.#takeEntries(wanted, happened, taken);
+      await this.#load(wanted);
+      await this.#loadRemovals(events);
+      for (const watchers of [...this.#watchers.keys()]) await watchers.hear(events);
+      if (this.#follower.isClosed) return;
+    }
+    // From here on the events count as delivered. A hand-over that ends in a pause of `#deliver` takes all of them from its recording.
+    this.#position = end;
+    for (const recording of this.#recordings) recording.add(events);
+    // What is deleted or undone may still wait for a slow subscriber.
+    if (taken !== undefined) for (const stream of this.#streams) for (const item of stream.waiting()) item.heed?.(taken);
+    await this.#deliver(events);
+    const pushedAt = clock.now();
+    for (const { commits, events: all, committedAt, projectedAt } of batches) {
+      posts?.add(commits, { committedAt, projectedAt, pushedAt });
+      if (all.some(({ posted }) => posted !== undefined)) observeDelay(metrics.pushSeconds, pushedAt - commits.at(-1)!.time);
+    }
+  }
+
+  async #deliver(events: readonly FeedEvent[]): Promise<void> {
+    const { clock, log } = this.#ports;
+    const slice = new TimeSlice(clock);
+    for (const event of events) {
+      for (const [item, audience] of this.#audiences.pushesOf(event, log.namespace)) {
+        for (const [stream, from] of audience.streams) {
+          if (comparePositions(event.position, from) <= 0) continue;
+          stream.push(item);
+          const pause = slice.step();
+          if (pause !== undefined) await pause;
+        }
+      }
+    }
+  }
+
+  /** Whom an edit or the end of a poll tells, the read model knows. */
+  async #addNews(events: readonly FeedEvent[]): Promise<void> {
+    const { log, readModel } = this.#ports;
+    for (const { event, user, position, items } of events) {
+      if (event.type !== 'PostEdited' && event.type !== 'PollEnded') continue;
+      const mentioned = event.type === 'PostEdited' ? newlyMentioned(event, log.namespace) : [];
+      for (const told of new Set([...mentioned, ...(await readModel.toldOfPost(event.postId, position))]))
+        items.push(new NotificationEntry(told, user, event.postId, position));
+    }
+  }
+
+  /** Gives posts the entries that the index has made. Those that get none are read. */
+  async #takeEntries(items: readonly FeedItem[], happened: readonly Happened[], taken: TakenBack | undefined): Promise<void> {
+    const { clock, readModel } = this.#ports;
+    const now = clock.now();
+    // An event and its items share the object of their position.
+    const made = new Map<Position, Entry>();
+    for (const { position, time, entry } of happened) if (entry && Math.abs(now - time) <= lateMs) made.set(position, entry);
+    const posts = items.filter((item) => item instanceof PushedPost).filter(({ position }) => made.has(position));
+    if (posts.length === 0) return;
+    const needsCounts = this.#streamsWithCounts > 0;
+    // If this fails, `#load` tries until the database is back.
+    const counts = needsCounts ? await readModel.countsOfPosts(posts.map(({ postId }) => postId)).catch(() => undefined) : undefined;
+    for (const post of posts) {
+      const [entry, found] = [made.get(post.position)!, counts?.get(post.postId)];
+      post.entry = needsCounts ? found && new Entry(withCounts(entry.row, found), entry.repost) : entry;
+      if (taken !== undefined) post.heed(taken);
+    }
+  }
+
+  /** Reads the fields of those that have none. What is deleted or hidden by then is `gone`. */
+  async #load(items: readonly FeedItem[]): Promise<void> {
+    const posts = items.filter((item) => item instanceof PushedPost).filter(({ loaded }) => !loaded);
+    const rows = await this.#follower.readRows(posts, 'postsAsOf');
+    for (const post of posts) {
+      const row = rows.get(post);
+      // It may have been deleted while the statement ran: that is for ever.
+      if (!post.loaded) post.entry = row ? new Entry(row, post.repost) : null;
+    }
+    await this.#loadNotifications(items.filter((item) => item instanceof NotificationEntry));
+  }
+
+  async #loadNotifications(entries: readonly NotificationEntry[]): Promise<void> {
+    // Something that concerns them may happen while the statement runs.
+    for (let unread = entries; unread.length > 0 && !this.#follower.isClosed; unread = unread.filter(({ loaded }) => !loaded)) {
+      await this.#follower.retry('read the notifications of a batch', async () => {
+        const fills = unread.map((entry) => entry.reading());
+        const { position, notifications } = await this.#ports.readModel.notificationsAt(unread);
+        checkNotBehind(position, unread);
+        for (const [index, fill] of fills.entries()) fill(notifications[index] ?? null);
+      });
+    }
+  }
+
+  /** Which entries the events have taken out of timelines. */
+  async #loadRemovals(events: readonly FeedEvent[]): Promise<void> {
+    const deletions = events.flatMap(({ event, position, items }) =>
+      event.type === 'PostDeleted' || event.type === 'RepostUndone' ? { postId: event.postId, position, items } : [],
+    );
+    if (deletions.length === 0) return;
+    await this.#follower.retry('read what was deleted in a batch', async () => {
+      const { position, entries } = await this.#ports.readModel.goneEntries([...new Set(deletions.map(({ postId }) => postId))]);
+      checkNotBehind(position, deletions);
+      const itemsAt = new Map(deletions.map((each) => [placeOf(each.position), each.items]));
+      for (const removal of removalsOf(entries)) itemsAt.get(placeOf(removal.position))?.push(removal);
+    });
+  }
+}

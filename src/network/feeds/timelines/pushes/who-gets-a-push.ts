@@ -1,0 +1,368 @@
+import { userIdOf } from '../../../../events/ids.ts';
+import type { Handle, UserId } from '../../../../events/ids.ts';
+import type { PostCreated, PostId } from '../../../content/posts/events.ts';
+import { comparePositions } from '../../../../events/position.ts';
+import type { Position } from '../../../../events/position.ts';
+import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
+import type { DomainEvent } from '../../../../events/event-types.ts';
+import { PushedPost, comesByTag, isHidden, isInside, showsInHome, showsInPublic, showsOnProfile } from '../entry.ts';
+import type { Entry, FeedItem, TakenBack, Viewpoint } from '../entry.ts';
+import { changedHandles } from '../../../content/edits/events.ts';
+import { changesMutedWords } from '../../../graph/filters/events.ts';
+import { changesTags, keyOfTag } from '../../../graph/followed-tags/events.ts';
+import { publicTagsOf } from '../../../content/posts/events.ts';
+import type { ListId, ReplyPolicy } from '../../lists/events.ts';
+import type { Happened } from '../follower.ts';
+import { SetsByKey } from '../../../../platform/collections/large-collections.ts';
+import { NotificationEntry, Removal, Reset } from './items.ts';
+import { entitiesOf } from '../../../../text/entities.ts';
+
+// An event brings items (`feedEventOf`). Each goes to the subscriptions whose timeline shows it (`Audiences.pushesOf`), by the same rules as pages.
+// What is hidden or undone while it waits for a slow client is not sent (`dropHidden`, `takenBackBy`).
+
+/** An event, with what it may push. Removals are added once they have been read. */
+export interface FeedEvent extends Pick<Happened, 'event' | 'user' | 'position' | 'deleted'> {
+  readonly items: FeedItem[];
+}
+
+export function feedEventOf({ event, user, position, posted, request, deleted }: Happened, namespace: string): FeedEvent {
+  const items: FeedItem[] = notificationsOf(request ?? event, user, position, namespace);
+  if (posted !== undefined)
+    items.unshift(Object.assign(new PushedPost(posted), event.type === 'PostCreated' && { tags: publicTagsOf(event) }));
+  else if (otherUserOf(event) !== undefined || changesAccount(event) || changesChoice(event)) items.unshift(new Reset(position));
+  else if (event.type === 'PostEdited') items.push(new Reset(position));
+  return { event, user, position, items, deleted };
+}
+
+/** Whom the event may tell something. The read model knows whether it does. */
+function notificationsOf(event: DomainEvent, userId: UserId, position: Position, namespace: string): NotificationEntry[] {
+  const tell = (recipients: readonly UserId[], postId: PostId | null) =>
+    recipients.flatMap((recipient) => (recipient === userId ? [] : [new NotificationEntry(recipient, userId, postId, position)]));
+  switch (event.type) {
+    case 'UserFollowed':
+      return tell([event.followeeId], null);
+    case 'PostLiked':
+    case 'PostReposted':
+      return tell([event.authorId], event.postId);
+    case 'PostCreated':
+      return tell(addresseesOf(event, namespace), event.postId);
+    default:
+      return [];
+  }
+}
+
+/** The users who are replied to, quoted, mentioned or part of the thread, each once. History notifies nobody. */
+export function addresseesOf({ text, inReplyTo, details, history }: PostCreated, namespace: string): UserId[] {
+  if (history) return [];
+  const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
+  return [
+    ...new Set([
+      ...(inReplyTo ? [inReplyTo.authorId] : []),
+      ...(details?.quote ? [details.quote.authorId] : []),
+      ...mentioned,
+      ...(details?.to ?? []),
+    ]),
+  ];
+}
+
+/** What a subscription shows. `viewerId` is null when nobody is signed in. */
+export type Timeline =
+  /** The home of a viewer; `changes`: also what goes from it. */
+  | { readonly kind: 'home' | 'changes'; readonly viewerId: UserId }
+  | { readonly kind: 'list'; readonly listId: ListId; readonly viewerId: UserId }
+  /** The profile of one user as a viewer sees it. */
+  | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null }
+  /** Public posts of everybody; with a tag only those that have it. */
+  | { readonly kind: 'public'; readonly tag: string | null; readonly viewerId: UserId | null }
+  | { readonly kind: 'notifications'; readonly viewerId: UserId };
+
+type FeedStream = LiveStream<FeedItem>;
+
+/** All owners are known, so that each finds its subscriptions. */
+export interface AudienceView extends Viewpoint {
+  readonly owners: ReadonlySet<UserId>;
+  /** Keys of the hashtags that the viewer of a home follows. */
+  readonly tags?: ReadonlySet<string>;
+}
+
+/** All subscriptions of one timeline. They show the same entries, however many subscriptions there are. */
+export interface Audience {
+  readonly timeline: Timeline;
+  readonly view: AudienceView;
+  /** Each stream with the position up to which it has everything already. */
+  readonly streams: ReadonlyMap<FeedStream, Position>;
+}
+
+interface OpenAudience extends Audience {
+  readonly view: OpenView;
+  readonly streams: Map<FeedStream, Position>;
+}
+
+interface OpenView extends AudienceView {
+  readonly owners: Set<UserId>;
+  readonly followees?: Set<UserId>;
+  tags?: Set<string>;
+  replyPolicy?: ReplyPolicy;
+  readonly blocked: Set<UserId>;
+  readonly blockedBy: Set<UserId>;
+  readonly muted: Set<UserId>;
+}
+
+/** Does the timeline show the entry? A deleted post shows nowhere. One that has not been read is asked for again when it has been. */
+export function shows(
+  { timeline, view }: Pick<Audience, 'timeline' | 'view'>,
+  { entry, loaded, ownerId }: PushedPost,
+  namespace: string,
+): boolean {
+  if (!entry) return !loaded;
+  if (!isInside(entry, view.viewerId, view.followees ?? view.owners, namespace)) return false;
+  if (entry.row.limited && !showsLimited(entry.row.author.id, timeline, view)) return false;
+  if (timeline.kind === 'user') return showsOnProfile([ownerId, entry.row.author.id], view);
+  if (timeline.kind === 'public') return showsInPublic(entry, timeline.tag, view, namespace);
+  if (view.owners.has(ownerId) && showsInHome(entry, view, namespace)) return true;
+  return view.tags !== undefined && !entry.row.limited && comesByTag(entry, view.tags, view, namespace);
+}
+
+function showsLimited(author: UserId, { kind }: Timeline, { viewerId, owners, followees }: AudienceView): boolean {
+  return kind !== 'public' && (author === viewerId || (followees ?? owners).has(author));
+}
+
+/** Does an entry that waits for its subscriber still show, after how the viewer stands to others has changed? */
+export function stillShows(audience: Pick<Audience, 'timeline' | 'view'>, item: FeedItem, namespace: string): boolean {
+  if (!(item instanceof PushedPost)) return true;
+  const isOwned = !isHome(audience.timeline) || audience.view.owners.has(item.ownerId);
+  return (isOwned || audience.view.tags !== undefined) && shows(audience, item, namespace);
+}
+
+function isHome({ kind }: Timeline): boolean {
+  return kind === 'home' || kind === 'changes';
+}
+
+/**
+ * Finds the subscriptions that may show what a user puts into timelines. It keeps how their viewers stand to others, as of the event that is pushed. The index
+ * cannot say that: it may be off or ahead, and it does not know who follows a user.
+ */
+export class Audiences {
+  readonly #byTimeline = new Map<string, OpenAudience>();
+  readonly #byOwner = new SetsByKey<UserId, OpenAudience>();
+  readonly #byViewer = new SetsByKey<UserId, OpenAudience>();
+  readonly #public = new Set<OpenAudience>();
+  readonly #byTag = new SetsByKey<string, OpenAudience>();
+
+  /** Without public timelines the set is live: it changes when subscriptions or follows do. */
+  of({ ownerId, repost }: Pick<PushedPost, 'ownerId' | 'repost'>, tags: readonly string[] = []): ReadonlySet<Audience> {
+    const own = this.#byOwner.get(ownerId);
+    const tagged = tags.flatMap((tag) => [...this.#byTag.get(tag)]);
+    return repost === null && this.#public.size + tagged.length > 0 ? new Set([...own, ...this.#public, ...tagged]) : own;
+  }
+
+  /** What an event pushes, and to whom. Relations between users change here. */
+  *pushesOf({ event, user, position, items, deleted }: FeedEvent, namespace: string): Generator<readonly [FeedItem, Audience]> {
+    const viewers = this.relate(event, user);
+    for (const viewerId of viewers) for (const audience of this.#byViewer.get(viewerId)) dropHidden(audience, position, namespace);
+    for (const item of items) {
+      if (item instanceof PushedPost) {
+        for (const audience of this.of(item, item.tags)) if (shows(audience, item, namespace)) yield [item, audience];
+      } else if (item instanceof NotificationEntry) {
+        for (const audience of this.#watching('notifications', item.recipient)) yield [item, audience];
+      } else if (item instanceof Removal) {
+        const { ownerId } = item.entry;
+        const tagged = deleted?.ownerId === ownerId ? this.#broughtByTag(deleted, namespace) : [];
+        const own = this.#byOwner.get(ownerId);
+        for (const audience of tagged.length > 0 ? new Set([...own, ...tagged]) : own)
+          if (audience.timeline.kind === 'changes' && !audience.view.muted.has(ownerId)) yield [item, audience];
+      } else if (event.type === 'PostEdited') {
+        // A post goes from a home, or comes, with the mention of somebody who is hidden there.
+        const named = changedHandles(event).map((handle) => userIdOf(handle as Handle, namespace));
+        for (const audience of this.#byOwner.get(user))
+          if (audience.timeline.kind === 'changes' && named.some((id) => isHidden(id, audience.view))) yield [item, audience];
+      } else if (changesAccount(event)) {
+        // Reposts bring people to those who do not follow them. Accounts go so rarely that everybody may look again.
+        for (const audience of [...this.#byTimeline.values()]) if (audience.timeline.kind === 'changes') yield [item, audience];
+      } else {
+        for (const viewerId of viewers) for (const audience of this.#watching('changes', viewerId)) yield [item, audience];
+      }
+    }
+  }
+
+  /** May somebody here need the fields of the item? */
+  want(item: FeedItem): boolean {
+    if (item instanceof NotificationEntry) return this.#watching('notifications', item.recipient).length > 0;
+    if (item instanceof PushedPost && item.tags.some((tag) => this.#byTag.get(tag).size > 0)) return true;
+    return item instanceof PushedPost && (this.#byOwner.get(item.ownerId).size > 0 || (item.repost === null && this.#public.size > 0));
+  }
+
+  /**
+   * Adds a stream, which has everything up to `from`. `view` counts for the first stream of a timeline; later ones share what is there. It may be
+   * newer than what the feed has delivered: the relations that it holds already then come again, and change nothing.
+   */
+  join(timeline: Timeline, stream: FeedStream, from: Position, view: AudienceView): void {
+    const key = keyOf(timeline);
+    let audience = this.#byTimeline.get(key);
+    if (audience === undefined) {
+      const { viewerId, blocked, blockedBy, muted, followees, replyPolicy } = view;
+      const sets = {
+        blocked: new Set(blocked),
+        blockedBy: new Set(blockedBy),
+        muted: new Set(muted),
+        ...(followees && { followees: new Set(followees) }),
+      };
+      audience = { timeline, view: { viewerId, owners: new Set(), ...sets, ...(replyPolicy && { replyPolicy }) }, streams: new Map() };
+      this.#byTimeline.set(key, audience);
+      if (viewerId !== null) this.#byViewer.add(viewerId, audience);
+      for (const ownerId of view.owners) this.#addOwner(audience, ownerId);
+      for (const tag of view.tags ?? []) this.#addTag(audience, tag);
+      if (timeline.kind === 'public') this.#public.add(audience);
+    }
+    audience.streams.set(stream, from);
+  }
+
+  leave(timeline: Timeline, stream: FeedStream): void {
+    const key = keyOf(timeline);
+    const audience = this.#byTimeline.get(key);
+    if (audience === undefined || !audience.streams.delete(stream) || audience.streams.size > 0) return;
+    this.#byTimeline.delete(key);
+    this.#public.delete(audience);
+    for (const tag of audience.view.tags ?? []) this.#removeTag(audience, tag);
+    if (timeline.viewerId !== null) this.#byViewer.remove(timeline.viewerId, audience);
+    for (const ownerId of [...audience.view.owners]) this.#removeOwner(audience, ownerId);
+  }
+
+  /** Undefined while nobody has joined the timeline. */
+  find(timeline: Timeline): Audience | undefined {
+    return this.#byTimeline.get(keyOf(timeline));
+  }
+
+  /** Returns whose timelines the event of `from` has changed. */
+  relate(event: DomainEvent, from: UserId): UserId[] {
+    if (changesChoice(event) || 'listId' in event) {
+      for (const audience of this.#byViewer.get(from)) this.#choose(audience, event);
+      return [from];
+    }
+    const to = otherUserOf(event);
+    if (to === undefined) return [];
+    for (const audience of this.#byViewer.get(from)) {
+      const { timeline, view } = audience;
+      const follows = event.type === 'UserFollowed' && !view.blocked.has(to) && !view.blockedBy.has(to);
+      if (follows) view.followees?.add(to);
+      if (follows && isHome(timeline)) this.#addOwner(audience, to);
+      if (event.type === 'UserUnfollowed') view.followees?.delete(to);
+      if (event.type === 'UserUnfollowed' && timeline.kind !== 'user') this.#removeOwner(audience, to);
+      if (event.type === 'UserBlocked') this.#block(audience, view.blocked, to);
+      if (event.type === 'UserUnblocked') view.blocked.delete(to);
+      if (event.type === 'UserMuted') view.muted.add(to);
+      if (event.type === 'UserUnmuted') view.muted.delete(to);
+    }
+    for (const audience of this.#byViewer.get(to)) {
+      if (event.type === 'UserBlocked') this.#block(audience, audience.view.blockedBy, from);
+      if (event.type === 'UserUnblocked') audience.view.blockedBy.delete(from);
+    }
+    return event.type === 'UserBlocked' || event.type === 'UserUnblocked' ? [from, to] : [from];
+  }
+
+  #watching(kind: Timeline['kind'], viewerId: UserId): OpenAudience[] {
+    return [...this.#byViewer.get(viewerId)].filter(({ timeline }) => timeline.kind === kind);
+  }
+
+  /** A block also ends the follow. */
+  #block(audience: OpenAudience, blocks: Set<UserId>, otherId: UserId): void {
+    blocks.add(otherId);
+    audience.view.followees?.delete(otherId);
+    if (audience.timeline.kind !== 'user') this.#removeOwner(audience, otherId);
+  }
+
+  /** The viewer has changed followed hashtags, or a list. */
+  #choose(audience: OpenAudience, event: DomainEvent): void {
+    const { timeline, view } = audience;
+    if (event.type === 'TagFollowed') this.#addTag(audience, keyOfTag(event.tag));
+    if (event.type === 'TagUnfollowed') this.#removeTag(audience, keyOfTag(event.tag));
+    if (timeline.kind !== 'list' || !('listId' in event) || event.listId !== timeline.listId) return;
+    if (event.type === 'ListMemberAdded' && (event.memberId === view.viewerId || view.followees?.has(event.memberId)))
+      this.#addOwner(audience, event.memberId);
+    if (event.type === 'ListMemberRemoved') this.#removeOwner(audience, event.memberId);
+    if (event.type === 'ListReplyPolicyChanged') view.replyPolicy = event.replyPolicy;
+    if (event.type === 'ListDeleted') for (const ownerId of view.owners) this.#removeOwner(audience, ownerId);
+  }
+
+  #broughtByTag(post: Entry, namespace: string): OpenAudience[] {
+    return post.hashtags
+      .flatMap(({ key }) => [...this.#byTag.get(key)])
+      .filter(({ view }) => comesByTag(post, view.tags!, view, namespace));
+  }
+
+  #addTag(audience: OpenAudience, tag: string): void {
+    if (!isHome(audience.timeline)) return;
+    (audience.view.tags ??= new Set()).add(tag);
+    this.#byTag.add(tag, audience);
+  }
+
+  #removeTag(audience: OpenAudience, tag: string): void {
+    audience.view.tags?.delete(tag);
+    this.#byTag.remove(tag, audience);
+  }
+
+  #addOwner(audience: OpenAudience, ownerId: UserId): void {
+    audience.view.owners.add(ownerId);
+    this.#byOwner.add(ownerId, audience);
+  }
+
+  #removeOwner(audience: OpenAudience, ownerId: UserId): void {
+    audience.view.owners.delete(ownerId);
+    this.#byOwner.remove(ownerId, audience);
+  }
+}
+
+/** What waits for a slow subscriber goes where it does not show any more. */
+function dropHidden(audience: Audience, changedAt: Position, namespace: string): void {
+  for (const [stream, from] of audience.streams) {
+    if (comparePositions(changedAt, from) > 0) stream.drop((item) => !stillShows(audience, item, namespace));
+  }
+}
+
+function keyOf(timeline: Timeline): string {
+  const { kind, viewerId } = timeline;
+  const about = kind === 'user' ? timeline.ownerId : kind === 'public' ? timeline.tag : kind === 'list' ? timeline.listId : null;
+  return `${kind}/${about ?? ''}/${viewerId ?? ''}`;
+}
+
+/** Undefined if the events, which are in the order of the log, take nothing back. */
+export function takenBackBy(events: readonly FeedEvent[]): TakenBack | undefined {
+  const last = new Map<string, Position>();
+  const note = (position: Position, ...ids: readonly string[]) => void last.set(ids.join(' '), position);
+  for (const { event, user, position } of events) {
+    const other = otherUserOf(event);
+    if (other !== undefined) note(position, user, other);
+    else if (changesAccount(event)) note(position, user);
+    else if (event.type === 'PostDeleted') note(position, event.postId);
+    else if (event.type === 'PostEdited') note(position, 'text', event.postId);
+    else if (event.type === 'RepostUndone') note(position, event.postId, user);
+    else if (event.type === 'PostUnliked') note(position, 'like', event.postId, user);
+  }
+  if (last.size === 0) return undefined;
+  return {
+    since(position, ...ids) {
+      const at = last.get(ids.join(' '));
+      return at !== undefined && comparePositions(at, position) > 0;
+    },
+  };
+}
+
+/** Who is followed, blocked or muted, or is so no more. */
+export function otherUserOf(event: DomainEvent): UserId | undefined {
+  if (event.type === 'UserFollowed' || event.type === 'UserUnfollowed') return event.followeeId;
+  if (event.type === 'UserBlocked' || event.type === 'UserUnblocked') return event.blockedId;
+  return event.type === 'UserMuted' || event.type === 'UserUnmuted' ? event.mutedId : undefined;
+}
+
+/** Of words and hashtags. */
+const changesChoice = ({ type }: DomainEvent) => changesMutedWords.includes(type) || changesTags.includes(type);
+
+export function changesAccount({ type }: DomainEvent): boolean {
+  return (
+    type === 'AccountSuspended' ||
+    type === 'AccountDeleted' ||
+    type === 'AccountRestored' ||
+    type === 'AccountLimited' ||
+    type === 'AccountUnlimited'
+  );
+}

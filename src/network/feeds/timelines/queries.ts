@@ -1,0 +1,148 @@
+import type { LogId, UserId } from '../../../events/ids.ts';
+import type { PostId } from '../../content/posts/events.ts';
+import { readPage, readPages } from '../../../projections/pages.ts';
+import type { List, Page, PageRange } from '../../../projections/pages.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import type { PostColumns, PostRow } from '../../model/rows.ts';
+import { hiddenFrom, isBlocked, showsNobodyHidden } from '../../visibility/accounts-sql.ts';
+import { entryRows, postColumns, postRow } from '../../model/rows.ts';
+import { live } from '../../model/live-schema.ts';
+import { isLimited } from '../../moderation/cases/limited.ts';
+import { isMeantFor, maySee } from '../../visibility/sql.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import { readPagesWithHistory } from './history-pages.ts';
+
+// Lists of entries: (place, post_id, reposted_by). A post stands at its own place, a repost, like or bookmark at that of its event.
+
+/** What of a profile to read besides its plain posts. */
+export interface ProfileFilter {
+  /** `to-self`: only replies to the user's own posts. */
+  readonly replies: boolean | 'to-self';
+  readonly reposts: boolean;
+}
+
+/** SQL of a boolean over a row of `posts`: may it stand in a public list? */
+export const isListedFor = (viewer: string): string => `(${showsNobodyHidden(viewer)} and not ${isLimited('posts.author_id')})`;
+
+/** `$3` is who looks; null when nobody is signed in. */
+const everybody: List = {
+  name: 'public-timeline',
+  schema: live,
+  with: `${hiddenFrom('$3::uuid')},`,
+  entries: (condition) => `
+    select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and not history and ${isListedFor('$3::uuid')} and ${condition}`,
+};
+
+export function readPublicTimeline(session: Session, logId: LogId, viewer: UserId | null, range: PageRange): Promise<Page<PostRow>> {
+  return readPage(session, logId, everybody, entryRows, range, [viewer]);
+}
+
+/** `$4` is the tag. */
+const withHashtag: List = {
+  name: 'hashtag-timeline',
+  schema: live,
+  with: `${hiddenFrom('$3::uuid')},`,
+  entries: (condition) => `
+    select place, post_id, null::uuid as reposted_by from ${live}.hashtags
+    where tag = $4 and exists (select from ${live}.posts where posts.id = post_id and ${isListedFor('$3::uuid')}) and ${condition}`,
+};
+
+export function readHashtagTimeline(
+  session: Session,
+  logId: LogId,
+  viewer: UserId | null,
+  tag: string,
+  range: PageRange,
+): Promise<Page<PostRow>> {
+  return readPage(session, logId, withHashtag, entryRows, range, [viewer, tag]);
+}
+
+/** What `$3` likes, or has bookmarked. */
+const marked = (table: 'likes' | 'bookmarks'): List => ({
+  name: table,
+  schema: live,
+  entries: (condition) => `
+    select place, post_id, null::uuid as reposted_by from ${live}.${table}
+    where user_id = $3 and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$3')})
+      and ${condition}`,
+});
+const markedLists = { likes: marked('likes'), bookmarks: marked('bookmarks') };
+
+export function readMarkedPosts(
+  session: Session,
+  logId: LogId,
+  table: keyof typeof markedLists,
+  user: UserId,
+  range: PageRange,
+): Promise<Page<PostRow>> {
+  return readPage(session, logId, markedLists[table], entryRows, range, [user]);
+}
+
+/** SQL of a boolean over a row of `posts`: does `$4` see it on the profile of `owner`? */
+function isOnProfile(replies: ProfileFilter['replies']): string {
+  const isTopLevel = 'in_reply_to is null and not parent_unavailable';
+  const isWanted = replies === 'to-self' ? `(${isTopLevel} or parent_author_id = author_id)` : replies ? 'true' : isTopLevel;
+  return `author_id = owner.id and ${isMeantFor('$4::uuid')} and ${isWanted}`;
+}
+
+/** What `owner` posts and reposts, as `$4` sees it. */
+const profile = ({ replies, reposts }: ProfileFilter): List => ({
+  name: `user-timelines ${replies}${reposts ? ' reposts' : ''}`,
+  schema: live,
+  entries(condition) {
+    const own = `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
+      where not history and ${isOnProfile(replies)} and ${condition}`;
+    const reposted = `select place, post_id, user_id from ${live}.reposts
+      where user_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$4::uuid')})
+        and ${condition}`;
+    const all = reposts ? `(${own}) union all (${reposted})` : own;
+    return `select * from (${all}) entries where not ${isBlocked('$4::uuid', 'owner.id')} and ${condition}`;
+  },
+});
+
+/** In the order of `users`. */
+export function readUserTimelines(
+  session: Session,
+  logId: LogId,
+  viewer: UserId | null,
+  users: readonly UserId[],
+  filter: ProfileFilter,
+  range: PageRange,
+): Promise<Page<PostRow>[]> {
+  return readPagesWithHistory(session, logId, range, {
+    listCount: users.length,
+    regular: (part) => readPages(session, logId, profile(filter), entryRows, part, users, [viewer]),
+    async history({ variant, within, orderBy, limit, values }) {
+      const found = await session.query<PostColumns>({
+        name: `user-history ${filter.replies} ${variant}`,
+        text: `
+          select ${postColumns}, post.created_at, post.place from (select distinct unnest($3::uuid[]) as id) owner cross join lateral (
+            select * from ${live}.posts where history and ${isOnProfile(filter.replies)} and ${within} order by ${orderBy} limit ${limit}
+          ) post join ${live}.users on users.id = post.author_id
+          where not ${isBlocked('$4::uuid', 'owner.id')} order by ${orderBy}`,
+        values: [...values, plainArray(users), viewer],
+      });
+      return users.map((user) => found.filter(({ user_id }) => user_id === user).map((columns) => postRow(logId, columns)));
+    },
+  });
+}
+
+/** Direct answers to the post `owner`, as `$4` sees them. */
+const answers: List = {
+  name: 'replies',
+  schema: live,
+  entries: (condition) => `
+    select place, post_id, null::uuid as reposted_by from ${live}.replies
+    where parent_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$4::uuid')})
+      and ${condition}`,
+};
+
+export function readReplies(
+  session: Session,
+  logId: LogId,
+  viewer: UserId | null,
+  posts: readonly PostId[],
+  range: PageRange,
+): Promise<Page<PostRow>[]> {
+  return readPages(session, logId, answers, entryRows, range, posts, [viewer]);
+}

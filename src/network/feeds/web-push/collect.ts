@@ -1,0 +1,94 @@
+import type { Clock } from '../../../platform/clock.ts';
+import type { EventLog, RecordedCommit } from '../../../events/event-log.ts';
+import type { DomainEvent } from '../../../events/event-types.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { comparePositions, lastPositionOf, placeText, positionOf } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { newlyMentioned } from '../../content/edits/events.ts';
+import { concernedInApps } from '../../../api/mastodon/push/concerned.ts';
+import type { AppPushPorts } from '../../../api/mastodon/push/concerned.ts';
+import { timeOfMessage } from '../../messaging/direct-messages/events.ts';
+import { timeOfPost } from '../../content/posts/events.ts';
+import { addresseesOf } from '../timelines/pushes/who-gets-a-push.ts';
+import { pushLifeSeconds } from './queue.ts';
+
+interface Ports extends AppPushPorts {
+  readonly log: EventLog;
+  readonly database: Session;
+  readonly clock: Clock;
+}
+
+/** Nobody reads the log while there is no subscription, so the first one begins at its end. */
+export async function beginCollecting(database: Session, tail: Position | undefined): Promise<void> {
+  if (tail === undefined) return;
+  await database.query({
+    text: `insert into starling.push_checkpoints values ($1, $2)
+      on conflict (log_id) do update set place = excluded.place where not exists (select from starling.push_subscriptions)`,
+    values: [tail.logId, placeText(tail)],
+  });
+}
+
+/** Queues a push for each device that a new post, message or follow request may concern. Returns whether there are subscriptions at all. */
+export async function collect(ports: Ports, signal: AbortSignal): Promise<boolean> {
+  const { log, database } = ports;
+  const [found] = await database.query<{ place: string | null }>({
+    name: 'push-checkpoint',
+    text: 'select (select place from starling.push_checkpoints where log_id = $1) as place from starling.push_subscriptions limit 1',
+    values: [log.id],
+  });
+  if (found === undefined) return false;
+  const tail = (await log.tail())?.position;
+  if (found.place === null || tail === undefined) await beginCollecting(database, tail);
+  else await collectBetween(ports, positionOf(log.id, found.place), tail, signal);
+  return true;
+}
+
+async function collectBetween(ports: Ports, checkpoint: Position, tail: Position, signal: AbortSignal): Promise<void> {
+  // The log has lost its end, or an older one was restored.
+  if (comparePositions(checkpoint, tail) > 0) await advance(ports, checkpoint, tail, []);
+  if (comparePositions(checkpoint, tail) >= 0) return;
+  let from = checkpoint;
+  for await (const commits of ports.log.subscribe(from, signal)) {
+    const to = lastPositionOf(ports.log.id, commits.at(-1)!);
+    if (!(await advance(ports, from, to, commits)) || comparePositions(to, tail) >= 0) return;
+    from = to;
+  }
+}
+
+/** Rows and checkpoint in one statement. False when another gateway was faster: so each post is queued once. */
+async function advance(ports: Ports, from: Position, to: Position, commits: readonly RecordedCommit[]): Promise<boolean> {
+  const { log, database, clock } = ports;
+  const recent = commits.filter(({ time }) => time > clock.now() - pushLifeSeconds * 1_000);
+  const told = recent.flatMap(({ commit, time, events }) =>
+    events.flatMap((event, index) =>
+      concernedBy(event, time, log.namespace).map((user) => ({ user, place: placeText({ logId: log.id, commit, index }) })),
+    ),
+  );
+  const inApps = await concernedInApps(ports, log.id, recent);
+  const columnsOf = (rows: typeof told) => [plainArray(rows.map(({ user }) => user)), plainArray(rows.map(({ place }) => place))];
+  const moved = await database.query({
+    name: 'collect-pushes',
+    text: `with moved as (update starling.push_checkpoints set place = $3 where log_id = $1 and place = $2 returning place),
+      told as (select user_id, place, bool_or(on_site) as on_site
+        from (select *, true from unnest($4::uuid[], $5::bigint[]) union all select *, false from unnest($6::uuid[], $7::bigint[]))
+          as concerned (user_id, place, on_site) group by user_id, place),
+      queued as (insert into starling.pushes (token_hash, place)
+        select token_hash, told.place from told
+        join starling.sessions using (user_id) join starling.push_subscriptions using (token_hash)
+        where (on_site or subscription ? 'app') and exists (select from moved) order by told.place for key share of push_subscriptions)
+      select place from moved`,
+    values: [log.id, placeText(from), placeText(to), ...columnsOf(told), ...columnsOf(inApps)],
+  });
+  return moved.length > 0;
+}
+
+/** What was written long before it was `recorded` comes from an import, and is no news. */
+function concernedBy(event: DomainEvent, recorded: number, namespace: string): readonly UserId[] {
+  if (event.type === 'MessageSent') return timeOfMessage(event.messageId, recorded) === recorded ? event.to : [];
+  // Only the read model knows whether it is a request.
+  if (event.type === 'UserFollowed') return [event.followeeId];
+  if (event.type === 'PostEdited') return newlyMentioned(event, namespace);
+  return event.type === 'PostCreated' && timeOfPost(event.postId, recorded) === recorded ? addresseesOf(event, namespace) : [];
+}

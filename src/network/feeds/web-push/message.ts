@@ -1,0 +1,80 @@
+import type { UserId } from '../../../events/ids.ts';
+import { numberOf, positionOrNull } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
+import type { Translate } from '../../../i18n/catalogue.ts';
+import { directionOf } from '../../../i18n/text.ts';
+import type { Language } from '../../../i18n/text.ts';
+import type { ReadMarks } from '../notifications/read-marks.ts';
+import type { ReadModel } from '../../read-model.ts';
+import type { PostRow } from '../../model/rows.ts';
+import type { Subscription } from './tables.ts';
+
+export interface PushMessage {
+  readonly title: string;
+  readonly body: string;
+  /** What a tap opens, relative to the site: `moderation`. */
+  readonly path: string;
+  /** A later message with the same tag takes its place. */
+  readonly tag: string;
+  /** For the badge. */
+  readonly unread?: number;
+}
+
+export interface Reads {
+  readonly readModel: ReadModel;
+  readonly readMarks: ReadMarks;
+}
+
+const unreadMax = 100;
+/** JSON makes at most 6 bytes of each, and services take 4,096 in all. */
+const [titleCodePointsMax, bodyCodePointsMax] = [120, 300];
+
+/** Undefined unless the recipient's notifications show that post or follow request now, and the device wants its kind. Requests go with mentions. */
+export async function messageAbout(
+  { readModel, readMarks }: Reads,
+  wanted: { readonly recipient: UserId; readonly position: Position },
+  { mentions, answers }: Subscription,
+  t: Translate,
+): Promise<PushMessage | undefined> {
+  const { recipient, position } = wanted;
+  const [told] = (await readModel.notificationsAt([wanted])).notifications;
+  const countUnread = async () =>
+    readModel.countNotifications(recipient, positionOrNull(position.logId, await readMarks.find(recipient)), unreadMax);
+  if (told?.kind === 'FOLLOW_REQUEST' && mentions) {
+    const { actor } = told;
+    const title = t('{name} would like to follow you', { name: actor.name });
+    return { title, body: `@${actor.handle}`, path: 'notifications', tag: actor.id, unread: await countUnread() };
+  }
+  if (!told?.postId || !(told.kind === 'MENTION' || told.kind === 'QUOTE' ? mentions : answers)) return undefined;
+  const [post] = await readModel.postsById([{ id: told.postId, viewer: recipient }]);
+  if (!post) return undefined;
+  const { name, handle } = post.author;
+  const [thread = post.id] = await readModel.threadIds([post.id]);
+  return {
+    title: t(told.kind === 'MENTION' ? '{name} mentioned you' : told.kind === 'QUOTE' ? '{name} quoted you' : '{name} answered', { name }),
+    body: bodyOf(post, await readModel.notificationWarning(recipient, post), t),
+    path: `@${handle}/${numberOf(post.position)}`,
+    tag: thread,
+    unread: await countUnread(),
+  };
+}
+
+/** A locked screen shows nothing that stands behind a warning. */
+export function bodyOf(post: PostRow, filterTitle: string | undefined, t: Translate): string {
+  if (filterTitle !== undefined) return t('Filtered: {title}', { title: filterTitle });
+  return post.contentWarning || post.text || t('A picture|{count} pictures', { count: post.media?.length ?? 1 });
+}
+
+/** What `web/public/service-worker.js` reads. */
+export function payloadOf(message: PushMessage, lang: Language): string {
+  return JSON.stringify({ ...message, ...fitted(message), lang, dir: directionOf(lang) });
+}
+
+export function fitted({ title, body }: Pick<PushMessage, 'title' | 'body'>) {
+  return { title: cut(title, titleCodePointsMax), body: cut(body, bodyCodePointsMax) };
+}
+
+function cut(text: string, max: number): string {
+  const codePoints = Array.from(text);
+  return codePoints.length > max ? `${codePoints.slice(0, max).join('')}…` : text;
+}

@@ -1,0 +1,62 @@
+import type { UserId } from '../../../events/ids.ts';
+import { limits } from '../../../config/limits.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import type { Language } from '../../../i18n/text.ts';
+import { isEnded } from '../../identity/accounts/ended-sessions.ts';
+import type { QueueDefinition } from '../../instance/delivery/queue.ts';
+import type { PushMessage } from './message.ts';
+import type { Subscription } from './tables.ts';
+
+/** After a day it is no news. */
+export const pushLifeSeconds = 24 * 3_600;
+
+export interface QueuedPush {
+  readonly tokenHash: Buffer;
+  readonly userId: UserId;
+  readonly subscription: Subscription;
+  readonly place: string | null;
+  readonly messages: Readonly<Record<Language, PushMessage>> | null;
+}
+
+const isOver = `(${isEnded} or sessions.expires_at <= extract(epoch from now()) * 1000)`;
+const isExpired = `job.created_at < now() - interval '${pushLifeSeconds} seconds'`;
+
+export const pushQueue: QueueDefinition = {
+  name: 'push',
+  table: 'starling.pushes',
+  joins: 'join starling.push_subscriptions using (token_hash) join starling.sessions using (token_hash)',
+  columns: 'token_hash as "tokenHash", user_id as "userId", subscription, job.place, messages',
+  deliverable: `not ${isExpired} and not ${isOver}`,
+  // The subscription, not its host: services throttle single devices, and one user must not be able to pause a service for everyone.
+  destination: `encode(sha256(token_hash || convert_to(subscription->>'endpoint', 'UTF8')), 'hex')`,
+  lane: 'user_id::text',
+  orderBy: 'job.due_at, job.id',
+  backoffMsMax: limits.pushBackoffMsMax,
+};
+
+export async function enqueue(database: Session, users: readonly UserId[], messages: Readonly<Record<string, PushMessage>>): Promise<void> {
+  await database.query({
+    text: `insert into starling.pushes (token_hash, messages)
+      select token_hash, $2::json from starling.sessions join starling.push_subscriptions using (token_hash)
+      where user_id = any($1::uuid[]) and not subscription ? 'app' for key share of push_subscriptions`,
+    values: [plainArray(users), JSON.stringify(messages)],
+  });
+}
+
+/** Unless the session has another one by now. */
+export async function endSubscriptionOf(database: Session, { subscription }: QueuedPush): Promise<void> {
+  await database.query({
+    text: `delete from starling.push_subscriptions where subscription->>'auth' = $1 and subscription->>'endpoint' = $2`,
+    values: [subscription.auth, subscription.endpoint],
+  });
+}
+
+/** Deletes old pushes, and subscriptions whose session only the log has ended. Returns the number of expired pushes. */
+export async function cleanUp(database: Session): Promise<number> {
+  const expired = await database.query({ text: `delete from starling.pushes job where ${isExpired} returning 1` });
+  await database.query({
+    text: `delete from starling.push_subscriptions mine using starling.sessions where sessions.token_hash = mine.token_hash and ${isOver}`,
+  });
+  return expired.length;
+}

@@ -1,0 +1,116 @@
+import type { EventLog } from '../../../events/event-log.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { positionOf } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
+import type { GatewayServices } from '../../../gateway/context.ts';
+import type { SiteKey } from '../../../platform/site-key.ts';
+import type { Translate } from '../../../i18n/catalogue.ts';
+import { languageNames } from '../../../i18n/text.ts';
+import type { Language } from '../../../i18n/text.ts';
+import type { AboutSite } from '../../instance/about/about.ts';
+import { createDeliveryQueue } from '../../instance/delivery/queue.ts';
+import type { AttemptResult, Lease } from '../../instance/delivery/queue.ts';
+import { startDeliveryWorker, WorkerStopping } from '../../instance/delivery/worker.ts';
+import { openAccessToken } from '../../../api/mastodon/push/access-token.ts';
+import { payloadForApp } from '../../../api/mastodon/push/payload.ts';
+import { pushOfMessage } from '../../messaging/direct-messages/push.ts';
+import { collect } from './collect.ts';
+import { messageAbout, payloadOf } from './message.ts';
+import type { PushMessage, Reads } from './message.ts';
+import { createOutcomeHandler } from './outcomes.ts';
+import type { OutcomePorts } from './outcomes.ts';
+import { cleanUp, enqueue, pushQueue } from './queue.ts';
+import type { QueuedPush } from './queue.ts';
+import type { PushSender } from './send.ts';
+import { readKeys } from './tables.ts';
+
+// Each gateway turns new posts into rows of one queue (collect.ts), and sends the rows that it leases. What a row says is read only when it is
+// sent (message.ts), so a block or a deletion holds for pushes that wait. One that a crash repeats replaces itself on the device, by its tag.
+
+export interface WebPush {
+  /** Queues a message for each device on which these users have turned push on, in its language. */
+  push(users: readonly UserId[], messageOf: (t: Translate) => PushMessage): Promise<void>;
+  publicKey(): Promise<string>;
+  /** Origins that need be neither https nor public. */
+  readonly ownServices: readonly string[];
+  wake(): void;
+  close(): Promise<void>;
+}
+
+interface Ports extends Reads, OutcomePorts, Pick<GatewayServices, 'caughtUp'> {
+  readonly siteKey: SiteKey | undefined;
+  readonly log: EventLog;
+  readonly about: AboutSite;
+}
+
+const readModelWaitMs = 1_000;
+const cleanUpEveryMs = 60_000;
+const timeoutMs = 10_000;
+/** Each user has one push on its way at most, so somebody's silent service holds up nobody else. */
+const usersAtOnceMax = 32;
+
+export function startWebPush(ports: Ports, ownServices: readonly string[]): WebPush {
+  const { database, clock, metrics, log, caughtUp, about } = ports;
+  const keys = () => readKeys(database, async () => (await import('./send.ts')).makeKeys());
+  const handleOutcome = createOutcomeHandler(ports);
+  let sender: PushSender | undefined;
+  let cleanedAt = -Infinity;
+
+  async function prepare(signal: AbortSignal): Promise<boolean> {
+    const isUsed = await collect(ports, signal);
+    if (isUsed && clock.monotonicMs() - cleanedAt > cleanUpEveryMs) {
+      cleanedAt = clock.monotonicMs();
+      metrics.webPushes.inc({ outcome: 'expired' }, await cleanUp(database));
+    }
+    return isUsed;
+  }
+
+  async function attempt(push: QueuedPush & Lease, signal: AbortSignal): Promise<AttemptResult> {
+    const position = push.place === null ? undefined : positionOf(log.id, push.place);
+    if (position && !(await caughtUp.waitFor(['network'], position, readModelWaitMs, true))) return { type: 'retry' };
+    const payload = await render(push, position);
+    if (payload === undefined) return { type: 'discard' };
+    const { createPushSender } = await import('./send.ts');
+    sender ??= createPushSender(clock, ownServices);
+    const sending = { keys: await keys(), contact: (await about.read()).contact, signal };
+    // A slow database is not the push service's fault.
+    if (signal.aborted) return { type: 'retry' };
+    const delivery = await sender.send(push.subscription, payload, sending);
+    if (delivery.outcome === 'deferred' && signal.reason instanceof WorkerStopping) return { type: 'retry' };
+    return handleOutcome(push, delivery);
+  }
+
+  /** Returns undefined if the recipient should no longer be notified. */
+  async function render(push: QueuedPush, position: Position | undefined): Promise<string | undefined> {
+    const { subscription, userId: recipient, tokenHash } = push;
+    const { language } = subscription;
+    if (position === undefined) return push.messages?.[language] && payloadOf(push.messages[language], language);
+    const t = (await import('../../../i18n/catalogue.ts')).translatorOf(language);
+    if (subscription.app) {
+      const accessToken = openAccessToken(ports.siteKey, tokenHash.toString('base64url'), subscription.app.sealedToken);
+      return payloadForApp(ports, { recipient, position }, subscription, t, accessToken);
+    }
+    let message = await messageAbout(ports, { recipient, position }, subscription, t);
+    if (subscription.messages) message ??= await pushOfMessage(database, recipient, position, t);
+    return message && payloadOf(message, language);
+  }
+
+  const queue = createDeliveryQueue<QueuedPush>(database, pushQueue);
+  const worker = startDeliveryWorker(ports, { queue, concurrency: usersAtOnceMax, timeoutMs, prepare, attempt });
+  const { wake } = worker;
+  return {
+    async push(users, messageOf) {
+      const { translatorOf } = await import('../../../i18n/catalogue.ts');
+      const languages = Object.keys(languageNames) as Language[];
+      await enqueue(database, users, Object.fromEntries(languages.map((language) => [language, messageOf(translatorOf(language))])));
+      wake();
+    },
+    publicKey: async () => (await keys()).publicKey,
+    ownServices,
+    wake,
+    async close() {
+      await worker.stop();
+      sender?.close();
+    },
+  };
+}

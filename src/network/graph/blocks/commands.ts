@@ -1,0 +1,99 @@
+import { parseUserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { accept, parsed, reject } from '../../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { FollowState } from '../follows/commands.ts';
+import { IdSet } from '../../../actors/id-set.ts';
+import { parseTimed } from '../filters/term.ts';
+import type { Timed } from '../filters/term.ts';
+
+export interface BlocksState {
+  blocked: IdSet | undefined;
+  /** Of mutes for a time. */
+  muteEnds: Record<UserId, number> | null;
+}
+
+export type BlockUser = { readonly type: 'BlockUser'; readonly otherId: UserId };
+export type UnblockUser = { readonly type: 'UnblockUser'; readonly otherId: UserId };
+export type MuteUser = { readonly type: 'MuteUser'; readonly otherId: UserId } & Timed;
+export type UnmuteUser = { readonly type: 'UnmuteUser'; readonly otherId: UserId } & Timed;
+
+const rejections = ['cannot-block-self', 'cannot-mute-self'] as const;
+type Entry<Command extends { readonly type: string }> = CommandEntry<
+  Command,
+  BlocksState & { readonly userId: UserId },
+  (typeof rejections)[number]
+>;
+
+function towards<Command extends BlockUser | UnblockUser | MuteUser | UnmuteUser>(
+  type: Command['type'],
+  decide: Entry<Command>['decide'],
+): Entry<Command> {
+  return {
+    type,
+    format: 4,
+    parse(body) {
+      const otherId = parsed(body['otherId'], parseUserId);
+      return otherId && ({ type, otherId } as Command);
+    },
+    wish: ({ otherId }) => [otherId],
+    topic: ({ otherId }) => otherId,
+    decide,
+  };
+}
+
+const blockUser = towards<BlockUser>('BlockUser', ({ otherId }, { userId, blocked }) => {
+  if (otherId === userId) return reject('cannot-block-self');
+  return blocked?.has(otherId) ? accept() : accept({ type: 'UserBlocked', blockedId: otherId });
+});
+
+const unblockUser = towards<UnblockUser>('UnblockUser', ({ otherId }, { userId, blocked }) => {
+  if (otherId === userId) return reject('cannot-block-self');
+  return blocked?.has(otherId) ? accept({ type: 'UserUnblocked', blockedId: otherId }) : accept();
+});
+
+function timed<Command extends MuteUser | UnmuteUser>(type: Command['type'], decide: Entry<Command>['decide']): Entry<Command> {
+  const plain = towards<Command>(type, (command, state) =>
+    command.otherId === state.userId ? reject('cannot-mute-self') : decide(command, state),
+  );
+  return {
+    ...plain,
+    newerFormat: ({ term, due }) => ((term ?? due) === undefined ? undefined : 6),
+    parse(body) {
+      const [command, times] = [plain.parse(body), parseTimed(body)];
+      return command && times && { ...command, ...times };
+    },
+    wish: ({ otherId, term }) => (term ? [otherId, term.seconds] : [otherId]),
+  };
+}
+
+// Actors do not know whom somebody mutes for good. So a mute that changes nothing is recorded too, and the read models ignore it.
+
+const muteUser = timed<MuteUser>('MuteUser', ({ otherId: mutedId, term }) => {
+  const muted = { type: 'UserMuted', mutedId } as const;
+  return term ? accept(muted, { type: 'MuteTimed', mutedId, until: term.until }) : accept(muted);
+});
+
+const unmuteUser = timed<UnmuteUser>('UnmuteUser', ({ otherId: mutedId, due }, { muteEnds }) =>
+  due === undefined || due === muteEnds?.[mutedId] ? accept({ type: 'UserUnmuted', mutedId }) : accept(),
+);
+
+const changes: Changes<BlocksState & FollowState> = {
+  UserBlocked(state, { blockedId }) {
+    (state.blocked ??= new IdSet()).add(blockedId);
+    state.followees?.delete(blockedId);
+  },
+  UserMuted: (state, { mutedId }) => delete state.muteEnds?.[mutedId],
+  MuteTimed: (state, { mutedId, until }) => ((state.muteEnds ??= {})[mutedId] = until),
+  UserUnmuted: (state, { mutedId }) => delete state.muteEnds?.[mutedId],
+  UserUnblocked(state, { blockedId }) {
+    state.blocked?.delete(blockedId);
+  },
+};
+
+export const blocks = {
+  initial: { blocked: undefined, muteEnds: null } as BlocksState,
+  rejections,
+  commands: [blockUser, unblockUser, muteUser, unmuteUser],
+  changes,
+} as const;

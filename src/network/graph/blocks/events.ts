@@ -1,0 +1,25 @@
+import { defineEvent, eventAbout, isId } from '../../../events/event-types.ts';
+import type { UserId } from '../../../events/ids.ts';
+
+/** It also ends the follows between the two, in both directions, and no other begins while it lasts. */
+export type UserBlocked = { readonly type: 'UserBlocked'; readonly blockedId: UserId };
+export type UserUnblocked = { readonly type: 'UserUnblocked'; readonly blockedId: UserId };
+export type UserMuted = { readonly type: 'UserMuted'; readonly mutedId: UserId };
+export type UserUnmuted = { readonly type: 'UserUnmuted'; readonly mutedId: UserId };
+/** Follows `UserMuted` in its commit. `until`: milliseconds since the epoch. The mute holds until `UserUnmuted`, also beyond that time. */
+export type MuteTimed = { readonly type: 'MuteTimed'; readonly mutedId: UserId; readonly until: number };
+
+export const blockEvents = {
+  UserBlocked: eventAbout<UserBlocked>('UserBlocked', 'blockedId', 2),
+  UserUnblocked: eventAbout<UserUnblocked>('UserUnblocked', 'blockedId', 2),
+  UserMuted: eventAbout<UserMuted>('UserMuted', 'mutedId', 2),
+  UserUnmuted: eventAbout<UserUnmuted>('UserUnmuted', 'mutedId', 2),
+  MuteTimed: defineEvent<MuteTimed, [UserId, number]>({
+    version: 1,
+    generation: 4,
+    personal: [],
+    toFields: ({ mutedId, until }) => [mutedId, until],
+    fits: ([mutedId, until, ...rest]) => isId(mutedId) && Number.isSafeInteger(until) && rest.length === 0,
+    fromFields: ([mutedId, until]) => ({ type: 'MuteTimed', mutedId, until }),
+  }),
+};

@@ -1,0 +1,48 @@
+import { parseUserId } from '../../../events/ids.ts';
+import { pageRange } from '../../../gateway/connections.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import { waitForAtLeast } from '../../model/context.ts';
+import type { AtLeast, Context } from '../../model/context.ts';
+import type { Relation } from '../follows/queries.ts';
+import { checkStorable } from '../../model/payloads.ts';
+import { findSuspended, findSuspendedByHandle, listSuspended } from './suspended.ts';
+import type { SuspendedAccount, SuspendedRelation } from './suspended.ts';
+
+interface ListArguments extends AtLeast {
+  readonly among: SuspendedRelation;
+  readonly first: number | null;
+  readonly after?: string | null;
+}
+
+const flag =
+  (name: keyof Relation) =>
+  ({ id }: SuspendedAccount, _: unknown, { loaders }: Context) =>
+    loaders.relations.flag(id, name);
+
+export const suspendedAccounts = {
+  Query: {
+    async suspendedAccount(_: unknown, { idOrHandle, atLeast }: { idOrHandle: string } & AtLeast, context: Context) {
+      viewerOf(context);
+      await waitForAtLeast(context, ['network'], atLeast);
+      const id = parseUserId(idOrHandle);
+      return id ? findSuspended(context.services.database, id) : findSuspendedByHandle(idOrHandle, context);
+    },
+
+    async suspendedAccounts(_: unknown, { among, first, after, atLeast }: ListArguments, context: Context) {
+      const viewerId = viewerOf(context);
+      const { database, logId } = context.services;
+      checkStorable(after ?? '', 'after');
+      await waitForAtLeast(context, ['network'], atLeast);
+      return listSuspended(database, viewerId, among, after ?? '', pageRange({ first }, 'suspended', logId).count);
+    },
+  },
+
+  SuspendedAccount: {
+    followsViewer: flag('followedBy'),
+    requestedViewer: flag('requestedBy'),
+    viewerFollows: flag('follows'),
+    viewerRequested: flag('requested'),
+    viewerBlocks: flag('blocks'),
+    viewerMutes: flag('mutes'),
+  },
+};

@@ -1,0 +1,53 @@
+import { userIdOf } from '../../../events/ids.ts';
+import type { Handle, UserId } from '../../../events/ids.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { findOther, readHandle } from '../../identity/accounts/names.ts';
+import type { Context } from '../../model/context.ts';
+import { live } from '../../model/live-schema.ts';
+import { hasRequested } from '../follow-requests/queries.ts';
+import { doesFollow } from '../../visibility/accounts-sql.ts';
+
+// A suspension hides an account, but it can be lifted at any time. Users must be able to end their ties to the account before it returns.
+
+/** The profile stays hidden. */
+export interface SuspendedAccount {
+  readonly id: UserId;
+  readonly handle: Handle;
+}
+
+const suspended = `select users.id, handle from ${live}.absences join ${live}.users on users.id = user_id where state = 'suspended'`;
+
+const relations = {
+  FOLLOWERS: doesFollow('users.id', '$1'),
+  FOLLOWING: `(${doesFollow('$1', 'users.id')} or ${hasRequested('$1', 'users.id')})`,
+  REQUESTS: hasRequested('users.id', '$1'),
+};
+export type SuspendedRelation = keyof typeof relations;
+
+/** Like `findOther`, for actions that keep someone away, which also apply to suspended accounts. */
+export async function findActiveOrSuspended(typedHandle: string, context: Context): Promise<UserId | undefined> {
+  return (await findOther(typedHandle, context)) ?? (await findSuspendedByHandle(typedHandle, context))?.id;
+}
+
+export async function findSuspendedByHandle(typed: string, { services }: Context): Promise<SuspendedAccount | undefined> {
+  const handle = readHandle(typed);
+  return handle && findSuspended(services.database, userIdOf(handle, services.namespace));
+}
+
+export async function findSuspended(session: Session, id: UserId): Promise<SuspendedAccount | undefined> {
+  return (await session.query<SuspendedAccount>({ text: `${suspended} and user_id = $1`, values: [id] }))[0];
+}
+
+/** Lists the suspended accounts that are missing from one of the viewer's lists, ordered by handle. */
+export function listSuspended(
+  session: Session,
+  viewer: UserId,
+  relation: SuspendedRelation,
+  afterHandle: string,
+  count: number,
+): Promise<SuspendedAccount[]> {
+  return session.query({
+    text: `${suspended} and ${relations[relation]} and handle > $2 order by handle limit $3`,
+    values: [viewer, afterHandle, count],
+  });
+}

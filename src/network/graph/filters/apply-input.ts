@@ -1,0 +1,76 @@
+import { hash } from 'node:crypto';
+import type { GatewayServices } from '../../../gateway/context.ts';
+import { limits } from '../../../config/limits.ts';
+import type { Random } from '../../../platform/random.ts';
+import { numberOfHex } from '../../../api/mastodon/ids.ts';
+import { checkStorable, userError } from '../../model/payloads.ts';
+import type { UserError } from '../../model/payloads.ts';
+import { filterContexts, upsert } from './filter.ts';
+import type { Filter, FilterAction, FilterContext, Keyword } from './filter.ts';
+import { parseTitle } from './parse-filter.ts';
+import { parseMutedWord } from './parse-word.ts';
+import { patternOf } from './patterns.ts';
+
+type Optional<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | null | undefined };
+
+/** With an `id` it changes that keyword. Without one it adds a keyword, or changes the one that has the same text. */
+export type KeywordInput = Optional<Keyword>;
+
+/** Absent fields stay unchanged. So do null ones, except that `seconds: null` removes the expiry. */
+export type FilterInput = Optional<{
+  title: string;
+  action: FilterAction;
+  contexts: readonly FilterContext[];
+  seconds: number;
+  keywords: readonly KeywordInput[];
+  removeKeywordIds: readonly string[];
+  commandId: string;
+}>;
+
+export const newId = (random: Random): string => numberOfHex(Buffer.from(random.bytes(8)).toString('hex'));
+
+/** Validates the input and returns the filter as it will be. @throws BAD_USER_INPUT */
+export function applyInput(
+  before: Filter,
+  input: FilterInput,
+  { clock, random }: Pick<GatewayServices, 'clock' | 'random'>,
+): Filter | UserError {
+  const title = parseTitle(input.title ?? before.title);
+  if (title === undefined) return userError('filter-title-invalid', 'input', 'title');
+  const contexts = filterContexts.filter((context) => (input.contexts ?? before.contexts).includes(context));
+  if (contexts.length === 0) return userError('filter-contexts-missing', 'input', 'contexts');
+  const kept = before.keywords.filter(({ id }) => !input.removeKeywordIds?.includes(id));
+  const keywords = applyKeywords(kept, input.keywords ?? [], random);
+  if (typeof keywords === 'string') return userError(keywords, 'input', 'keywords');
+  const { seconds } = input;
+  const expiresAt = seconds === undefined ? before.expiresAt : seconds === null ? null : Math.floor(clock.now()) + seconds * 1_000;
+  return { id: before.id, title, action: input.action ?? before.action, contexts, expiresAt, keywords };
+}
+
+function applyKeywords(
+  before: readonly Keyword[],
+  inputs: readonly KeywordInput[],
+  random: Random,
+): readonly Keyword[] | UserError['code'] {
+  if (inputs.length > limits.filterKeywordsMax) return 'too-many-filter-keywords';
+  let keywords = before;
+  const byPattern = new Map(before.map((keyword) => [patternOf(keyword.keyword), keyword]));
+  for (const input of inputs) {
+    const named = keywords.find(({ id }) => id === input.id);
+    const typed = input.keyword ?? named?.keyword ?? '';
+    checkStorable(typed, 'keyword');
+    const valid = parseMutedWord(typed);
+    if (typeof valid === 'string') return valid;
+    const old = named ?? byPattern.get(patternOf(valid.word));
+    const saved = { id: old?.id ?? newId(random), keyword: valid.word, wholeWord: input.wholeWord ?? old?.wholeWord ?? true };
+    if (old) byPattern.delete(patternOf(old.keyword));
+    byPattern.set(patternOf(valid.word), saved);
+    keywords = upsert(keywords, saved);
+  }
+  return keywords;
+}
+
+export function hashOfInput({ title, action, contexts, seconds, keywords, removeKeywordIds }: FilterInput): string {
+  const keywordFields = keywords?.map(({ id, keyword, wholeWord }) => [id, keyword, wholeWord]);
+  return hash('sha256', JSON.stringify([title, action, contexts, String(seconds), keywordFields, removeKeywordIds]), 'base64url');
+}

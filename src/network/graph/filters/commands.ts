@@ -1,0 +1,58 @@
+import { hash } from 'node:crypto';
+import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import { limits } from '../../../config/limits.ts';
+import { patternOf } from './patterns.ts';
+import { parseTimed } from './term.ts';
+import type { Timed } from './term.ts';
+
+interface MutedWordsState {
+  /** When each ends, by `keyOf`. */
+  mutedWords: Record<string, number | null> | null;
+}
+
+type AboutWord<Type> = { readonly type: Type; readonly word: string } & Timed;
+
+const rejections = ['too-many-muted-words'] as const;
+type Entry<Type extends string> = CommandEntry<AboutWord<Type>, MutedWordsState, (typeof rejections)[number]>;
+
+/** Actors and their snapshots hold no text. */
+const keyOf = (word: string): string => hash('sha256', patternOf(word), 'base64url').slice(0, 16);
+
+function entry<const Type extends string>(type: Type, decide: Entry<Type>['decide']): Entry<Type> {
+  return {
+    type,
+    format: 6,
+    parse(body) {
+      const [word, timed] = [parsed(body['word'], storableText), parseTimed(body)];
+      return word && timed ? { type, word, ...timed } : undefined;
+    },
+    wish: ({ word, term }) => [word, term?.seconds ?? null],
+    // Each changes how many more there may be.
+    topic: () => undefined,
+    decide,
+  };
+}
+
+const muteWord = entry('MuteWord', ({ word, term }, { mutedWords }) => {
+  const [before, until] = [mutedWords?.[keyOf(word)], term?.until ?? null];
+  if (before === undefined && Object.keys(mutedWords ?? {}).length >= limits.mutedWordsMax) return reject('too-many-muted-words');
+  return before === until ? accept() : accept({ type: 'WordMuted', word, until });
+});
+
+const unmuteWord = entry('UnmuteWord', ({ word, due }, { mutedWords }) => {
+  const until = mutedWords?.[keyOf(word)];
+  return until === undefined || (due !== undefined && due !== until) ? accept() : accept({ type: 'WordUnmuted', word });
+});
+
+const changes: Changes<MutedWordsState> = {
+  WordMuted: (state, { word, until }) => ((state.mutedWords ??= {})[keyOf(word)] = until),
+  WordUnmuted: (state, { word }) => delete state.mutedWords?.[keyOf(word)],
+};
+
+export const wordMutes = {
+  initial: { mutedWords: null } as MutedWordsState,
+  rejections,
+  commands: [muteWord, unmuteWord],
+  changes,
+} as const;

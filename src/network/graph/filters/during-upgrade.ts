@@ -1,0 +1,64 @@
+import type { Command } from '../../../actors/decider.ts';
+import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import type { ClusterView } from '../../../gateway/context.ts';
+import { limits } from '../../../config/limits.ts';
+import type { Context } from '../../model/context.ts';
+import { payloadOf, refused } from '../../model/payloads.ts';
+import type { Payload } from '../../model/payloads.ts';
+import { filterEvents } from './events.ts';
+import { filterContexts } from './filter.ts';
+import type { Filter } from './filter.ts';
+import { exclusiveWordsOf } from './list-filters.ts';
+import type { ListedFilter } from './list-filters.ts';
+import { deleteWordGroup, idOfWord, saveWordGroup } from './word-groups.ts';
+
+// Filter events cannot be written while some node of the cluster cannot read them. Until then, the filters that such nodes support are stored as word groups.
+
+export function isUpgrading({ cluster }: { readonly cluster: Pick<ClusterView, 'nodes'> }): boolean {
+  return cluster.nodes().some(({ understands }) => understands.events < filterEvents.FilterSaved.generation);
+}
+
+export function fitsWordGroup({ action, contexts, keywords }: Filter): boolean {
+  const hidesEverywhere = action === 'hide' && (['home', 'notifications', 'public'] as const).every((each) => contexts.includes(each));
+  return hidesEverywhere && keywords.every(({ wholeWord }) => wholeWord);
+}
+
+export async function saveAsWordGroup(
+  context: Context,
+  filter: Filter,
+  all: readonly ListedFilter[],
+): Promise<Payload & { filter?: Filter }> {
+  const { database, clock } = context.services;
+  const before = all.find(({ id }) => id === filter.id);
+  if (!before && all.length >= limits.filtersMax) return refused('too-many-filters', 'input');
+  const { expiresAt: until } = filter;
+  const timed = until === null ? {} : { term: { until, seconds: Math.ceil((until - clock.now()) / 1_000) } };
+  const keywords = filter.keywords.map((each) => ({ ...each, id: idOfWord(each.keyword) }));
+  const keptIds = new Set(keywords.map(({ id }) => id));
+  const dropped = (before ? exclusiveWordsOf(before, all) : []).filter((word) => !keptIds.has(idOfWord(word)));
+  const mutes = keywords
+    .filter(({ keyword }) => before?.expiresAt !== until || !before.mutedWords.includes(keyword))
+    .map(({ keyword }): Command => ({ type: 'MuteWord', word: keyword, ...timed }));
+  // Muting comes first, so that a rejected word removes nothing.
+  const payload = await sendAll(context, [...mutes, ...dropped.map(unmute)]);
+  if (payload.userErrors.length > 0) return payload;
+  await saveWordGroup(database, viewerOf(context), filter);
+  return { ...payload, filter: { ...filter, contexts: filterContexts, keywords } };
+}
+
+export async function deleteUnconverted(context: Context, filter: ListedFilter, all: readonly ListedFilter[]): Promise<Payload> {
+  const payload = await sendAll(context, exclusiveWordsOf(filter, all).map(unmute));
+  if (payload.userErrors.length === 0) await deleteWordGroup(context.services.database, viewerOf(context), filter.id);
+  return payload;
+}
+
+const unmute = (word: string): Command => ({ type: 'UnmuteWord', word });
+
+async function sendAll(context: Context, commands: readonly Command[]): Promise<Payload> {
+  let payload: Payload = { userErrors: [] };
+  for (const command of commands) {
+    payload = payloadOf(await sendCommand(context, command, null), 'keywords');
+    if (payload.userErrors.length > 0) break;
+  }
+  return payload;
+}

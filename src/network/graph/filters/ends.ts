@@ -1,0 +1,68 @@
+import type { Command } from '../../../actors/decider.ts';
+import type { Clock } from '../../../platform/clock.ts';
+import type { UserId } from '../../../events/ids.ts';
+import type { ClusterView, GatewayServices } from '../../../gateway/context.ts';
+import { badUserInput } from '../../../gateway/errors.ts';
+import { repeat } from '../../../platform/repeat.ts';
+import { isAway } from '../../visibility/accounts-sql.ts';
+import { live } from '../../model/live-schema.ts';
+import { isUpgrading } from './during-upgrade.ts';
+import { conversionOf, listFilters } from './list-filters.ts';
+import type { Timed } from './term.ts';
+
+// A mute for a time ends by an event, as if its owner had ended it. So no list and no push looks at a clock, and a replay gives the same rows.
+// Every gateway sees to that. The owner's actor records the first who comes, and nothing for a mute that was renewed meanwhile.
+
+const secondsMin = 60;
+const secondsMax = 366 * 86_400;
+const firstLookMs = 5_000;
+const pauseMs = 1_000;
+
+/** What a command says of the `seconds` of an input. @throws BAD_USER_INPUT */
+export function termOf(seconds: number | null | undefined, clock: Clock): Timed {
+  if (seconds === null || seconds === undefined) return {};
+  if (seconds < secondsMin || seconds > secondsMax)
+    throw badUserInput(`"seconds" is ${secondsMin} to ${secondsMax}, a year. Leave it out to mute for good.`);
+  return { term: { seconds, until: Math.round(clock.now()) + seconds * 1_000 } };
+}
+
+type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'> & { readonly cluster: Pick<ClusterView, 'nodes'> };
+
+/** Returns what stops it. */
+export function startEndingMutes(ports: Ports): () => Promise<void> {
+  const failure = 'mutes whose time is up could not be ended: it is tried every minute';
+  // No mute that begins between two looks ends before the second.
+  return repeat(ports, { firstMs: firstLookMs, everyMs: secondsMin * 1_000, failure }, (signal) => endDue(ports, signal));
+}
+
+/** Actors of suspended accounts decide nothing: their mutes end when they are back. */
+const nextEnds = `
+  (select muter as owner, muted, null as word, until from ${live}.mute_ends where not ${isAway('mute_ends.muter')} order by until limit 100)
+  union all
+  (select user_id, null, word, until from ${live}.muted_words
+    where until is not null and not ${isAway('muted_words.user_id')} order by until limit 100)
+  order by until limit 100`;
+
+/** Returns in how many milliseconds there is more to do. */
+async function endDue(ports: Ports, signal: AbortSignal): Promise<number> {
+  const { database, commands, clock } = ports;
+  const ends = await database.query<{ owner: UserId; muted: UserId | null; word: string; until: string }>({ text: nextEnds });
+  for (const { owner, muted, word, until } of ends) {
+    const due = Number(until);
+    if (due > clock.now() || signal.aborted) return Math.max(due - clock.now(), pauseMs);
+    if (muted === null && !isUpgrading(ports)) await convertWordGroups(ports, owner);
+    const command: Command = muted === null ? { type: 'UnmuteWord', word, due } : { type: 'UnmuteUser', otherId: muted, due };
+    await commands.send(owner, command);
+  }
+  return ends.length > 0 ? pauseMs : Infinity;
+}
+
+/** A word group would lose its keyword when the muted word ends. The rows of the groups stay, and are ignored from then on. */
+async function convertWordGroups({ database, commands }: Ports, owner: UserId): Promise<void> {
+  let remaining = await listFilters(database, owner);
+  for (const group of remaining.filter(({ storedAs }) => storedAs === 'word group')) {
+    const { answer } = await commands.send(owner, conversionOf(group, remaining));
+    if (answer.outcome === 'accepted') remaining = remaining.filter((each) => each !== group);
+    else if (answer.outcome !== 'rejected') throw new Error(`a filter could not be converted: ${answer.outcome}`);
+  }
+}

@@ -1,0 +1,72 @@
+import { defineEvent, eventAbout, isText } from '../../../events/event-types.ts';
+import type { EventType } from '../../../events/event-types.ts';
+import { areFilterContexts, isFilterAction, isFilterId } from './filter.ts';
+import type { FilterAction, FilterContext, FilterSettings, Keyword } from './filter.ts';
+
+/** `until`: milliseconds since the epoch, or null for good. It holds until `WordUnmuted`, also beyond that time. */
+export type WordMuted = { readonly type: 'WordMuted'; readonly word: string; readonly until: number | null };
+export type WordUnmuted = { readonly type: 'WordUnmuted'; readonly word: string };
+
+/** Creates a filter or replaces its settings. Keywords have their own events, because apps change several of them in parallel requests. */
+export type FilterSaved = { readonly type: 'FilterSaved'; readonly filterId: string } & FilterSettings;
+type FilterDeleted = { readonly type: 'FilterDeleted'; readonly filterId: string };
+export type FilterKeywordSaved = { readonly type: 'FilterKeywordSaved'; readonly filterId: string } & Keyword;
+type FilterKeywordRemoved = { readonly type: 'FilterKeywordRemoved'; readonly filterId: string; readonly id: string };
+
+export const filterEvents = {
+  WordMuted: defineEvent<WordMuted, [string, number | null]>({
+    version: 1,
+    generation: 4,
+    personal: ['word'],
+    toFields: ({ word, until }) => [word, until],
+    fits: ([word, until, ...rest]) => isText(word) && (until === null || Number.isSafeInteger(until)) && rest.length === 0,
+    fromFields: ([word, until]) => ({ type: 'WordMuted', word, until }),
+  }),
+
+  WordUnmuted: defineEvent<WordUnmuted, [string]>({
+    version: 1,
+    generation: 4,
+    personal: ['word'],
+    toFields: ({ word }) => [word],
+    fits: ([word, ...rest]) => isText(word) && rest.length === 0,
+    fromFields: ([word]) => ({ type: 'WordUnmuted', word }),
+  }),
+
+  FilterSaved: defineEvent<FilterSaved, [string, string, FilterAction, readonly FilterContext[], number | null]>({
+    version: 1,
+    generation: 5,
+    personal: ['title'],
+    toFields: ({ filterId, title, action, contexts, expiresAt }) => [filterId, title, action, contexts, expiresAt],
+    fits: ([filterId, title, action, contexts, expiresAt, ...rest]) =>
+      isFilterId(filterId) &&
+      isText(title) &&
+      isFilterAction(action) &&
+      areFilterContexts(contexts) &&
+      (expiresAt === null || Number.isSafeInteger(expiresAt)) &&
+      rest.length === 0,
+    fromFields: ([filterId, title, action, contexts, expiresAt]) => ({ type: 'FilterSaved', filterId, title, action, contexts, expiresAt }),
+  }),
+
+  FilterDeleted: eventAbout<FilterDeleted>('FilterDeleted', 'filterId', 5),
+
+  FilterKeywordSaved: defineEvent<FilterKeywordSaved, [string, string, string, boolean]>({
+    version: 1,
+    generation: 5,
+    personal: ['keyword'],
+    toFields: ({ filterId, id, keyword, wholeWord }) => [filterId, id, keyword, wholeWord],
+    fits: ([filterId, id, keyword, wholeWord, ...rest]) =>
+      isFilterId(filterId) && isFilterId(id) && isText(keyword) && typeof wholeWord === 'boolean' && rest.length === 0,
+    fromFields: ([filterId, id, keyword, wholeWord]) => ({ type: 'FilterKeywordSaved', filterId, id, keyword, wholeWord }),
+  }),
+
+  FilterKeywordRemoved: defineEvent<FilterKeywordRemoved, [string, string]>({
+    version: 1,
+    generation: 5,
+    personal: [],
+    toFields: ({ filterId, id }) => [filterId, id],
+    fits: (fields) => fields.length === 2 && fields.every(isFilterId),
+    fromFields: ([filterId, id]) => ({ type: 'FilterKeywordRemoved', filterId, id }),
+  }),
+};
+
+export const changesMutedWords = Object.keys(filterEvents) as readonly EventType[];

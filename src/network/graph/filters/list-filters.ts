@@ -1,0 +1,82 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { numberOfText } from '../../../api/mastodon/ids.ts';
+import { filterContexts } from './filter.ts';
+import type { Filter } from './filter.ts';
+import type { CreateFilter } from './filter-commands.ts';
+import { findRules } from './queries.ts';
+import type { MutedWord } from './rules.ts';
+import { findWordGroups, idOfWord } from './word-groups.ts';
+import type { WordGroup } from './word-groups.ts';
+
+export interface ListedFilter extends Filter {
+  readonly storedAs: 'filter' | 'word group' | 'muted word';
+  /** The muted words that exist because of it. A real filter has none. */
+  readonly mutedWords: readonly string[];
+}
+
+/** The words of a group were muted one after another, so they expire slightly later than the group. */
+const expirySkewMs = 60_000;
+
+/** Lists a user's filters. Each muted word is presented as a filter too, since Mastodon apps have no other place for it. */
+export async function listFilters(session: Session, user: UserId): Promise<ListedFilter[]> {
+  // Groups are read first: a converted one is deleted only after its filter is in the read model.
+  const groups = await findWordGroups(session, user);
+  const { words, filters } = await findRules(session, user);
+  const wordsById = new Map(words.map((word) => [idOfWord(word.word), word]));
+  const membersOf = (group: WordGroup) => group.words.flatMap((id) => wordsById.get(id) ?? []);
+  const filterIds = new Set(filters.map(({ id }) => id));
+  const keywordIds = new Set(filters.flatMap(({ keywords }) => keywords.map(({ id }) => id)));
+
+  const present = (
+    storedAs: ListedFilter['storedAs'],
+    { id, title, until }: Omit<WordGroup, 'words'>,
+    members: readonly MutedWord[],
+  ): ListedFilter => ({
+    id: claimId(id, filterIds),
+    title,
+    action: 'hide',
+    contexts: filterContexts,
+    expiresAt: until === null ? null : Math.floor(until),
+    keywords: members.map(({ word }) => ({ id: claimId(idOfWord(word), keywordIds), keyword: word, wholeWord: true })),
+    storedAs,
+    mutedWords: members.filter((member) => (member.until ?? Infinity) <= (until ?? Infinity) + expirySkewMs).map(({ word }) => word),
+  });
+
+  const ofGroups = groups.filter(({ id }) => !filterIds.has(id)).map((group) => present('word group', group, membersOf(group)));
+  const grouped = new Set(ofGroups.flatMap(({ mutedWords }) => mutedWords));
+  const ofWords = words
+    .filter(({ word }) => !grouped.has(word))
+    .map((muted) => present('muted word', { id: idOfWord(muted.word), title: muted.word, until: muted.until }, [muted]));
+  return [...filters.map((filter): ListedFilter => ({ ...filter, storedAs: 'filter', mutedWords: [] })), ...ofGroups, ...ofWords];
+}
+
+/** An id that derives from a word is taken if two groups share the word, or if it was converted to a filter and then muted again. */
+function claimId(preferred: string, taken: Set<string>): string {
+  if (taken.has(preferred)) return claimId(numberOfText(preferred), taken);
+  taken.add(preferred);
+  return preferred;
+}
+
+/** The muted words that none of the user's other filters needs. */
+export function exclusiveWordsOf(filter: ListedFilter, all: readonly ListedFilter[]): string[] {
+  const needed = new Set(all.flatMap(({ id, mutedWords }) => (id === filter.id ? [] : mutedWords)));
+  return filter.mutedWords.filter((word) => !needed.has(word));
+}
+
+/** Turns a word group or a muted word into a real filter with the same ids. Sending it twice is harmless. */
+export function conversionOf(filter: ListedFilter, all: readonly ListedFilter[]): CreateFilter {
+  return { type: 'CreateFilter', filter: plainFilter(filter), replacedWords: exclusiveWordsOf(filter, all), inputHash: filter.id };
+}
+
+/** Drops the fields that describe how a filter is stored. */
+export function plainFilter({ id: filterId, title, action, contexts, expiresAt, keywords }: Filter): Filter {
+  return {
+    id: filterId,
+    title,
+    action,
+    contexts,
+    expiresAt,
+    keywords: keywords.map(({ id, keyword, wholeWord }) => ({ id, keyword, wholeWord })),
+  };
+}

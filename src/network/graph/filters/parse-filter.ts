@@ -1,0 +1,41 @@
+import { parsed, storableText } from '../../../actors/decider.ts';
+import { isRecord } from '../../../platform/json.ts';
+import { limits } from '../../../config/limits.ts';
+import { areFilterContexts, isFilterAction, isFilterId } from './filter.ts';
+import type { Filter, FilterSettings, Keyword } from './filter.ts';
+import { parseMutedWord } from './parse-word.ts';
+
+// Filters as JSON, from another node or from an export. Each function returns undefined for malformed input.
+
+export function parseFilter(json: unknown): Filter | undefined {
+  if (!isRecord(json) || !isFilterId(json['id'])) return undefined;
+  const [settings, keywords] = [parseSettings(json), parseList(json['keywords'], parseKeyword)];
+  return settings && keywords && { id: json['id'], ...settings, keywords };
+}
+
+export function parseSettings(json: unknown): FilterSettings | undefined {
+  if (!isRecord(json)) return undefined;
+  const { action, contexts, expiresAt } = json;
+  const title = parsed(json['title'], parseTitle);
+  const isExpiry = expiresAt === null || (typeof expiresAt === 'number' && new Date(expiresAt).getTime() === expiresAt);
+  if (!title || !isFilterAction(action) || !areFilterContexts(contexts) || !isExpiry) return undefined;
+  return { title, action, contexts: [...new Set(contexts)], expiresAt };
+}
+
+export function parseTitle(typed: string): string | undefined {
+  const title = typed.trim();
+  return title !== '' && title.length <= limits.mutedWordLengthMax ? storableText(title) : undefined;
+}
+
+export function parseKeyword(json: unknown): Keyword | undefined {
+  if (!isRecord(json)) return undefined;
+  const { id, wholeWord } = json;
+  const valid = parseMutedWord(parsed(json['keyword'], storableText) ?? '');
+  return isFilterId(id) && typeof valid !== 'string' && typeof wholeWord === 'boolean' ? { id, keyword: valid.word, wholeWord } : undefined;
+}
+
+export function parseList<Item>(json: unknown, parse: (item: unknown) => Item | undefined): Item[] | undefined {
+  if (!Array.isArray(json) || json.length > limits.filterKeywordsMax) return undefined;
+  const items = json.map((item) => parse(item));
+  return items.every((item) => item !== undefined) ? items : undefined;
+}

@@ -1,0 +1,55 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { live } from '../../model/live-schema.ts';
+import type { PostRow } from '../../model/rows.ts';
+import { patternOfPost } from './patterns.ts';
+import type { Rules } from './rules.ts';
+
+const keywordsOfFilter = `${live}.filter_keywords keywords where (keywords.user_id, keywords.filter_id) = (filters.user_id, filters.id)`;
+
+const rulesOf = (user: UserSql): string => `
+  (select coalesce(json_agg(json_build_object('word', word, 'pattern', pattern, 'until', until) order by place desc), '[]')
+    from ${live}.muted_words where user_id = ${user}) as words,
+  (select coalesce(json_agg(json_build_object('id', id, 'title', title, 'action', action, 'contexts', contexts, 'expiresAt', expires_at, 'keywords', (
+      select coalesce(json_agg(json_build_object('id', id, 'keyword', keyword, 'wholeWord', whole_word, 'pattern', pattern) order by place), '[]')
+      from ${keywordsOfFilter})) order by place), '[]')
+    from ${live}.filters where user_id = ${user}) as filters`;
+
+export async function findRules(session: Session, user: UserId): Promise<Rules> {
+  return (await session.query<Rules>({ name: 'filter-rules', text: `select ${rulesOf('$1')}`, values: [user] }))[0]!;
+}
+
+/** Pages through all users who have rules. The page after the last user is empty. */
+export function findRulesAfter(session: Session, user: UserId | undefined) {
+  const page = 'order by user_id limit 2000';
+  const ownersIn = (table: string) => `(select distinct user_id from ${live}.${table} where user_id > $1 ${page})`;
+  return session.query<{ user_id: UserId } & Rules>({
+    text: `select user_id, ${rulesOf('owners.user_id')} from (${ownersIn('muted_words')} union ${ownersIn('filters')} ${page}) owners order by user_id`,
+    values: [user ?? '00000000-0000-0000-0000-000000000000'],
+  });
+}
+
+const notificationFilters = (viewer: UserSql): string => `${live}.filters where filters.user_id = ${viewer}
+  and 'notifications' = any(filters.contexts) and coalesce(filters.expires_at > extract(epoch from now()) * 1000, true)`;
+
+const hasKeywordIn = (written: string): string => `exists (select from ${keywordsOfFilter} and strpos(${written}, keywords.pattern) > 0)`;
+
+/** SQL of a boolean: does a muted word or a filter hide notifications about this post? Most users have neither, which is checked once per statement. */
+export function hasMutedWord(viewer: UserSql, post: `${string}.${string}`): string {
+  const muted = `select from ${live}.muted_words where muted_words.user_id = ${viewer}`;
+  const written = 'concat(post_patterns.pattern, poll_patterns.pattern)';
+  const hiding = `select from ${notificationFilters(viewer)} and filters.action = 'hide'`;
+  return `((exists (${muted}) or exists (${hiding})) and coalesce((
+    select exists (${muted} and strpos(${written}, muted_words.pattern) > 0) or exists (${hiding} and ${hasKeywordIn(written)})
+    from ${live}.post_patterns left join ${live}.poll_patterns using (post_id) where post_patterns.post_id = ${post}
+      and (select author_id from ${live}.posts filtered where filtered.id = post_patterns.post_id) <> ${viewer}), false))`;
+}
+
+/** The title of a filter that matches a post in the recipient's notifications. A push shows it in place of the text. */
+export async function findNotificationWarning(session: Session, recipient: UserId, post: PostRow): Promise<string | undefined> {
+  if (post.author.id === recipient) return undefined;
+  const text = `select title from ${notificationFilters('$1')} and ${hasKeywordIn('$2')} order by place limit 1`;
+  const [filter] = await session.query<{ title: string }>({ name: 'notification-warning', text, values: [recipient, patternOfPost(post)] });
+  return filter?.title;
+}

@@ -1,0 +1,107 @@
+import { table } from '../../../projections/tables/table.ts';
+import type { EventAbout } from '../../../projections/tables/table.ts';
+import { rowsIfPostHas } from '../../content/posts/events.ts';
+import type { PostContent } from '../../content/posts/events.ts';
+import type { FilterKeywordSaved, FilterSaved } from './events.ts';
+import { patternOf, patternOfKeyword, patternOfPost } from './patterns.ts';
+
+const mutedWords = table({
+  name: 'muted_words',
+  columns: {
+    user_id: 'uuid not null',
+    pattern: 'text collate "C" not null',
+    place: 'bigint not null',
+    word: 'text not null',
+    // Milliseconds since the epoch.
+    until: 'bigint',
+  },
+  key: ['user_id', 'pattern'],
+  indexes: { muted_words_by_end: '(until) where until is not null' },
+  addedBy: { WordMuted: ({ word, until }, { user }) => ({ user_id: user, pattern: patternOf(word), word, until }) },
+  removedBy: {
+    WordMuted: ({ word }, { user }) => ({ user_id: user, pattern: patternOf(word) }),
+    WordUnmuted: ({ word }, { user }) => ({ user_id: user, pattern: patternOf(word) }),
+    AccountDeleted: (_, { user }) => ({ user_id: user }),
+  },
+});
+
+const filters = table({
+  name: 'filters',
+  columns: {
+    user_id: 'uuid not null',
+    id: 'text collate "C" not null',
+    place: 'bigint not null',
+    title: 'text not null',
+    action: 'text not null',
+    contexts: 'text[] not null',
+    // Milliseconds since the epoch.
+    expires_at: 'bigint',
+  },
+  key: ['user_id', 'id'],
+  addedBy: { FilterSaved: filterRow },
+  changedBy: { FilterSaved: filterRow },
+  removedBy: {
+    FilterDeleted: ({ filterId }, { user }) => ({ user_id: user, id: filterId }),
+    AccountDeleted: (_, { user }) => ({ user_id: user }),
+  },
+});
+
+function filterRow({ filterId, title, action, contexts, expiresAt }: FilterSaved, { user }: EventAbout) {
+  return { user_id: user, id: filterId, title, action, contexts: contexts.join(' '), expires_at: expiresAt };
+}
+
+const filterKeywords = table({
+  name: 'filter_keywords',
+  columns: {
+    user_id: 'uuid not null',
+    filter_id: 'text collate "C" not null',
+    id: 'text collate "C" not null',
+    place: 'bigint not null',
+    keyword: 'text not null',
+    whole_word: 'boolean not null',
+    pattern: 'text collate "C" not null',
+  },
+  key: ['user_id', 'filter_id', 'id'],
+  addedBy: { FilterKeywordSaved: keywordRow },
+  changedBy: { FilterKeywordSaved: keywordRow },
+  removedBy: {
+    FilterKeywordRemoved: ({ filterId, id }, { user }) => ({ user_id: user, filter_id: filterId, id }),
+    FilterDeleted: ({ filterId }, { user }) => ({ user_id: user, filter_id: filterId }),
+    AccountDeleted: (_, { user }) => ({ user_id: user }),
+  },
+});
+
+function keywordRow({ filterId, id, keyword, wholeWord }: FilterKeywordSaved, { user }: EventAbout) {
+  return { user_id: user, filter_id: filterId, id, keyword, whole_word: wholeWord, pattern: patternOfKeyword({ keyword, wholeWord }) };
+}
+
+/** Of posts that tell somebody, so that SQL leaves muted ones out of notifications and their count. A plain post has no row. */
+const postPatterns = table({
+  name: 'post_patterns',
+  columns: { post_id: 'uuid not null', place: 'bigint not null', pattern: 'text collate "C" not null' },
+  key: ['post_id'],
+  addedBy: {
+    PostCreated: rowsIfPostHas(['parent', 'talk', 'quote', 'mention', 'poll'], ({ postId, text, details }) => ({
+      post_id: postId,
+      pattern: patternOfPost({ ...details, text, poll: undefined }),
+    })),
+    PostEdited: ({ postId, text, details }) => ({ post_id: postId, pattern: patternOfPost({ ...details, text, poll: undefined }) }),
+  },
+  removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  appendedByReplay: true,
+});
+
+const pollPatternOf = ({ postId, details }: PostContent) =>
+  details?.poll ? { post_id: postId, pattern: patternOfPost({ text: '', poll: details.poll }) } : [];
+
+/** Poll options have their own row, because an edit repeats them only if it changes them. */
+const pollPatterns = table({
+  name: 'poll_patterns',
+  columns: { post_id: 'uuid not null', place: 'bigint not null', pattern: 'text collate "C" not null' },
+  key: ['post_id'],
+  addedBy: { PostCreated: pollPatternOf },
+  changedBy: { PostEdited: pollPatternOf },
+  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+});
+
+export const filterTables = [mutedWords, filters, filterKeywords, postPatterns, pollPatterns];

@@ -1,0 +1,36 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { numberOfText } from '../../../api/mastodon/ids.ts';
+import type { Filter } from './filter.ts';
+import { stablePatternOf } from './patterns.ts';
+
+// Before events of generation 5, a filter was a title over some muted words, stored in `app_notes`. Such a word group keeps working and keeps its ids.
+// It becomes a real filter when it is first changed, or when one of its owner's muted words is about to expire.
+
+export interface WordGroup {
+  readonly id: string;
+  readonly title: string;
+  readonly until: number | null;
+  /** See `idOfWord`. */
+  readonly words: readonly string[];
+}
+
+/** The same for all spellings of a word. */
+export const idOfWord = (word: string): string => numberOfText(stablePatternOf(word));
+
+const groupsOfUser = `starling.app_notes where user_id = $1 and kind = 'filter'`;
+
+export async function findWordGroups(session: Session, user: UserId): Promise<WordGroup[]> {
+  const text = `select value from ${groupsOfUser} order by name`;
+  return (await session.query<{ value: WordGroup }>({ name: 'word-groups', text, values: [user] })).map(({ value }) => value);
+}
+
+export async function saveWordGroup(session: Session, user: UserId, { id, title, expiresAt, keywords }: Filter): Promise<void> {
+  const group: WordGroup = { id, title, until: expiresAt, words: keywords.map(({ keyword }) => idOfWord(keyword)) };
+  const text = `insert into starling.app_notes values ($1, 'filter', $2, $3) on conflict (user_id, kind, name) do update set value = $3`;
+  await session.query({ text, values: [user, id, JSON.stringify(group)] });
+}
+
+export async function deleteWordGroup(session: Session, user: UserId, id: string): Promise<void> {
+  await session.query({ text: `delete from ${groupsOfUser} and name = $2`, values: [user, id] });
+}

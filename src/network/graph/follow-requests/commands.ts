@@ -1,0 +1,47 @@
+import { accept, parsed, reject } from '../../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import { parseUserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
+
+export interface LockState {
+  locked: boolean;
+}
+
+const changeLock: CommandEntry<{ readonly type: 'ChangeLock'; readonly locked: boolean }, LockState, never> = {
+  type: 'ChangeLock',
+  format: 6,
+  parse: ({ locked }) => (typeof locked === 'boolean' ? { type: 'ChangeLock', locked } : undefined),
+  wish: ({ locked }) => [locked],
+  topic: () => 'lock',
+  decide: ({ locked }, state) => (locked === state.locked ? accept() : accept({ type: locked ? 'AccountLocked' : 'AccountUnlocked' })),
+};
+
+/** An actor does not know its followers. So each is recorded, and the order of the log decides what it does. */
+function aboutFollower<const Type extends string>(
+  type: Type,
+  event: 'FollowerAccepted' | 'FollowerRemoved',
+): CommandEntry<{ readonly type: Type; readonly followerId: UserId }, { readonly userId: UserId }, 'cannot-follow-self'> {
+  return {
+    type,
+    format: 6,
+    parse(body) {
+      const followerId = parsed(body['followerId'], parseUserId);
+      return followerId && { type, followerId };
+    },
+    wish: ({ followerId }) => [followerId],
+    topic: ({ followerId }) => followerId,
+    decide: ({ followerId }, { userId }) => (followerId === userId ? reject('cannot-follow-self') : accept({ type: event, followerId })),
+  };
+}
+
+const changes: Changes<LockState> = {
+  AccountLocked: (state) => (state.locked = true),
+  AccountUnlocked: (state) => (state.locked = false),
+};
+
+export const locks = {
+  initial: { locked: false } as LockState,
+  rejections: [],
+  commands: [changeLock, aboutFollower('AcceptFollower', 'FollowerAccepted'), aboutFollower('RemoveFollower', 'FollowerRemoved')],
+  changes,
+} as const;

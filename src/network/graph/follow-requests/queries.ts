@@ -1,0 +1,44 @@
+import type { DomainEvent } from '../../../events/event-types.ts';
+import type { LogId, UserId } from '../../../events/ids.ts';
+import { placeText, positionOrNull } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { live } from '../../model/live-schema.ts';
+
+/** SQL of a boolean. */
+export const hasRequested = (follower: UserSql, followee: UserSql): string =>
+  `exists (select from ${live}.follow_requests where (follower, followee) = (${follower}, ${followee}))`;
+
+export interface Logged {
+  readonly event: DomainEvent;
+  readonly user: UserId;
+  readonly position: Position;
+}
+
+/** For each event that may begin follows: whose follows it has brought into force. Of requests, those that have ended since are left out, and some may have held before. */
+export async function findFollowsBegun(session: Session, logId: LogId, events: readonly Logged[]) {
+  const found = await session.query<{ read_at: string | null; followers: UserId[] }>({
+    name: 'follows-begun',
+    text: `
+      select (select place from starling.checkpoints where projection = '${live}') as read_at, case
+          when said.is_wish then array(select said.follower::text where held.place is null)
+          when said.follower is null then array(select follower::text from ${live}.follows
+            where followee = said.followee and place between held.place and said.place)
+          else array(select follower::text from ${live}.follows
+            where (follower, followee) = (said.follower, said.followee) and place between held.place and said.place)
+        end as followers
+      from unnest($1::boolean[], $2::uuid[], $3::uuid[], $4::bigint[]) with ordinality as said (is_wish, follower, followee, place, number)
+      left join lateral (select place from ${live}.locks
+        where user_id = said.followee and place < said.place and (ended is null or ended >= said.place) limit 1) held on true
+      order by number`,
+    values: [
+      events.map(({ event }) => event.type === 'UserFollowed'),
+      events.map(({ event, user }) => (event.type === 'UserFollowed' ? user : event.type === 'FollowerAccepted' ? event.followerId : null)),
+      events.map(({ event, user }) => (event.type === 'UserFollowed' ? event.followeeId : user)),
+      events.map(({ position }) => placeText(position)),
+    ].map((column) => plainArray(column)),
+  });
+  return { position: positionOrNull(logId, found[0]?.read_at ?? null), followers: found.map(({ followers }) => followers) };
+}

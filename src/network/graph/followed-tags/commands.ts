@@ -1,0 +1,54 @@
+import { hash } from 'node:crypto';
+import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import { limits } from '../../../config/limits.ts';
+import { keyOfTag } from './events.ts';
+import type { WithTag } from './events.ts';
+
+interface TagsState {
+  /** By `hashOf`. */
+  followedTags: Record<string, true> | null;
+}
+
+const rejections = ['too-many-followed-tags'] as const;
+type Entry<Type extends string> = CommandEntry<WithTag<Type>, TagsState, (typeof rejections)[number]>;
+
+/** Actors and their snapshots hold no text. */
+const hashOf = (tag: string): string => hash('sha256', keyOfTag(tag), 'base64url').slice(0, 16);
+
+function entry<const Type extends string>(type: Type, decide: Entry<Type>['decide']): Entry<Type> {
+  return {
+    type,
+    format: 6,
+    parse(body) {
+      const tag = parsed(body['tag'], storableText);
+      return tag ? { type, tag } : undefined;
+    },
+    wish: ({ tag }) => [tag],
+    // Each changes how many more there may be.
+    topic: () => undefined,
+    decide,
+  };
+}
+
+const followTag = entry('FollowTag', ({ tag }, state) => {
+  if (state.followedTags?.[hashOf(tag)]) return accept();
+  if (Object.keys(state.followedTags ?? {}).length >= limits.followedTagsMax) return reject('too-many-followed-tags');
+  return accept({ type: 'TagFollowed', tag });
+});
+
+const unfollowTag = entry('UnfollowTag', ({ tag }, state) =>
+  state.followedTags?.[hashOf(tag)] ? accept({ type: 'TagUnfollowed', tag }) : accept(),
+);
+
+const changes: Changes<TagsState> = {
+  TagFollowed: (state, { tag }) => ((state.followedTags ??= {})[hashOf(tag)] = true),
+  TagUnfollowed: (state, { tag }) => delete state.followedTags?.[hashOf(tag)],
+};
+
+export const followedTags = {
+  initial: { followedTags: null } as TagsState,
+  rejections,
+  commands: [followTag, unfollowTag],
+  changes,
+} as const;

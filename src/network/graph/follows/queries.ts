@@ -1,0 +1,105 @@
+import type { LogId, UserId } from '../../../events/ids.ts';
+import type { PostId } from '../../content/posts/events.ts';
+import { positionOf } from '../../../events/position.ts';
+import { readPages } from '../../../projections/pages.ts';
+import type { List, Page, PageRange, Rows } from '../../../projections/pages.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { isAway, isBlocked } from '../../visibility/accounts-sql.ts';
+import { userColumns, userRow } from '../../model/rows.ts';
+import type { UserColumns, UserRow } from '../../model/rows.ts';
+import { live } from '../../model/live-schema.ts';
+import { hasRequested } from '../follow-requests/queries.ts';
+import { sharedStatement } from '../../model/shared-statement.ts';
+import type { Position } from '../../../events/position.ts';
+
+/** Lists of users that a user or a post has. */
+export type UserList = 'followers' | 'following' | 'requests' | 'likedBy' | 'repostedBy' | 'blocked' | 'muted';
+
+/** A user in such a list. `position` and `relatedAt` are those of the event that brought the user there; of blocks and mutes no time is kept. */
+export interface RelatedUserRow {
+  readonly user: UserRow;
+  readonly relatedAt: number | null;
+  readonly position: Position;
+}
+
+/** How one user stands to another. */
+export interface Relation {
+  readonly follows: boolean;
+  readonly followedBy: boolean;
+  readonly blocks: boolean;
+  readonly blockedBy: boolean;
+  readonly mutes: boolean;
+  readonly requested: boolean;
+  readonly requestedBy: boolean;
+  /** The other one has to be asked, by whoever wants to follow. */
+  readonly locked: boolean;
+}
+
+/**
+ * `own`: the column that says whose list it is. Whom `$4` blocks, or is blocked by, is left out, and shows nobody either. The list of blocks is for its
+ * owner alone.
+ */
+function listOf(name: UserList, table: string, own: string, column: string, at = 'null::bigint'): List {
+  const other = `${table}.${column}` as const;
+  const others = `and not ${isBlocked('$4::uuid', other)}`;
+  const ofProfile = `${others} and not ${isBlocked('$4::uuid', 'owner.id')}`;
+  const ofBlocks = `and ${own} = $4::uuid and not ${isAway(other)}`;
+  const shown = name === 'blocked' ? ofBlocks : table === 'follows' ? ofProfile : others;
+  return {
+    name,
+    schema: live,
+    entries: (condition) =>
+      `select ${other} as other, place, ${at} as related_at from ${live}.${table} where ${own} = owner.id ${shown} and ${condition}`,
+  };
+}
+
+const lists: { readonly [Name in UserList]: List } = {
+  followers: listOf('followers', 'follows', 'followee', 'follower', 'followed_at'),
+  following: listOf('following', 'follows', 'follower', 'followee', 'followed_at'),
+  requests: listOf('requests', 'follow_requests', 'followee', 'follower', 'followed_at'),
+  likedBy: listOf('likedBy', 'likes', 'post_id', 'user_id', 'reacted_at'),
+  repostedBy: listOf('repostedBy', 'reposts', 'post_id', 'user_id', 'reacted_at'),
+  blocked: listOf('blocked', 'blocks', 'blocker', 'blocked'),
+  muted: listOf('muted', 'mutes', 'muter', 'muted'),
+};
+
+export const relatedRows: Rows<UserColumns & { readonly related_at: string | null }, RelatedUserRow> = {
+  columns: `page.place, page.related_at, ${userColumns}`,
+  from: `page join ${live}.users on users.id = page.other`,
+  toRow: (logId, found) => ({
+    user: userRow(found),
+    relatedAt: found.related_at === null ? null : Number(found.related_at),
+    position: positionOf(logId, found.place),
+  }),
+};
+
+/** The lists of users or posts, in their order. Who came last stands first. */
+export function readUserLists(
+  session: Session,
+  logId: LogId,
+  viewer: UserId | null,
+  list: UserList,
+  owners: readonly (UserId | PostId)[],
+  range: PageRange,
+): Promise<Page<RelatedUserRow>[]> {
+  return readPages(session, logId, lists[list], relatedRows, range, owners, [viewer]);
+}
+
+/** How `viewer` stands to each of `others`, in their order. */
+export function findRelations(session: Session, viewer: UserId | null, others: readonly UserId[]): Promise<Relation[]> {
+  return readRelations(session, { viewer, others });
+}
+
+const readRelations = sharedStatement<Relation, 'others'>(
+  'relations',
+  ['others'],
+  `select
+    exists (select from ${live}.follows where follower = asked.viewer and followee = other.id) as follows,
+    exists (select from ${live}.follows where follower = other.id and followee = asked.viewer) as "followedBy",
+    exists (select from ${live}.blocks where blocker = asked.viewer and blocked = other.id) as blocks,
+    exists (select from ${live}.blocks where blocker = other.id and blocked = asked.viewer) as "blockedBy",
+    exists (select from ${live}.mutes where muter = asked.viewer and muted = other.id) as mutes,
+    ${hasRequested('asked.viewer', 'other.id')} as requested, ${hasRequested('other.id', 'asked.viewer')} as "requestedBy",
+    exists (select from ${live}.locks where user_id = other.id and ended is null) as locked
+  from unnest(asked.others::uuid[]) with ordinality as other (id, number) order by other.number`,
+);

@@ -1,0 +1,44 @@
+import type { UserId } from '../../../events/ids.ts';
+import { table } from '../../../projections/tables/table.ts';
+import { wasDeleted } from '../../identity/accounts/absences.ts';
+
+/** Who follows whom. A block ends the follows between the two, and while it lasts no other begins. What has to wait stands in `locks/tables.ts`. */
+export const follows = table({
+  name: 'follows',
+  columns: {
+    follower: 'uuid not null',
+    followee: 'uuid not null',
+    place: 'bigint not null',
+    // Milliseconds since the epoch.
+    followed_at: 'bigint not null',
+  },
+  key: ['follower', 'followee'],
+  indexes: {
+    followers_by_place: '(followee, place)',
+    following_by_place: '(follower, place)',
+  },
+  addedBy: {
+    UserFollowed: ({ followeeId }, { user, time }) => ({ follower: user, followee: followeeId, followed_at: time }),
+  },
+  unless: [
+    wasDeleted('new.followee'),
+    'exists (select from schema.blocks where (blocker, blocked) = (new.followee, new.follower))',
+    'exists (select from schema.blocks where (blocker, blocked) = (new.follower, new.followee))',
+  ],
+  removedBy: {
+    UserUnfollowed: ({ followeeId }, { user }) => ({ follower: user, followee: followeeId }),
+    FollowerRemoved: ({ followerId }, { user }) => ({ follower: followerId, followee: user }),
+    UserBlocked: ({ blockedId }, { user }) => between(user, blockedId),
+    // Those that came while it lasted, where both are applied together.
+    UserUnblocked: ({ blockedId }, { user }) => between(user, blockedId),
+  },
+  countedIn: { 'users.follower_count': 'followee', 'users.following_count': 'follower' },
+  appendedByReplay: true,
+});
+
+function between(one: UserId, other: UserId) {
+  return [
+    { follower: one, followee: other },
+    { follower: other, followee: one },
+  ];
+}

@@ -1,0 +1,71 @@
+import { hash } from 'node:crypto';
+import { networkOf } from '../../../gateway/attempts/client-network.ts';
+import type { GatewayContext } from '../../../gateway/context.ts';
+import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
+import { limits } from '../../../config/limits.ts';
+import type { KeptTables } from '../../../projections/migrate.ts';
+
+/** What is remembered between two steps of a log-in, which may reach two gateways. No backup has it: a restore must not revive what was used. */
+export const challengesTable: KeptTables = {
+  name: 'challenges',
+  schema: 'starling',
+  sql: `
+  create table if not exists starling.challenges (
+    -- Hashes: of the kind with the secret, and of the user or address whose limit it counts against.
+    key bytea primary key,
+    asker bytea not null,
+    expires_at timestamptz not null,
+    content text not null
+  );
+  create index if not exists challenges_by_asker on starling.challenges (asker);
+  create index if not exists challenges_by_expiry on starling.challenges (expires_at)`,
+};
+
+/** Secrets of one kind, each good once. That of another kind is unknown here. */
+export function challengesOf<Content extends object>(kind: string, lifeMs: number = limits.challengeMs) {
+  const keyOf = (secret: string) => hash('sha256', `${kind} ${secret}`, 'buffer');
+  const reading =
+    (text: string) =>
+    async ({ services }: GatewayContext, secret: string): Promise<Content | undefined> => {
+      const [row] = await services.database.query<{ content: string }>({ text, values: [keyOf(secret)] });
+      return row && (JSON.parse(row.content) as Content);
+    };
+
+  return {
+    /** Returns the secret. @throws RATE_LIMITED */
+    async make(context: GatewayContext, content: Content): Promise<string> {
+      const secret = newSecret(context);
+      const { client, max } = quotaOf(context, kind);
+      const asker = hash('sha256', client, 'buffer');
+      const made = await context.services.database.query({
+        text: `with swept as (delete from starling.challenges where key in (
+            select key from starling.challenges where expires_at <= now() for update skip locked))
+          insert into starling.challenges select $1, $2, now() + interval '${lifeMs} milliseconds', $3
+          where (select count(*) from starling.challenges where asker = $2 and expires_at > now()) < ${max}
+          returning 1`,
+        values: [keyOf(secret), asker, JSON.stringify(content)],
+      });
+      if (made.length === 0) throw apiError('RATE_LIMITED', undefined, { retryAfterMs: limits.challengeMs });
+      return secret;
+    },
+    /** Of several who come at once, one gets it. */
+    take: reading('delete from starling.challenges where key = $1 and expires_at > now() returning content'),
+    peek: reading('select content from starling.challenges where key = $1 and expires_at > now()'),
+  };
+}
+
+const begunByOperation = new WeakMap<GatewayContext, number>();
+
+/** Signed-in users have their own limit, which strangers at the same IP address cannot use up. @throws RATE_LIMITED */
+function quotaOf(context: GatewayContext, kind: string): { readonly client: string; readonly max: number } {
+  if (context.viewerId !== null) return { client: context.viewerId, max: limits.challengesPerUserMax };
+  const begun = (begunByOperation.get(context) ?? 0) + 1;
+  begunByOperation.set(context, begun);
+  if (begun > limits.challengesPerOperationMax)
+    throw apiError('RATE_LIMITED', `One operation can begin at most ${limits.challengesPerOperationMax} logins.`, { retryAfterMs });
+  return { client: `${kind} ${networkOf(context.asker.address)}`, max: limits.challengesPerAddressMax };
+}
+
+export function newSecret({ services }: GatewayContext): string {
+  return Buffer.from(services.random.bytes(32)).toString('base64url');
+}

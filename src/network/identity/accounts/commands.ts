@@ -1,0 +1,197 @@
+import type { Handle } from '../../../events/ids.ts';
+import { parseHandle, userIdOf } from '../../../events/ids.ts';
+import type { Operated } from '../../model/operated.ts';
+import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import { formatOfOperators, parseOperated } from '../../model/operated.ts';
+import { areFaces } from './events.ts';
+import type { Faces } from './events.ts';
+
+/** UTF-16 units of a display name, a bio and a password hash as they travel: what the gateway lets through, and argon2id with room to grow. */
+const nameLengthMax = 4_096;
+const bioLengthMax = 8_192;
+const passwordHashLengthMax = 512;
+
+export interface AccountState {
+  /** For ever: a handle is never given again. */
+  registered: boolean;
+  standing: 'active' | 'suspended' | 'deleted';
+}
+
+export type RegisterUser = {
+  readonly type: 'RegisterUser';
+  readonly handle: Handle;
+  readonly name: string;
+  readonly passwordHash: string;
+  /** At the identity provider. In the same commit, since it may be the only way in. */
+  readonly identity?: string;
+};
+
+/** What is absent stays as it is. */
+export type UpdateProfile = { readonly type: 'UpdateProfile'; readonly name?: string; readonly bio?: string };
+/** The same with pictures, which older nodes would pass over. */
+export type ChangeFaces = { readonly type: 'ChangeFaces'; readonly faces: Faces } & Omit<UpdateProfile, 'type'>;
+
+/** The gateway has demanded a proof. */
+export type ChangePassword = {
+  readonly type: 'ChangePassword';
+  readonly passwordHash: string;
+  /** The one that asks, by the hash of its token: all others end. */
+  readonly keptSession?: string;
+} & Operated;
+export type EndSessions = { readonly type: 'EndSessions' };
+/** The gateway has demanded a proof. */
+export type DeleteAccount = { readonly type: 'DeleteAccount' } & Operated;
+export type SuspendAccount = { readonly type: 'SuspendAccount' } & Required<Operated>;
+export type RestoreAccount = { readonly type: 'RestoreAccount' } & Required<Operated>;
+
+const rejections = ['handle-taken', 'account-suspended'] as const;
+type Entry<Command extends { readonly type: string }> = CommandEntry<Command, AccountState, (typeof rejections)[number]>;
+
+const registerUser: Entry<RegisterUser> = {
+  type: 'RegisterUser',
+  format: 3,
+  newerFormat: ({ identity }) => (identity === undefined ? undefined : 6),
+  parse(body) {
+    const handle = parsed(body['handle'], parseHandle);
+    const name = parsed(body['name'], storableText);
+    const passwordHash = parsed(body['passwordHash'], parsePasswordHash);
+    const identity = parsed(body['identity'], parseDigest);
+    if (!handle || name === undefined || !passwordHash) return undefined;
+    if (name.length > nameLengthMax || typeof identity !== typeof body['identity']) return undefined;
+    return { type: 'RegisterUser', handle, name, passwordHash, ...(identity && { identity }) };
+  },
+  // A handle taken in the stream of another user could be taken twice.
+  ownerOf: ({ handle }, namespace) => userIdOf(handle, namespace),
+  wish: ({ handle, name }) => [handle, name],
+  topic: () => undefined,
+  decide({ handle, name, passwordHash, identity }, state) {
+    if (state.registered) return reject('handle-taken');
+    const registered = { type: 'UserRegistered', handle, name, passwordHash } as const;
+    return identity === undefined ? accept(registered) : accept(registered, { type: 'IdentityLinked', identity });
+  },
+};
+
+const updateProfile: Entry<UpdateProfile> = {
+  type: 'UpdateProfile',
+  format: 4,
+  parse(body) {
+    const name = body['name'] === undefined ? undefined : parsed(body['name'], storableText);
+    const bio = body['bio'] === undefined ? undefined : parsed(body['bio'], storableText);
+    if (typeof body['name'] !== typeof name || typeof body['bio'] !== typeof bio) return undefined;
+    if ((name?.length ?? 0) > nameLengthMax || (bio?.length ?? 0) > bioLengthMax) return undefined;
+    return { type: 'UpdateProfile', ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) };
+  },
+  wish: ({ name, bio }) => [name ?? null, bio ?? null],
+  topic: () => undefined,
+  decide: ({ name, bio }) =>
+    name === undefined && bio === undefined
+      ? accept()
+      : accept({ type: 'ProfileChanged', ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) }),
+};
+
+const changeFaces: Entry<ChangeFaces> = {
+  type: 'ChangeFaces',
+  format: 6,
+  parse(body) {
+    const texts = updateProfile.parse(body);
+    return texts && areFaces(body['faces']) ? { ...texts, type: 'ChangeFaces', faces: body['faces'] } : undefined;
+  },
+  wish: ({ name, bio, faces: { avatar, header } }) => [
+    name ?? null,
+    bio ?? null,
+    ...[avatar, header].map((face) => (face === null ? '' : (face?.id ?? null))),
+  ],
+  topic: () => undefined,
+  decide: ({ faces, ...texts }) => accept({ ...texts, ...faces, type: 'ProfileChanged' }),
+};
+
+/** SHA-256 in base64url. */
+export const parseDigest = (text: string): string | undefined => (/^[\w-]{43}$/.test(text) ? text : undefined);
+
+export const parsePasswordHash = (text: string): string | undefined =>
+  text.length <= passwordHashLengthMax ? storableText(text) : undefined;
+
+const changePassword: Entry<ChangePassword> = {
+  type: 'ChangePassword',
+  format: 4,
+  newerFormat: (command) => (command.keptSession === undefined ? formatOfOperators(command) : 5),
+  parse(body) {
+    const passwordHash = parsed(body['passwordHash'], parsePasswordHash);
+    const keptSession = parsed(body['keptSession'], parseDigest);
+    if (!passwordHash || typeof keptSession !== typeof body['keptSession']) return undefined;
+    return { type: 'ChangePassword', passwordHash, ...(keptSession !== undefined && { keptSession }), ...parseOperated(body) };
+  },
+  wish: () => [],
+  topic: () => undefined,
+  decide: ({ passwordHash, keptSession, byOperator }) =>
+    accept({ type: 'PasswordChanged', passwordHash, ...(keptSession !== undefined && { keptSession }), ...(byOperator && { byOperator }) }),
+};
+
+const endSessions: Entry<EndSessions> = {
+  type: 'EndSessions',
+  format: 5,
+  parse: () => ({ type: 'EndSessions' }),
+  wish: () => [],
+  topic: () => undefined,
+  decide: () => accept({ type: 'SessionsEnded' }),
+};
+
+const deleteAccount: Entry<DeleteAccount> = {
+  type: 'DeleteAccount',
+  format: 5,
+  parse: (body) => ({ type: 'DeleteAccount', ...parseOperated(body) }),
+  wish: () => [],
+  topic: () => undefined,
+  decide: ({ byOperator }) => accept({ type: 'AccountDeleted', ...(byOperator && { byOperator }) }),
+};
+
+const suspendAccount: Entry<SuspendAccount> = {
+  type: 'SuspendAccount',
+  format: 5,
+  parse: () => ({ type: 'SuspendAccount', byOperator: true }),
+  wish: () => [],
+  topic: () => undefined,
+  decide: (_, { standing }) => (standing === 'suspended' ? accept() : accept({ type: 'AccountSuspended' })),
+};
+
+const restoreAccount: Entry<RestoreAccount> = {
+  type: 'RestoreAccount',
+  format: 5,
+  parse: () => ({ type: 'RestoreAccount', byOperator: true }),
+  wish: () => [],
+  topic: () => undefined,
+  decide: (_, { standing }) => (standing === 'suspended' ? accept({ type: 'AccountRestored' }) : accept()),
+};
+
+/**
+ * Why nothing is decided for this user, or undefined where it is. Who is suspended can do nothing, but operators can go on; who is deleted is as if
+ * never there, except that the handle is taken, and that operators still close what the user has reported.
+ */
+export function refusalOf(command: { readonly type: string } & Operated, { registered, standing }: AccountState) {
+  if (command.type === 'RegisterUser') return undefined;
+  if (!registered || (standing === 'deleted' && command.type !== 'CloseReport')) return 'user-not-found';
+  return standing === 'suspended' && !command.byOperator ? 'account-suspended' : undefined;
+}
+
+const changes: Changes<AccountState> = {
+  UserRegistered(state) {
+    state.registered = true;
+  },
+  AccountSuspended(state) {
+    state.standing = 'suspended';
+  },
+  AccountRestored(state) {
+    state.standing = 'active';
+  },
+  AccountDeleted(state) {
+    state.standing = 'deleted';
+  },
+};
+
+export const account = {
+  initial: { registered: false, standing: 'active' } as AccountState,
+  rejections,
+  commands: [registerUser, updateProfile, changeFaces, changePassword, endSessions, deleteAccount, suspendAccount, restoreAccount],
+  changes,
+} as const;

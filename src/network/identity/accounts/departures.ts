@@ -1,0 +1,94 @@
+import type { UserEvent } from '../../../events/event-types.ts';
+import type { PostId } from '../../content/posts/events.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { runAll } from '../../../projections/postgres/database.ts';
+import { inSchema } from '../../../projections/tables/table-sql.ts';
+import type { CleanUp } from '../../../projections/projection.ts';
+import { takeAway } from '../../../projections/tables/projection-of.ts';
+import type { Table } from '../../../projections/tables/table.ts';
+
+// Everybody stops seeing a deleted account at once (absences.ts). Its rows, which may be many, go in steps between the batches of the log: each step
+// does what events would that take back a part of what the user did, and of what others did to the user.
+
+/** Rows of one step: others wait for their events for so long. */
+const rowsPerStep = 100;
+
+interface Found {
+  readonly type: UserEvent['type'];
+  readonly user_id: UserId;
+  /** The post, or the other user. */
+  readonly about: string;
+  readonly author_id: UserId | null;
+}
+
+/** What the user did with posts, and others with the user's oldest ones. */
+const marks = (type: string, table: string) =>
+  ['user_id = $1', 'post_id in (select id from oldest)']
+    .map(
+      (which) => `(select '${type}', user_id, post_id, (select author_id from schema.posts where id = post_id)
+        from schema.${table} where ${which} limit ${rowsPerStep})`,
+    )
+    .join(' union ');
+const relations = (type: string, table: string, from: string, to: string) =>
+  [from, to]
+    .map((column) => `(select '${type}', ${from}, ${to}, null::uuid from schema.${table} where ${column} = $1 limit ${rowsPerStep})`)
+    .join(' union ');
+
+/** The end of a post takes all that others did with it. That may be very much, so it goes first. */
+const found = `
+  with oldest as materialized (select id from schema.posts where author_id = $1 order by place limit ${rowsPerStep})
+  select * from (
+    (select 'PostDeleted' as type, $1::uuid as user_id, id as about, null::uuid as author_id from oldest
+      where ${['likes', 'reposts', 'bookmarks'].map((table) => `not exists (select from schema.${table} where post_id = id)`).join(' and ')}
+      and not exists (select from schema.notifications where about = id and kind not in ('REPLY', 'CONVERSATION', 'QUOTE')))
+    union ${marks('PostUnliked', 'likes')}
+    union ${marks('RepostUndone', 'reposts')}
+    union ${marks('BookmarkRemoved', 'bookmarks')}
+    union ${relations('UserUnfollowed', 'follows', 'follower', 'followee')}
+    union ${relations('UserUnfollowed', 'follow_requests', 'follower', 'followee')}
+    union ${relations('UserUnblocked', 'blocks', 'blocker', 'blocked')}
+    union ${relations('UserUnmuted', 'mutes', 'muter', 'muted')}
+  ) rows limit ${rowsPerStep}`;
+
+const someNotifications = `delete from schema.notifications where ctid = any(array(
+  select ctid from schema.notifications where recipient = $1 limit ${rowsPerStep})) returning 1`;
+
+function eventOf({ type, about, author_id: authorId }: Found): UserEvent {
+  const post = { postId: about as PostId, authorId: authorId! };
+  const other = about as UserId;
+  if (type === 'UserUnfollowed') return { type, followeeId: other };
+  if (type === 'UserUnblocked') return { type, blockedId: other };
+  if (type === 'UserUnmuted') return { type, mutedId: other };
+  if (type === 'PostUnliked' || type === 'RepostUndone') return { type, ...post };
+  return { type: type as 'PostDeleted' | 'BookmarkRemoved', postId: post.postId };
+}
+
+/** One account after the other, in the order of the log: so a replay ends with the same rows. */
+export function departuresOf(tables: readonly Table[]): CleanUp {
+  const leaving = `from schema.absences where state = 'leaving'`;
+  return {
+    after: 'AccountDeleted',
+
+    isNeeded: async (session, schema) => (await session.query({ text: inSchema(`select ${leaving} limit 1`, schema) })).length > 0,
+
+    async step(session, schema) {
+      const statement = (name: string, sql: string, ...values: string[]) => ({
+        name: `${schema} ${name}`,
+        text: inSchema(sql, schema),
+        values,
+      });
+      const query = <Row extends object>(...parts: Parameters<typeof statement>) => session.query<Row>(statement(...parts));
+      const [first] = await query<{ user_id: UserId; place: string }>('leaving', `select user_id, place ${leaving} order by place limit 1`);
+      if (first === undefined) return false;
+      const { user_id: user, place } = first;
+      const rows = await query<Found>('rows of leaving', found, user);
+      const events = rows.map((row) => ({ event: eventOf(row), about: { user: row.user_id, time: 0, place: Number(place) } }));
+      await takeAway(session, schema, tables, events);
+      // Its answer is waited for only in the end, since the events of others wait meanwhile.
+      if (rows.length > 0) await runAll(session, [statement('notifications of leaving', someNotifications, user)]);
+      else if ((await query('notifications of leaving', someNotifications, user)).length === 0)
+        await query('gone', `update schema.absences set state = 'gone' where user_id = $1`, user);
+      return true;
+    },
+  };
+}

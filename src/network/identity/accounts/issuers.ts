@@ -1,0 +1,68 @@
+import type { UserId } from '../../../events/ids.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import type { GatewayServices } from '../../../gateway/context.ts';
+import { isAway } from '../../visibility/accounts-sql.ts';
+import { waitForLogTail } from '../../model/context.ts';
+import type { Context } from '../../model/context.ts';
+import { live } from '../../model/live-schema.ts';
+import { admitModerator } from '../roles/roles.ts';
+import type { Role } from '../roles/roles.ts';
+
+// Reset links and invitations are valid only while their issuer has held the role without interruption. This is checked against the
+// moderation record on every use, so neither a crash nor a restored backup can bring a revoked one back.
+
+export interface Issuer {
+  /** Null for the command line. */
+  readonly id: UserId | null;
+  readonly role: Role;
+  /** How often the issuer had been demoted or suspended before. Unlike a log position, this survives a copy to another log engine. */
+  readonly term: number | null;
+}
+
+export const commandLine: Issuer = { id: null, role: 'OPERATOR', term: null };
+
+/** Returns the viewer, who must be a moderator or an operator. @throws UNAUTHENTICATED @throws FORBIDDEN */
+export async function admitIssuer(context: Context): Promise<Issuer & { readonly id: UserId }> {
+  const { services } = context;
+  const id = viewerOf(context);
+  const role = services.operators.named.includes(id) ? 'OPERATOR' : 'MODERATOR';
+  await waitForLogTail(services);
+  // The term is read first, so a concurrent demotion either fails the role check or ends this term.
+  const [current] = await services.database.query<{ term: number }>({ text: `select ${termOf('$1', '$2')} as term`, values: [id, role] });
+  await admitModerator(context);
+  return { id, role, term: current!.term };
+}
+
+/** SQL condition on a row of `table`. `operators` is a parameter with the ids of the named operators, or null if they are unknown. */
+export function hasValidIssuer(table: 'links' | 'invitations', operators: `$${number}`): string {
+  return `(issuer_id is null or (
+    (issuer_role = 'MODERATOR' or ${operators}::uuid[] is null or issuer_id = any(${operators}::uuid[]))
+    and not ${isAway(`${table}.issuer_id`)}
+    and issuer_term = ${termOf('issuer_id', 'issuer_role')}))`;
+}
+
+function termOf(user: string, role: string): string {
+  return `(select count(*)::integer from ${live}.mod_record entry
+    where entry.user_id = ${user} and ('SUSPEND' = any(entry.measures) or (entry.kind = 'ROLE_TAKEN' and ${role} = 'MODERATOR')))`;
+}
+
+/**
+ * A change of `--operators` leaves no event, so a starting gateway deletes what the change has revoked.
+ * An empty list is more likely a forgotten flag: the operators' links and invitations are then refused, but kept.
+ */
+export async function applyOperatorChanges({
+  database,
+  operators,
+  logger,
+}: Pick<GatewayServices, 'database' | 'operators' | 'logger'>): Promise<void> {
+  if (operators.named.length === 0) return;
+  const byFormerOperator = `issuer_role = 'OPERATOR' and issuer_id <> all($1::uuid[])`;
+  const [revoked] = await database.query<{ invitations: number; links: number }>({
+    text: `with invitations as (delete from starling.invitations where ${byFormerOperator} returning 1),
+        links as (delete from starling.links where (${byFormerOperator}) or (ends_on_promotion and user_id = any($1::uuid[])) returning 1)
+      select (select count(*)::integer from invitations) as invitations, (select count(*)::integer from links) as links`,
+    values: [operators.named],
+  });
+  if (revoked && revoked.invitations + revoked.links > 0)
+    logger.warn(revoked, 'invitations or account links were revoked because --operators has changed: every gateway needs the same list');
+}

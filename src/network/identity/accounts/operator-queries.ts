@@ -1,0 +1,80 @@
+import type { Handle, UserId } from '../../../events/ids.ts';
+import type { PostId } from '../../content/posts/events.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { live } from '../../model/live-schema.ts';
+
+// What operators read, on the command line: everything, whoever is hidden from whom.
+
+export interface AccountRow {
+  readonly id: UserId;
+  readonly handle: Handle;
+  readonly name: string;
+  readonly createdAt: number;
+  readonly posts: number;
+  readonly followers: number;
+  readonly following: number;
+  readonly suspended: boolean;
+}
+
+export interface AccountFilter {
+  readonly prefix: string;
+  readonly onlySuspended: boolean;
+  /** The last ones to register first; otherwise in the order of handles. */
+  readonly newest: boolean;
+  /** Where the page before ended. */
+  readonly after: Handle | null;
+  readonly count: number;
+}
+
+/** A suspended user has a row in `absences`, and a deleted one too. */
+const everybody = `${live}.users left join ${live}.absences on user_id = id`;
+const isSuspended = "state = 'suspended'";
+const isNotDeleted = `(state is null or ${isSuspended})`;
+/** A range of the index by handles. No character of a handle comes after "z". */
+const begins = (prefix: string) => `handle >= ${prefix} and handle < ${prefix} || '~'`;
+
+/** Without deleted accounts. `total`: of all pages together. */
+export async function listAccounts(
+  session: Session,
+  { prefix, onlySuspended, newest, after, count }: AccountFilter,
+): Promise<{ readonly accounts: readonly AccountRow[]; readonly total: number }> {
+  const chosen = `from ${everybody} where ${begins('$1::text')} and ${onlySuspended ? isSuspended : isNotDeleted}`;
+  const beyond = newest ? `users.place < (select place from ${live}.users where handle = $2)` : 'handle > $2';
+  // A float8 arrives as a number, a bigint as text.
+  const accounts = await session.query<AccountRow>({
+    text: `select id, handle, name, created_at::float8 as "createdAt", post_count::float8 as posts,
+      follower_count::float8 as followers, following_count::float8 as following, state is not null as suspended
+      ${chosen} and ($2::text is null or ${beyond}) order by ${newest ? 'users.place desc' : 'handle'} limit $3`,
+    values: [prefix, after, count],
+  });
+  const ofAway = (states: string) =>
+    `(select count(*) from ${live}.absences join ${live}.users on id = user_id where ${begins('$1::text')} and ${states})`;
+  // To count all who are there one by one would take seconds for a million.
+  const total = onlySuspended
+    ? ofAway(isSuspended)
+    : `(select count(*) from ${live}.users where ${begins('$1::text')}) - ${ofAway(`not (${isSuspended})`)}`;
+  const [all] = await session.query<{ total: string }>({ text: `select ${total} as total`, values: [prefix] });
+  return { accounts, total: Number(all!.total) };
+}
+
+export async function isDeletedAccount(session: Session, handle: Handle): Promise<boolean> {
+  const text = `select from ${everybody} where handle = $1 and not ${isNotDeleted}`;
+  return (await session.query({ text, values: [handle] })).length > 0;
+}
+
+/** Handles that somebody may have meant who typed this one: of nearly the same length. */
+export async function similarHandles(session: Session, typed: string, count: number): Promise<readonly Handle[]> {
+  const alike = (where: string) =>
+    `(select handle from ${everybody} where ${isNotDeleted} and abs(length(handle) - $1) <= 2 and ${where} limit $3)`;
+  const sameInitial = begins('$2::text');
+  const rows = await session.query<{ handle: Handle }>({
+    text: `${alike(sameInitial)} union all ${alike(`not (${sameInitial})`)} limit $3`,
+    values: [typed.length, typed.slice(0, 1), count],
+  });
+  return rows.map(({ handle }) => handle);
+}
+
+export async function findAuthor(session: Session, post: PostId): Promise<{ readonly id: UserId; readonly handle: Handle } | undefined> {
+  const text = `select users.id, handle from ${live}.posts join ${live}.users on users.id = author_id where posts.id = $1`;
+  return (await session.query<{ id: UserId; handle: Handle }>({ text, values: [post] }))[0];
+}

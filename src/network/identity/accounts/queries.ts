@@ -1,0 +1,70 @@
+import type { Handle, UserId } from '../../../events/ids.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import type { UserColumns, UserRow } from '../../model/rows.ts';
+import { isAway } from '../../visibility/accounts-sql.ts';
+import { userColumns, userRow } from '../../model/rows.ts';
+import { live } from '../../model/live-schema.ts';
+import type { KeptWays } from './ways-in.ts';
+
+/** What a log-in needs to know of a user. */
+export interface Credentials {
+  readonly userId: UserId;
+  readonly passwordHash: string;
+  /** A place of the log: sessions that were opened before it have ended. */
+  readonly sessionsFrom: string;
+  readonly suspended: boolean;
+}
+
+/** In the order asked for; null for who is not there. */
+export async function findUsersById(session: Session, ids: readonly UserId[]): Promise<(UserRow | null)[]> {
+  if (ids.length === 0) return [];
+  const found = await session.query<UserColumns>({
+    name: 'users-by-id',
+    text: `select ${userColumns} from ${live}.users where id = any($1::uuid[]) and not ${isAway('users.id')}`,
+    values: [plainArray(ids)],
+  });
+  const byId = new Map(found.map((columns) => [columns.user_id, userRow(columns)]));
+  return ids.map((id) => byId.get(id) ?? null);
+}
+
+export async function findUserByHandle(session: Session, handle: Handle): Promise<UserRow | null> {
+  const [found] = await session.query<UserColumns>({
+    name: 'user-by-handle',
+    text: `select ${userColumns} from ${live}.users where handle = $1 and not ${isAway('users.id')}`,
+    values: [handle],
+  });
+  return found ? userRow(found) : null;
+}
+
+/** What a log-in needs to know; null for who is not there, or is deleted. */
+export async function findCredentials(session: Session, who: Handle | UserId, by: 'handle' | 'id' = 'handle'): Promise<Credentials | null> {
+  const [found] = await session.query<{ id: UserId; password_hash: string; sessions_from: string; suspended: boolean }>({
+    name: `credentials-by-${by}`,
+    text: `select id, password_hash, sessions_from, state is not null as suspended
+      from ${live}.users left join ${live}.absences on user_id = id where ${by} = $1 and coalesce(state, 'suspended') = 'suspended'`,
+    values: [who],
+  });
+  return found
+    ? { userId: found.id, passwordHash: found.password_hash, sessionsFrom: found.sessions_from, suspended: found.suspended }
+    : null;
+}
+
+/** The ways in that a user has had since this place of the log, or longer. */
+export async function findWaysUpTo(session: Session, userId: UserId, place: string): Promise<KeptWays> {
+  const old = (table: string) => `from ${live}.${table} where user_id = $1 and place <= $2`;
+  const [found] = await session.query<KeptWays>({
+    text: `select array(select key_id ${old('passkeys')} union all select code_hash ${old('recovery_codes')}) as kept,
+      exists (select ${old('identities')}) as "keepsIdentity"`,
+    values: [userId, place],
+  });
+  return found!;
+}
+
+export async function findRecoveryCode(session: Session, userId: UserId) {
+  const [found] = await session.query<{ codeHash: string; madeAt: number }>({
+    text: `select code_hash as "codeHash", made_at::float8 as "madeAt" from ${live}.recovery_codes where user_id = $1`,
+    values: [userId],
+  });
+  return found;
+}

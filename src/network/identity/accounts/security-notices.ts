@@ -1,0 +1,69 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { Translate } from '../../../i18n/catalogue.ts';
+import { findAddress } from '../email/table.ts';
+import type { NetworkServices } from '../../model/context.ts';
+import { countMail } from '../../instance/mail/allowance.ts';
+import type { Letter } from '../../instance/mail/letter.ts';
+
+export type SecurityChange =
+  | { readonly kind: 'passkey-added' | 'provider-linked' | 'recovery-code-created' | 'method-removed' }
+  | { readonly kind: 'password-changed' | 'password-reset' | 'account-recovered' }
+  | { readonly kind: 'app-authorized'; readonly app: string };
+
+/**
+ * Emails the owner about a change in how the account can be accessed. Each kind has its own rate limit, so that a flood of one kind
+ * cannot hide another. It never throws, because the change has been made and its response must not be lost.
+ */
+export async function sendSecurityNotice(services: NetworkServices, userId: UserId, change: SecurityChange): Promise<void> {
+  const { database, mail, logger } = services;
+  try {
+    const owner = mail.on ? await findAddress(database, userId) : undefined;
+    if (owner === undefined) return;
+    const { allowed } = await countMail(services, 'security notices of user', `${userId} ${owner.address} ${change.kind}`);
+    if (allowed) await mail.toUsers([userId], (t, site) => letterFor(change, t, site, owner.handle));
+  } catch (error) {
+    logger.warn({ err: error, kind: change.kind }, 'a security notice could not be queued');
+  }
+}
+
+function letterFor(change: SecurityChange, t: Translate, site: string, handle: string): Letter {
+  const advice = t('If this was not you, change your password and review your settings:');
+  switch (change.kind) {
+    case 'passkey-added':
+    case 'provider-linked':
+    case 'recovery-code-created':
+      return {
+        subject: t('There is a new way into your account'),
+        text: [
+          t(
+            'A passkey, a recovery code or a provider was added. If that was not you, change your password, then remove or replace it in the settings.',
+          ),
+        ],
+        path: 'settings',
+      };
+    case 'method-removed':
+      return {
+        subject: t('A sign-in method was removed from your account'),
+        text: [t('A password, passkey or provider was removed from the account {handle}.', { handle }), advice],
+        path: 'settings',
+      };
+    case 'password-changed':
+    case 'password-reset':
+    case 'account-recovered':
+      return {
+        subject: t('Your password on {site} was changed', { site }),
+        text: [
+          ...(change.kind === 'account-recovered' ? [t('Your recovery code was used.')] : []),
+          t('The account {handle} has a new password, and was logged out everywhere else.', { handle }),
+          t('If that was not you, choose another one at once:'),
+        ],
+        path: 'forgot',
+      };
+    case 'app-authorized':
+      return {
+        subject: t('An app was given access to your account'),
+        text: [t('The app “{app}” can now access the account {handle}.', { app: change.app, handle }), advice],
+        path: 'settings',
+      };
+  }
+}

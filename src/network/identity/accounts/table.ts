@@ -1,0 +1,86 @@
+import type { KeptTables } from '../../../projections/migrate.ts';
+import { table } from '../../../projections/tables/table.ts';
+import type { EventAbout } from '../../../projections/tables/table.ts';
+
+/** Everybody who has registered. */
+export const users = table({
+  name: 'users',
+  columns: {
+    id: 'uuid not null',
+    place: 'bigint not null',
+    // Milliseconds since the epoch.
+    created_at: 'bigint not null',
+    post_count: 'count',
+    follower_count: 'count',
+    following_count: 'count',
+    handle: 'text collate "C" not null',
+    name: 'text not null',
+    bio: 'text not null',
+    // As JSON.
+    avatar: 'text',
+    header: 'text',
+    password_hash: 'text not null',
+    // Sessions that were opened before this place of the log have ended, but for the one that is kept, by the hash of its token.
+    sessions_from: 'bigint not null',
+    kept_session: 'text collate "C"',
+  },
+  key: ['id'],
+  uniqueIndexes: { users_by_handle: '(handle)', users_by_place: '(place)' },
+  // Counts change with every post and follow: where the page has room for the new row, no index is touched.
+  fillfactor: 80,
+  addedBy: {
+    UserRegistered: ({ handle, name, passwordHash }, { user, time, place }) => ({
+      id: user,
+      created_at: time,
+      handle,
+      name,
+      bio: '',
+      avatar: null,
+      header: null,
+      password_hash: passwordHash,
+      sessions_from: place,
+      kept_session: null,
+    }),
+  },
+  changedBy: {
+    PasswordChanged: ({ passwordHash, keptSession = null }, { user, place }) => ({
+      id: user,
+      password_hash: passwordHash,
+      sessions_from: place,
+      kept_session: keptSession,
+    }),
+    SessionsEnded: (_, about) => withoutSessions(about),
+    AccountSuspended: (_, about) => withoutSessions(about),
+    // The row stays: the handle is never given again.
+    AccountDeleted: (_, about) => ({ ...withoutSessions(about), name: '', bio: '', avatar: null, header: null, password_hash: '' }),
+    ProfileChanged: ({ name, bio, avatar, header }, { user }) => ({
+      id: user,
+      ...(name !== undefined && { name }),
+      ...(bio !== undefined && { bio }),
+      ...(avatar !== undefined && { avatar: avatar && JSON.stringify(avatar) }),
+      ...(header !== undefined && { header: header && JSON.stringify(header) }),
+    }),
+  },
+});
+
+function withoutSessions({ user, place }: EventAbout) {
+  return { id: user, sessions_from: place, kept_session: null };
+}
+
+/** For tables whose rows go by their user. */
+export const rowsOfUser = (_: unknown, { user }: EventAbout) => ({ user_id: user });
+
+export const recoveryCodes = table({
+  name: 'recovery_codes',
+  columns: { user_id: 'uuid not null', place: 'bigint not null', made_at: 'bigint not null', code_hash: 'text not null' },
+  key: ['user_id'],
+  addedBy: { RecoveryCodeMade: ({ codeHash }, { user, time }) => ({ user_id: user, made_at: time, code_hash: codeHash }) },
+  removedBy: { RecoveryCodeMade: rowsOfUser, RecoveryCodeUsed: rowsOfUser, AccountDeleted: rowsOfUser },
+});
+
+export const proofsOfSessions: KeptTables = {
+  name: 'proofs of sessions',
+  schema: 'starling',
+  // Milliseconds since the epoch; null while the log-in is the last proof.
+  sql: 'alter table starling.sessions add column if not exists proved_at bigint',
+};

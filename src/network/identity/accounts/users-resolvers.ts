@@ -1,0 +1,45 @@
+import { userIdOf } from '../../../events/ids.ts';
+import type { PostId } from '../../content/posts/events.ts';
+import type { UserId } from '../../../events/ids.ts';
+import type { UserList } from '../../graph/follows/queries.ts';
+import type { UserRow } from '../../model/rows.ts';
+import { Edge, connectionOf, pageRange } from '../../../gateway/connections.ts';
+import type { CursorKind, PageArguments } from '../../../gateway/connections.ts';
+import type { AtLeast, Context } from '../../model/context.ts';
+import { apiError } from '../../../gateway/errors.ts';
+import { readHandle } from './names.ts';
+import { loadViewer, waitForAtLeast } from '../../model/context.ts';
+
+export const users = {
+  Query: {
+    async viewer(_: unknown, { atLeast }: AtLeast, context: Context) {
+      const { viewerId } = context;
+      if (viewerId === null) return null;
+      await waitForAtLeast(context, ['network'], atLeast);
+      const viewer = await loadViewer({ ...context, viewerId });
+      if (viewer === null) throw apiError('UNAUTHENTICATED');
+      return viewer;
+    },
+
+    async user(_: unknown, args: { handle: string } & AtLeast, context: Context) {
+      await waitForAtLeast(context, ['network'], args.atLeast);
+      const handle = readHandle(args.handle);
+      if (handle === undefined) return null;
+      await context.services.timelinePages.giveFacts(context.loaders);
+      return context.loaders.shownUser(userIdOf(handle, context.services.namespace));
+    },
+  },
+
+  User: {
+    url: ({ handle }: UserRow, _: unknown, { asker }: Context) => `${asker.publicUrl}/@${handle}`,
+  },
+};
+
+/** A page of a list of users that a user or a post has. */
+export async function userConnection(list: UserList, owner: UserId | PostId, args: PageArguments, { services, loaders }: Context) {
+  const kind: CursorKind = `${list}/${owner}`;
+  const page = await loaders.userLists(list).load(owner, pageRange(args, kind, services.logId));
+  return connectionOf(page, services.logId, ({ position, user, relatedAt }) =>
+    Object.assign(new Edge(kind, position, user.id, user), { followedAt: relatedAt }),
+  );
+}

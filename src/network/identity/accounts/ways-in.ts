@@ -1,0 +1,118 @@
+import { accept, parsed, reject } from '../../../actors/decider.ts';
+import type { Changes, CommandEntry, Decision } from '../../../actors/decider.ts';
+import type { UserEvent } from '../../../events/event-types.ts';
+import { parseOperated } from '../../model/operated.ts';
+import type { Operated } from '../../model/operated.ts';
+import { parseDigest, parsePasswordHash } from './commands.ts';
+
+/** Stands in place of a hash. No password fits it. */
+export const noPassword = '!';
+
+/** The actor counts the ways in, so that two requests cannot each remove the last but one. */
+export interface WaysState {
+  hasPassword: boolean;
+  /** Their ids. Replaced and never changed: all who have none share one list. */
+  passkeys: readonly string[];
+  hasIdentity: boolean;
+  /** Its hash. It is for emergencies, and does not count as a way in. */
+  recoveryCode: string | null;
+}
+
+type RemovePassword = { readonly type: 'RemovePassword'; readonly keptSession: string };
+type MakeRecoveryCode = { readonly type: 'MakeRecoveryCode'; readonly codeHash: string };
+type RecoverAccount = { readonly type: 'RecoverAccount'; readonly codeHash: string; readonly passwordHash: string };
+type ResetWaysIn = { readonly type: 'ResetWaysIn'; readonly passwordHash: string } & KeptWays & Operated;
+
+export interface KeptWays {
+  /** Ids of passkeys, and the hash of a recovery code. */
+  readonly kept: readonly string[];
+  readonly keepsIdentity: boolean;
+}
+
+const rejections = ['last-way-in', 'wrong-recovery-code'] as const;
+export type WayEntry<Command extends { readonly type: string }, No extends string = never> = CommandEntry<
+  Command,
+  WaysState,
+  No | (typeof rejections)[number]
+>;
+
+/** `removal` takes one way in away. */
+export function unlessLast({ hasPassword, passkeys, hasIdentity }: WaysState, removal: UserEvent): Decision<'last-way-in'> {
+  return Number(hasPassword) + passkeys.length + Number(hasIdentity) > 1 ? accept(removal) : reject('last-way-in');
+}
+
+const removePassword: WayEntry<RemovePassword> = {
+  type: 'RemovePassword',
+  format: 6,
+  parse(body) {
+    const keptSession = parsed(body['keptSession'], parseDigest);
+    return keptSession ? { type: 'RemovePassword', keptSession } : undefined;
+  },
+  wish: () => [],
+  topic: () => undefined,
+  decide: ({ keptSession }, state) =>
+    state.hasPassword ? unlessLast(state, { type: 'PasswordChanged', passwordHash: noPassword, keptSession }) : accept(),
+};
+
+const makeRecoveryCode: WayEntry<MakeRecoveryCode> = {
+  type: 'MakeRecoveryCode',
+  format: 6,
+  parse(body) {
+    const codeHash = parsed(body['codeHash'], parseDigest);
+    return codeHash ? { type: 'MakeRecoveryCode', codeHash } : undefined;
+  },
+  wish: () => [],
+  topic: () => undefined,
+  decide: ({ codeHash }) => accept({ type: 'RecoveryCodeMade', codeHash }),
+};
+
+const recoverAccount: WayEntry<RecoverAccount> = {
+  type: 'RecoverAccount',
+  format: 6,
+  parse(body) {
+    const codeHash = parsed(body['codeHash'], parseDigest);
+    const passwordHash = parsed(body['passwordHash'], parsePasswordHash);
+    return codeHash && passwordHash ? { type: 'RecoverAccount', codeHash, passwordHash } : undefined;
+  },
+  wish: () => [],
+  topic: () => undefined,
+  decide: ({ codeHash, passwordHash }, { recoveryCode }) =>
+    codeHash === recoveryCode
+      ? accept({ type: 'RecoveryCodeUsed' }, { type: 'PasswordChanged', passwordHash })
+      : reject('wrong-recovery-code'),
+};
+
+/** Takes an account back from a thief. It names what stays and is one commit, so that no way in can add another meanwhile. */
+const resetWaysIn: WayEntry<ResetWaysIn> = {
+  type: 'ResetWaysIn',
+  format: 6,
+  parse(body) {
+    const { kept, keepsIdentity } = body;
+    const passwordHash = parsed(body['passwordHash'], parsePasswordHash);
+    if (!passwordHash || typeof keepsIdentity !== 'boolean') return undefined;
+    if (!Array.isArray(kept) || !kept.every((id) => parsed(id, parseDigest))) return undefined;
+    return { type: 'ResetWaysIn', passwordHash, kept: kept as string[], keepsIdentity, ...parseOperated(body) };
+  },
+  wish: () => [],
+  topic: () => undefined,
+  decide({ passwordHash, kept, keepsIdentity, byOperator }, { passkeys, hasIdentity, recoveryCode }) {
+    const removals: UserEvent[] = passkeys.filter((id) => !kept.includes(id)).map((keyId) => ({ type: 'PasskeyRemoved', keyId }));
+    if (hasIdentity && !keepsIdentity) removals.push({ type: 'IdentityUnlinked' });
+    if (recoveryCode !== null && !kept.includes(recoveryCode)) removals.push({ type: 'RecoveryCodeUsed' });
+    return accept(...removals, { type: 'PasswordChanged', passwordHash, ...(byOperator && { byOperator }) });
+  },
+};
+
+const changes: Changes<WaysState> = {
+  UserRegistered: (state, { passwordHash }) => void (state.hasPassword = passwordHash !== noPassword),
+  PasswordChanged: (state, { passwordHash }) => void (state.hasPassword = passwordHash !== noPassword),
+  RecoveryCodeMade: (state, { codeHash }) => void (state.recoveryCode = codeHash),
+  RecoveryCodeUsed: (state) => void (state.recoveryCode = null),
+};
+
+export const waysIn = {
+  initial: { hasPassword: false, passkeys: [], hasIdentity: false, recoveryCode: null } as WaysState,
+  rejections,
+  commands: [removePassword, makeRecoveryCode, recoverAccount, resetWaysIn],
+  changes,
+} as const;

@@ -1,0 +1,137 @@
+import type { UserId } from '../../../events/ids.ts';
+import { placeText } from '../../../events/position.ts';
+import { limits } from '../../../config/limits.ts';
+import type { Database } from '../../../projections/postgres/database.ts';
+import { allowAttempt } from '../accounts/check-password.ts';
+import { waitForLogTail } from '../../model/context.ts';
+import type { NetworkServices } from '../../model/context.ts';
+import { countMail } from '../../instance/mail/allowance.ts';
+import { enqueue } from '../../instance/mail/queue.ts';
+import { compose } from '../../instance/mail/letter.ts';
+import type { WriteLetter } from '../../instance/mail/letter.ts';
+import { dropLinks, findOpenLinks, makeLink, takeLink } from '../../instance/mail/links.ts';
+import type { Link } from '../../instance/mail/links.ts';
+import type { Recipient } from '../../instance/mail/recipient.ts';
+import { findAddress, lockAddress, setEstablished, storeAddress } from './table.ts';
+
+// An address is proposed, and counts once its link is used. The previous address is notified and, if it was established, gets an undo link.
+
+/** Sends the link that confirms an address, in the place of any earlier one. @throws RATE_LIMITED */
+export async function proposeAddress(
+  services: NetworkServices,
+  { id: userId, handle }: { readonly id: UserId; readonly handle: string },
+  recipient: Recipient,
+): Promise<void> {
+  if (!services.mail.on) return;
+  allowAttempt(await countMail(services, 'confirmations of user', userId));
+  allowAttempt(await countMail(services, 'confirmations to address', mailboxOf(recipient.address)));
+  await waitForLogTail(services);
+  await services.mail.transaction(async (session, send) => {
+    await lockAddress(session, userId);
+    await dropLinks(session, userId, ['confirm']);
+    const goodForMs = limits.confirmLinkMs;
+    const link = await makeLink(session, services.random, { purpose: 'confirm', userId, recipient, goodForMs });
+    if (link === undefined) return;
+    await send({ ...recipient, userId }, (t, site) => ({
+      subject: t('Confirm your address for {site}', { site }),
+      text: [
+        t('Is {handle} your account on {site}? Then confirm this address within a day:', { handle, site }),
+        link,
+        t('If you did not ask for this, ignore this mail. Nothing changes.'),
+      ],
+      goodForMs,
+    }));
+  });
+}
+
+/** Shows a new account's address as unconfirmed although no mail could be sent, so that the user can ask for one later. */
+export async function keepUnconfirmed(services: NetworkServices, userId: UserId, recipient: Recipient): Promise<void> {
+  await waitForLogTail(services);
+  if ((await findOpenLinks(services, userId, 'confirm')).length > 0) return;
+  await makeLink(services.database, services.random, { purpose: 'confirm', userId, recipient, goodForMs: limits.confirmLinkMs });
+}
+
+/** Puts the address of a link in the place of the user's, or with null none. False if the link was used meanwhile. */
+export async function replaceAddress(
+  { mail, random, logTail, operators }: NetworkServices,
+  userId: UserId,
+  confirmed: Link | null,
+): Promise<boolean> {
+  const tail = await logTail();
+  return mail.transaction(async (session, send) => {
+    await lockAddress(session, userId);
+    if (confirmed && !(await takeLink(session, confirmed))) return false;
+    const old = await findAddress(session, userId);
+    await storeAddress(session, userId, confirmed?.recipient ?? null);
+    await dropLinks(session, userId, ['confirm', 'reset']);
+    if (!mail.on || old === undefined || old.address === confirmed?.recipient?.address) return true;
+
+    const undo = old.isEstablished
+      ? await makeLink(session, random, {
+          purpose: 'undo',
+          userId,
+          recipient: old,
+          goodForMs: limits.undoLinkMs,
+          place: tail && placeText(tail),
+          endsOnPromotion: !operators.named.includes(userId),
+        })
+      : undefined;
+    await send(old, addressChanged(old.handle, undo));
+    return true;
+  });
+}
+
+/** For an operator's reset. The current address may be an intruder's too, so the owner gets a day to replace it without an undo link. */
+export function revokeUndoLinks(database: Database, userId: UserId): Promise<void> {
+  return database.transaction({}, async (session) => {
+    await lockAddress(session, userId);
+    await dropLinks(session, userId, ['undo']);
+    await setEstablished(session, userId, false);
+  });
+}
+
+/** Removes the address and all links. The address may be an intruder's, so its notice has no undo link. A gateway sends it from the queue. */
+export function forgetAddress(database: Database, userId: UserId, siteName: string): Promise<void> {
+  return database.transaction({}, async (session) => {
+    await lockAddress(session, userId);
+    const old = await findAddress(session, userId);
+    await storeAddress(session, userId, null);
+    await dropLinks(session, userId, ['confirm', 'reset', 'undo']);
+    if (old === undefined) return;
+    const { message } = compose(addressChanged(old.handle), old.language, { name: siteName, url: '' });
+    await enqueue(session, { userId, address: old.address, message }, limits.mailKeptMs);
+  });
+}
+
+/** Brings the address of the link back. Returns the token for a new password, or undefined if the link was used meanwhile. */
+export function restoreAddress({ mail, random }: NetworkServices, undo: Link): Promise<string | undefined> {
+  const { userId } = undo;
+  return mail.transaction(async (session, send) => {
+    await lockAddress(session, userId);
+    if (!(await takeLink(session, undo))) return undefined;
+    const displaced = await findAddress(session, userId);
+    if (displaced && displaced.address !== undo.recipient?.address) await send(displaced, addressChanged(displaced.handle));
+    await storeAddress(session, userId, undo.recipient);
+    await setEstablished(session, userId, true);
+    await dropLinks(session, userId, ['confirm', 'reset']);
+    // A thief who changed the address twice holds an undo too. The earlier one wins, whichever is used first.
+    await dropLinks(session, userId, ['undo'], undo);
+    return (await makeLink(session, random, { purpose: 'reset', userId, goodForMs: limits.resetLinkMs }))?.token;
+  });
+}
+
+function addressChanged(handle: string, undo?: { readonly path: string }): WriteLetter {
+  return (t, site) => ({
+    subject: t('Your address on {site} was changed', { site }),
+    text: [
+      t('The account {handle} on {site} no longer uses this address.', { handle, site }),
+      ...(undo ? [t('If that was not you, undo it within a week:'), undo] : [t('If this was not you, contact the operators of the site.')]),
+    ],
+    goodForMs: limits.undoLinkMs,
+  });
+}
+
+/** Most mail servers deliver `name+tag@host` to `name@host` (RFC 5233). */
+function mailboxOf(address: string): string {
+  return address.toLowerCase().replace(/\+[^@]*@/, '@');
+}

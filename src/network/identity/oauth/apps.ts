@@ -1,0 +1,69 @@
+import { hash } from 'node:crypto';
+import type { GatewayContext } from '../../../gateway/context.ts';
+import type { AppGrant } from '../../../gateway/sessions/sessions.ts';
+import { newSecret } from '../accounts/challenges.ts';
+import { allowAttempt } from '../accounts/check-password.ts';
+import { recordUse } from './idle-apps.ts';
+
+/** As it describes itself. Anybody may register one, under any name. */
+export interface App {
+  /** Its `client_id`: 18 digits, since some clients read every id as a number. */
+  readonly id: string;
+  readonly name: string;
+  readonly website: string | null;
+  readonly redirectUris: readonly string[];
+  readonly scopes: readonly string[];
+}
+
+const hashOf = (secret: string) => hash('sha256', secret, 'buffer');
+
+/** @throws RATE_LIMITED */
+export async function registerApp(context: GatewayContext, app: Omit<App, 'id'>): Promise<App & { readonly secret: string }> {
+  const { attempts, database, random } = context.services;
+  allowAttempt(await attempts.app(context.asker.address));
+  const id = String(10n ** 17n + (Buffer.from(random.bytes(8)).readBigUInt64BE() >> 5n));
+  const secret = newSecret(context);
+  await database.query({
+    text: 'insert into starling.apps values ($1, $2, $3, $4, $5, $6, now())',
+    values: [id, hashOf(secret), app.name, app.website, JSON.stringify(app.redirectUris), JSON.stringify(app.scopes)],
+  });
+  return { ...app, id, secret };
+}
+
+/** With a `secret`, only if that is right. */
+export async function findApp({ services }: GatewayContext, id: string, secret?: string): Promise<App | undefined> {
+  if (!/^\d{18}$/.test(id)) return undefined;
+  const [app] = await services.database.query<App>({
+    text: `with used as (${recordUse('apps', 'id = $1')})
+      select id, name, website, redirect_uris as "redirectUris", scopes from starling.apps
+      where id = $1 and ($2::bytea is null or secret_hash = $2)`,
+    values: [id, secret === undefined ? null : hashOf(secret)],
+  });
+  return app;
+}
+
+/** A token without a user. @throws RATE_LIMITED */
+export async function makeAppToken(context: GatewayContext, { id, scopes }: AppGrant): Promise<string> {
+  const { attempts, database } = context.services;
+  allowAttempt(await attempts.app(context.asker.address));
+  const token = `sc_${newSecret(context)}`;
+  await database.query({
+    text: 'insert into starling.app_tokens values ($1, $2, $3)',
+    values: [hashOf(token), id, JSON.stringify(scopes)],
+  });
+  return token;
+}
+
+export async function findAppToken({ services }: GatewayContext, token: string): Promise<AppGrant | undefined> {
+  const [grant] = await services.database.query<AppGrant>({
+    text: `with token as (${recordUse('app_tokens', 'token_hash = $1')} returning app_id),
+        app as (${recordUse('apps', 'id in (select app_id from token)')})
+      select id, name, app_tokens.scopes from starling.app_tokens join starling.apps on id = app_id where token_hash = $1`,
+    values: [hashOf(token)],
+  });
+  return grant;
+}
+
+export async function endAppToken({ services }: GatewayContext, token: string): Promise<void> {
+  await services.database.query({ text: 'delete from starling.app_tokens where token_hash = $1', values: [hashOf(token)] });
+}

@@ -1,0 +1,54 @@
+import type { GatewayContext } from '../../../gateway/context.ts';
+import { badUserInput } from '../../../gateway/errors.ts';
+import type { AppGrant } from '../../../gateway/sessions/sessions.ts';
+import { parseUrl } from '../../../text/parse-url.ts';
+import { findApp } from './apps.ts';
+import { parseScopes } from './scopes.ts';
+
+/** What an app asks a person for (RFC 6749, 4.1.1). */
+export interface AppRequest {
+  readonly app: AppGrant;
+  readonly redirectUri: string;
+  readonly state: string | null;
+  /** Of PKCE (RFC 7636). */
+  readonly challenge: string | null;
+}
+
+/** In place of an address: the person copies the code. */
+const outOfBand = 'urn:ietf:wg:oauth:2.0:oob';
+
+/** No mistake leads back to the app: anybody can register one, and would have an open redirect. @throws BAD_USER_INPUT */
+export async function parseRequest(context: GatewayContext, query: string): Promise<AppRequest> {
+  const params = new URLSearchParams(query);
+  const app = await findApp(context, params.get('client_id') ?? '');
+  if (app === undefined) throw badUserInput('This app is not registered here. Remove this server in the app, and add it again.');
+  const redirectUri = params.get('redirect_uri') ?? '';
+  if (!app.redirectUris.some((registered) => matchesRedirectUri(registered, redirectUri)))
+    throw badUserInput('"redirect_uri" has to be exactly one that the app has registered.');
+  if (params.get('response_type') !== 'code') throw badUserInput('"response_type" has to be "code".');
+  if ((params.get('response_mode') || 'query') !== 'query') throw badUserInput('"response_mode" has to be "query".');
+  const scopes = parseScopes(params.get('scope'), app.scopes);
+  if (scopes === undefined) throw badUserInput(`"scope" has to be within what the app has registered: ${app.scopes.join(' ')}.`);
+  const [challenge, method] = [params.get('code_challenge') || null, params.get('code_challenge_method')];
+  if ((challenge || method) && !(method === 'S256' && /^[\w-]{43}$/.test(challenge ?? '')))
+    throw badUserInput('"code_challenge" has to be 43 characters of base64url, and "code_challenge_method" "S256".');
+  return { app: { id: app.id, name: app.name, scopes }, redirectUri, state: params.get('state'), challenge };
+}
+
+/** The match is exact, except for the port on a loopback address: a desktop app listens on whichever is free (RFC 8252, 7.3). */
+function matchesRedirectUri(registered: string, requested: string): boolean {
+  const withoutPort = (uri: string): string => uri.replace(/^(http:\/\/(?:127\.0\.0\.1|\[::1\])):\d{1,5}(?=[/?]|$)/, '$1');
+  return withoutPort(registered) === withoutPort(requested) && isRedirectUri(requested);
+}
+
+/** Where the browser goes with the answer. The address stays as it was written: apps compare it as text. */
+export function answerUrl({ redirectUri, state }: AppRequest, answer: `code=${string}` | `error=${string}`): string | null {
+  if (redirectUri === outOfBand) return null;
+  return `${redirectUri}${redirectUri.includes('?') ? '&' : '?'}${answer}${state === null ? '' : `&state=${encodeURIComponent(state)}`}`;
+}
+
+/** The site goes there by script, so it must be nothing that a browser would run or show as ours. */
+export function isRedirectUri(text: string): boolean {
+  const isAbsolute = /^[a-z][a-z\d+.-]*:[^\s\p{Cc}#]*$/iu.test(text) && parseUrl(text) !== undefined;
+  return isAbsolute && !/^(?:(?:javascript|vbscript|data|blob|file|filesystem|about):|https?:(?!\/\/))/i.test(text);
+}

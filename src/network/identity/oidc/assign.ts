@@ -1,0 +1,50 @@
+import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import { sendSecurityNotice } from '../accounts/security-notices.ts';
+import { noPassword } from '../accounts/ways-in.ts';
+import type { Context } from '../../model/context.ts';
+import { findApplicationState, removeApplicationsOf } from '../registration/applications.ts';
+import { join } from '../registration/join.ts';
+import type { Joined, Newcomer } from '../registration/join.ts';
+import { payloadOf, refused } from '../../model/payloads.ts';
+import type { Payload } from '../../model/payloads.ts';
+import { withIdentity } from './ownership.ts';
+
+/** Opens an account for an identity, or files its application. An identity has at most one of either. */
+export function joinWithIdentity(
+  context: Context,
+  identity: string,
+  { handle, name, invitation, reason }: Pick<Newcomer, 'handle' | 'name' | 'invitation' | 'reason'>,
+): Promise<Joined> {
+  const { services } = context;
+  return withIdentity(services, identity, async (owner) => {
+    if (owner) return { refusal: refused('identity-taken') };
+    const state = await findApplicationState(services, identity);
+    const joined = await join(context, {
+      handle,
+      name,
+      invitation,
+      reason,
+      admitted: services.provider?.admitsAll ?? false,
+      hasPendingApplication: state !== undefined && state !== 'refused',
+      command: async () => ({ type: 'RegisterUser', handle, name, passwordHash: noPassword, identity }),
+      hasSent: async ({ command }) => command.identity === identity,
+    });
+    if (state !== undefined && !('refusal' in joined)) await removeApplicationsOf(services, identity);
+    return joined;
+  });
+}
+
+/** Links an identity to the viewer's account, and withdraws its application if it has one. */
+export function linkIdentity(context: Context, identity: string): Promise<Payload> {
+  const { services } = context;
+  const viewerId = viewerOf(context);
+  return withIdentity(services, identity, async (owner) => {
+    if (owner) return owner === viewerId ? { userErrors: [] } : refused('identity-taken');
+    const result = await sendCommand(context, { type: 'LinkIdentity', identity }, null);
+    if (result.accepted) {
+      await sendSecurityNotice(services, viewerId, { kind: 'provider-linked' });
+      await removeApplicationsOf(services, identity);
+    }
+    return payloadOf(result, 'answer');
+  });
+}

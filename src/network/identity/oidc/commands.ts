@@ -1,0 +1,39 @@
+import { accept, parsed } from '../../../actors/decider.ts';
+import type { Changes } from '../../../actors/decider.ts';
+import { parseDigest } from '../accounts/commands.ts';
+import { unlessLast } from '../accounts/ways-in.ts';
+import type { WayEntry, WaysState } from '../accounts/ways-in.ts';
+
+/** That nobody else has the identity was looked up by the gateway. */
+const linkIdentity: WayEntry<{ readonly type: 'LinkIdentity'; readonly identity: string }> = {
+  type: 'LinkIdentity',
+  format: 6,
+  parse(body) {
+    const identity = parsed(body['identity'], parseDigest);
+    return identity ? { type: 'LinkIdentity', identity } : undefined;
+  },
+  wish: ({ identity }) => [identity],
+  topic: () => undefined,
+  decide: ({ identity }) => accept({ type: 'IdentityLinked', identity }),
+};
+
+const unlinkIdentity: WayEntry<{ readonly type: 'UnlinkIdentity' }> = {
+  type: 'UnlinkIdentity',
+  format: 6,
+  parse: () => ({ type: 'UnlinkIdentity' }),
+  wish: () => [],
+  topic: () => undefined,
+  decide: (_, state) => (state.hasIdentity ? unlessLast(state, { type: 'IdentityUnlinked' }) : accept()),
+};
+
+const changes: Changes<WaysState> = {
+  IdentityLinked: (state) => void (state.hasIdentity = true),
+  IdentityUnlinked: (state) => void (state.hasIdentity = false),
+};
+
+export const identities = {
+  initial: { hasIdentity: false } as Pick<WaysState, 'hasIdentity'>,
+  rejections: [],
+  commands: [linkIdentity, unlinkIdentity],
+  changes,
+} as const;

@@ -1,0 +1,17 @@
+import { bareEvent, defineEvent, isText } from '../../../events/event-types.ts';
+
+/** `identity`: a hash of the provider's issuer and its `sub`. It replaces the one that the user had. */
+export type IdentityLinked = { readonly type: 'IdentityLinked'; readonly identity: string };
+export type IdentityUnlinked = { readonly type: 'IdentityUnlinked' };
+
+export const identityEvents = {
+  IdentityLinked: defineEvent<IdentityLinked, [string]>({
+    version: 1,
+    generation: 4,
+    personal: ['identity'],
+    toFields: (event) => [event.identity],
+    fits: (fields) => fields.length === 1 && isText(fields[0]),
+    fromFields: ([identity]) => ({ type: 'IdentityLinked', identity }),
+  }),
+  IdentityUnlinked: bareEvent<IdentityUnlinked>('IdentityUnlinked', 4),
+};

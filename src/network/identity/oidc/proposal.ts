@@ -1,0 +1,39 @@
+import { userIdOf } from '../../../events/ids.ts';
+import type { Handle } from '../../../events/ids.ts';
+import { limits } from '../../../config/limits.ts';
+import { parseName } from '../accounts/names.ts';
+import type { NetworkServices } from '../../model/context.ts';
+import { live } from '../../model/live-schema.ts';
+
+type Claims = Readonly<Record<string, unknown>>;
+
+/** One that was never given. */
+export async function proposeHandle({ database, operators, namespace }: NetworkServices, claims: Claims): Promise<Handle | undefined> {
+  const handles = handlesFor(claims) as Handle[];
+  const given = await database.query<{ handle: Handle }>({
+    text: `select handle from ${live}.users where handle = any($1)`,
+    values: [handles],
+  });
+  return handles.find((handle) => !given.some((user) => user.handle === handle) && !operators.reserve(userIdOf(handle, namespace)));
+}
+
+/** Handles that may suit, the best first: `maría.jo@uni` gives `maria_jo`, `maria_jo2` and so on. None where no Latin letter or digit is known. */
+export function handlesFor(claims: Claims): string[] {
+  const stem = ['preferred_username', 'nickname', 'email', 'name'].map((claim) => stemOf(claims[claim])).find(Boolean);
+  return stem ? ['', ...'23456789'].map((ending) => stem.slice(0, limits.handleLengthMax - ending.length) + ending) : [];
+}
+
+/** Undefined for a name that nobody could choose here. */
+export function nameFor({ name }: Claims): string | undefined {
+  try {
+    return typeof name === 'string' ? parseName(name) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function stemOf(claim: unknown): string | undefined {
+  if (typeof claim !== 'string') return undefined;
+  const plain = claim.split('@')[0]!.normalize('NFKD').replaceAll(/\p{M}/gu, '').toLowerCase().replaceAll('ß', 'ss');
+  return plain.match(/[a-z\d]+/g)?.join('_');
+}

@@ -1,0 +1,53 @@
+import { accept, parsed, reject, storableText } from '../../../actors/decider.ts';
+import type { Changes } from '../../../actors/decider.ts';
+import { limits } from '../../../config/limits.ts';
+import { parseDigest } from '../accounts/commands.ts';
+import { unlessLast } from '../accounts/ways-in.ts';
+import type { WayEntry, WaysState } from '../accounts/ways-in.ts';
+import type { Passkey } from './events.ts';
+
+/** Characters of each part. A credential's id has at most 1,364, a key of RSA-4096 about 710. */
+const partLengthMax = 4_096;
+
+export const addPasskey: WayEntry<{ readonly type: 'AddPasskey' } & Passkey, 'too-many-passkeys'> = {
+  type: 'AddPasskey',
+  format: 6,
+  parse(body) {
+    const keyId = parsed(body['keyId'], parseDigest);
+    const [credentialId, publicKey, domain, name] = ['credentialId', 'publicKey', 'domain', 'name'].map((part) =>
+      parsed(body[part], (text) => (text.length <= partLengthMax ? storableText(text) : undefined)),
+    );
+    if (!keyId || !credentialId || !publicKey || !domain || !name) return undefined;
+    return { type: 'AddPasskey', keyId, credentialId, publicKey, domain, name };
+  },
+  wish: ({ keyId }) => [keyId],
+  topic: () => undefined,
+  decide(key, state) {
+    if (state.passkeys.includes(key.keyId)) return accept();
+    return state.passkeys.length < limits.passkeysMax ? accept({ ...key, type: 'PasskeyAdded' }) : reject('too-many-passkeys');
+  },
+};
+
+const removePasskey: WayEntry<{ readonly type: 'RemovePasskey'; readonly keyId: string }> = {
+  type: 'RemovePasskey',
+  format: 6,
+  parse(body) {
+    const keyId = parsed(body['keyId'], parseDigest);
+    return keyId ? { type: 'RemovePasskey', keyId } : undefined;
+  },
+  wish: ({ keyId }) => [keyId],
+  topic: () => undefined,
+  decide: ({ keyId }, state) => (state.passkeys.includes(keyId) ? unlessLast(state, { type: 'PasskeyRemoved', keyId }) : accept()),
+};
+
+const changes: Changes<WaysState> = {
+  PasskeyAdded: (state, { keyId }) => void (state.passkeys = [...state.passkeys, keyId]),
+  PasskeyRemoved: (state, { keyId }) => void (state.passkeys = state.passkeys.filter((id) => id !== keyId)),
+};
+
+export const passkeys = {
+  initial: { passkeys: [] } as Pick<WaysState, 'passkeys'>,
+  rejections: ['too-many-passkeys'],
+  commands: [addPasskey, removePasskey],
+  changes,
+} as const;

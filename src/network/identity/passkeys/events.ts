@@ -1,0 +1,34 @@
+import { defineEvent, isText, isId, eventAbout } from '../../../events/event-types.ts';
+
+export interface Passkey {
+  /** A hash of the credential's id, which may be long. */
+  readonly keyId: string;
+  /** This and the next in base64url. */
+  readonly credentialId: string;
+  readonly publicKey: string;
+  /** It works there alone. */
+  readonly domain: string;
+  readonly name: string;
+}
+
+export type PasskeyAdded = { readonly type: 'PasskeyAdded' } & Passkey;
+export type PasskeyRemoved = { readonly type: 'PasskeyRemoved'; readonly keyId: string };
+
+export const passkeyEvents = {
+  PasskeyAdded: defineEvent<PasskeyAdded, [string, string, string, string, string]>({
+    version: 1,
+    generation: 4,
+    personal: ['credentialId', 'publicKey', 'name'],
+    toFields: (event) => [event.keyId, event.credentialId, event.publicKey, event.domain, event.name],
+    fits: ([keyId, ...texts]) => isId(keyId) && texts.length === 4 && texts.every(isText),
+    fromFields: ([keyId, credentialId, publicKey, domain, name]) => ({
+      type: 'PasskeyAdded',
+      keyId,
+      credentialId,
+      publicKey,
+      domain,
+      name,
+    }),
+  }),
+  PasskeyRemoved: eventAbout<PasskeyRemoved>('PasskeyRemoved', 'keyId', 4),
+};

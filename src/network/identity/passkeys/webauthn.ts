@@ -1,0 +1,107 @@
+import { hash } from 'node:crypto';
+import type { AuthenticationResponseJSON, RegistrationResponseJSON } from '@simplewebauthn/server';
+import { parseUserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { badUserInput } from '../../../gateway/errors.ts';
+import { limits } from '../../../config/limits.ts';
+import type { Passkey } from './events.ts';
+
+// `site` is the public address. The library says no by `false` or by an exception, and remembers no challenge.
+
+/** Ed25519, ES256 and RS256, as COSE numbers them. */
+const algorithms = [-8, -7, -257];
+
+/** What a browser has sent, and claims. */
+export interface Answer {
+  readonly response: AuthenticationResponseJSON & RegistrationResponseJSON;
+  readonly challenge: string;
+  readonly userId: UserId | undefined;
+}
+
+export const domainOf = (site: string): string => new URL(site).hostname;
+
+export function creationOptions(
+  site: string,
+  challenge: string,
+  user: { readonly id: UserId; readonly handle: string; readonly name: string },
+  own: readonly Passkey[],
+): string {
+  return JSON.stringify({
+    challenge,
+    rp: { id: domainOf(site), name: domainOf(site) },
+    user: { id: Buffer.from(user.id).toString('base64url'), name: user.handle, displayName: user.name },
+    pubKeyCredParams: algorithms.map((alg) => ({ type: 'public-key', alg })),
+    excludeCredentials: own.map(descriptorOf),
+    authenticatorSelection: { residentKey: 'required', requireResidentKey: true, userVerification: 'required' },
+    attestation: 'none',
+    timeout: limits.challengeMs,
+  });
+}
+
+/** With none `allowed`, the browser offers all that it has for the site. */
+export function requestOptions(site: string, challenge: string, allowed: readonly Passkey[]): string {
+  const allowCredentials = allowed.map(descriptorOf);
+  return JSON.stringify({ challenge, rpId: domainOf(site), allowCredentials, userVerification: 'required', timeout: limits.challengeMs });
+}
+
+/** @throws BAD_USER_INPUT */
+export function parseAnswer(text: string): Answer {
+  try {
+    const response = JSON.parse(text) as Answer['response'];
+    const { challenge } = JSON.parse(decoded(response.response.clientDataJSON)) as { challenge: unknown };
+    if (typeof challenge === 'string') return { response, challenge, userId: parseUserId(decoded(response.response.userHandle ?? '')) };
+  } catch {
+    // The cure is the same, whatever is missing.
+  }
+  throw badUserInput('"credential" is what navigator.credentials has answered, as JSON.');
+}
+
+/** The key that was made for this site, or undefined. */
+export async function verifyCreation(site: string, answer: Answer): Promise<Omit<Passkey, 'name'> | undefined> {
+  const { verifyRegistrationResponse } = await import('@simplewebauthn/server');
+  const { decodeAttestationObject } = await import('@simplewebauthn/server/helpers');
+  try {
+    // No certificates were asked for. To check some, the library would fetch revocation lists from addresses that they name.
+    const attestation = decodeAttestationObject(bytesOf(answer.response.response.attestationObject));
+    if (!['none', 'packed'].includes(attestation.get('fmt')) || attestation.get('attStmt').get('x5c')) return undefined;
+    const { registrationInfo } = await verifyRegistrationResponse({ ...expected(site, answer), supportedAlgorithmIDs: algorithms });
+    if (registrationInfo === undefined) return undefined;
+    const { id, publicKey } = registrationInfo.credential;
+    return {
+      keyId: hash('sha256', id, 'base64url'),
+      credentialId: id,
+      publicKey: Buffer.from(publicKey).toString('base64url'),
+      domain: domainOf(site),
+    };
+  } catch {
+    return undefined;
+  }
+}
+
+/** Has one of the keys signed the answer, on this site? */
+export async function isSigned(site: string, answer: Answer, keys: readonly Passkey[]): Promise<boolean> {
+  const key = keys.find(({ credentialId, domain }) => credentialId === answer.response.id && domain === domainOf(site));
+  if (key === undefined) return false;
+  const { verifyAuthenticationResponse } = await import('@simplewebauthn/server');
+  // The counters of synced passkeys may fall, so none is kept.
+  const credential = { id: key.credentialId, publicKey: bytesOf(key.publicKey), counter: 0 };
+  return verifyAuthenticationResponse({ ...expected(site, answer), credential }).then(
+    ({ verified }) => verified,
+    () => false,
+  );
+}
+
+function expected(site: string, { response, challenge }: Answer) {
+  const { origin, host } = new URL(site);
+  // Without a configured address, nobody knows whether a proxy ends TLS.
+  return { response, expectedChallenge: challenge, expectedOrigin: [origin, `https://${host}`], expectedRPID: domainOf(site) };
+}
+
+const descriptorOf = ({ credentialId }: Passkey) => ({ type: 'public-key', id: credentialId });
+const decoded = (text: unknown) => Buffer.from(bytesOf(text)).toString();
+
+function bytesOf(text: unknown) {
+  // `Buffer.from` would take an object with any `length` too.
+  if (typeof text !== 'string') throw new TypeError('base64url is a text');
+  return new Uint8Array(Buffer.from(text, 'base64url'));
+}

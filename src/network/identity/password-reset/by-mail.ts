@@ -1,0 +1,39 @@
+import { limits } from '../../../config/limits.ts';
+import { findAddress, lockAddress } from '../email/table.ts';
+import type { OwnedAddress } from '../email/table.ts';
+import type { NetworkServices } from '../../model/context.ts';
+import { countMail } from '../../instance/mail/allowance.ts';
+import { makeLink } from '../../instance/mail/links.ts';
+
+/** One mail for each mailbox, with a link for each account. It goes to the address as it was confirmed, never as it was typed. */
+export async function mailResetLinks(services: NetworkServices, owners: readonly OwnedAddress[]): Promise<void> {
+  const byMailbox = new Map<string, OwnedAddress[]>();
+  for (const owner of owners) {
+    const { allowed } = await countMail(services, 'resets of user', owner.userId);
+    if (allowed) byMailbox.set(owner.address, [...(byMailbox.get(owner.address) ?? []), owner]);
+  }
+  for (const sharing of byMailbox.values()) await mailTo(services, sharing);
+}
+
+function mailTo({ mail, random }: NetworkServices, owners: readonly OwnedAddress[]): Promise<void> {
+  const goodForMs = limits.resetLinkMs;
+  return mail.transaction(async (session, send) => {
+    const links: { handle: string; path: string }[] = [];
+    for (const { userId, handle, address } of owners) {
+      // An address that was replaced a moment ago must get no link.
+      await lockAddress(session, userId);
+      if ((await findAddress(session, userId))?.address !== address) continue;
+      const link = await makeLink(session, random, { purpose: 'reset', userId, goodForMs });
+      if (link) links.push({ handle, path: link.path });
+    }
+    if (links.length === 0) return;
+    await send(owners[0]!, (t, site) => ({
+      subject: t('A new password for {site}', { site }),
+      text: [
+        ...links.flatMap(({ handle, path }) => [t('Choose a new password for {handle} within an hour:', { handle }), { path }]),
+        t('If you did not ask for this, ignore this mail. Nothing changes.'),
+      ],
+      goodForMs,
+    }));
+  });
+}

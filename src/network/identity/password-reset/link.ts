@@ -1,0 +1,26 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { GatewayServices } from '../../../gateway/context.ts';
+import { limits } from '../../../config/limits.ts';
+import { commandLine } from '../accounts/issuers.ts';
+import type { Issuer } from '../accounts/issuers.ts';
+import { makeLink } from '../../instance/mail/links.ts';
+
+/**
+ * A link to pass on by hand. It opens the account, so the caller checks who may have it.
+ * Undefined for a user who is unknown, suspended or deleted.
+ */
+export async function makeResetLink(
+  { database, random }: Pick<GatewayServices, 'database' | 'random'>,
+  userId: UserId,
+  publicUrl: string,
+  issuer: Issuer = commandLine,
+): Promise<{ url: string; expiresAt: number } | undefined> {
+  const link = await makeLink(database, random, {
+    purpose: 'reset',
+    userId,
+    goodForMs: limits.operatorLinkMs,
+    issuer,
+    endsOnPromotion: issuer.id !== null,
+  });
+  return link && { url: `${publicUrl}/${link.path}`, expiresAt: link.expiresAt };
+}

@@ -1,0 +1,44 @@
+import { accept } from '../../../actors/decider.ts';
+import type { CommandEntry } from '../../../actors/decider.ts';
+import { parseOperated } from '../../model/operated.ts';
+import type { Operated } from '../../model/operated.ts';
+import { isDefaultVisibility, privacyChoices } from './events.ts';
+import type { PrivacyChoice, VisibilityChoice } from './events.ts';
+
+/** What is left out stays as it is. */
+type ChangePrivacy = { readonly type: 'ChangePrivacy' } & { readonly [Choice in PrivacyChoice]?: boolean };
+
+export function changePrivacyOf(input: Readonly<Record<string, unknown>>): ChangePrivacy {
+  const given = privacyChoices.filter((choice) => typeof input[choice] === 'boolean');
+  return { ...Object.fromEntries(given.map((choice) => [choice, input[choice]])), type: 'ChangePrivacy' };
+}
+
+const chosenIn = (command: ChangePrivacy) =>
+  privacyChoices.flatMap((choice) => (command[choice] === undefined ? [] : { choice, on: command[choice] }));
+
+/** No decision depends on these choices, so one that changes nothing is recorded too. */
+const changePrivacy: CommandEntry<ChangePrivacy, object, never> = {
+  type: 'ChangePrivacy',
+  format: 6,
+  parse: changePrivacyOf,
+  wish: chosenIn,
+  topic: () => 'privacy',
+  decide: (command) => accept(...chosenIn(command).map((chosen) => ({ type: 'PrivacyChosen', ...chosen }) as const)),
+};
+
+type ChooseDefaultVisibility = { readonly type: 'ChooseDefaultVisibility' } & VisibilityChoice & Operated;
+
+const chooseDefaultVisibility: CommandEntry<ChooseDefaultVisibility, object, never> = {
+  type: 'ChooseDefaultVisibility',
+  format: 7,
+  parse(body) {
+    const { visibility, whileLocked } = body;
+    if (!isDefaultVisibility(visibility) || typeof whileLocked !== 'boolean') return undefined;
+    return { type: 'ChooseDefaultVisibility', visibility, whileLocked, ...parseOperated(body) };
+  },
+  wish: ({ visibility, whileLocked }) => [visibility, whileLocked],
+  topic: () => 'privacy',
+  decide: ({ visibility, whileLocked }) => accept({ type: 'DefaultVisibilityChosen', visibility, whileLocked }),
+};
+
+export const privacy = { initial: {}, rejections: [], commands: [changePrivacy, chooseDefaultVisibility], changes: {} } as const;

@@ -1,0 +1,34 @@
+import { table } from '../../../projections/tables/table.ts';
+import type { UserSql } from '../../visibility/accounts-sql.ts';
+import { live } from '../../model/live-schema.ts';
+import type { PrivacyChoice } from './events.ts';
+
+/** The choices that are on. */
+export const privacy = table({
+  name: 'privacy',
+  columns: { user_id: 'uuid not null', choice: 'text collate "C" not null', place: 'bigint not null' },
+  key: ['user_id', 'choice'],
+  addedBy: { PrivacyChosen: ({ choice, on }, { user }) => (on ? { user_id: user, choice } : []) },
+  removedBy: {
+    PrivacyChosen: ({ choice }, { user }) => ({ user_id: user, choice }),
+    AccountDeleted: (_, { user }) => ({ user_id: user }),
+  },
+});
+
+export const defaultVisibilities = table({
+  name: 'default_visibilities',
+  columns: { user_id: 'uuid not null', while_locked: 'boolean not null', visibility: 'text not null', place: 'bigint not null' },
+  key: ['user_id', 'while_locked'],
+  addedBy: {
+    DefaultVisibilityChosen: ({ visibility, whileLocked }, { user }) => ({ user_id: user, while_locked: whileLocked, visibility }),
+  },
+  removedBy: {
+    DefaultVisibilityChosen: ({ whileLocked }, { user }) => ({ user_id: user, while_locked: whileLocked }),
+    AccountDeleted: (_, { user }) => ({ user_id: user }),
+  },
+});
+
+/** SQL of a boolean. */
+export function hasChosen(user: UserSql, choice: PrivacyChoice): string {
+  return `exists (select from ${live}.privacy where privacy.user_id = ${user} and choice = '${choice}')`;
+}

@@ -1,0 +1,34 @@
+import type { UserId } from '../../../events/ids.ts';
+import { limits } from '../../../config/limits.ts';
+import { readHandle } from '../accounts/names.ts';
+import { noPassword } from '../accounts/ways-in.ts';
+import type { Context, NetworkServices } from '../../model/context.ts';
+import { live } from '../../model/live-schema.ts';
+import { findApplication } from './applications.ts';
+import type { Application } from './applications.ts';
+
+/** Why a log-in has failed. Applicants learn in this way how things stand, also where there is no mail. */
+export async function whyNotLoggedIn({ services, asker }: Context, typedHandle: string, password: string) {
+  const handle = readHandle(typedHandle);
+  const application = handle && (await findApplication(services, handle));
+  if (!application || !(await isPasswordOf(services, application, password))) return 'wrong-credentials';
+  // Who looks often is not locked out. The handle of a refused one may be somebody else's by now, whose count must stay.
+  await services.attempts.notTried(application.handle, asker.address);
+  return application.state === 'refused' ? 'application-refused' : 'application-pending';
+}
+
+export async function isPasswordOf({ passwords }: NetworkServices, { command }: Application, password: string): Promise<boolean> {
+  return [...password].length <= limits.passwordLengthMax && passwords.verify(password, command.passwordHash);
+}
+
+/** Applicants have no session at sign-up, when everyone else is offered a recovery code. */
+export async function needsRecoveryCode({ database }: NetworkServices, userId: UserId): Promise<boolean> {
+  const found = await database.query({
+    text: `select from ${live}.users where id = $1 and password_hash <> $2
+      and exists (select from ${live}.mod_record where user_id = $1 and kind = 'APPLICATION_APPROVED')
+      and not exists (select from ${live}.recovery_codes where user_id = $1)
+      and not exists (select from starling.addresses where user_id = $1)`,
+    values: [userId, noPassword],
+  });
+  return found.length > 0;
+}

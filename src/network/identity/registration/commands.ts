@@ -1,0 +1,21 @@
+import { accept, parsed } from '../../../actors/decider.ts';
+import type { CommandEntry } from '../../../actors/decider.ts';
+import { parseUserId } from '../../../events/ids.ts';
+import { isAdmission } from './events.ts';
+import type { Admission } from './events.ts';
+
+/** The gateway has checked that `by` is a staff member. */
+const recordAdmission: CommandEntry<{ readonly type: 'RecordAdmission' } & Admission, object, never> = {
+  type: 'RecordAdmission',
+  format: 7,
+  parse({ kind, by, count, until }) {
+    const fields = { kind, by: parsed(by, parseUserId), count, until };
+    return isAdmission(fields) ? { type: 'RecordAdmission', ...fields } : undefined;
+  },
+  // Without `by`, so that two moderators who approve the same application leave one entry.
+  wish: ({ kind, count, until }) => [kind, count, until],
+  topic: () => undefined,
+  decide: ({ kind, by, count, until }) => accept({ type: 'AdmissionRecorded', kind, by, count, until }),
+};
+
+export const joining = { initial: {}, rejections: [], commands: [recordAdmission], changes: {} } as const;

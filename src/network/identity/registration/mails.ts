@@ -1,0 +1,70 @@
+import type { UserId } from '../../../events/ids.ts';
+import { networkOf } from '../../../gateway/attempts/client-network.ts';
+import { allowAttempt } from '../accounts/check-password.ts';
+import { keepUnconfirmed, proposeAddress } from '../email/confirm.ts';
+import type { NetworkServices } from '../../model/context.ts';
+import { countMail } from '../../instance/mail/allowance.ts';
+import { staffOf } from '../roles/roles.ts';
+import { listApplications } from './applications.ts';
+import type { Applicant } from './applications.ts';
+
+/** Asks to confirm the address that a newcomer gave. The mail counts against `clientAddress`, which is null if a moderator caused it. */
+export async function greet(
+  services: NetworkServices,
+  id: UserId,
+  { handle, mailbox }: Pick<Applicant, 'handle' | 'mailbox'>,
+  clientAddress: string | null,
+): Promise<void> {
+  if (mailbox === null) return;
+  await beside(services, async () => {
+    try {
+      if (clientAddress !== null) allowAttempt(await countMail(services, 'requests of client', networkOf(clientAddress)));
+      await proposeAddress(services, { id, handle }, mailbox);
+    } catch (error) {
+      await keepUnconfirmed(services, id, mailbox);
+      throw error;
+    }
+  });
+}
+
+export async function tellOfApproval(services: NetworkServices, id: UserId, applicant: Applicant): Promise<void> {
+  const { handle, mailbox } = applicant;
+  if (mailbox === null) return;
+  await beside(services, () =>
+    services.mail.toAddress(mailbox, (t, site) => ({
+      subject: t('Welcome to {site}', { site }),
+      text: [t('Your request was approved. You can log in as {handle} now.', { handle })],
+      path: 'login',
+    })),
+  );
+  await greet(services, id, applicant, null);
+}
+
+/** Only of the first that waits, so that a flood of applications is no flood of mails. */
+export function tellOfApplication(services: NetworkServices, { handle }: Applicant): Promise<void> {
+  return beside(services, async () => {
+    const [oldest] = await listApplications(services, 1);
+    if (oldest?.handle !== handle) return;
+    const staff = await staffOf(services);
+    await services.mail.toUsers(staff, (t, site) => ({
+      subject: t('Somebody would like to join {site}', { site }),
+      text: [t('Requests wait for a week. You get no further mail until all are decided.')],
+      path: 'settings/joining',
+    }));
+    const { name: site } = await services.about.read();
+    // The applicant does not wait for push services.
+    void beside(services, () =>
+      services.webPush.push(staff, (t) => ({
+        title: t('Somebody would like to join {site}', { site }),
+        body: `@${handle}`,
+        path: 'settings/joining',
+        tag: 'joining',
+      })),
+    );
+  });
+}
+
+/** What was done is done, also when nobody can be told. */
+async function beside({ logger }: NetworkServices, tell: () => Promise<unknown>): Promise<void> {
+  await tell().catch((error: Error) => logger.warn({ error: error.message }, 'a message about joining was not sent'));
+}

@@ -1,0 +1,70 @@
+import { placeText } from '../../../events/position.ts';
+import { isLongEnough } from '../../../gateway/sessions/passwords.ts';
+import type { AppGrant } from '../../../gateway/sessions/sessions.ts';
+import { allowAttempt, checkPassword } from '../accounts/check-password.ts';
+import { parseName, readHandle } from '../accounts/names.ts';
+import { signIn } from '../accounts/sessions-resolvers.ts';
+import type { SessionPayload } from '../accounts/sessions-resolvers.ts';
+import { waitForPosition } from '../../model/context.ts';
+import type { Context } from '../../model/context.ts';
+import { parseRecipient } from '../../instance/mail/recipient.ts';
+import { checkStorable, payloadOf, refused } from '../../model/payloads.ts';
+import { isPasswordOf } from './applicants.ts';
+import { join } from './join.ts';
+import { greet } from './mails.ts';
+
+interface RegisterInput {
+  readonly handle: string;
+  readonly password: string;
+  readonly name?: string | null;
+  readonly invitation?: string | null;
+  readonly reason?: string | null;
+  readonly email?: string | null;
+  readonly language?: string | null;
+  readonly commandId?: string | null;
+}
+
+/** Signing up with a password. `app`: gets the session. */
+export async function register(
+  _: unknown,
+  { input, app }: { input: RegisterInput; app?: AppGrant },
+  context: Context,
+): Promise<SessionPayload> {
+  const { services } = context;
+  const { password, invitation, reason, commandId } = input;
+  checkStorable(password, 'password');
+  const typedName = parseName(input.name ?? '');
+  const handle = readHandle(input.handle);
+  if (handle === undefined) return refused('handle-invalid', 'input', 'handle');
+  if (!isLongEnough(password)) return refused('password-too-short', 'input', 'password');
+  const name = typedName ?? handle;
+  const mailbox = input.email && services.mail.on ? parseRecipient(input.email, input.language) : null;
+
+  const joined = await join(context, {
+    handle,
+    name,
+    invitation,
+    reason,
+    mailbox,
+    commandId,
+    command: async () => ({ type: 'RegisterUser', handle, name, passwordHash: await services.passwords.hash(password) }),
+    async hasSent(application) {
+      // It is a guess at a password like any other.
+      allowAttempt(await services.attempts.logIn(handle, context.asker.address));
+      return isPasswordOf(services, application, password);
+    },
+  });
+  if ('refusal' in joined) return joined.refusal;
+  const { userId, result } = joined;
+  // A client that repeats its command signs in again, but must know the password: others may know the command id.
+  // Without an id from the client, the command was only repeated on its way to the actor.
+  let place = placeText(result.position);
+  if (result.repeated && typeof commandId === 'string') {
+    const credentials = await checkPassword(context, handle, password, () => waitForPosition(services, ['network'], result.position));
+    if (credentials === null) return refused('handle-taken', 'input', 'handle');
+    if (credentials.suspended) return refused('account-suspended');
+    place = credentials.sessionsFrom;
+  }
+  await greet(services, userId, { handle, mailbox }, context.asker.address);
+  return { ...payloadOf(result, 'handle'), ...signIn(context, userId, place, app) };
+}

@@ -1,0 +1,73 @@
+import { LogUnavailable } from '../../../events/event-log.ts';
+import type { EventLog, ExpectedVersion } from '../../../events/event-log.ts';
+import type { ClusterView, GatewayServices } from '../../../gateway/context.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { findLostEnd } from '../../../projections/runner/checkpoints.ts';
+import { repeat } from '../../../platform/repeat.ts';
+import { projections } from '../../tables.ts';
+import { registrationEvents, registrationStream } from './events.ts';
+import { readWay, writeWay } from './ways.ts';
+import type { Way } from './ways.ts';
+
+// The registration mode is the last event of its stream, and the row of `ways.ts` caches it. As long as the stream is empty, the row decides: earlier
+// versions know only the row, so the first event is appended when the last of their nodes has left.
+
+export interface RegistrationMode {
+  /** Reads the log, so the result is also right while the database is being rebuilt. @throws {LogUnavailable} */
+  read(): Promise<Way>;
+  /** @throws as `EventLog.append` does. */
+  set(mode: Way): Promise<void>;
+  /** Migrates the row to the log, or repairs the row from the log. Returns false if the migration has to wait for an upgrade. */
+  synchronize(): Promise<boolean>;
+}
+
+interface Ports extends Pick<GatewayServices, 'database' | 'clock'> {
+  readonly log: EventLog;
+  readonly cluster: Pick<ClusterView, 'understands'>;
+}
+
+const synchronizeEveryMs = 60_000;
+const retryMs = 1_000;
+
+export function createRegistrationMode({ log, database, clock, cluster }: Ports): RegistrationMode {
+  async function readRecorded(): Promise<{ readonly head: ExpectedVersion; readonly mode?: Way }> {
+    const head = await log.head(registrationStream);
+    if (head === 'no-stream') return { head };
+    const event = (await log.commitAt(head.position))?.events[0];
+    if (event?.type !== 'RegistrationModeChanged') throw new LogUnavailable('the registration mode cannot be read from the event log');
+    return { head, mode: event.mode };
+  }
+
+  /** Without `wanted`, keeps the current mode. Returns whether the log agrees with the row afterwards. */
+  async function update(session: Session, wanted?: Way): Promise<boolean> {
+    await session.query({ text: `select pg_advisory_xact_lock(hashtext('starling.registration'))` });
+    const [recorded, cached] = await Promise.all([readRecorded(), readWay(session)]);
+    const mode = wanted ?? recorded.mode ?? cached;
+    if (mode !== cached) await writeWay(session, mode);
+    if (mode === (recorded.mode ?? 'OPEN')) return true;
+    if (recorded.mode === undefined && !cluster.understands?.(registrationEvents.RegistrationModeChanged.generation)) return false;
+    // Appending to a log that has lost its end would hide the loss.
+    const lostEnd = await findLostEnd(session, log, projections);
+    if (lostEnd) throw new LogUnavailable(lostEnd.message);
+    await log.append(registrationStream, recorded.head, { time: clock.now(), events: [{ type: 'RegistrationModeChanged', mode }] });
+    return true;
+  }
+
+  return {
+    read: async () => (await readRecorded()).mode ?? readWay(database),
+    set: async (mode) => void (await database.transaction({}, (session) => update(session, mode))),
+    synchronize: () => database.transaction({}, update),
+  };
+}
+
+/** Synchronizes once before it resolves, and then periodically. Returns a function that stops it. */
+export async function startRegistrationSync(
+  mode: RegistrationMode,
+  ports: Pick<GatewayServices, 'clock' | 'logger'>,
+): Promise<() => Promise<void>> {
+  const round = async (): Promise<number> => ((await mode.synchronize()) ? synchronizeEveryMs : retryMs);
+  // A failure must not keep the gateway from starting. The next round logs it.
+  const firstMs = await round().catch(() => retryMs);
+  const failure = 'the registration mode could not be synchronized with the event log: retrying every minute';
+  return repeat(ports, { firstMs, everyMs: synchronizeEveryMs, failure }, round);
+}

@@ -1,0 +1,84 @@
+import { pageRange } from '../../../gateway/connections.ts';
+import { explainAppendFailure } from '../../instance/about/resolvers.ts';
+import type { WaysIn } from '../accounts/ways-in-resolvers.ts';
+import { waitForLogTail } from '../../model/context.ts';
+import type { Context } from '../../model/context.ts';
+import { admitModerator, admitOperator } from '../roles/roles.ts';
+import { refused } from '../../model/payloads.ts';
+import type { Payload } from '../../model/payloads.ts';
+import { approveApplication, invite, refuseApplications, revokeInvitation } from './admissions.ts';
+import { needsRecoveryCode } from './applicants.ts';
+import { countApplications, cursorOf, listApplications } from './applications.ts';
+import { isInvited, linkOf, listInvitations } from './invitations.ts';
+import type { Invitation, WantedInvitation } from './invitations.ts';
+import { register } from './register.ts';
+import { readWay } from './ways.ts';
+import type { Way } from './ways.ts';
+
+const done: Payload = { userErrors: [] };
+
+export const joining = {
+  Query: {
+    invitationValid: async (_: unknown, { code }: { code: string }, { services }: Context) =>
+      (await readWay(services.database)) !== 'CLOSED' && isInvited(services, code, null),
+
+    async invitations(_: unknown, __: unknown, context: Context) {
+      await admitModerator(context);
+      await waitForLogTail(context.services);
+      return listInvitations(context.services);
+    },
+
+    async applications(_: unknown, { first, after }: { first: number | null; after?: string | null }, context: Context) {
+      await admitModerator(context);
+      return listApplications(context.services, pageRange({ first }, 'applications', context.services.logId).count, after);
+    },
+
+    async applicationCount(_: unknown, __: unknown, context: Context) {
+      await admitModerator(context);
+      return countApplications(context.services);
+    },
+  },
+
+  Mutation: {
+    register,
+
+    async setJoining(_: unknown, { way }: { way: Way }, context: Context): Promise<Payload> {
+      admitOperator(context);
+      await context.services.registrationMode.set(way).catch(explainAppendFailure);
+      return done;
+    },
+
+    async createInvitation(_: unknown, { input }: { input: WantedInvitation }, context: Context) {
+      return { ...done, invitation: await invite(context, input) };
+    },
+
+    async endInvitation(_: unknown, { code }: { code: string }, context: Context): Promise<Payload> {
+      await revokeInvitation(context, code);
+      return done;
+    },
+
+    approveApplication: (_: unknown, { id }: { id: string }, context: Context) => approveApplication(context, id),
+
+    async refuseApplication(_: unknown, { id }: { id: string }, context: Context): Promise<Payload> {
+      return (await refuseApplications(context, [id])) > 0 ? done : refused('application-not-found', 'id');
+    },
+
+    async refuseApplications(_: unknown, { ids }: { ids: readonly string[] }, context: Context) {
+      return { ...done, count: await refuseApplications(context, ids) };
+    },
+  },
+
+  Application: { cursor: cursorOf },
+
+  WaysIn: { needsRecoveryCode: ({ userId }: WaysIn, _: unknown, { services }: Context) => needsRecoveryCode(services, userId) },
+
+  About: {
+    joining: (_: unknown, __: unknown, { services }: Context) => readWay(services.database),
+  },
+
+  Invitation: {
+    url: (invitation: Invitation, _: unknown, { asker }: Context) => linkOf(invitation, asker.publicUrl),
+    createdBy: async ({ issuerId }: Invitation, _: unknown, { loaders }: Context) =>
+      issuerId && (await loaders.users.load(issuerId))?.handle,
+  },
+};

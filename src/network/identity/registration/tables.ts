@@ -1,0 +1,33 @@
+import type { KeptTables } from '../../../projections/migrate.ts';
+
+/** Times are milliseconds since the epoch. A row counts until `expires_at`. */
+export const joiningTables: KeptTables = {
+  name: 'invitations and applications',
+  schema: 'starling',
+  sql: `
+    create table if not exists starling.invitations (
+      code text primary key,
+      note text not null,
+      uses_max integer not null,
+      -- Not a count: who tries again after a lost answer keeps the same place.
+      used_by uuid[] not null default '{}',
+      created_at bigint not null,
+      expires_at bigint not null
+    );
+    create table if not exists starling.applications (
+      handle text primary key,
+      id text not null unique,
+      name text not null,
+      reason text not null,
+      -- Where to write, and in which language; null without an address.
+      mailbox jsonb,
+      -- What opens the account.
+      command jsonb not null,
+      -- waiting, refused, or approved while the account is being opened.
+      state text not null,
+      -- When this handle was last refused.
+      refused_at bigint,
+      created_at bigint not null,
+      expires_at bigint not null
+    )`,
+};

@@ -1,0 +1,43 @@
+import type { UserId } from '../../../events/ids.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import type { GatewayContext, GatewayServices } from '../../../gateway/context.ts';
+import { apiError } from '../../../gateway/errors.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { isAway } from '../../visibility/accounts-sql.ts';
+import { live } from '../../model/live-schema.ts';
+
+/** Operators are named by `--operators`, where `*` names nobody. They choose the moderators. */
+export type Role = 'OPERATOR' | 'MODERATOR';
+
+type Services = Pick<GatewayServices, 'operators'> & { readonly database: Session };
+
+export async function roleOf({ operators, database }: Services, userId: UserId): Promise<Role | null> {
+  if (operators.named.includes(userId)) return 'OPERATOR';
+  const found = await database.query({ name: 'is-moderator', text: `select from ${live}.moderators where user_id = $1`, values: [userId] });
+  return found.length > 0 ? 'MODERATOR' : null;
+}
+
+/** The viewer, who is an operator by name. @throws UNAUTHENTICATED @throws FORBIDDEN */
+export function admitOperator(context: GatewayContext): UserId {
+  const viewerId = viewerOf(context);
+  if (context.services.operators.named.includes(viewerId)) return viewerId;
+  throw apiError('FORBIDDEN', 'Only operators do this. The setting --operators names them by their handles.');
+}
+
+/** The viewer, who is a moderator or an operator by name. @throws UNAUTHENTICATED @throws FORBIDDEN */
+export async function admitModerator(context: GatewayContext): Promise<UserId> {
+  const viewerId = viewerOf(context);
+  if ((await roleOf(context.services, viewerId)) !== null) return viewerId;
+  throw apiError('FORBIDDEN', 'Only moderators do this. An operator can make you one.');
+}
+
+/** Operators and moderators who can sign in, in the order of their handles. */
+export async function staffOf({ operators, database }: Services): Promise<UserId[]> {
+  const found = await database.query<{ id: UserId }>({
+    text: `select id from ${live}.users
+      where id = any($1::uuid[] || array(select user_id from ${live}.moderators)) and not ${isAway('users.id')} order by handle`,
+    values: [plainArray(operators.named)],
+  });
+  return found.map(({ id }) => id);
+}

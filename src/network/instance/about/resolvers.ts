@@ -1,0 +1,55 @@
+import { AppendOutcomeUnknown, LogUnavailable } from '../../../events/event-log.ts';
+import { apiError, badUserInput, retryAfterMs } from '../../../gateway/errors.ts';
+import { limits } from '../../../config/limits.ts';
+import { languageNames } from '../../../i18n/text.ts';
+import type { Language } from '../../../i18n/text.ts';
+import type { Context } from '../../model/context.ts';
+import { admitOperator } from '../../identity/roles/roles.ts';
+import { userError } from '../../model/payloads.ts';
+import type { About } from './about.ts';
+import { aboutEvents } from './events.ts';
+import type { Description } from './events.ts';
+import { parseLine, parseText } from './typed-text.ts';
+
+type DescribeSiteInput = Omit<About, 'language'> & { readonly language: string };
+
+export const about = {
+  Query: {
+    about: (_: unknown, __: unknown, { services }: Context) => services.about.read(),
+  },
+
+  Mutation: {
+    async describeSite(_: unknown, { input }: { input: DescribeSiteInput }, context: Context) {
+      const { services } = context;
+      const operator = admitOperator(context);
+      const description = parseDescription(input);
+      if (!services.cluster.understands?.(aboutEvents.SiteDescribed.generation))
+        throw apiError('OVERLOADED', 'A node of an older version could not read this. Upgrade all nodes first.', { retryAfterMs });
+      const isSaved = await services.about.describe(description, input.version, operator).catch(explainAppendFailure);
+      return { about: await services.about.read(), userErrors: isSaved ? [] : [userError('site-changed', 'input', 'version')] };
+    },
+  },
+};
+
+function parseDescription(input: DescribeSiteInput): Description {
+  const name = parseLine(input.name, 'name', limits.siteNameLengthMax);
+  if (name === '') throw badUserInput('A site needs a name.');
+  const rules = input.rules.map((rule) => parseLine(rule, 'rules', limits.siteTextLengthMax)).filter((rule) => rule !== '');
+  if (rules.length > limits.siteRulesMax) throw badUserInput(`A site has at most ${limits.siteRulesMax} rules.`);
+  if (!Object.hasOwn(languageNames, input.language)) throw badUserInput(`"language" is one of ${Object.keys(languageNames).join(', ')}.`);
+  return {
+    name,
+    description: parseText(input.description, 'description', limits.siteTextLengthMax),
+    rules,
+    contact: parseLine(input.contact, 'contact', limits.siteTextLengthMax),
+    privacy: parseText(input.privacy, 'privacy', limits.sitePrivacyLengthMax),
+    language: input.language as Language,
+  };
+}
+
+export function explainAppendFailure(error: unknown): never {
+  if (error instanceof AppendOutcomeUnknown) throw apiError('TIMEOUT', 'No answer came in time. Send it again, which does no harm.');
+  if (error instanceof LogUnavailable)
+    throw apiError('OVERLOADED', 'Nothing can be written at the moment, and nothing was. Try again.', { retryAfterMs });
+  throw error;
+}

@@ -1,0 +1,124 @@
+import { createHash } from 'node:crypto';
+import type { Handle, UserId } from '../../../events/ids.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import type { Random } from '../../../platform/random.ts';
+import { isAway } from '../../visibility/accounts-sql.ts';
+import { live } from '../../model/live-schema.ts';
+import type { Recipient } from './recipient.ts';
+import { inMs } from './tables.ts';
+import type { GatewayServices } from '../../../gateway/context.ts';
+import { hasValidIssuer } from '../../identity/accounts/issuers.ts';
+import type { Issuer } from '../../identity/accounts/issuers.ts';
+
+/** Also the page that the link opens. */
+export type Purpose = 'reset' | 'confirm' | 'undo';
+
+/** A secret that is good once, for one thing and one account. Only its hash is kept. */
+export interface Link {
+  readonly hash: string;
+  /** Later links have higher ones. */
+  readonly number: string;
+  readonly purpose: Purpose;
+  /** Of an undo: where the log ended when the address was changed. */
+  readonly place: string;
+  readonly userId: UserId;
+  readonly handle: Handle;
+  /** What it confirms or brings back; null for a reset. */
+  readonly recipient: Recipient | null;
+  /** The mail server did not take the mail with it. */
+  readonly refused: boolean;
+  /** What ends all sessions of a user ends the links too. Only an undo stays good: a thief would change the password. */
+  readonly outdated: boolean;
+  /** Null unless a staff member or the command line issued it. */
+  readonly issuerRole: Issuer['role'] | null;
+  /** Milliseconds since the epoch. */
+  readonly expiresAt: number;
+}
+
+interface NewLink {
+  readonly purpose: Purpose;
+  readonly userId: UserId;
+  readonly goodForMs: number;
+  readonly recipient?: Recipient;
+  readonly place?: string | undefined;
+  readonly issuer?: Issuer;
+  /** Revokes the link if `--operators` names its user later. */
+  readonly endsOnPromotion?: boolean;
+}
+
+type Ports = Pick<GatewayServices, 'database' | 'operators'>;
+
+const expiresAt = 'floor(extract(epoch from expires_at) * 1000)::float8 as "expiresAt"';
+
+/** Undefined for a user who is unknown, suspended or deleted. */
+export async function makeLink(
+  session: Session,
+  random: Random,
+  { purpose, userId, goodForMs, recipient, place, issuer, endsOnPromotion = false }: NewLink,
+): Promise<{ token: string; path: string; expiresAt: number } | undefined> {
+  // Mail programs would cut a dash off the end of a link, so no base64url.
+  const token = Buffer.from(random.bytes(20)).toString('hex');
+  const [made] = await session.query<{ expiresAt: number }>({
+    text: `insert into starling.links
+        (token_hash, purpose, user_id, place, address, language, expires_at, issuer_id, issuer_role, issuer_term, ends_on_promotion)
+      select $1, $2, id, coalesce($7::bigint, sessions_from), $4, $5, ${inMs('$6')}, $8, $9, $10, $11
+      from ${live}.users where id = $3 and not ${isAway('users.id')}
+      returning ${expiresAt}`,
+    values: [
+      hashOf(token),
+      purpose,
+      userId,
+      recipient?.address ?? null,
+      recipient?.language ?? null,
+      goodForMs,
+      place ?? null,
+      issuer?.id ?? null,
+      issuer?.role ?? null,
+      issuer?.term ?? null,
+      endsOnPromotion,
+    ],
+  });
+  // What stands behind the # reaches no proxy and no log.
+  return made && { token, path: `${purpose}#${token}`, ...made };
+}
+
+/** Someone other than the owner may hold an undo link or a link issued by staff, and must not gain the owner's new role. */
+const wasPromotedSince = `((ends_on_promotion is true and links.user_id = any($1::uuid[]))
+  or (issuer_id is not null and links.user_id in (select user_id from ${live}.moderators))
+  or (purpose = 'undo' and exists (
+    select from ${live}.mod_record entry where entry.user_id = links.user_id and entry.kind = 'ROLE_GIVEN' and entry.place > links.place)))`;
+
+/** `$1`: the ids of the named operators. */
+const validLinks = `select token_hash as hash, number, purpose, links.place, user_id as "userId", handle, refused,
+    case when address is not null then json_build_object('address', address, 'language', language) end as recipient,
+    purpose <> 'undo' and links.place <> sessions_from as outdated, issuer_role as "issuerRole", ${expiresAt}
+  from starling.links join ${live}.users on id = user_id
+  where expires_at > now() and not ${isAway('users.id')} and ${hasValidIssuer('links', '$1')} and not ${wasPromotedSince}`;
+
+export async function findLink({ database, operators }: Ports, token: string): Promise<Link | undefined> {
+  return (await database.query<Link>({ text: `${validLinks} and token_hash = $2`, values: [operators.named, hashOf(token)] }))[0];
+}
+
+/** Returns the user's links that can still be used, oldest first. */
+export async function findOpenLinks({ database, operators }: Ports, userId: UserId, purpose: Purpose): Promise<Link[]> {
+  const links = await database.query<Link>({
+    text: `${validLinks} and user_id = $2 and purpose = $3 order by number`,
+    values: [operators.named, userId, purpose],
+  });
+  return links.filter(({ outdated }) => !outdated);
+}
+
+/** Uses a link up. True for one caller alone. */
+export async function takeLink(session: Session, { hash }: Link): Promise<boolean> {
+  return (await session.query({ text: 'delete from starling.links where token_hash = $1 returning 1', values: [hash] })).length > 0;
+}
+
+/** `after`: only those that were made later than this one. */
+export async function dropLinks(session: Session, userId: UserId, purposes: readonly Purpose[], after?: Link): Promise<void> {
+  await session.query({
+    text: 'delete from starling.links where user_id = $1 and purpose = any($2) and number > $3',
+    values: [userId, purposes, after?.number ?? 0],
+  });
+}
+
+const hashOf = (token: string): string => createHash('sha256').update(token).digest('base64url');

@@ -1,0 +1,51 @@
+import { hash } from 'node:crypto';
+import type { UserId } from '../../../events/ids.ts';
+import { limits } from '../../../config/limits.ts';
+import type { MailServer } from '../../../config/addresses/mail-server.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import type { QueueDefinition } from '../delivery/queue.ts';
+import type { Message } from './letter.ts';
+import { inMs } from './tables.ts';
+
+export interface QueuedMail {
+  readonly id: string;
+  readonly userId: UserId | null;
+  readonly address: string;
+  readonly message: Message;
+}
+
+export function mailQueueOf({ host, port, from }: MailServer): QueueDefinition {
+  return {
+    name: 'mail',
+    table: 'starling.mails',
+    columns: 'user_id as "userId", address, message',
+    deliverable: 'job.expires_at > now()',
+    // Gateways may use different servers. The hash is safe to put into SQL.
+    destination: `'${hash('sha256', [host, port, from].join(' '))}'::text`,
+    lane: 'job.id::text',
+    // Fewest attempts first, so that a mail that makes the server fail is not the one that probes it every time.
+    orderBy: 'job.attempts, job.expires_at',
+    backoffMsMax: limits.mailBackoffMsMax,
+  };
+}
+
+export async function enqueue(session: Session, mail: Omit<QueuedMail, 'id'>, goodForMs: number): Promise<void> {
+  await session.query({
+    text: `insert into starling.mails (user_id, address, message, expires_at) values ($1, $2, $3, ${inMs('$4')})`,
+    values: [mail.userId, mail.address, JSON.stringify(mail.message), goodForMs],
+  });
+}
+
+/** Records whether the user's address was refused, even if it is not confirmed yet. */
+export async function markAddress(session: Session, { userId, address }: QueuedMail, refused: boolean): Promise<void> {
+  for (const table of ['addresses', 'links'])
+    await session.query({
+      text: `update starling.${table} set refused = $3 where user_id = $1 and address = $2 and refused <> $3`,
+      values: [userId, address, refused],
+    });
+}
+
+export async function countWaiting(session: Session): Promise<number> {
+  const [row] = await session.query<{ count: number }>({ text: 'select count(*)::integer from starling.mails where expires_at > now()' });
+  return row!.count;
+}

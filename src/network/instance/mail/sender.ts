@@ -1,0 +1,68 @@
+import type { GatewayServices } from '../../../gateway/context.ts';
+import type { MailServer } from '../../../config/addresses/mail-server.ts';
+import { createRarely } from '../../../platform/rarely.ts';
+import { createDeliveryQueue } from '../delivery/queue.ts';
+import type { AttemptResult, Lease } from '../delivery/queue.ts';
+import { startDeliveryWorker, WorkerStopping } from '../delivery/worker.ts';
+import type { DeliveryWorker } from '../delivery/worker.ts';
+import type { DependencyHealth } from '../health/health.ts';
+import { countWaiting, mailQueueOf, markAddress } from './queue.ts';
+import type { QueuedMail } from './queue.ts';
+import type { SmtpFailure } from './smtp-failure.ts';
+import { deliver } from './smtp.ts';
+
+export interface SenderPorts extends Pick<GatewayServices, 'database' | 'clock' | 'logger' | 'metrics'> {
+  readonly health: DependencyHealth;
+}
+
+/** Sends queued mail, one message at a time on each gateway. */
+export function startSender(ports: SenderPorts, server: MailServer, publicUrl: string): DeliveryWorker {
+  const { database, clock, logger, metrics } = ports;
+  const health = ports.health.of('mail');
+  const queue = createDeliveryQueue<QueuedMail>(database, mailQueueOf(server));
+  const rarely = createRarely(clock);
+  let hasStarted = false;
+  for (const outcome of ['sent', 'deferred', 'refused', 'rejected', 'expired']) metrics.mails.inc({ outcome }, 0);
+
+  async function prepare(): Promise<boolean> {
+    // Operators restart after correcting the password, and expect the next mail to go out at once.
+    if (!hasStarted) await queue.endPauses();
+    hasStarted = true;
+    const waiting = await countWaiting(database);
+    metrics.mailsWaiting.set(waiting);
+    return waiting > 0;
+  }
+
+  async function attempt(mail: QueuedMail & Lease, signal: AbortSignal): Promise<AttemptResult> {
+    const failure = await deliver(server, publicUrl, mail, signal);
+    if (failure && signal.reason instanceof WorkerStopping) return { type: 'retry' };
+    metrics.mails.inc({ outcome: outcomeOf(failure) });
+    if (failure === undefined) return complete(mail, false);
+
+    const { cause, reason } = failure;
+    rarely((skipped) => logger.warn({ outcome: outcomeOf(failure), reason, skipped }, 'the server of STARLING_MAIL did not take a mail'));
+    if (cause === 'recipient') return complete(mail, true);
+    // Once another mail has been accepted, retries of an unclear rejection must not raise the alert again.
+    health.failed(reason, cause === 'server' || (cause === 'unclear' && mail.attempts === 1) ? 'problem' : 'warning');
+    if (cause === 'server') return { type: 'unavailable', reason };
+    return { type: cause === 'content' ? 'discard' : 'retry' };
+  }
+
+  async function complete(mail: QueuedMail, refused: boolean): Promise<AttemptResult> {
+    health.succeeded();
+    // Throwing here would send the mail a second time.
+    await markAddress(database, mail, refused).catch((error: unknown) =>
+      logger.warn({ error: String(error) }, 'could not record whether an email address accepts mail'),
+    );
+    return { type: 'done' };
+  }
+
+  return startDeliveryWorker(ports, { queue, concurrency: 1, timeoutMs: server.timeoutMs, prepare, attempt });
+}
+
+/** The label of `starling_mails_total`. */
+function outcomeOf(failure: SmtpFailure | undefined): 'sent' | 'refused' | 'rejected' | 'deferred' {
+  if (failure === undefined) return 'sent';
+  if (failure.cause === 'recipient') return 'refused';
+  return failure.cause === 'content' ? 'rejected' : 'deferred';
+}

@@ -1,0 +1,52 @@
+import { once } from 'node:events';
+import { connect } from 'node:net';
+import type { MailServer } from '../../../config/addresses/mail-server.ts';
+import { parseUrl } from '../../../text/parse-url.ts';
+import type { QueuedMail } from './queue.ts';
+import { classifySmtpError } from './smtp-failure.ts';
+import type { SmtpError, SmtpFailure } from './smtp-failure.ts';
+
+/** Hands one mail to the server. Returns undefined if the server accepted it. */
+export async function deliver(
+  server: MailServer,
+  publicUrl: string,
+  { id, address, message }: QueuedMail,
+  signal: AbortSignal,
+): Promise<SmtpFailure | undefined> {
+  const { createTransport } = await import('nodemailer');
+  const { host, port, tls, auth, from, timeoutMs } = server;
+  const { senderName, language, ...content } = message;
+  // The socket is ours, since nodemailer cannot be told to give up a mail.
+  const connection = connect({ host, port, noDelay: true });
+  const broken = new Promise<never>((_, reject) => connection.on('error', reject));
+  const stop = () => connection.destroy(signal.reason as Error);
+  signal.addEventListener('abort', stop);
+  if (signal.aborted) stop();
+  try {
+    await Promise.race([broken, once(connection, 'connect')]);
+    const security = { secure: tls === 'implicit', requireTLS: tls === 'starttls', ignoreTLS: tls === 'none' };
+    const greeting = { name: greetingName(server, publicUrl), greetingTimeout: timeoutMs };
+    const sending = createTransport({ host, port, connection, ...greeting, ...security, ...(auth && { auth }) }).sendMail({
+      ...content,
+      from: { name: senderName, address: from },
+      // A text would be read as a list.
+      to: { name: '', address },
+      // The same in each attempt: a server that fell silent may have taken the mail.
+      messageId: `<${id}@${from.split('@')[1]}>`,
+      headers: { 'Auto-Submitted': 'auto-generated', 'Content-Language': language },
+    });
+    await Promise.race([broken, sending]);
+    return undefined;
+  } catch (error) {
+    return classifySmtpError(error as SmtpError, address, auth?.pass);
+  } finally {
+    signal.removeEventListener('abort', stop);
+    connection.destroy();
+  }
+}
+
+/** Strict servers demand a fully qualified name in EHLO, which the host name of a container is not. */
+function greetingName({ helo, from }: MailServer, publicUrl: string): string {
+  const host = parseUrl(publicUrl)?.hostname ?? '';
+  return helo ?? (/\.[a-z][\w-]*$/.test(host) ? host : from.split('@')[1]!);
+}

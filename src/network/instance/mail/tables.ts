@@ -1,0 +1,39 @@
+import type { KeptTables } from '../../../projections/migrate.ts';
+
+/** No backup has these: a restore must neither send old mails nor revive used links. */
+export const mailTables: KeptTables = {
+  name: 'mails and their links',
+  schema: 'starling',
+  sql: `
+create table if not exists starling.mails (
+  id uuid primary key default gen_random_uuid(),
+  -- Null for somebody without an account.
+  user_id uuid,
+  address text not null,
+  message json not null,
+  attempts integer not null default 0,
+  -- While a gateway sends the mail, the end of its lease.
+  due_at timestamptz not null default now(),
+  expires_at timestamptz not null);
+create index if not exists mails_by_end on starling.mails (expires_at);
+create table if not exists starling.links (
+  token_hash text collate "C" primary key,
+  number bigint generated always as identity,
+  purpose text not null,
+  user_id uuid not null,
+  -- What the user had as sessions_from when the link was made. Of an undo: where the log ended then.
+  place bigint not null,
+  -- What the link confirms or brings back.
+  address text,
+  language text,
+  refused boolean not null default false,
+  expires_at timestamptz not null);
+create index if not exists links_of_user on starling.links (user_id);
+create table if not exists starling.mail_counts (
+  key bytea primary key,
+  count integer not null,
+  expires_at timestamptz not null);`,
+};
+
+/** SQL of the moment that lies so many milliseconds ahead, by the one clock that all gateways share. */
+export const inMs = (parameter: `$${number}`): string => `now() + ${parameter}::float8 * interval '1 millisecond'`;

@@ -1,0 +1,78 @@
+import type { EventLog } from '../../../events/event-log.ts';
+import { positionOf } from '../../../events/position.ts';
+import type { GatewayServices } from '../../../gateway/context.ts';
+import type { Variant } from '../../../media/picture.ts';
+import type { MediaStore } from '../../../media/store/media-store.ts';
+import { readFiles } from '../../../media/store/read-files.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Database } from '../../../projections/postgres/database.ts';
+import { repeat } from '../../../platform/repeat.ts';
+import { live } from '../../model/live-schema.ts';
+import { picturesInEvent } from './pictures-in-event.ts';
+import { insertMissingUploads } from './uploads.ts';
+
+// After the database was lost, the log still describes every picture that was ever posted, and the store still has the files. This job rebuilds
+// `uploads` from both. Pictures of deleted posts get a row too, because the sweeper deletes only files that have one.
+
+const rebuildEveryMs = 3_600_000;
+const retryMs = 1_000;
+const picturesPerBatch = 500;
+
+interface Ports extends Pick<GatewayServices, 'database' | 'caughtUp' | 'clock' | 'logger'> {
+  readonly log: Pick<EventLog, 'id' | 'tail' | 'commitAt'>;
+}
+
+/** Returns a function that stops the job. */
+export function startRebuildingUploads(ports: Ports, store: MediaStore): () => Promise<void> {
+  const failure = 'the table of uploads could not be checked against the picture store: retrying every hour';
+  return repeat(ports, { firstMs: 0, everyMs: rebuildEveryMs, failure }, async (signal) => {
+    const end = (await ports.log.tail())?.position;
+    if (end && !(await ports.caughtUp.waitFor(['network'], end, retryMs, true))) return retryMs;
+    await scanStoreOnce(ports.database, store, signal);
+    await completeRows(ports, store, signal);
+    return rebuildEveryMs;
+  });
+}
+
+/** Listing a bucket is expensive, so this happens once for each database. */
+async function scanStoreOnce(database: Database, store: MediaStore, signal: AbortSignal): Promise<void> {
+  const isNeeded = `select where exists (select from ${live}.picture_uses) and not exists (select from starling.state_origin where store_scanned)`;
+  if ((await database.query({ text: isNeeded })).length === 0) return;
+  const ids: string[] = [];
+  const flush = () => database.query({ text: insertMissingUploads('id = any($1::text[])'), values: [plainArray(ids.splice(0))] });
+  let hasFiles = false;
+  for await (const { key } of store.list()) {
+    signal.throwIfAborted();
+    hasFiles = true;
+    if (ids.push(key.slice(0, key.indexOf('.'))) === picturesPerBatch) await flush();
+  }
+  await flush();
+  // The operator may not have copied the files yet.
+  if (hasFiles) await database.query({ text: 'update starling.state_origin set store_scanned = true' });
+}
+
+/** The original checksums are lost, so the new ones reveal only damage that happens from now on. */
+async function completeRows({ database, log }: Ports, store: MediaStore, signal: AbortSignal): Promise<void> {
+  for (let after = ''; ;) {
+    const rows = await database.query<{ id: string; place: string | null }>({
+      text: `select id, (select min(place) from ${live}.picture_uses uses where uses.id = uploads.id and ended is null) as place
+        from starling.uploads where files is null and state <> 'going' and id > $1 order by id limit ${picturesPerBatch}`,
+      values: [after],
+    });
+    if (rows.length === 0) return;
+    for (const { id, place } of rows) {
+      signal.throwIfAborted();
+      const files: { [Name in Variant]?: { bytes: number; sha256: string } } = {};
+      for await (const { variant, found } of readFiles(store, [id], signal))
+        if (found) files[variant] = { bytes: found.bytes, sha256: found.sha256 };
+      if (!files.original || !files.small) continue;
+      const commit = place === null ? undefined : await log.commitAt(positionOf(log.id, place));
+      const picture = commit?.events.flatMap(picturesInEvent).find((each) => each.id === id);
+      await database.query({
+        text: 'update starling.uploads set picture = $2, files = $3, bytes = $4 where id = $1 and files is null',
+        values: [id, picture ? JSON.stringify(picture) : null, JSON.stringify(files), files.original.bytes + files.small.bytes],
+      });
+    }
+    after = rows.at(-1)!.id;
+  }
+}

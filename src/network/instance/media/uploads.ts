@@ -1,0 +1,116 @@
+import type { UserId } from '../../../events/ids.ts';
+import { limits } from '../../../config/limits.ts';
+import type { Encoded } from '../../../media/picture.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Database, Session } from '../../../projections/postgres/database.ts';
+import { isAway } from '../../visibility/accounts-sql.ts';
+import type { Picture, Purpose } from '../../model/picture.ts';
+import { live } from '../../model/live-schema.ts';
+import type { KeptTables } from '../../../projections/migrate.ts';
+
+/**
+ * A row for each picture that may have files. It is kept beside the sessions: an upload is nothing that happened to anybody else.
+ * Leases go by the clock of PostgreSQL, since those of nodes may differ.
+ */
+export const uploadsTable: KeptTables = {
+  name: 'uploads',
+  schema: 'starling',
+  sql: `
+  create table if not exists starling.uploads (
+    id text collate "C" primary key,
+    owner uuid not null,
+    purpose text not null,
+    -- 'new', 'claimed' once a command may have named it, or 'going' while its files are deleted.
+    state text not null,
+    -- Null while the sweeper knows it to be in use.
+    lease_ends timestamptz,
+    -- As JSON; null in recreated rows until rebuild-uploads.ts completes them.
+    picture text,
+    files text,
+    -- Of both files.
+    bytes integer
+  );
+  create index if not exists uploads_leased on starling.uploads (owner) where lease_ends is not null;
+  -- A row for each restore. Nothing is swept for a week: time to find out that it was the wrong backup.
+  create table if not exists starling.sweeper_rests (until timestamptz not null default now() + interval '7 days')`,
+};
+
+/** SQL of the end of a lease that begins now. */
+export const newLease = `now() + interval '${limits.uploadLeaseMs} milliseconds'`;
+/** SQL over a row of `uploads`: has a post or a profile ever shown it? */
+export const wasUsed = `exists (select from ${live}.picture_uses where picture_uses.id = uploads.id)`;
+
+/** SQL that recreates lost rows for the pictures whose row in `picture_uses` meets the condition. */
+export const insertMissingUploads = (condition: string): string => `insert into starling.uploads (id, owner, purpose, state)
+  select id, owner, case purpose when 'message' then 'post' else purpose end, 'claimed' from ${live}.picture_uses
+  where ${condition} and not exists (select from starling.uploads where uploads.id = picture_uses.id) order by id on conflict do nothing`;
+
+/** The files are public, or need a signed link. `claimed` needs one too, but a post with it may be on its way to the read model. `redraft` is for the owner alone. */
+export type Access = 'public' | 'signed' | 'claimed' | 'redraft' | 'none';
+
+export type Uploads = ReturnType<typeof createUploads>;
+
+export function createUploads(database: Database) {
+  const query = <Row extends object>(name: string, text: string, ...values: unknown[]) => database.query<Row>({ name, text, values });
+
+  return {
+    async add(owner: UserId, purpose: Purpose, picture: Picture, files: Encoded['files']): Promise<void> {
+      const insert = `insert into starling.uploads values ($1, $2, $3, 'new', ${newLease}, $4, $5, $6)`;
+      const bytes = files.original.bytes + files.small.bytes;
+      await query('add-upload', insert, picture.id, owner, purpose, JSON.stringify(picture), JSON.stringify(files), bytes);
+    },
+
+    /** Leaves it to the sweeper. */
+    async giveUp(id: string): Promise<void> {
+      await query('give-up-upload', `update starling.uploads set state = 'going' where id = $1`, id);
+    },
+
+    async countUnused(owner: UserId): Promise<number> {
+      const count = `select count(*) from starling.uploads where owner = $1 and lease_ends > now() and state <> 'going' and not ${wasUsed}`;
+      return Number((await query<{ count: string }>('unused-uploads', count, owner))[0]!.count);
+    },
+
+    /** Before a command names it: renews the lease, so that the sweeper spares it. Undefined if it has gone, or is somebody else's. */
+    async claim(owner: UserId, id: string): Promise<{ readonly purpose: Purpose; readonly picture: Picture } | undefined> {
+      const renew = `update starling.uploads set state = 'claimed', lease_ends = ${newLease}
+        where id = $1 and owner = $2 and state <> 'going' and picture is not null returning purpose, picture`;
+      const [found] = await query<{ purpose: Purpose; picture: string }>('claim-upload', renew, id, owner);
+      return found && { purpose: found.purpose, picture: JSON.parse(found.picture) as Picture };
+    },
+
+    /** In the order asked for. Once a picture was used, the read model alone decides. */
+    async accessTo(ids: readonly string[]): Promise<Access[]> {
+      const select = `select coalesce(
+          (select case when ${isAway('uses.owner')} then 'none' when ended is not null then 'redraft' when open then 'public' else 'signed' end
+            from ${live}.picture_uses uses where uses.id = wanted.id order by ended is null desc, open desc limit 1),
+          (select case state when 'new' then 'signed' when 'claimed' then 'claimed' end
+            from starling.uploads where uploads.id = wanted.id and not ${isAway('uploads.owner')}),
+          'none') as access
+        from unnest($1::text[]) with ordinality as wanted (id, number) order by number`;
+      return (await query<{ access: Access }>('picture-access', select, plainArray(ids))).map(({ access }) => access);
+    },
+  };
+}
+
+export async function restSweeper(session: Session): Promise<void> {
+  await session.query({ text: 'insert into starling.sweeper_rests default values' });
+}
+
+interface UploadRow {
+  readonly id: string;
+  readonly state: 'new' | 'claimed' | 'going';
+  readonly files: Encoded['files'] | null;
+  /** The whole row. */
+  readonly json: string;
+}
+
+/** All rows, page by page. */
+export async function* readUploads(session: Session): AsyncIterable<readonly UploadRow[]> {
+  const text = 'select id, state, files::json, to_jsonb(uploads)::text as json from starling.uploads where id > $1 order by id limit 500';
+  for (let after = ''; ;) {
+    const rows = await session.query<UploadRow>({ text, values: [after] });
+    if (rows.length === 0) return;
+    yield rows;
+    after = rows.at(-1)!.id;
+  }
+}

@@ -1,0 +1,43 @@
+import { accept, reject } from '../../../actors/decider.ts';
+import type { CommandEntry } from '../../../actors/decider.ts';
+import type { Operated } from '../../model/operated.ts';
+import { isRateLimited } from './charges.ts';
+
+// Only its actor knows whether a command is a repeated one, or changes nothing. So the gateway does not refuse what is over a rate: it marks it, and the
+// actor refuses it if it would record something new.
+
+type Entry = CommandEntry<{ readonly type: string; readonly overRate?: true }, unknown, string>;
+
+type SetRateLimitExemption = { readonly type: 'SetRateLimitExemption'; readonly exempt: boolean } & Required<Operated>;
+
+/** It is always recorded: the actor does not know whether an upgrade has exempted the account. */
+const setExemption: CommandEntry<SetRateLimitExemption, object, never> = {
+  type: 'SetRateLimitExemption',
+  format: 7,
+  parse: ({ exempt }) => (typeof exempt === 'boolean' ? { type: 'SetRateLimitExemption', exempt, byOperator: true } : undefined),
+  wish: ({ exempt }) => [exempt],
+  topic: () => 'rate limits',
+  decide: ({ exempt }) => accept({ type: 'RateLimitExemptionSet', exempt }),
+};
+
+export const rates = { initial: {}, rejections: ['too-fast'], commands: [setExemption], changes: {} } as const;
+
+/** The same concern, whose commands heed the mark. */
+export function heedingRates<Concern extends { readonly commands: readonly Entry[] }>(concern: Concern): Concern {
+  return { ...concern, commands: concern.commands.map((entry) => (isRateLimited(entry.type) ? heeding(entry) : entry)) };
+}
+
+function heeding(entry: Entry): Entry {
+  return {
+    ...entry,
+    newerFormat: (command) => (command.overRate ? Math.max(6, entry.newerFormat?.(command) ?? entry.format) : entry.newerFormat?.(command)),
+    parse(body) {
+      const command = entry.parse(body);
+      return command && body['overRate'] === true ? { ...command, overRate: true } : command;
+    },
+    decide(command, state) {
+      const decision = entry.decide(command, state);
+      return command.overRate && decision.accepted && decision.events.length > 0 ? reject('too-fast') : decision;
+    },
+  };
+}

@@ -1,0 +1,163 @@
+import type { Command } from '../../../actors/decider.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import type { CommandGate, CommandResult, GatewayContext } from '../../../gateway/context.ts';
+import { apiError, hasCode } from '../../../gateway/errors.ts';
+import { alone } from '../../../gateway/siblings.ts';
+import type { Siblings } from '../../../gateway/siblings.ts';
+import { defaultRates } from '../../../config/rate-settings.ts';
+import type { RateName, RateSettings } from '../../../config/rate-settings.ts';
+import type { Context, NetworkServices } from '../../model/context.ts';
+import { chargeOf, chargesOf, isRateLimited, withoutBystanders } from './charges.ts';
+import type { Charge } from './charges.ts';
+import { isExempt } from './exemptions.ts';
+import { startReports } from './reports.ts';
+import type { ReportPorts } from './reports.ts';
+import { Tally } from './tally.ts';
+
+// How much one account may do within an hour. Gateways count in memory, and read nothing before an account is over the rate of new ones. Imports and the
+// demo talk to the actors themselves, and are not counted.
+
+interface Settings {
+  readonly rates?: RateSettings | 'off' | undefined;
+  readonly publicUrl?: string | undefined;
+}
+
+interface Rates {
+  readonly gate?: CommandGate;
+  readonly limitUpload: NetworkServices['limitUpload'];
+  stop(): Promise<void>;
+}
+
+/** What may allow more than every account may do. */
+interface Standing {
+  readonly isNew: boolean;
+  readonly exempt: boolean;
+  /** For each charge: does its `to` follow the account? */
+  readonly followedBy: readonly boolean[];
+}
+
+interface Bill {
+  readonly charges: readonly Charge[];
+  readonly standing?: Standing;
+}
+
+interface Refusal {
+  readonly message: string;
+  readonly retryAfterMs: number;
+}
+
+/** With a `refusal`, nothing was counted. Otherwise, all charges were counted except the `dropped` ones. */
+interface Verdict {
+  readonly refusal?: Refusal;
+  readonly dropped: readonly Charge[];
+}
+
+const refusals: Record<RateName, (max: number) => string> = {
+  posts: (max) => `Your account may post or repost ${max} times an hour.`,
+  mentions: (max) => `Your account may mention or answer ${max} people an hour.`,
+  unanswered: (max) => `Your account may write ${max} times an hour to somebody who neither follows nor answers you.`,
+  messages: (max) => `Your account may send ${max} messages an hour.`,
+  follows: (max) => `Your account may follow ${max} people an hour.`,
+  uploads: (max) => `Your account may upload ${max} pictures an hour.`,
+  profile: (max) => `Your account may change its profile ${max} times an hour.`,
+  commands: (max) => `Your account may perform ${max} actions an hour.`,
+};
+
+const thisMachine = /^(?:(?:::ffff:)?127\.|::1$)/;
+
+export function startRates(ports: ReportPorts & { readonly siblings?: Siblings }, { rates, publicUrl }: Settings): Rates {
+  if (rates === 'off') return { limitUpload: (_, upload) => upload(), stop: async () => undefined };
+  const { perHour, newDays } = rates ?? defaultRates;
+  // Who tries Starling out, or measures it, is no spammer. With a public address a proxy on this machine may speak for everybody.
+  const sparesThisMachine = rates === undefined && publicUrl === undefined;
+  const tally = new Tally(ports.clock);
+  const { siblings = alone } = ports;
+  // A node with several gateways is the only node.
+  const reports = siblings.count === 1 ? startReports(ports, tally) : undefined;
+
+  // Counted before it is sent, and in one place, or a thousand at once would all fit.
+  const countOrRefuse = siblings.inFirst('count rates', (bill: Bill) => count(tally, perHour, bill));
+  const takeBack = siblings.inFirst('take rates back', (charges: readonly Charge[]) => {
+    for (const { key, amount } of charges) tally.takeBack(key, amount);
+  });
+
+  async function admit(context: Context, charges: readonly Charge[]): Promise<Verdict> {
+    const verdict = await countOrRefuse({ charges });
+    return verdict.refusal ? countOrRefuse({ charges, standing: await standingOf(context, charges, newDays, ports.clock.now()) }) : verdict;
+  }
+
+  /** Runs an admitted action. Its charges are refunded unless it took effect, or may have. */
+  async function settle<Result>(charges: readonly Charge[], run: () => Promise<Result>, tookEffect: (result: Result) => boolean) {
+    let counts = false;
+    try {
+      const result = await run();
+      counts = tookEffect(result);
+      return result;
+    } catch (error) {
+      counts = hasCode(error, 'TIMEOUT');
+      throw error;
+    } finally {
+      if (counts) for (const { key, amount } of charges) reports?.tell(key, amount);
+      else await takeBack(charges);
+    }
+  }
+
+  async function sendRated(context: Context, command: Command, send: (command: Command) => Promise<CommandResult>) {
+    const charges = chargesOf(command, viewerOf(context), context.services.namespace);
+    const { refusal, dropped } = await admit(context, charges);
+    if (refusal === undefined) return settle(except(dropped, charges), () => send(withoutBystanders(command, dropped)), isNewlyAccepted);
+    const result = await send(Object.assign({ overRate: true }, command));
+    if (result.accepted || result.rejection !== 'too-fast') return result;
+    throw errorOf(refusal);
+  }
+
+  const appliesTo = ({ viewerId, asker }: GatewayContext) => viewerId !== null && !(sparesThisMachine && thisMachine.test(asker.address));
+
+  return {
+    gate: (context, command, send) =>
+      appliesTo(context) && isRateLimited(command.type) ? sendRated(context as Context, command, send) : send(command),
+    async limitUpload(context, upload) {
+      if (!appliesTo(context)) return upload();
+      const charges = [chargeOf('uploads', viewerOf(context))];
+      const { refusal } = await admit(context, charges);
+      if (refusal) throw errorOf(refusal);
+      return settle(charges, upload, () => true);
+    },
+    stop: async () => reports?.stop(),
+  };
+}
+
+/** Without a standing, the strictest limits apply and any excess is refused, so that the caller looks the standing up. */
+function count(tally: Tally, perHour: RateSettings['perHour'], { charges, standing }: Bill): Verdict {
+  const maxOf = ({ rate }: Charge) => perHour[rate][(standing?.isNew ?? true) ? 1 : 0];
+  const waitMs = (charge: Charge) => tally.waitMs(charge.key, charge.amount, maxOf(charge));
+  const isWaived = ({ waivedBy = [] }: Charge, index: number) =>
+    standing?.followedBy[index] === true || waivedBy.some((key) => tally.has(key));
+  const exceeded = standing?.exempt ? [] : charges.filter((charge, index) => waitMs(charge) > 0 && !isWaived(charge, index));
+  const dropped = standing ? exceeded.filter(({ isBystander }) => isBystander) : [];
+  const [longest] = except(dropped, exceeded).toSorted((a, b) => waitMs(b) - waitMs(a));
+  if (longest) return { refusal: { message: refusals[longest.rate](maxOf(longest)), retryAfterMs: waitMs(longest) }, dropped };
+  for (const { key, amount } of except(dropped, charges)) tally.add(key, amount);
+  return { dropped };
+}
+
+async function standingOf(context: Context, charges: readonly Charge[], newDays: number, now: number): Promise<Standing> {
+  const [user, { loaders, services }] = [viewerOf(context), context];
+  const follows = async ({ to }: Charge) => to !== undefined && (await loaders.relations.load(to)).followedBy;
+  const [row, exempt, followedBy] = await Promise.all([
+    loaders.users.load(user),
+    isExempt(services.database, user),
+    Promise.all(charges.map(follows)),
+  ]);
+  return { isNew: newDays > 0 && (row === null || now - row.createdAt < newDays * 86_400_000), exempt, followedBy };
+}
+
+function except(dropped: readonly Charge[], charges: readonly Charge[]): Charge[] {
+  return charges.filter(({ key }) => !dropped.some((other) => other.key === key));
+}
+
+const isNewlyAccepted = (result: CommandResult): boolean => result.accepted && !result.repeated;
+
+function errorOf({ message, retryAfterMs }: Refusal): Error {
+  return apiError('RATE_LIMITED', `${message} Try again in ${Math.ceil(retryAfterMs / 60_000)} min.`, { retryAfterMs });
+}

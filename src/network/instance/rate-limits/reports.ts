@@ -1,0 +1,55 @@
+import type { Clock } from '../../../platform/clock.ts';
+import { newCommandId } from '../../../events/ids.ts';
+import { isRecord } from '../../../platform/json.ts';
+import type { Logger } from '../../../platform/logger.ts';
+import type { Random } from '../../../platform/random.ts';
+import type { Transport } from '../../../transport/transport.ts';
+import type { Tally } from './tally.ts';
+
+export interface ReportPorts {
+  readonly transport: Transport;
+  readonly space: string;
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly logger: Logger;
+}
+
+type Counted = readonly [key: string, amount: number];
+
+const kind = { type: 'RatesReport', format: 1 };
+/** A busy gateway sends one report for what came within this time, or for so many counts. */
+const [gatherMs, countsMax] = [50, 1_000];
+
+/** Gateways tell each other what they have counted. A lost report lets somebody do a little more. */
+export function startReports({ transport, space, clock, random, logger }: ReportPorts, tally: Tally) {
+  const subject = `starling.${space}.rates`;
+  const sender = newCommandId(random);
+  const untold: Counted[] = [];
+  let cancel: (() => void) | undefined;
+
+  const hearing = transport.subscribe(subject, ({ type, format, body }) => {
+    if (type !== kind.type || format !== kind.format || !isRecord(body) || body['sender'] === sender || !Array.isArray(body['counts']))
+      return;
+    for (const [key, amount] of body['counts'].filter(isCounted)) tally.add(key, amount);
+  });
+  hearing.catch((error: unknown) => logger.warn({ err: error }, 'no reports of other gateways come: this one counts rates by itself'));
+
+  function send(): void {
+    cancel?.();
+    cancel = undefined;
+    if (untold.length > 0) transport.publish(subject, { ...kind, body: { sender, counts: untold.splice(0) } });
+  }
+
+  return {
+    tell(...counted: Counted): void {
+      if (untold.push(counted) >= countsMax) send();
+      else cancel ??= clock.after(gatherMs, send);
+    },
+    async stop(): Promise<void> {
+      send();
+      await hearing.then((stop) => stop()).catch(() => undefined);
+    },
+  };
+}
+
+const isCounted = (value: unknown): value is Counted => Array.isArray(value) && typeof value[0] === 'string' && value[1] <= countsMax;

@@ -1,0 +1,73 @@
+import type { Clock } from '../../../platform/clock.ts';
+import { generationOf } from '../../../events/codec.ts';
+import { LogUnavailable } from '../../../events/event-log.ts';
+import type { EventLog } from '../../../events/event-log.ts';
+import { userOfStream } from '../../../events/ids.ts';
+import { limits } from '../../../config/limits.ts';
+import type { KeptTables } from '../../../projections/migrate.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { eventTypes } from '../../events.ts';
+
+// Bots that were written before Starling had rate limits do not expect them. An upgrade from such a release therefore exempts the existing accounts until
+// the operator sets --rates. Data does not record which release wrote it, so the first start looks for traces of a later one and stores the result.
+
+const firstGenerationWithRateLimits = 4;
+
+export const rateLimitUpgradeTable: KeptTables = {
+  name: 'rate limits after an upgrade',
+  schema: 'starling',
+  sql: `
+    -- exempt_before is in milliseconds since the epoch, and null if the upgrade exempts nobody.
+    create table if not exists starling.rate_limit_upgrade (single boolean primary key default true check (single), exempt_before bigint);
+    -- The read models of the first release with rate limits are dropped later in this start.
+    insert into starling.rate_limit_upgrade select true, null where to_regnamespace('network4') is not null on conflict do nothing`,
+};
+
+interface Ports {
+  readonly database: Session;
+  readonly log: EventLog;
+  readonly clock: Clock;
+}
+
+interface Circumstances {
+  readonly ratesAreSet: boolean;
+  /** Pictures arrived in the same release as rate limits. */
+  readonly hasPictureStore: boolean;
+}
+
+/** Call at every start, after the rows of a backup have been restored. */
+export async function updateUpgradeExemption(
+  { database, log, clock }: Ports,
+  { ratesAreSet, hasPictureStore }: Circumstances,
+): Promise<void> {
+  if (ratesAreSet)
+    await database.query({ text: 'update starling.rate_limit_upgrade set exempt_before = null where exempt_before is not null' });
+  if ((await database.query({ text: 'select from starling.rate_limit_upgrade' })).length > 0) return;
+  const exempts = !ratesAreSet && !hasPictureStore && (await predatesRateLimits(log));
+  await database.query({
+    text: 'insert into starling.rate_limit_upgrade values (true, $1) on conflict do nothing',
+    values: [exempts ? Math.floor(clock.now()) : null],
+  });
+}
+
+export async function predatesRateLimits(log: EventLog): Promise<boolean> {
+  const tail = (await log.tail())?.position;
+  if (tail === undefined) return false;
+  const recent = { ...tail, commit: tail.commit - limits.upgradeScanCommits, index: 0 };
+  // Not every log numbers its commits consecutively.
+  const after = recent.commit > 0 && (await log.commitAt(recent)) ? recent : 'start';
+  // In a new cluster, another node may already have recorded the start of a run.
+  let hasUsers = false;
+  const done = new AbortController();
+  try {
+    for await (const batch of log.subscribe(after, done.signal)) {
+      const events = batch.flatMap((commit) => commit.events);
+      if (events.some((event) => generationOf(event, eventTypes) >= firstGenerationWithRateLimits)) return false;
+      hasUsers ||= batch.some(({ stream }) => userOfStream(stream) !== undefined);
+      if (batch.at(-1)!.commit >= tail.commit) return hasUsers;
+    }
+    throw new LogUnavailable('the log was closed while it was read');
+  } finally {
+    done.abort();
+  }
+}

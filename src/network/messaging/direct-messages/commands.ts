@@ -1,0 +1,143 @@
+import { accept, isStorable, parsed, reject, storableText } from '../../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import { IdSet } from '../../../actors/id-set.ts';
+import { isTimedId, parseUserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { limits } from '../../../config/limits.ts';
+import { isVisible } from '../../../text/visible-text.ts';
+import { fitIntoPost, isPicture } from '../../model/picture.ts';
+import { isLongerThan } from '../../../text/text-length.ts';
+import { areMessageDetails, detailsOfMessage, parseMessageId } from './events.ts';
+import type { MessageDetails, MessageId, MessageSent } from './events.ts';
+
+export interface MessagesState {
+  messages: IdSet | undefined;
+  deletedMessages: IdSet | undefined;
+  likedMessages: IdSet | undefined;
+}
+
+/**
+ * What the gateway found out about the conversation. While it is `unanswered`, the rates for strangers hold. If it is `closed`, only a command that is
+ * a repeated one is accepted.
+ */
+const standings = ['answered', 'unanswered', 'closed'] as const;
+
+type SendMessage = Omit<MessageSent, 'type'> & {
+  readonly type: 'SendMessage';
+  readonly standing: (typeof standings)[number];
+  /** The recipients who have not written in the conversation. Only the gateway's rate limits use this. */
+  readonly silentRecipients?: readonly UserId[];
+};
+type DeleteMessage = { readonly type: 'DeleteMessage'; readonly messageId: MessageId };
+type LikeMessage = { readonly type: 'LikeMessage'; readonly messageId: MessageId; readonly senderId: UserId };
+type UnlikeMessage = { readonly type: 'UnlikeMessage'; readonly messageId: MessageId };
+
+export const messageRefusals = {
+  'message-empty': 'A message needs some text or a picture.',
+  'message-too-long': `A message has at most ${limits.messageGraphemesMax} characters, and ${limits.postBytesMax} bytes.`,
+  'message-not-found': 'You have no such message.',
+  'conversation-closed': 'You cannot write here, because of a block or because the others are gone.',
+};
+type Refusal = keyof typeof messageRefusals;
+
+const sendMessage: CommandEntry<SendMessage, MessagesState, Refusal> = {
+  type: 'SendMessage',
+  format: 6,
+  newerFormat: (command) => detailsOfMessage(command) && 7,
+  parse({ to, media = [], contentWarning, sensitive, inReplyTo, ...body }) {
+    const messageId = parsed(body['messageId'], parseMessageId);
+    const text = parsed(body['text'], storableText);
+    const standing = standings.find((each) => each === body['standing']);
+    if (!messageId || text === undefined || !standing || !areOthers(to)) return undefined;
+    if (!Array.isArray(media) || !media.every(isPicture) || !fitIntoPost(media)) return undefined;
+    const details: unknown = { contentWarning, sensitive, inReplyTo };
+    if (!areMessageDetails(details) || !areStorable(details)) return undefined;
+    return { type: 'SendMessage', messageId, to, text, standing, ...(media.length > 0 && { media }), ...detailsOfMessage(details) };
+  },
+  // `inReplyTo` is left out because gateways omit it during an upgrade, so a retry may differ in it.
+  wish: ({ to, text, media = [], contentWarning = '', sensitive = false }) => [
+    to.toSorted(),
+    text,
+    ...media.map(({ id, description = null }) => [id, description]),
+    ...(contentWarning || sensitive ? [contentWarning, sensitive] : []),
+  ],
+  topic: ({ messageId }) => messageId,
+  decide({ messageId, to, text, media, standing, ...details }, state) {
+    if (standing === 'closed') return reject('conversation-closed');
+    if (Buffer.byteLength(text) > limits.postBytesMax || isLongerThan(text, limits.messageGraphemesMax)) return reject('message-too-long');
+    if (!media && !isVisible(text)) return reject('message-empty');
+    if (hasSent(state, messageId)) return accept();
+    return accept({ type: 'MessageSent', messageId, to, text, ...(media && { media }), ...detailsOfMessage(details) });
+  },
+  made: ({ messageId }, recorded) => ({ messageId: recorded.find((event) => event.type === 'MessageSent')?.messageId ?? messageId }),
+};
+
+const deleteMessage: CommandEntry<DeleteMessage, MessagesState, Refusal> = {
+  type: 'DeleteMessage',
+  format: 6,
+  parse(body) {
+    const messageId = parsed(body['messageId'], parseMessageId);
+    return messageId && { type: 'DeleteMessage', messageId };
+  },
+  wish: ({ messageId }) => [messageId],
+  topic: ({ messageId }) => messageId,
+  decide({ messageId }, state) {
+    if (state.messages?.has(messageId)) return accept({ type: 'MessageDeleted', messageId });
+    return hasSent(state, messageId) ? accept() : reject('message-not-found');
+  },
+};
+
+const likeMessage: CommandEntry<LikeMessage, MessagesState, never> = {
+  type: 'LikeMessage',
+  format: 7,
+  parse(body) {
+    const messageId = parsed(body['messageId'], parseMessageId);
+    const senderId = parsed(body['senderId'], parseUserId);
+    return messageId && senderId && { type: 'LikeMessage', messageId, senderId };
+  },
+  wish: ({ messageId }) => [messageId],
+  topic: ({ messageId }) => messageId,
+  decide: ({ messageId, senderId }, state) =>
+    state.likedMessages?.has(messageId) ? accept() : accept({ type: 'MessageLiked', messageId, senderId }),
+};
+
+const unlikeMessage: CommandEntry<UnlikeMessage, MessagesState, never> = {
+  type: 'UnlikeMessage',
+  format: 7,
+  parse(body) {
+    const messageId = parsed(body['messageId'], parseMessageId);
+    return messageId && { type: 'UnlikeMessage', messageId };
+  },
+  wish: ({ messageId }) => [messageId],
+  topic: ({ messageId }) => messageId,
+  decide: ({ messageId }, state) => (state.likedMessages?.has(messageId) ? accept({ type: 'MessageUnliked', messageId }) : accept()),
+};
+
+export function hasSent(state: MessagesState, id: string): boolean {
+  return Boolean(state.messages?.has(id) || state.deletedMessages?.has(id));
+}
+
+function areStorable({ contentWarning = '', inReplyTo }: MessageDetails): boolean {
+  return contentWarning.length <= limits.postBytesMax && isStorable(contentWarning) && (inReplyTo === undefined || isTimedId(inReplyTo));
+}
+
+function areOthers(to: unknown): to is UserId[] {
+  return Array.isArray(to) && to.length > 0 && to.length < limits.conversationPeopleMax && to.every((id) => parsed(id, parseUserId));
+}
+
+const changes: Changes<MessagesState> = {
+  MessageSent: (state, { messageId }) => (state.messages ??= new IdSet()).add(messageId),
+  MessageDeleted(state, { messageId }) {
+    state.messages?.delete(messageId);
+    (state.deletedMessages ??= new IdSet()).add(messageId);
+  },
+  MessageLiked: (state, { messageId }) => (state.likedMessages ??= new IdSet()).add(messageId),
+  MessageUnliked: (state, { messageId }) => state.likedMessages?.delete(messageId),
+};
+
+export const messages = {
+  initial: { messages: undefined, deletedMessages: undefined, likedMessages: undefined } as MessagesState,
+  rejections: Object.keys(messageRefusals) as Refusal[],
+  commands: [sendMessage, deleteMessage, likeMessage, unlikeMessage],
+  changes,
+} as const;

@@ -1,0 +1,117 @@
+import type { UserId } from '../../../events/ids.ts';
+import { readPage } from '../../../projections/pages.ts';
+import type { List, Page, PageRange } from '../../../projections/pages.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { doesFollow, isBlocked } from '../../visibility/accounts-sql.ts';
+import { live } from '../../model/live-schema.ts';
+import { hasChosen } from '../../identity/privacy/table.ts';
+import { conversationIdOf } from './events.ts';
+import type { ConversationId } from './events.ts';
+import type { Reads } from './messages.ts';
+import { deliveriesOfMine, voices } from './rules.ts';
+
+/** As one of its people has it. */
+export interface ConversationRow {
+  readonly id: ConversationId;
+  /** Also who has left. */
+  readonly otherIds: readonly UserId[];
+  /** Those of them who would get a message. */
+  readonly reachable: readonly UserId[];
+  /** Who has written in it, and is heard. */
+  readonly heard: readonly UserId[];
+  /** Of the last message that was heard. */
+  readonly place: string | null;
+  readonly hasBegun: boolean;
+  readonly unread: number;
+  readonly isRequest: boolean;
+  readonly muted: boolean;
+  readonly shownMarks: readonly { readonly userId: UserId; readonly place: string }[];
+}
+
+const unreadMax = 100;
+
+/** Who writes has read what came before. `source`: SQL of rows like those of `conversations`. */
+const statesOf = (source: string) => `
+  select mine.user_id, mine.id, mine.people, talk.*, marks.archived, coalesce(marks.muted, false) as muted, greatest(marks.read, talk.own, 0) as read
+  from ${source} mine
+  left join starling.conversation_marks marks on (marks.user_id, marks.conversation) = (mine.user_id, mine.id)
+  cross join lateral (
+    select max(said.place) as place, max(said.place) filter (where person.id = mine.user_id) as own,
+      coalesce(array_agg(person.id order by said.place desc), '{}') as heard,
+      coalesce(not bool_or(person.id = mine.user_id or ${doesFollow('mine.user_id', 'person.id')}), false) as is_request
+    from ${voices}) talk`;
+
+export const states = statesOf(`${live}.conversations`);
+
+/** Of requests only the newest of each sender: so one who opens a thousand takes one line. */
+const listed = (viewer: string, requests: boolean) => `
+  select ${requests ? 'distinct on (heard[1])' : ''} * from (${states} where mine.user_id = ${viewer}) states
+  where is_request = ${requests} and place > coalesce(archived, 0) and not (muted and archived is not null)
+  ${requests ? 'order by heard[1], place desc' : ''}`;
+
+const isReachable = `person.id <> mine.user_id and not ${isBlocked('mine.user_id', 'person.id')}`;
+
+/** Over a row `mine` of `states`. */
+const columns = `mine.id, mine.place, mine.muted, mine.is_request as "isRequest", mine.heard::text[],
+  array_remove(mine.people, mine.user_id::text) as "otherIds",
+  array(select person.id::text from unnest(mine.people::uuid[]) person (id) where ${isReachable}) as reachable,
+  exists (select from ${live}.conversations where conversations.id = mine.id) as "hasBegun",
+  (select count(*)::int from (
+    select from ${deliveriesOfMine} and got.place > mine.read and got.sender = any(mine.heard) limit ${unreadMax}) counted) as unread,
+  (select coalesce(json_agg(json_build_object('userId', person.id, 'place', shown::text)), '[]')
+    from unnest(mine.people::uuid[]) person (id) join starling.conversation_marks marks on (marks.user_id, marks.conversation) = (person.id, mine.id)
+    where shown is not null and ${isReachable}
+      and not ${hasChosen('person.id', 'hidesReadMarks')} and not ${hasChosen('mine.user_id', 'hidesReadMarks')}) as "shownMarks"`;
+
+export function readConversations(
+  { database, logId }: Reads,
+  viewer: UserId,
+  requests: boolean,
+  range: PageRange,
+): Promise<Page<ConversationRow>> {
+  const list: List = {
+    name: requests ? 'message requests' : 'conversations',
+    schema: live,
+    with: `listed as materialized (${listed('$3', requests)}),`,
+    entries: (condition) => `select * from listed where ${condition}`,
+  };
+  return readPage<ConversationRow, ConversationRow>(database, logId, list, { columns, from: 'mine', toRow: (_, row) => row }, range, [
+    viewer,
+  ]);
+}
+
+export async function countUnread(database: Session, viewer: UserId, requests: boolean): Promise<number> {
+  const [found] = await database.query<{ count: number }>({
+    name: `unread conversations ${requests}`,
+    text: `select least(count(*), ${unreadMax})::int as count from (${listed('$1', requests)}) listed where place > read and not muted`,
+    values: [viewer],
+  });
+  return found!.count;
+}
+
+/** Undefined unless the viewer is in it. */
+export async function findConversation(database: Session, viewer: UserId, id: ConversationId): Promise<ConversationRow | undefined> {
+  const [found] = await database.query<ConversationRow>({
+    name: 'conversation',
+    text: `select ${columns} from (${states} where mine.user_id = $1 and mine.id = $2) mine`,
+    values: [viewer, id],
+  });
+  return found;
+}
+
+/** Also before its first message. */
+export async function conversationWith(database: Session, viewer: UserId, others: readonly UserId[]): Promise<ConversationRow> {
+  const people = [viewer, ...others];
+  const [found] = await database.query<ConversationRow>({
+    name: 'conversation with',
+    text: `select ${columns} from (${statesOf('(select $1::uuid as user_id, $2::uuid as id, $3::text[] as people)')}) mine`,
+    values: [viewer, conversationIdOf(people), plainArray(people)],
+  });
+  return found!;
+}
+
+/** None begins across a block. One that comes later does not silence a group: the two only miss each other. */
+export function mayWrite({ hasBegun, reachable, otherIds }: ConversationRow): boolean {
+  return hasBegun ? reachable.length > 0 : reachable.length === otherIds.length;
+}

@@ -1,0 +1,105 @@
+import { hash } from 'node:crypto';
+import { defineEvent, eventAbout, isId, isText } from '../../../events/event-types.ts';
+import { isTimedId } from '../../../events/ids.ts';
+import type { Branded, UserId } from '../../../events/ids.ts';
+import { isRecord } from '../../../platform/json.ts';
+import { isPicture } from '../../model/picture.ts';
+import type { Picture } from '../../model/picture.ts';
+import { timeOfPost } from '../../content/posts/events.ts';
+import type { PostId } from '../../content/posts/events.ts';
+
+// Messages have events and tables of their own, so that no timeline, search or count can show one by mistake.
+
+export type MessageDetails = {
+  readonly contentWarning?: string;
+  /** Clients hide the pictures until the reader asks for them. */
+  readonly sensitive?: true;
+  /** The message or post that the sender replied to. */
+  readonly inReplyTo?: MessageId | PostId;
+};
+
+/** `to`: all others of the conversation, also those who will not get it. */
+export type MessageSent = {
+  readonly type: 'MessageSent';
+  readonly messageId: MessageId;
+  readonly to: readonly UserId[];
+  readonly text: string;
+  readonly media?: readonly Picture[];
+} & MessageDetails;
+export type MessageDeleted = { readonly type: 'MessageDeleted'; readonly messageId: MessageId };
+export type MessageLiked = { readonly type: 'MessageLiked'; readonly messageId: MessageId; readonly senderId: UserId };
+export type MessageUnliked = { readonly type: 'MessageUnliked'; readonly messageId: MessageId };
+
+export const messageEvents = {
+  // Version 2 may have details after the pictures.
+  MessageSent: defineEvent<MessageSent, [MessageId, readonly UserId[], string, ...(Picture | MessageDetails)[]]>({
+    version: 2,
+    generation: 5,
+    personal: ['text', 'media', 'contentWarning'],
+    oldest: (event) => (detailsOfMessage(event) ? { version: 2, generation: 5 } : { version: 1, generation: 4 }),
+    toFields(event) {
+      const details = detailsOfMessage(event);
+      return [event.messageId, event.to, event.text, ...(event.media ?? []), ...(details ? [details] : [])];
+    },
+    fits: ([messageId, to, text, ...rest]) =>
+      isId(messageId) &&
+      Array.isArray(to) &&
+      to.every(isId) &&
+      isText(text) &&
+      (areMessageDetails(rest.at(-1)) ? rest.slice(0, -1) : rest).every(isPicture),
+    fromFields([messageId, to, text, ...rest]) {
+      const media = rest.filter(isPicture);
+      return { type: 'MessageSent', messageId, to, text, ...(media.length > 0 && { media }), ...rest.find(areMessageDetails) };
+    },
+    upcasters: { 1: (fields) => fields },
+  }),
+
+  MessageDeleted: eventAbout<MessageDeleted>('MessageDeleted', 'messageId', 4),
+
+  MessageLiked: defineEvent<MessageLiked, [MessageId, UserId]>({
+    version: 1,
+    generation: 5,
+    personal: [],
+    toFields: ({ messageId, senderId }) => [messageId, senderId],
+    fits: (fields) => fields.length === 2 && fields.every(isId),
+    fromFields: ([messageId, senderId]) => ({ type: 'MessageLiked', messageId, senderId }),
+  }),
+
+  MessageUnliked: eventAbout<MessageUnliked>('MessageUnliked', 'messageId', 5),
+};
+
+/** Picks the details out of an event or command. Returns undefined if it has none. */
+export function detailsOfMessage({ contentWarning, sensitive, inReplyTo }: MessageDetails): MessageDetails | undefined {
+  if (!contentWarning && !sensitive && !inReplyTo) return undefined;
+  return { ...(contentWarning && { contentWarning }), ...(sensitive && { sensitive }), ...(inReplyTo && { inReplyTo }) };
+}
+
+export function areMessageDetails(value: unknown): value is MessageDetails {
+  if (!isRecord(value)) return false;
+  const { contentWarning = '', sensitive = true, inReplyTo, ...unknown } = value;
+  return isText(contentWarning) && sensitive === true && (inReplyTo === undefined || isId(inReplyTo)) && Object.keys(unknown).length === 0;
+}
+
+/** UUIDv7. */
+export type MessageId = Branded<string, 'MessageId'>;
+
+export function parseMessageId(text: string): MessageId | undefined {
+  return isTimedId(text) ? (text as MessageId) : undefined;
+}
+
+/** One that was imported keeps its date, as a post does. */
+export const timeOfMessage = (id: MessageId, recorded: number): number => timeOfPost(id as string as PostId, recorded);
+
+/** Reports and decisions name a message in the field in which they name a post. */
+export const asReported = (id: MessageId) => id as string as PostId;
+
+export type ConversationId = Branded<string, 'ConversationId'>;
+
+/** So two who begin at once begin the same conversation. Read marks are kept under it, so it never changes. */
+export function conversationIdOf(people: readonly UserId[]): ConversationId {
+  return hash('sha256', people.toSorted().join(' ')).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5') as ConversationId;
+}
+
+export function parseConversationId(text: string): ConversationId | undefined {
+  return /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/.test(text) ? (text as ConversationId) : undefined;
+}

@@ -1,0 +1,57 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { KeptTables } from '../../../projections/migrate.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { live } from '../../model/live-schema.ts';
+import { hasChosen } from '../../identity/privacy/table.ts';
+import type { ConversationRow } from './conversations.ts';
+import type { ConversationId } from './events.ts';
+
+/** What each has done with a conversation. The log, which is for ever, should not know when people read. */
+export const conversationMarksTable: KeptTables = {
+  name: 'conversation marks',
+  schema: 'starling',
+  sql: `create table if not exists starling.conversation_marks (
+    user_id uuid not null,
+    conversation uuid not null,
+    -- Places of messages: up to where it is read, how much of that the others know, and up to where it is out of the list.
+    read bigint,
+    shown bigint,
+    archived bigint,
+    muted boolean not null default false,
+    primary key (user_id, conversation))`,
+};
+
+/** The last message that `$1` has in `$2`, up to the place `$3`: so nobody marks what is still to come. */
+const last = `(select max(place) as place from ${live}.deliveries where user_id = $1 and conversation = $2 and ($3::bigint is null or place <= $3)) last`;
+
+/** Never goes back. Returns who may know of it: nobody if nothing has changed. */
+export async function markRead(database: Session, user: UserId, conversation: ConversationRow, upTo: string | null): Promise<UserId[]> {
+  const [moved] = await database.query<{ shown: boolean | null }>({
+    name: 'mark-conversation-read',
+    text: `insert into starling.conversation_marks as marks (user_id, conversation, read, shown)
+      select $1::uuid, $2::uuid, place, case when not ($4 or ${hasChosen('$1', 'hidesReadMarks')}) then place end from ${last}
+      on conflict (user_id, conversation) do update set read = excluded.read, shown = greatest(marks.shown, excluded.shown)
+        where excluded.read > coalesce(marks.read, 0)
+      returning shown = read as shown`,
+    values: [user, conversation.id, upTo, conversation.isRequest],
+  });
+  return moved ? [user, ...(moved.shown ? conversation.reachable : [])] : [];
+}
+
+export async function archive(database: Session, user: UserId, id: ConversationId, upTo: string | null): Promise<void> {
+  await database.query({
+    text: `insert into starling.conversation_marks as marks (user_id, conversation, archived) select $1::uuid, $2::uuid, place from ${last}
+      on conflict (user_id, conversation) do update set archived = greatest(marks.archived, excluded.archived)`,
+    values: [user, id, upTo],
+  });
+}
+
+/** One that has come back from the archive does not vanish by being muted. */
+export async function setMuted(database: Session, user: UserId, { id, place }: ConversationRow, muted: boolean): Promise<void> {
+  await database.query({
+    text: `insert into starling.conversation_marks as marks (user_id, conversation, muted) values ($1, $2, $3)
+      on conflict (user_id, conversation) do update set muted = $3, archived = case when marks.archived >= $4 then marks.archived end
+        where marks.muted <> $3`,
+    values: [user, id, muted, place],
+  });
+}

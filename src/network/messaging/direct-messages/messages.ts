@@ -1,0 +1,93 @@
+import type { LogId, UserId } from '../../../events/ids.ts';
+import { placeText, positionOf } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
+import { readPages } from '../../../projections/pages.ts';
+import type { List, Page, PageRange, Rows } from '../../../projections/pages.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { isBlocked } from '../../visibility/accounts-sql.ts';
+import { live } from '../../model/live-schema.ts';
+import type { Picture } from '../../model/picture.ts';
+import type { PostId } from '../../content/posts/events.ts';
+import { userColumns, userRow } from '../../model/rows.ts';
+import type { UserColumns, UserRow } from '../../model/rows.ts';
+import { timeOfMessage } from './events.ts';
+import type { ConversationId, MessageId } from './events.ts';
+import { isReadable } from './rules.ts';
+
+export interface Reads {
+  readonly database: Session;
+  readonly logId: LogId;
+}
+
+export interface MessageRow {
+  readonly id: MessageId;
+  readonly conversationId: ConversationId;
+  readonly position: Position;
+  readonly sender: UserRow;
+  readonly createdAt: number;
+  readonly text: string;
+  readonly media: readonly Picture[];
+  readonly contentWarning: string | null;
+  readonly sensitive: boolean;
+  readonly inReplyTo: MessageId | PostId | null;
+  /** The members who liked it, except those whom the viewer cannot see. */
+  readonly likerIds: readonly UserId[];
+}
+
+type Columns = UserColumns & { readonly place: string; readonly message: Omit<MessageRow, 'position' | 'sender'> };
+
+export const rows: Rows<Columns, MessageRow> = {
+  columns: `got.place, ${userColumns}, json_build_object(
+    'id', messages.id, 'conversationId', got.conversation, 'createdAt', sent_at, 'text', messages.text, 'media', messages.media::json,
+    'contentWarning', messages.content_warning, 'sensitive', messages.sensitive, 'inReplyTo', messages.in_reply_to,
+    'likerIds', array(select liked.user_id from ${live}.message_likes liked
+      where liked.message_id = messages.id and not ${isBlocked('got.user_id', 'liked.user_id')} order by liked.place)) as message`,
+  from: `got join ${live}.messages on messages.id = got.message_id join ${live}.users on users.id = got.sender`,
+  toRow: (logId, found) => ({
+    ...found.message,
+    createdAt: timeOfMessage(found.message.id, found.message.createdAt),
+    position: positionOf(logId, found.place),
+    sender: userRow(found),
+  }),
+};
+
+const list: List = {
+  name: 'messages',
+  schema: live,
+  entries: (condition) =>
+    `select * from ${live}.deliveries got where user_id = $4 and conversation = owner.id and ${isReadable} and ${condition}`,
+};
+
+export function readMessages(
+  { database, logId }: Reads,
+  viewer: UserId,
+  conversations: readonly ConversationId[],
+  range: PageRange,
+): Promise<Page<MessageRow>[]> {
+  return readPages(database, logId, list, rows, range, conversations, [viewer]);
+}
+
+/** Undefined unless the viewer may read it. */
+export async function findMessage(
+  { database, logId }: Reads,
+  viewer: UserId,
+  wanted: MessageId | Position,
+): Promise<MessageRow | undefined> {
+  const [column, value] = typeof wanted === 'string' ? ['id', wanted] : ['place', placeText(wanted)];
+  const [found] = await database.query<Columns>({
+    name: `message by ${column}`,
+    text: `select ${rows.columns} from ${live}.deliveries ${rows.from} where got.user_id = $1 and messages.${column} = $2 and ${isReadable}`,
+    values: [viewer, value],
+  });
+  return found && rows.toRow(logId, found);
+}
+
+/** Who wrote a message in one of the viewer's conversations. It may be deleted by now, or hidden by a block. */
+export async function findSender(database: Session, viewer: UserId, id: MessageId): Promise<UserId | undefined> {
+  const [found] = await database.query<{ sender: UserId }>({
+    text: `select sender from ${live}.sent_messages sent join ${live}.conversations mine on mine.id = sent.conversation
+      where mine.user_id = $1 and sent.id = $2`,
+    values: [viewer, id],
+  });
+  return found?.sender;
+}

@@ -1,0 +1,141 @@
+import type { UserId } from '../../../events/ids.ts';
+import { table } from '../../../projections/tables/table.ts';
+import { wasDeleted } from '../../identity/accounts/absences.ts';
+import { conversationIdOf } from './events.ts';
+import type { ConversationId } from './events.ts';
+
+/** From where to where each block has lasted. So what crossed one is the same, however the log is cut into batches. */
+const blockSpans = table({
+  name: 'block_spans',
+  columns: { blocker: 'uuid not null', blocked: 'uuid not null', place: 'bigint not null', ended: 'bigint' },
+  key: ['blocker', 'blocked', 'place'],
+  addedBy: { UserBlocked: ({ blockedId }, { user }) => ({ blocker: user, blocked: blockedId, ended: null }) },
+  removedBy: { UserUnblocked: ({ blockedId }, { user }) => ({ blocker: user, blocked: blockedId }) },
+  keepsRemovedIn: 'ended',
+});
+
+/** When each account was suspended. The other members of a conversation cannot see it during that time, so it receives no messages. */
+const suspensionSpans = table({
+  name: 'suspension_spans',
+  columns: { user_id: 'uuid not null', place: 'bigint not null', ended: 'bigint' },
+  key: ['user_id', 'place'],
+  addedBy: { AccountSuspended: (_, { user }) => ({ user_id: user, ended: null }) },
+  removedBy: { AccountRestored: (_, { user }) => ({ user_id: user }) },
+  keepsRemovedIn: 'ended',
+});
+
+/** SQL of a boolean: whether a user was suspended at a place in the log. */
+export const wasSuspended = (schema: string, user: string, place: string): string => `exists (select from ${schema}.suspension_spans span
+  where span.user_id = ${user} and span.place < ${place} and (span.ended is null or span.ended > ${place}))`;
+
+/** A row for each person in each. */
+const conversations = table({
+  name: 'conversations',
+  columns: { user_id: 'uuid not null', id: 'uuid not null', place: 'bigint not null', people: 'text[] not null' },
+  key: ['user_id', 'id'],
+  indexes: { conversations_by_id: '(id)' },
+  addedBy: { MessageSent: ({ to }, { user }) => forEach([user, ...to], (id) => ({ id, people: [user, ...to].join(' ') })) },
+  unless: wasDeleted('new.user_id'),
+  removedBy: { AccountDeleted: (_, { user }) => ({ user_id: user }) },
+});
+
+/** What was written and not deleted. It is read through `deliveries`. */
+const messages = table({
+  name: 'messages',
+  columns: {
+    id: 'uuid not null',
+    place: 'bigint not null',
+    sender: 'uuid not null',
+    // Milliseconds since the epoch.
+    sent_at: 'bigint not null',
+    text: 'text not null',
+    // As JSON.
+    media: 'text not null',
+    content_warning: 'text',
+    sensitive: 'boolean not null',
+    // A message or a post.
+    in_reply_to: 'uuid',
+  },
+  key: ['id'],
+  uniqueIndexes: { messages_by_place: '(place)' },
+  indexes: { messages_by_sender: '(sender, place)' },
+  addedBy: {
+    MessageSent: ({ messageId: id, text, media = [], contentWarning = null, sensitive = false, inReplyTo = null }, { user, time }) => ({
+      id,
+      sender: user,
+      sent_at: time,
+      text,
+      media: JSON.stringify(media),
+      content_warning: contentWarning,
+      sensitive,
+      in_reply_to: inReplyTo,
+    }),
+  },
+  removedBy: {
+    MessageDeleted: ({ messageId }) => ({ id: messageId }),
+    AccountDeleted: (_, { user }) => ({ sender: user }),
+  },
+  appendedByReplay: true,
+});
+
+/** The readers of each message: its sender, and the members who were neither suspended nor separated from the sender by a block when it was sent. */
+const deliveries = table({
+  name: 'deliveries',
+  columns: {
+    message_id: 'uuid not null',
+    user_id: 'uuid not null',
+    place: 'bigint not null',
+    conversation: 'uuid not null',
+    sender: 'uuid not null',
+  },
+  key: ['message_id', 'user_id'],
+  indexes: { deliveries_to: '(user_id, conversation, place)', deliveries_from: '(sender, user_id, conversation, place)' },
+  addedBy: {
+    MessageSent: ({ messageId, to }, { user }) =>
+      forEach([user, ...to], (conversation) => ({ message_id: messageId, conversation, sender: user })),
+  },
+  unless: [
+    wasDeleted('new.user_id'),
+    wasSuspended('schema', 'new.user_id', 'new.place'),
+    ...['new.user_id, new.sender', 'new.sender, new.user_id'].map(
+      (pair) => `exists (select from schema.block_spans span
+        where (blocker, blocked) = (${pair}) and span.place < new.place and (ended is null or ended > new.place))`,
+    ),
+  ],
+  removedBy: {
+    MessageDeleted: ({ messageId }) => ({ message_id: messageId }),
+    AccountDeleted: (_, { user }) => [{ user_id: user }, { sender: user }],
+  },
+  appendedByReplay: true,
+});
+
+/** Where the log has each message, so that deleting one destroys no evidence. It holds no text. */
+const sentMessages = table({
+  name: 'sent_messages',
+  columns: { id: 'uuid not null', place: 'bigint not null', conversation: 'uuid not null', sender: 'uuid not null' },
+  key: ['id'],
+  indexes: { sent_messages_by: '(sender)' },
+  addedBy: { MessageSent: ({ messageId: id, to }, { user }) => ({ id, conversation: conversationIdOf([user, ...to]), sender: user }) },
+  appendedByReplay: true,
+});
+
+const messageLikes = table({
+  name: 'message_likes',
+  columns: { message_id: 'uuid not null', user_id: 'uuid not null', place: 'bigint not null', sender: 'uuid not null' },
+  key: ['message_id', 'user_id'],
+  indexes: { message_likes_by_user: '(user_id)', message_likes_by_sender: '(sender)' },
+  addedBy: { MessageLiked: ({ messageId, senderId }, { user }) => ({ message_id: messageId, user_id: user, sender: senderId }) },
+  unless: 'not exists (select from schema.messages where messages.id = new.message_id)',
+  removedBy: {
+    MessageUnliked: ({ messageId }, { user }) => ({ message_id: messageId, user_id: user }),
+    MessageDeleted: ({ messageId }) => ({ message_id: messageId }),
+    AccountDeleted: (_, { user }) => [{ user_id: user }, { sender: user }],
+  },
+});
+
+export const messageTables = [blockSpans, suspensionSpans, conversations, messages, deliveries, sentMessages, messageLikes];
+
+function forEach<Row>(people: readonly UserId[], rowOf: (id: ConversationId) => Row) {
+  const row = rowOf(conversationIdOf(people));
+  return people.map((person) => ({ ...row, user_id: person }));
+}

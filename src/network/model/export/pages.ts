@@ -1,0 +1,58 @@
+import { directionOf } from '../../../i18n/text.ts';
+import { html } from '../../../platform/html.ts';
+import type { Content } from '../../../platform/html.ts';
+import type { ExportedFile, Source } from './part.ts';
+
+/** It needs neither the site nor scripts. */
+export function pageOf({ language, user, siteName }: Source, title: string, body: Content): string {
+  return html`<!doctype html>
+    <html lang="${language}" dir="${directionOf(language)}">
+      <head>
+        <meta charset="utf-8" />
+        <meta name="viewport" content="width=device-width, initial-scale=1" />
+        <title>${title} · ${siteName}</title>
+        <link rel="stylesheet" href="style.css" />
+      </head>
+      <body>
+        <nav>
+          <a href="index.html"><bdi>@${user.handle}</bdi></a> · <bdi>${siteName}</bdi>
+        </nav>
+        <main>
+          <h1><bdi>${title}</bdi></h1>
+          ${body}
+        </main>
+      </body>
+    </html>`.markup;
+}
+
+/** A page for each batch, so that a browser opens any number of rows: `posts.html`, `posts-2.html` and so on. None for an empty list. */
+export async function* pagesOf<Row>(
+  source: Source,
+  stem: string,
+  title: string,
+  batches: AsyncIterator<Row[]>,
+  show: (row: Row) => Content,
+): AsyncGenerator<ExportedFile> {
+  let batch = await batches.next();
+  for (let number = 1; !batch.done; number++) {
+    const entries = batch.value.map((row) => html`<article>${show(row)}</article>`);
+    batch = await batches.next();
+    const content = pageOf(source, title, [
+      entries,
+      !batch.done && html`<p><a href="${stem}-${number + 1}.html">${source.t('Older entries')}</a></p>`,
+    ]);
+    yield number === 1 ? { name: `${stem}.html`, title, content } : { name: `${stem}-${number}.html`, content };
+  }
+}
+
+export const style: ExportedFile = {
+  name: 'style.css',
+  content: `:root { color-scheme: light dark; background: light-dark(#fbf9f5, #0e161a); color: light-dark(#17252b, #e8eef0); }
+body { max-width: 38rem; margin: auto; padding: 1.5rem 1rem; font: 1rem/1.5 system-ui, sans-serif; overflow-wrap: anywhere; }
+a { color: light-dark(#0b666b, #7fd1cb); }
+p, li { margin: 0.5rem 0; }
+article { padding: 0.75rem 0; border-top: 1px solid #8884; }
+img { display: block; max-width: 100%; height: auto; margin: 0.5rem 0; border-radius: 0.875rem; }
+.face img { width: 6rem; border-radius: 36%; }
+`,
+};

@@ -1,0 +1,227 @@
+import type { Handle, LogId, UserId } from '../../events/ids.ts';
+import type { PostHistory, PostId } from '../content/posts/events.ts';
+import { positionOf } from '../../events/position.ts';
+import type { Rows } from '../../projections/pages.ts';
+import type { Picture } from './picture.ts';
+import type { Poll } from './poll.ts';
+import type { Position } from '../../events/position.ts';
+import { live } from './live-schema.ts';
+
+export interface UserRow extends UserCounts {
+  readonly id: UserId;
+  readonly handle: Handle;
+  readonly name: string;
+  readonly bio: string;
+  readonly avatar?: Picture | null;
+  readonly header?: Picture | null;
+  readonly createdAt: number;
+}
+
+export interface PostRow extends PostCounts {
+  readonly id: PostId;
+  readonly text: string;
+  readonly createdAt: number;
+  readonly position: Position;
+  readonly author: UserRow;
+  readonly inReplyTo: PostId | null;
+  /** Also of a parent that is gone. */
+  readonly parentAuthorId: UserId | null;
+  readonly contentWarning: string | null;
+  readonly sensitive: boolean;
+  /** BCP 47. */
+  readonly language: string | null;
+  readonly unlisted: boolean;
+  /** For followers. It is `unlisted` too. */
+  readonly closed?: true;
+  /** It was imported from a personal archive. */
+  readonly history?: Pick<PostHistory, 'parentUnavailable'>;
+  readonly media?: readonly Picture[];
+  readonly edited?: { readonly at: number; readonly count: number };
+  /** Also when the quote is revoked. */
+  readonly quotedId?: PostId;
+  readonly poll?: Poll;
+  /** Its author is limited. Only rows that are read for pushes say so. */
+  readonly limited?: true;
+  /** Where it stands in the list that was read, if that is not the place of the post itself: it was reposted, liked or bookmarked there. */
+  readonly entry?: { readonly position: Position; readonly repostedBy: UserId | null };
+}
+
+/** Also if the parent was deleted, or never was on this server. */
+export function isReply({ inReplyTo, history }: PostRow): boolean {
+  return inReplyTo !== null || history?.parentUnavailable === true;
+}
+
+// Counts and times come as text, like every 64-bit integer.
+
+export const userCountColumns = 'users.post_count, users.follower_count, users.following_count';
+export const postCountColumns = 'post.reply_count, post.repost_count, post.like_count';
+
+export interface UserCountColumns {
+  readonly post_count: string;
+  readonly follower_count: string;
+  readonly following_count: string;
+}
+
+export interface PostCountColumns {
+  readonly reply_count: string;
+  readonly repost_count: string;
+  readonly like_count: string;
+}
+
+export function userCounts(found: UserCountColumns): UserCounts {
+  return {
+    postCount: Number(found.post_count),
+    followerCount: Number(found.follower_count),
+    followingCount: Number(found.following_count),
+  };
+}
+
+export function postCounts(found: PostCountColumns): PostCounts {
+  return { replyCount: Number(found.reply_count), repostCount: Number(found.repost_count), likeCount: Number(found.like_count) };
+}
+
+/** Columns of a user as queries select them from `users`. */
+export const userColumns = `users.id as user_id, users.handle, users.name, users.bio, users.avatar, users.header,
+  users.created_at as user_created_at, ${userCountColumns}`;
+
+export interface UserColumns extends UserCountColumns {
+  readonly user_id: UserId;
+  readonly handle: Handle;
+  readonly name: string;
+  readonly bio: string;
+  readonly avatar: string | null;
+  readonly header: string | null;
+  readonly user_created_at: string;
+}
+
+export function userRow(found: UserColumns): UserRow {
+  return {
+    id: found.user_id,
+    handle: found.handle,
+    name: found.name,
+    bio: found.bio,
+    createdAt: Number(found.user_created_at),
+    ...userCounts(found),
+    ...(found.avatar !== null && { avatar: JSON.parse(found.avatar) as Picture }),
+    ...(found.header !== null && { header: JSON.parse(found.header) as Picture }),
+  };
+}
+
+export interface PostColumns extends UserColumns, PostCountColumns {
+  readonly post_id: PostId;
+  readonly text: string;
+  readonly post_created_at: string;
+  readonly post_place: string;
+  readonly in_reply_to: PostId | null;
+  readonly parent_author_id: UserId | null;
+  readonly content_warning: string | null;
+  readonly sensitive: boolean;
+  readonly language: string | null;
+  readonly unlisted: boolean;
+  readonly closed: boolean;
+  readonly history: boolean;
+  readonly parent_unavailable: boolean;
+  readonly media: string | null;
+  readonly edited_at: string | null;
+  readonly edit_count: number | null;
+  readonly quoted_id: PostId | null;
+  readonly poll: string | null;
+}
+
+/** Of a post from `post`, an alias, and its author from `users`. */
+export const postColumns = `post.id as post_id, post.text, post.created_at as post_created_at, post.place as post_place,
+  post.in_reply_to, post.parent_author_id, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media,
+  post.edited_at, post.edit_count, post.quoted_id, post.poll, post.history, post.parent_unavailable, ${postCountColumns}, ${userColumns}`;
+
+export function postRow(logId: LogId, found: PostColumns): PostRow {
+  return {
+    id: found.post_id,
+    text: found.text,
+    createdAt: Number(found.post_created_at),
+    position: positionOf(logId, found.post_place),
+    author: userRow(found),
+    inReplyTo: found.in_reply_to,
+    parentAuthorId: found.parent_author_id,
+    contentWarning: found.content_warning,
+    sensitive: found.sensitive,
+    language: found.language,
+    unlisted: found.unlisted,
+    ...(found.closed && { closed: true }),
+    ...(found.history && { history: found.parent_unavailable ? { parentUnavailable: true } : {} }),
+    ...postCounts(found),
+    ...(found.edit_count !== null && { edited: { at: Number(found.edited_at), count: found.edit_count } }),
+    ...(found.quoted_id !== null && { quotedId: found.quoted_id }),
+    ...(found.poll !== null && { poll: JSON.parse(found.poll) as Poll }),
+    ...(found.media !== null && { media: JSON.parse(found.media) as Picture[] }),
+  };
+}
+
+export interface EntryColumns extends PostColumns {
+  readonly place: string;
+  readonly reposted_by: UserId | null;
+}
+
+/** Entries (place, post_id, reposted_by) as posts with their authors. */
+export const entryRows: Rows<EntryColumns, PostRow> = {
+  columns: `entry.place, entry.reposted_by, ${postColumns}`,
+  from: `entry join ${live}.posts post on post.id = entry.post_id join ${live}.users on users.id = post.author_id`,
+  toRow(logId, found) {
+    const post = postRow(logId, found);
+    // Elsewhere than the post itself, where somebody reposted, liked or bookmarked it.
+    if (found.place === found.post_place) return post;
+    return asEntry(post, positionOf(logId, found.place), found.reposted_by);
+  },
+};
+
+/** Not `{ ...post, entry }`: V8 gives each object that begins with a spread and then grows a class of its own, which slows all who read it. */
+export function asEntry(post: PostRow, position: Position, repostedBy: UserId | null): PostRow {
+  return Object.assign({}, post, { entry: { position, repostedBy } });
+}
+
+/** Field by field, so that all rows of a page have one shape. */
+export function countedRow(row: PostRow, { replyCount, repostCount, likeCount }: PostCounts, author: UserRow): PostRow {
+  const counted: Record<keyof PostRow, unknown> = {
+    id: row.id,
+    text: row.text,
+    createdAt: row.createdAt,
+    position: row.position,
+    author,
+    inReplyTo: row.inReplyTo,
+    parentAuthorId: row.parentAuthorId,
+    contentWarning: row.contentWarning,
+    sensitive: row.sensitive,
+    language: row.language,
+    unlisted: row.unlisted,
+    closed: row.closed,
+    history: row.history,
+    media: row.media,
+    edited: row.edited,
+    quotedId: row.quotedId,
+    poll: row.poll,
+    limited: row.limited,
+    entry: row.entry,
+    replyCount,
+    repostCount,
+    likeCount,
+  };
+  return counted as PostRow;
+}
+
+// What others change of users and posts all the time.
+
+export interface UserCounts {
+  readonly postCount: number;
+  readonly followerCount: number;
+  readonly followingCount: number;
+}
+
+export interface PostCounts {
+  readonly replyCount: number;
+  readonly repostCount: number;
+  readonly likeCount: number;
+}
+
+export interface CountsOfPost {
+  readonly post: PostCounts;
+  readonly author: UserCounts;
+}

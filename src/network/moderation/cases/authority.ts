@@ -1,0 +1,73 @@
+import type { UserId } from '../../../events/ids.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { NetworkServices } from '../../model/context.ts';
+import { live } from '../../model/live-schema.ts';
+import type { DecisionId } from './events.ts';
+import { staffOf } from '../../identity/roles/roles.ts';
+
+// These rules say which staff members may review or overturn an earlier decision.
+
+type Services = Pick<NetworkServices, 'database' | 'operators'>;
+
+export interface AppealAuthority {
+  readonly userId: UserId;
+  readonly decisionId: DecisionId;
+  /** Why the viewer may not decide this appeal. Undefined if they may. */
+  readonly refusal: 'operators-only' | 'suspended-by-operator' | 'own-decision' | undefined;
+}
+
+interface OpenAppeal extends Omit<AppealAuthority, 'refusal'> {
+  readonly decidedBy: UserId | null;
+  readonly isByStaff: boolean;
+  readonly liftsOperatorSuspension: boolean | null;
+}
+
+/** SQL of the id of the decision by which an operator (`$1`) or the command line currently suspends the user, or null. */
+const operatorSuspension = (user: string): string => `(
+  select case when by_id is null or by_id = any($1::uuid[]) then suspension.decision_id end
+  from ${live}.mod_record suspension join ${live}.absences using (user_id)
+  where suspension.user_id = ${user} and state = 'suspended' and 'SUSPEND' = any(measures) order by suspension.place desc limit 1)`;
+
+/** A moderator can neither lift an operator's suspension nor replace it with one that ends sooner. */
+export async function mayChangeSuspension({ database, operators }: Services, viewer: UserId, user: UserId): Promise<boolean> {
+  if (operators.named.includes(viewer)) return true;
+  const [found] = await database.query<{ allowed: boolean }>({
+    text: `select ${operatorSuspension('$2')} is null as allowed`,
+    values: [plainArray(operators.named), user],
+  });
+  return found!.allowed;
+}
+
+/** Checks the open appeals of `user`, or by default those of everyone but the viewer. */
+export async function checkOpenAppeals(services: Services, viewer: UserId, user: UserId | null = null): Promise<AppealAuthority[]> {
+  const operators = services.operators.named;
+  const appeals = await services.database.query<OpenAppeal>({
+    text: `select user_id as "userId", decision_id as "decisionId",
+        (select by_id from ${live}.mod_record entry
+          where (entry.user_id, entry.decision_id, kind) = (appeal.user_id, appeal.decision_id, 'DECISION') limit 1) as "decidedBy",
+        user_id = any($1::uuid[]) or user_id in (select user_id from ${live}.moderators) as "isByStaff",
+        decision_id = ${operatorSuspension('appeal.user_id')} as "liftsOperatorSuspension"
+      from ${live}.open_appeals appeal where user_id <> $2 and (user_id = $3) is not false`,
+    values: [plainArray(operators), viewer, user],
+  });
+  if (appeals.length === 0) return [];
+  const staff = await staffOf(services);
+  return appeals.map((appeal) => ({ ...appeal, refusal: refusalOf(appeal, viewer, staff, operators) }));
+}
+
+export async function findAppealRefusal(
+  services: Services,
+  viewer: UserId,
+  user: UserId,
+  decisionId: DecisionId,
+): Promise<AppealAuthority['refusal']> {
+  return (await checkOpenAppeals(services, viewer, user)).find((appeal) => appeal.decisionId === decisionId)?.refusal;
+}
+
+function refusalOf(appeal: OpenAppeal, viewer: UserId, staff: readonly UserId[], operators: readonly UserId[]): AppealAuthority['refusal'] {
+  const { userId, decidedBy, isByStaff, liftsOperatorSuspension } = appeal;
+  const isEligible = (member: UserId) => operators.includes(member) || !(isByStaff || liftsOperatorSuspension);
+  if (!isEligible(viewer)) return isByStaff ? 'operators-only' : 'suspended-by-operator';
+  const hasOtherReviewer = staff.some((member) => member !== viewer && member !== userId && isEligible(member));
+  return decidedBy === viewer && hasOtherReviewer ? 'own-decision' : undefined;
+}

@@ -1,0 +1,240 @@
+import { accept, isStorable, parsed, reject } from '../../../actors/decider.ts';
+import type { Changes, CommandEntry } from '../../../actors/decider.ts';
+import type { UserEvent } from '../../../events/event-types.ts';
+import { parseUserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { limits } from '../../../config/limits.ts';
+import { refusalOf } from '../../identity/accounts/commands.ts';
+import type { AccountState } from '../../identity/accounts/commands.ts';
+import { hasSent } from '../../messaging/direct-messages/commands.ts';
+import type { MessagesState } from '../../messaging/direct-messages/commands.ts';
+import { parseMessageId } from '../../messaging/direct-messages/events.ts';
+import type { PostsState } from '../../content/posts/commands.ts';
+import { parsePostId } from '../../content/posts/events.ts';
+import { parseReportId } from '../reports/events.ts';
+import { areMeasures, byCommandLine, isStrike, parseDecisionId, removesPictures } from './events.ts';
+import type { Decided, DecisionId } from './events.ts';
+
+// Sent to the actor of whom they concern. That the sender may do so was checked by the gateway.
+
+interface Moderated {
+  readonly isModerator?: boolean;
+  readonly lastDecision?: DecisionId;
+  /** A later decision takes a measure over, so that the end of an earlier one does not lift it. */
+  readonly limitedBy?: DecisionId | null;
+  readonly suspendedBy?: DecisionId | null;
+  readonly appealable?: readonly DecisionId[];
+  readonly appealed?: readonly DecisionId[];
+}
+
+/** Replaced and never changed: most users share the empty one. */
+interface ModerationState {
+  moderated: Moderated;
+}
+
+const rejections = ['already-decided', 'cannot-appeal', 'account-deleted', 'post-not-found'] as const;
+type State = ModerationState & AccountState & PostsState & MessagesState;
+type Entry<Type extends string, Fields> = CommandEntry<{ readonly type: Type } & Readonly<Fields>, State, (typeof rejections)[number]>;
+
+const common = { format: 6, topic: () => undefined };
+
+/** `seen`: the last decision about the user that the sender knew of. */
+const decide: Entry<'Decide', Decided & { seen: DecisionId | null }> = {
+  ...common,
+  type: 'Decide',
+  newerFormat: ({ measures }) => (removesPictures(measures) ? 7 : undefined),
+  parse: checked('Decide', {
+    decisionId: isDecision,
+    by: isUser,
+    postId: (id) => id === null || parsed(id, parsePostId) !== undefined,
+    measures: areMeasures,
+    rule: areWords,
+    words: areWords,
+    until: (time) => time === null || Number.isSafeInteger(time),
+    reportIds: (ids) => Array.isArray(ids) && ids.every((id) => parsed(id, parseReportId)),
+    seen: (id) => id === null || isDecision(id),
+  }),
+  wish: ({ by, postId, measures, rule, words, seen }) => [by, postId, measures, rule, words, seen],
+  decide({ seen, ...decided }, state) {
+    const { postId, measures } = decided;
+    if (seen !== (state.moderated.lastDecision ?? null)) return reject('already-decided');
+    // Reports outlive an account, and can still be closed.
+    if (state.standing === 'deleted' && measures.length > 0) return reject('account-deleted');
+    if (postId && !state.posts?.has(postId) && !state.deletedPosts?.has(postId) && !hasSent(state, postId)) return reject('post-not-found');
+    return accept({ ...decided, type: 'ModerationDecided' }, ...pictureRemovals(decided), ...effectsOf(decided, state));
+  },
+};
+
+function pictureRemovals({ measures }: Decided): UserEvent[] {
+  const events: UserEvent[] = [];
+  if (measures.includes('REMOVE_AVATAR')) events.push({ type: 'ProfileChanged', avatar: null });
+  if (measures.includes('REMOVE_HEADER')) events.push({ type: 'ProfileChanged', header: null });
+  return events;
+}
+
+function effectsOf({ postId, measures }: Decided, { posts, messages, standing, moderated: { limitedBy } }: State): UserEvent[] {
+  const events: UserEvent[] = [];
+  if (measures.includes('DELETE') && postId && posts?.has(postId)) events.push({ type: 'PostDeleted', postId, byOperator: true });
+  if (measures.includes('DELETE') && postId && messages?.has(postId))
+    events.push({ type: 'MessageDeleted', messageId: parseMessageId(postId)! });
+  if (measures.includes('LIMIT') && !limitedBy) events.push({ type: 'AccountLimited' });
+  if (measures.includes('UNLIMIT') && limitedBy) events.push({ type: 'AccountUnlimited' });
+  if (measures.includes('SUSPEND') && standing === 'active') events.push({ type: 'AccountSuspended' });
+  if (measures.includes('RESTORE') && standing === 'suspended') events.push({ type: 'AccountRestored' });
+  return events;
+}
+
+const endMeasures: Entry<'EndMeasures', { decisionId: DecisionId }> = {
+  ...common,
+  type: 'EndMeasures',
+  parse: checked('EndMeasures', { decisionId: isDecision }),
+  wish: ({ decisionId }) => [decisionId],
+  decide({ decisionId }, { moderated }) {
+    const lifted = lift(decisionId, moderated);
+    return lifted.length === 0 ? accept() : accept({ type: 'MeasuresEnded', decisionId }, ...lifted);
+  },
+};
+
+const appeal: Entry<'Appeal', { decisionId: DecisionId; words: string }> = {
+  ...common,
+  type: 'Appeal',
+  parse: checked('Appeal', { decisionId: isDecision, words: areWords }),
+  wish: ({ decisionId, words }) => [decisionId, words],
+  decide: (command, { moderated }) =>
+    moderated.appealable?.includes(command.decisionId) ? accept({ ...command, type: 'AppealMade' }) : reject('cannot-appeal'),
+};
+
+const answerAppeal: Entry<'AnswerAppeal', { decisionId: DecisionId; by: UserId; granted: boolean; words: string }> = {
+  ...common,
+  type: 'AnswerAppeal',
+  parse: checked('AnswerAppeal', { decisionId: isDecision, by: isUser, granted: isBoolean, words: areWords }),
+  wish: ({ decisionId, by, granted, words }) => [decisionId, by, granted, words],
+  decide(command, { standing, moderated }) {
+    if (standing === 'deleted') return reject('account-deleted');
+    if (!moderated.appealed?.includes(command.decisionId)) return reject('already-decided');
+    return accept({ ...command, type: 'AppealAnswered' }, ...(command.granted ? lift(command.decisionId, moderated) : []));
+  },
+};
+
+/** Ends what still holds because of this decision. */
+function lift(decisionId: DecisionId, { limitedBy, suspendedBy }: Moderated): UserEvent[] {
+  const events: UserEvent[] = [];
+  if (limitedBy === decisionId) events.push({ type: 'AccountUnlimited' });
+  if (suspendedBy === decisionId) events.push({ type: 'AccountRestored' });
+  return events;
+}
+
+const makeNote: Entry<'MakeNote', { by: UserId; words: string }> = {
+  ...common,
+  type: 'MakeNote',
+  parse: checked('MakeNote', { by: isUser, words: areWords }),
+  wish: ({ by, words }) => [by, words],
+  decide: (command, state) => unlessDeleted(state, { ...command, type: 'NoteMade' }),
+};
+
+const setRole: Entry<'SetRole', { by: UserId; moderator: boolean }> = {
+  ...common,
+  type: 'SetRole',
+  parse: checked('SetRole', { by: isUser, moderator: isBoolean }),
+  wish: ({ by, moderator }) => [by, moderator],
+  decide: ({ by, moderator }, state) =>
+    moderator === (state.moderated.isModerator ?? false)
+      ? accept()
+      : unlessDeleted(state, { type: moderator ? 'RoleGiven' : 'RoleTaken', by }),
+};
+
+const recordResetLink: Entry<'RecordResetLink', { by: UserId | null }> = {
+  ...common,
+  type: 'RecordResetLink',
+  parse: checked('RecordResetLink', { by: (id) => id === null || isUser(id) }),
+  wish: ({ by }) => [by],
+  decide: ({ by }, state) => unlessDeleted(state, { type: 'ResetLinkGiven', by }),
+};
+
+const deleteSuspendedAccount: Entry<'DeleteSuspendedAccount', object> = {
+  ...common,
+  type: 'DeleteSuspendedAccount',
+  parse: () => ({ type: 'DeleteSuspendedAccount' }),
+  wish: () => [],
+  decide: (_, state) => unlessDeleted(state, { type: 'AccountDeleted' }),
+};
+
+function unlessDeleted({ standing }: State, event: UserEvent) {
+  return standing === 'deleted' ? reject('account-deleted') : accept(event);
+}
+
+const changes: Changes<ModerationState> = {
+  ModerationDecided: (state, { decisionId, measures }) =>
+    change(state, ({ appealable = [] }) => ({
+      lastDecision: decisionId,
+      ...(measures.includes('LIMIT') && { limitedBy: decisionId }),
+      ...(measures.includes('SUSPEND') && { suspendedBy: decisionId }),
+      ...(isStrike(measures) && { appealable: [...appealable, decisionId] }),
+    })),
+  AccountSuspended: (state) =>
+    change(state, ({ suspendedBy, appealable = [] }) =>
+      suspendedBy ? {} : { suspendedBy: byCommandLine, appealable: [...appealable, byCommandLine] },
+    ),
+  AccountRestored: (state) =>
+    change(state, ({ appealable, appealed }) => ({
+      suspendedBy: null,
+      appealable: without(byCommandLine, appealable),
+      appealed: without(byCommandLine, appealed),
+    })),
+  AccountUnlimited: (state) => change(state, () => ({ limitedBy: null })),
+  AccountDeleted: (state) => change(state, () => ({ limitedBy: null, suspendedBy: null, appealable: [], isModerator: false })),
+  AppealMade: (state, { decisionId }) =>
+    change(state, ({ appealable, appealed = [] }) => ({
+      appealable: without(decisionId, appealable),
+      appealed: [...appealed, decisionId],
+    })),
+  AppealAnswered: (state, { decisionId }) => change(state, ({ appealed }) => ({ appealed: without(decisionId, appealed) })),
+  RoleGiven: (state) => change(state, () => ({ isModerator: true })),
+  RoleTaken: (state) => change(state, () => ({ isModerator: false })),
+};
+
+export const moderation = {
+  initial: { moderated: {} } as ModerationState,
+  rejections,
+  commands: [decide, endMeasures, appeal, answerAppeal, makeNote, setRole, recordResetLink, deleteSuspendedAccount],
+  changes,
+  // These commands reach suspended and deleted accounts too, and know what to answer there.
+  refusalOf: (command: { readonly type: string }, state: AccountState) =>
+    state.standing === 'active' ? refusalOf(command, state) : undefined,
+} as const;
+
+function change(state: ModerationState, to: (before: Moderated) => Moderated): void {
+  state.moderated = { ...state.moderated, ...to(state.moderated) };
+}
+
+function without(id: DecisionId, ids: readonly DecisionId[] = []): DecisionId[] {
+  return ids.filter((other) => other !== id);
+}
+
+/** `parse` of a command with these fields. */
+function checked<Wish extends { readonly type: string }>(
+  type: NoInfer<Wish['type']>,
+  checks: NoInfer<Record<Exclude<keyof Wish, 'type'>, (value: unknown) => boolean>>,
+): (body: Readonly<Record<string, unknown>>) => Wish | undefined {
+  const fields = Object.entries<(value: unknown) => boolean>(checks);
+  return (body) => {
+    if (!fields.every(([name, fits]) => fits(body[name]))) return undefined;
+    return { type, ...Object.fromEntries(fields.map(([name]) => [name, body[name]])) } as Wish;
+  };
+}
+
+function isDecision(value: unknown): boolean {
+  return parsed(value, parseDecisionId) !== undefined;
+}
+
+function isUser(value: unknown): boolean {
+  return parsed(value, parseUserId) !== undefined;
+}
+
+function isBoolean(value: unknown): boolean {
+  return typeof value === 'boolean';
+}
+
+function areWords(value: unknown): boolean {
+  return typeof value === 'string' && value.length <= limits.moderationWordsBytesMax && isStorable(value);
+}

@@ -1,0 +1,63 @@
+import type { Session } from '../../../projections/postgres/database.ts';
+import type { Context } from '../../model/context.ts';
+import { live } from '../../model/live-schema.ts';
+import { reportCutoff } from '../reports/queries.ts';
+import type { Case } from './cases.ts';
+import { cutoffAt, findEvidence, isPubliclyReadable } from './evidence.ts';
+import type { Cutoff, Evidence } from './evidence.ts';
+import type { RecordEntry } from './record.ts';
+
+// Moderators may read the version of a post that was reported, or that action was taken against. Beyond that, their role gives them no access to
+// followers-only or deleted text.
+
+/** The post or message of a case, or undefined if the viewer may not read it. */
+export async function findCaseEvidence({ userId, postId }: Case, context: Context): Promise<Evidence | undefined> {
+  if (postId === null) return undefined;
+  const reported = await findReportCutoff(context.services.database, { userId, postId }, null);
+  const post = await findEvidence(context.services, postId, reported);
+  if (post?.authorId !== userId) return undefined;
+  if (isPubliclyReadable(post)) return { ...post, cutoff: { ...post.cutoff, history: null } };
+  return reported || (await isReadableNow(post, context)) ? post : undefined;
+}
+
+/** The post or message of an entry in the moderation record, or undefined if the viewer may not read it. */
+export async function findRecordEvidence(entry: RecordEntry, context: Context): Promise<Evidence | undefined> {
+  const { id: place, postId, userDeleted, measures } = entry;
+  if (postId === null || userDeleted) return undefined;
+  const reported = await findReportCutoff(context.services.database, entry, place);
+  const post = await findEvidence(context.services, postId, reported ?? cutoffAt(place));
+  if (post === undefined || reported) return post;
+  // A decision that merely names a deleted post must not bring its text back.
+  const existedAtDecision = !post.deletedPlace || BigInt(post.deletedPlace) >= BigInt(place);
+  return (measures.length > 0 && existedAtDecision) || (await isReadableNow(post, context)) ? post : undefined;
+}
+
+/** Filters the versions of a post, newest first. The edit history of a followers-only post needs a report. */
+export function readableVersions<Version>({ closed, cutoff: { firstVersion } }: Evidence, versions: readonly Version[]): Version[] {
+  if (closed && firstVersion === undefined) return [];
+  return versions.slice(0, versions.length - (firstVersion ?? 0));
+}
+
+/** Would a decision put a followers-only post on record that the viewer may not read? */
+export async function isHiddenFromModerator(about: Case, context: Context): Promise<boolean> {
+  const post = about.postId && (await findEvidence(context.services, about.postId));
+  return Boolean(post?.closed) && (await findCaseEvidence(about, context)) === undefined;
+}
+
+/** Blocking a moderator does not put public posts out of their reach. */
+async function isReadableNow(post: Evidence, { loaders }: Context): Promise<boolean> {
+  return isPubliclyReadable(post) || (!post.deleted && (await loaders.posts.load(post.postId)) !== null);
+}
+
+/** What the reports cover that were open at a place in the log, or are open now. Undefined if there are none. */
+async function findReportCutoff(session: Session, { userId, postId }: Case, place: string | null): Promise<Cutoff | undefined> {
+  const [found] = await session.query<Cutoff>({
+    name: 'report-cutoff',
+    text: `select min(cutoff) as shown, max(cutoff) as history, min(coalesce(first_version, 0)) as "firstVersion" from (
+        select ${reportCutoff} as cutoff, first_version from ${live}.reports
+        where user_id = $1 and post_id = $2 and (place < $3) is not false and (closed_place is null or closed_place >= $3)) open
+      having count(*) > 0`,
+    values: [userId, postId, place],
+  });
+  return found;
+}

@@ -1,0 +1,142 @@
+import type { EventLog } from '../../../events/event-log.ts';
+import type { Handle, UserId } from '../../../events/ids.ts';
+import { positionOf } from '../../../events/position.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { readVersions } from '../../content/edits/versions.ts';
+import { live } from '../../model/live-schema.ts';
+import type { Picture } from '../../model/picture.ts';
+import { isOpen, timeOfPost } from '../../content/posts/events.ts';
+import type { PostDetails, PostId } from '../../content/posts/events.ts';
+import { isDeleted } from '../reports/queries.ts';
+
+// What was reported comes from the log, so that deleting or changing it destroys nothing.
+
+export interface Sources {
+  readonly database: Session;
+  readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt'>;
+}
+
+/** Places in the log from which edits are ignored. Null ignores none. */
+export interface Cutoff {
+  /** For the version that is shown. */
+  readonly shown: string | null;
+  /** For the list of versions. */
+  readonly history: string | null;
+  /** For a reported post: the number of the earliest version that a reporter could read. */
+  readonly firstVersion?: number;
+}
+
+export const cutoffAt = (place: string | null): Cutoff => ({ shown: place, history: place });
+
+export interface Evidence {
+  /** The place in the log where it was written. */
+  readonly place: string;
+  /** The place in the log where the post was deleted. */
+  readonly deletedPlace?: string | null;
+  readonly cutoff: Cutoff;
+  readonly quotedId?: PostId | undefined;
+  readonly postId: PostId;
+  readonly authorId: UserId;
+  readonly handle: Handle;
+  readonly deleted: boolean;
+  readonly closed?: boolean;
+  readonly isMessage?: true;
+  readonly createdAt: number;
+  readonly text: string;
+  readonly contentWarning: string | undefined;
+  readonly pictures: readonly Picture[];
+  readonly inReplyTo: PostId | undefined;
+}
+
+const postsAboveMax = 3;
+
+/** This checks no permissions: `evidence-access.ts` decides what moderators may read. */
+export async function findEvidence(sources: Sources, id: PostId, cutoff: Cutoff = cutoffAt(null)): Promise<Evidence | undefined> {
+  const [found] = await sources.database.query<
+    Pick<Evidence, 'authorId' | 'handle' | 'deleted' | 'place' | 'deletedPlace'> & { reported: boolean }
+  >({
+    name: 'evidence',
+    text: `select entries.place, ended as "deletedPlace", owner_id as "authorId", handle, ended is not null or ${isDeleted('users.id')} as deleted,
+        exists (select from ${live}.reports where user_id = owner_id and post_id = $1 and closed_at is null) as reported
+      from ${live}.entries join ${live}.users on users.id = owner_id where post_id = $1 and not reposted`,
+    values: [id],
+  });
+  if (found === undefined) return findReportedMessage(sources, id);
+  const event = await eventAt(sources, found.place);
+  if (event?.type !== 'PostCreated') return undefined;
+  const { details, inReplyTo, time } = event;
+  const edits = await readVersions(sources, id, null, cutoff.shown);
+  const versions = edits.length > 0 ? edits : [{ ...details, text: event.text }];
+  const shown = versions[0]!;
+  const text = [shown.text, ...(versions.find(({ poll }) => poll)?.poll?.options ?? [])].join('\n○ ');
+  // The sweeper spares no others.
+  const pictures = found.deleted && !found.reported ? [] : await picturesOf(sources, id, versions, cutoff);
+  return {
+    ...found,
+    postId: id,
+    cutoff,
+    quotedId: details?.quote?.postId,
+    closed: !isOpen(details),
+    createdAt: timeOfPost(id, time),
+    text,
+    contentWarning: shown.contentWarning,
+    pictures,
+    inReplyTo: inReplyTo?.postId,
+  };
+}
+
+/** Includes the pictures that edits added between the first report and the last. `versions`: the shown one and its predecessors. */
+async function picturesOf(sources: Sources, id: PostId, versions: readonly PostDetails[], { shown, history }: Cutoff): Promise<Picture[]> {
+  const later = history === null || history === shown ? [] : (await readVersions(sources, id, null, history)).slice(0, -versions.length);
+  const all = [versions[0]!, ...later].flatMap(({ media = [] }) => media);
+  return all.filter((picture, index) => all.findIndex((other) => other.id === picture.id) === index);
+}
+
+/** Only one that was reported, and nothing of what stands around it. */
+async function findReportedMessage(sources: Sources, id: PostId): Promise<Evidence | undefined> {
+  const [found] = await sources.database.query<Pick<Evidence, 'authorId' | 'handle' | 'deleted'> & { place: string; waits: boolean }>({
+    text: `select sent.place, sender as "authorId", handle, not exists (select from ${live}.messages where id = $1) as deleted, closed_at is null as waits
+      from ${live}.sent_messages sent join ${live}.users on users.id = sender join ${live}.reports on (user_id, post_id) = (sender, sent.id)
+      where sent.id = $1 order by waits desc limit 1`,
+    values: [id],
+  });
+  const event = found && (await eventAt(sources, found.place));
+  if (found === undefined || event?.type !== 'MessageSent') return undefined;
+  const { text, time: createdAt, media = [] } = event;
+  const pictures = found.deleted && !found.waits ? [] : media;
+  return {
+    ...found,
+    postId: id,
+    cutoff: cutoffAt(null),
+    isMessage: true,
+    closed: true,
+    createdAt,
+    text,
+    pictures,
+    contentWarning: event.contentWarning,
+    inReplyTo: undefined,
+  };
+}
+
+/** The nearest posts of the talk, the oldest first. One that is deleted or closed ends it: nobody reported that. */
+export async function readAbove(sources: Sources, post: Evidence, count = postsAboveMax): Promise<Evidence[]> {
+  const parent = count > 0 && (await findRelated(sources, post, post.inReplyTo));
+  return parent ? [...(await readAbove(sources, parent, count - 1)), parent] : [];
+}
+
+/** The post that `post` quotes or replies to, as it was at the time. Deleted and followers-only posts need a report of their own. */
+export async function findRelated(sources: Sources, post: Evidence, id: PostId | undefined): Promise<Evidence | undefined> {
+  const related = id && (await findEvidence(sources, id, { shown: post.cutoff.shown, history: null }));
+  return related && isPubliclyReadable(related) ? related : undefined;
+}
+
+export const isPubliclyReadable = ({ deleted, closed }: Evidence): boolean => !deleted && !closed;
+
+export async function eventAt({ evidenceLog: log }: Sources, place: string) {
+  const position = positionOf(log.id, place);
+  const commit = await log.commitAt(position);
+  return commit && { ...commit.events[position.index]!, time: commit.time };
+}
+
+/** What is signed for a link that shows a picture although its post or owner is gone. */
+export const asEvidence = (pictureId: string): string => `${pictureId} as evidence`;

@@ -1,0 +1,162 @@
+import type { Handle, UserId } from '../../../events/ids.ts';
+import { limits } from '../../../config/limits.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { table } from '../../../projections/tables/table.ts';
+import type { EventAbout, Row } from '../../../projections/tables/table.ts';
+import { admissionKinds } from '../../identity/registration/events.ts';
+import { live } from '../../model/live-schema.ts';
+import type { PostId } from '../../content/posts/events.ts';
+import { isDeleted } from '../reports/queries.ts';
+import { byCommandLine } from './events.ts';
+import type { DecisionId, Measure } from './events.ts';
+
+/** All that was done about people, in the browser and on the command line. */
+export const record = table({
+  name: 'mod_record',
+  columns: {
+    place: 'bigint not null',
+    // Milliseconds since the epoch, as is `until`.
+    at: 'bigint not null',
+    // A `RecordKind` of the schema.
+    kind: 'text not null',
+    user_id: 'uuid not null',
+    by_id: 'uuid',
+    decision_id: 'text',
+    post_id: 'uuid',
+    report_id: 'uuid',
+    measures: 'text[] not null',
+    rule: 'text not null',
+    words: 'text not null',
+    until: 'bigint',
+    people: 'bigint',
+  },
+  key: ['place'],
+  indexes: { mod_record_by_user: '(user_id, place)' },
+  addedBy: {
+    ModerationDecided: ({ decisionId, by, postId, measures, rule, words, until }, about) =>
+      entry('DECISION', about, { decision_id: decisionId, by_id: by, post_id: postId, measures: measures.join(' '), rule, words, until }),
+    MeasuresEnded: ({ decisionId }, about) => entry('ENDED', about, { decision_id: decisionId }),
+    NoteMade: ({ by, words }, about) => entry('NOTE', about, { by_id: by, words }),
+    AppealMade: ({ decisionId, words }, about) => entry('APPEAL', about, { decision_id: decisionId, words }),
+    AppealAnswered: ({ decisionId, by, granted, words }, about) =>
+      entry(granted ? 'APPEAL_GRANTED' : 'APPEAL_DECLINED', about, { decision_id: decisionId, by_id: by, words }),
+    RoleGiven: ({ by }, about) => entry('ROLE_GIVEN', about, { by_id: by }),
+    RoleTaken: ({ by }, about) => entry('ROLE_TAKEN', about, { by_id: by }),
+    ResetLinkGiven: ({ by }, about) => entry('RESET_LINK', about, { by_id: by }),
+    AdmissionRecorded: ({ kind, by, count, until }, about) => entry(kind, about, { by_id: by, people: count, until }),
+    AccountSuspended: (_, about) => fromCommandLine('DECISION', about, { measures: 'SUSPEND', decision_id: byCommandLine }),
+    AccountRestored: (_, about) => fromCommandLine('DECISION', about, { measures: 'RESTORE' }),
+    PostDeleted: ({ postId, byOperator }, about) =>
+      byOperator ? fromCommandLine('DECISION', about, { measures: 'DELETE', post_id: postId }) : [],
+    PasswordChanged: ({ byOperator }, about) => (byOperator ? fromCommandLine('PASSWORD_SET', about) : []),
+    AccountDeleted: ({ byOperator }, about) => (byOperator ? fromCommandLine('ACCOUNT_DELETED', about) : []),
+    // Its `user_id` is who reported.
+    ReportClosed: ({ reportId }, about) => fromCommandLine('REPORT_CLOSED', about, { report_id: reportId }),
+  },
+  // What moderators did stays, as reports do: nobody empties the record by leaving.
+  removedBy: { AccountDeleted: (_, { user }) => ['NOTE', 'APPEAL'].map((kind) => ({ user_id: user, kind })) },
+});
+
+function entry(kind: string, { user, time }: EventAbout, said?: Row) {
+  const nothing = { by_id: null, decision_id: null, post_id: null, report_id: null, measures: '', rule: '', words: '', until: null };
+  return { at: time, kind, user_id: user, people: null, ...nothing, ...said };
+}
+
+/** Its events are the first of their commit. Further back they are the effect of something that has its own entry. */
+function fromCommandLine(kind: string, about: EventAbout, said?: Row) {
+  return about.place % limits.eventsPerCommitMax === 0 ? entry(kind, about, said) : [];
+}
+
+export interface RecordEntry {
+  /** Its place. */
+  readonly id: string;
+  readonly at: number;
+  readonly kind: string;
+  readonly userId: UserId;
+  readonly handle: Handle;
+  readonly userDeleted: boolean;
+  readonly by: Handle | null;
+  readonly decisionId: DecisionId | null;
+  readonly postId: PostId | null;
+  readonly measures: readonly Measure[];
+  readonly rule: string;
+  readonly words: string;
+  readonly until: number | null;
+  readonly people: number | null;
+  readonly appeal: 'OPEN' | 'GRANTED' | 'DECLINED' | null;
+  /** A suspension from the command line that is over. */
+  readonly isBygone: boolean;
+}
+
+const later = `from ${live}.mod_record later
+  where (later.user_id, later.decision_id) = (entry.user_id, entry.decision_id) and later.place > entry.place`;
+
+/** Suspensions from the command line share an id: what follows the next one belongs to that. */
+const appealOfEntry = `select case later.kind when 'APPEAL_GRANTED' then 'GRANTED' when 'APPEAL_DECLINED' then 'DECLINED' else
+    (select 'OPEN' from ${live}.open_appeals where (open_appeals.user_id, open_appeals.place) = (later.user_id, later.place)) end
+  ${later} and entry.kind = 'DECISION' and later.kind like 'APPEAL%' and later.place < all (select later.place ${later} and later.kind = 'DECISION')
+  order by later.place desc limit 1`;
+
+/** The newest first. `where`: SQL over `entry`, and `users` whom it concerns. */
+function read(session: Session, where: string, values: readonly unknown[], count: number): Promise<RecordEntry[]> {
+  return session.query({
+    text: `select entry.place as id, at::float8, kind, users.id as "userId", users.handle, ${isDeleted('users.id')} as "userDeleted",
+        (select handle from ${live}.users where id = by_id) as by, decision_id as "decisionId",
+        coalesce(entry.post_id, reports.post_id) as "postId", measures, rule, words, until::float8, people::float8, (${appealOfEntry}) as appeal,
+        coalesce(decision_id, '') = '${byCommandLine}' and not exists (
+          select from ${live}.absences where (absences.user_id, absences.place) = (entry.user_id, entry.place)) as "isBygone"
+      from ${live}.mod_record entry left join ${live}.reports on reports.id = report_id
+        join ${live}.users on users.id = coalesce(reports.user_id, entry.user_id)
+      where ${where} order by entry.place desc limit ${count}`,
+    values,
+  });
+}
+
+const isAdmission = `entry.kind in ('${admissionKinds.join("', '")}')`;
+
+/** SQL over `entry`: is whom it concerns told of it? Not of notes, nor of reports that came to nothing. */
+export const isTold = `(entry.kind not in ('NOTE', 'REPORT_CLOSED') and not ${isAdmission} and (entry.kind <> 'DECISION' or entry.measures <> '{}'))`;
+
+/** Of themselves moderators read no more than others are told. */
+export async function readRecord(session: Session, viewer: UserId, after: string | null, count: number): Promise<RecordEntry[]> {
+  const where = `(users.id <> $1 or ${isTold} or ${isAdmission}) and ($2::bigint is null or entry.place < $2)`;
+  const entries = await read(session, where, [viewer, after], count);
+  return entries.map((each) => (each.userId === viewer && each.by !== each.handle ? { ...each, by: null } : each));
+}
+
+export function readHistory(session: Session, user: UserId): Promise<RecordEntry[]> {
+  // A moderator's own invitations must not push decisions about that moderator off the page.
+  return read(session, 'entry.user_id = $1 and report_id is null and people is null', [user], limits.pageSizeMax);
+}
+
+/** Without the names of moderators. */
+export async function readTold(session: Session, user: UserId): Promise<RecordEntry[]> {
+  const entries = await read(session, `entry.user_id = $1 and ${isTold}`, [user], limits.pageSizeMax);
+  return entries.map((told) => ({ ...told, by: null }));
+}
+
+export async function readUnread(session: Session, user: UserId): Promise<RecordEntry[]> {
+  const isUnread = `kind <> 'APPEAL' and entry.place > coalesce((select place from starling.standing_marks where user_id = $1), 0)`;
+  const entries = await read(session, `entry.user_id = $1 and ${isTold} and ${isUnread}`, [user], limits.pageSizeMax);
+  return entries.map((unread) => ({ ...unread, by: null }));
+}
+
+export async function findDecision(session: Session, user: UserId, id: DecisionId): Promise<RecordEntry | undefined> {
+  return (await read(session, `entry.user_id = $1 and decision_id = $2 and kind = 'DECISION'`, [user, id], 1))[0];
+}
+
+export async function findLastDecision(session: Session, user: UserId): Promise<RecordEntry | undefined> {
+  return (await read(session, `entry.user_id = $1 and by_id is not null and kind = 'DECISION'`, [user], 1))[0];
+}
+
+export async function findAnswer(session: Session, user: UserId, id: DecisionId): Promise<RecordEntry | undefined> {
+  return (
+    await read(session, `entry.user_id = $1 and decision_id = $2 and kind in ('APPEAL_GRANTED', 'APPEAL_DECLINED')`, [user, id], 1)
+  )[0];
+}
+
+/** Those of others that have waited longest, the oldest first. */
+export async function readOpenAppeals(session: Session, viewer: UserId, count: number): Promise<RecordEntry[]> {
+  const oldest = `select place from ${live}.open_appeals where user_id <> $1 order by place limit ${count}`;
+  return (await read(session, `entry.place in (${oldest})`, [viewer], count)).toReversed();
+}

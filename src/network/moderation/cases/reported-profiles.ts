@@ -1,0 +1,42 @@
+import type { UserId } from '../../../events/ids.ts';
+import { limits } from '../../../config/limits.ts';
+import { live } from '../../model/live-schema.ts';
+import type { Picture } from '../../model/picture.ts';
+import { eventAt } from './evidence.ts';
+import type { Sources } from './evidence.ts';
+
+export interface ReportedProfile {
+  name: string;
+  bio: string;
+  avatar: Picture | null;
+  header: Picture | null;
+}
+
+/** The distinct versions of a profile that open reports refer to, oldest first. */
+export async function readReportedProfiles(
+  sources: Sources,
+  user: UserId,
+  count: number = limits.pageSizeDefault,
+): Promise<ReportedProfile[]> {
+  const versions = await sources.database.query<{ places: string[] }>({
+    text: `select users.place || array(
+        select max(change.place) from ${live}.profile_changes change
+        where change.user_id = $1 and change.place < reports.place group by field order by 1) as places
+      from ${live}.reports join ${live}.users on users.id = reports.user_id
+      where reports.user_id = $1 and post_id is null and closed_at is null group by 1 order by min(reports.place) limit $2`,
+    values: [user, count],
+  });
+  return Promise.all(versions.map(({ places }) => profileFrom(sources, places)));
+}
+
+/** `places`: of the registration and of the last change to each field, in ascending order. */
+async function profileFrom(sources: Sources, places: readonly string[]): Promise<ReportedProfile> {
+  let profile: ReportedProfile = { name: '', bio: '', avatar: null, header: null };
+  for (const event of await Promise.all(places.map((place) => eventAt(sources, place)))) {
+    if (event?.type === 'UserRegistered') profile.name = event.name;
+    if (event?.type !== 'ProfileChanged') continue;
+    const { name = profile.name, bio = profile.bio, avatar = profile.avatar, header = profile.header } = event;
+    profile = { name, bio, avatar, header };
+  }
+  return profile;
+}

@@ -1,0 +1,48 @@
+import type { UserId } from '../../../events/ids.ts';
+import { placeText } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
+import type { LiveStream } from '../../../gateway/live/live-stream.ts';
+import { plainArray } from '../../../projections/postgres/database.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { SetsByKey } from '../../../platform/collections/large-collections.ts';
+import { live } from '../../model/live-schema.ts';
+import type { FeedItem } from '../../feeds/timelines/entry.ts';
+import type { FeedEvent } from '../../feeds/timelines/pushes/who-gets-a-push.ts';
+import { isTold, record } from './record.ts';
+
+/** The `standingChanges` subscriptions of one gateway. */
+export class StandingWatchers {
+  readonly #database: Session;
+  readonly #byViewer = new SetsByKey<UserId, LiveStream<FeedItem>>();
+
+  constructor(database: Session) {
+    this.#database = database;
+  }
+
+  /** Returns a function that unsubscribes. */
+  join(viewerId: UserId, stream: LiveStream<FeedItem>, position: Position): () => void {
+    this.#byViewer.add(viewerId, stream);
+    stream.begin([itemAt(position)]);
+    return () => this.#byViewer.remove(viewerId, stream);
+  }
+
+  /** Takes events that the read model has applied. Notes and dismissed reports send nothing to their subject, who must not learn of them. */
+  async hear(events: readonly FeedEvent[]): Promise<void> {
+    const recorded = events.filter(({ event }) => (event.type === 'PostDeleted' ? event.byOperator : event.type in record.addedBy));
+    if (recorded.length === 0) return;
+    const reportIds = recorded.flatMap(({ event }) =>
+      event.type === 'ModerationDecided' ? event.reportIds : event.type === 'ReportClosed' ? [event.reportId] : [],
+    );
+    const users = await this.#database.query<{ id: UserId }>({
+      text: `select user_id as id from ${live}.mod_record entry where place = any($1::bigint[]) and ${isTold}
+        union select reporter_id from ${live}.reports where id = any($2::uuid[])`,
+      values: [plainArray(recorded.map(({ position }) => placeText(position))), plainArray(reportIds)],
+    });
+    for (const { id } of users) for (const stream of this.#byViewer.get(id)) stream.push(itemAt(recorded.at(-1)!.position));
+  }
+}
+
+/** Its fields are resolved for each viewer when it is sent. */
+function itemAt(position: Position): FeedItem & { readonly standingChanges: object } {
+  return { loaded: true, gone: false, position, standingChanges: {} };
+}

@@ -1,0 +1,63 @@
+import { parsePostId } from '../../content/posts/events.ts';
+import { isVersionRange, parseReportId } from './events.ts';
+import { parseUserId } from '../../../events/ids.ts';
+import type { PostId } from '../../content/posts/events.ts';
+import type { ReportId, VersionRange } from './events.ts';
+import type { UserId } from '../../../events/ids.ts';
+import type { Operated } from '../../model/operated.ts';
+import { limits } from '../../../config/limits.ts';
+import { accept, parsed, storableText } from '../../../actors/decider.ts';
+import type { CommandEntry } from '../../../actors/decider.ts';
+
+// What a user tells the operators. No decision depends on it, so actors hold nothing of it. That the user or post exists was looked up by the gateway.
+
+/** `reportId` is proposed by the sender. */
+export type MakeReport = {
+  readonly type: 'MakeReport';
+  readonly reportId: ReportId;
+  readonly userId: UserId;
+  readonly postId?: PostId;
+  readonly reason: string;
+  readonly versions?: VersionRange;
+};
+/** Sent by an operator to the actor of who reported. */
+export type CloseReport = { readonly type: 'CloseReport'; readonly reportId: ReportId } & Required<Operated>;
+
+const makeReport: CommandEntry<MakeReport, object, never> = {
+  type: 'MakeReport',
+  format: 5,
+  newerFormat: ({ versions }) => (versions === undefined ? undefined : 7),
+  parse(body) {
+    const reportId = parsed(body['reportId'], parseReportId);
+    const userId = parsed(body['userId'], parseUserId);
+    const postId = parsed(body['postId'], parsePostId);
+    const reason = parsed(body['reason'], storableText);
+    if (!reportId || !userId || reason === undefined || reason.length > limits.reportReasonBytesMax) return undefined;
+    if (body['postId'] !== undefined && !postId) return undefined;
+    const { versions } = body;
+    if (versions !== undefined && !isVersionRange(versions)) return undefined;
+    return { type: 'MakeReport', reportId, userId, ...(postId && { postId }), reason, ...(versions !== undefined && { versions }) };
+  },
+  wish: ({ userId, postId, reason }) => [postId ?? userId, reason],
+  topic: ({ reportId }) => reportId,
+  decide: (command) => accept({ ...command, type: 'ReportMade' }),
+};
+
+const closeReport: CommandEntry<CloseReport, object, never> = {
+  type: 'CloseReport',
+  format: 5,
+  parse(body) {
+    const reportId = parsed(body['reportId'], parseReportId);
+    return reportId && { type: 'CloseReport', reportId, byOperator: true };
+  },
+  wish: ({ reportId }) => [reportId],
+  topic: ({ reportId }) => reportId,
+  decide: ({ reportId }) => accept({ type: 'ReportClosed', reportId }),
+};
+
+export const reports = {
+  initial: {},
+  rejections: [],
+  commands: [makeReport, closeReport],
+  changes: {},
+} as const;

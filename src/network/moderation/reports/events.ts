@@ -1,0 +1,75 @@
+import type { PostId } from '../../content/posts/events.ts';
+import type { Branded, UserId } from '../../../events/ids.ts';
+import { defineEvent, eventAbout, isId, isText } from '../../../events/event-types.ts';
+import type { Clock } from '../../../platform/clock.ts';
+import type { Random } from '../../../platform/random.ts';
+import { isTimedId, newTimedId } from '../../../events/ids.ts';
+import { isRecord } from '../../../platform/json.ts';
+
+// What users tell the operators of others. Both stand in the stream of who reported.
+
+/** `userId`: who is reported, or the author of the post that is. `postId` may name a message. */
+export type ReportMade = {
+  readonly type: 'ReportMade';
+  readonly reportId: ReportId;
+  readonly userId: UserId;
+  readonly postId?: PostId;
+  readonly reason: string;
+  /** Set if the reporter had access to only some versions of an edited post. */
+  readonly versions?: VersionRange;
+};
+/** Versions are numbered by edit, and the original post is 0. Both ends are included. */
+export type VersionRange = { readonly first: number; readonly last: number };
+/** By an operator. Closing a report again changes nothing. */
+export type ReportClosed = { readonly type: 'ReportClosed'; readonly reportId: ReportId };
+
+export const reportEvents = {
+  ReportMade: defineEvent<ReportMade, [ReportId, UserId, PostId | null, string, number?, number?]>({
+    version: 2,
+    generation: 5,
+    oldest: ({ versions }) => (versions === undefined ? { version: 1, generation: 3 } : { version: 2, generation: 5 }),
+    personal: ['reason'],
+    toFields: ({ reportId, userId, postId, reason, versions }) =>
+      versions === undefined
+        ? [reportId, userId, postId ?? null, reason]
+        : [reportId, userId, postId ?? null, reason, versions.first, versions.last],
+    fits: ([reportId, userId, postId, reason, ...rest]) =>
+      isId(reportId) &&
+      isId(userId) &&
+      (postId === null || isId(postId)) &&
+      isText(reason) &&
+      [0, 2].includes(rest.length) &&
+      rest.every(isVersionNumber),
+    fromFields: ([reportId, userId, postId, reason, first, last]) => ({
+      type: 'ReportMade',
+      reportId,
+      userId,
+      ...(postId !== null && { postId }),
+      reason,
+      ...(first !== undefined && last !== undefined && { versions: { first, last } }),
+    }),
+    // Version 1 always referred to all versions up to the report.
+    upcasters: { 1: (fields) => fields },
+  }),
+
+  ReportClosed: eventAbout<ReportClosed>('ReportClosed', 'reportId', 3),
+};
+
+/** UUIDv7: operators name a report by it. */
+export type ReportId = Branded<string, 'ReportId'>;
+
+export function parseReportId(text: string): ReportId | undefined {
+  return isTimedId(text) ? (text as ReportId) : undefined;
+}
+
+export function newReportId(clock: Clock, random: Random): ReportId {
+  return newTimedId(clock, random) as ReportId;
+}
+
+export function isVersionRange(value: unknown): value is VersionRange {
+  return isRecord(value) && isVersionNumber(value['first']) && isVersionNumber(value['last']);
+}
+
+function isVersionNumber(value: unknown): value is number {
+  return Number.isSafeInteger(value) && (value as number) >= 0;
+}

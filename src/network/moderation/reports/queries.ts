@@ -1,0 +1,80 @@
+import type { Handle, UserId } from '../../../events/ids.ts';
+import type { PostId } from '../../content/posts/events.ts';
+import type { ReportId } from './events.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { live } from '../../model/live-schema.ts';
+
+// Reports one by one, as the command line shows them.
+
+export interface ReportRow {
+  readonly id: ReportId;
+  readonly reportedAt: number;
+  readonly closedAt: number | null;
+  readonly reason: string;
+  readonly reporterId: UserId;
+  /** Null when the account is deleted. */
+  readonly reporter: Handle | null;
+  /** Who is reported, or wrote the post that is. */
+  readonly user: Handle | null;
+  readonly userDeleted: boolean;
+  readonly postId: PostId | null;
+  /** Then all that is said of a post here is about a message. */
+  readonly isMessage: boolean;
+  /** Null also when the post is gone. */
+  readonly postText: string | null;
+  /** The ids of its pictures, also of a post that is gone. */
+  readonly postPictures: readonly string[];
+  /** The place of the event that has the text, also of a post that is gone. */
+  readonly postPlace: string | null;
+}
+
+/** SQL of a boolean. */
+export const isDeleted = (user: string) =>
+  `exists (select from ${live}.absences where absences.user_id = ${user} and state <> 'suspended')`;
+
+/** SQL over a row of `reports`: the reporter could read the versions of the post before this place in the log. */
+export const reportCutoff = `least(reports.place, (select edit.place from ${live}.post_edits edit
+  where edit.post_id = reports.post_id and reports.last_version is not null order by edit.place offset reports.last_version limit 1))`;
+
+/** SQL over a row of `picture_uses`: was it the avatar or header image when a still open report about the profile was filed? */
+export const isReportedProfilePicture = `exists (select from ${live}.reports
+  where reports.user_id = picture_uses.shown_by and reports.post_id is null and closed_at is null
+    and reports.place between picture_uses.place and picture_uses.ended)`;
+
+/** A float8 arrives as a number, a bigint as text. */
+const reportColumns = `reports.id, reported_at::float8 as "reportedAt", closed_at::float8 as "closedAt", reason,
+  reporter_id as "reporterId", reporter.handle as reporter, reported.handle as "user", ${isDeleted('reported.id')} as "userDeleted",
+  reports.post_id as "postId", sent.id is not null as "isMessage",
+  coalesce(posts.text, messages.text) as "postText",
+  coalesce((select max(place) from ${live}.post_edits where post_id = reports.post_id and place < ${reportCutoff}),
+    created.place, sent.place) as "postPlace",
+  array(select distinct uses.id from ${live}.picture_uses uses where shown_by = reports.post_id order by uses.id) as "postPictures"
+  from ${live}.reports
+    left join ${live}.users reporter on reporter.id = reporter_id and not ${isDeleted('reporter.id')}
+    left join ${live}.users reported on reported.id = reports.user_id
+    left join ${live}.posts on posts.id = reports.post_id and not ${isDeleted('posts.author_id')}
+    left join ${live}.messages on messages.id = reports.post_id
+    left join ${live}.sent_messages sent on sent.id = reports.post_id
+    left join ${live}.entries created on created.post_id = reports.post_id and not reposted`;
+
+/** Open ones first, and of each kind the newest first. */
+export async function listReports(
+  session: Session,
+  { onlyOpen, after, count }: { readonly onlyOpen: boolean; readonly after: ReportId | null; readonly count: number },
+): Promise<{ readonly reports: readonly ReportRow[]; readonly open: number; readonly closed: number }> {
+  const reports = await session.query<ReportRow>({
+    text: `select ${reportColumns} where (closed_at is null or not $1)
+      and ($2::uuid is null or (closed_at is not null, -reports.place) > (select closed_at is not null, -place from ${live}.reports where id = $2))
+      order by closed_at is not null, reports.place desc limit $3`,
+    values: [onlyOpen, after, count],
+  });
+  const [counts] = await session.query<{ open: string; closed: string }>({
+    text: `select count(*) filter (where closed_at is null) as open, count(closed_at) as closed from ${live}.reports`,
+  });
+  return { reports, open: Number(counts!.open), closed: Number(counts!.closed) };
+}
+
+export async function findReport(session: Session, id: ReportId): Promise<ReportRow | undefined> {
+  const [found] = await session.query<ReportRow>({ text: `select ${reportColumns} where reports.id = $1`, values: [id] });
+  return found;
+}

@@ -1,0 +1,51 @@
+import { table } from '../../../projections/tables/table.ts';
+import { outcomeOf } from '../cases/events.ts';
+
+/** What users told the moderators of others. Nobody can empty it by leaving. */
+export const reports = table({
+  name: 'reports',
+  columns: {
+    id: 'uuid not null',
+    place: 'bigint not null',
+    // Milliseconds since the epoch, as is `closed_at`.
+    reported_at: 'bigint not null',
+    reporter_id: 'uuid not null',
+    user_id: 'uuid not null',
+    // Null where the user as a whole is reported.
+    post_id: 'uuid',
+    // The versions of the post that the reporter could read. Null means all that existed.
+    first_version: 'int',
+    last_version: 'int',
+    reason: 'text not null',
+    closed_at: 'bigint',
+    closed_place: 'bigint',
+    // A `ReportOutcome` of the schema.
+    outcome: 'text not null',
+  },
+  key: ['id'],
+  indexes: {
+    reports_made_by: '(reporter_id)',
+    reports_by_place: '((closed_at is not null), place desc)',
+    reports_about: '(user_id, place)',
+  },
+  addedBy: {
+    ReportMade: ({ reportId, userId, postId, versions, reason }, { user, time }) => ({
+      id: reportId,
+      reported_at: time,
+      reporter_id: user,
+      user_id: userId,
+      post_id: postId ?? null,
+      first_version: versions?.first ?? null,
+      last_version: versions?.last ?? null,
+      reason,
+      closed_at: null,
+      closed_place: null,
+      outcome: 'OPEN',
+    }),
+  },
+  changedBy: {
+    ReportClosed: ({ reportId }, { time, place }) => ({ id: reportId, closed_at: time, closed_place: place, outcome: 'CLOSED' }),
+    ModerationDecided: ({ reportIds, measures }, { time, place }) =>
+      reportIds.map((id) => ({ id, closed_at: time, closed_place: place, outcome: outcomeOf(measures) })),
+  },
+});

@@ -1,9 +1,0 @@
-import { limits } from '../../limits.ts';
-import { shortenLocalMentions } from '../../words/local-mentions.ts';
-import type { Context } from '../context.ts';
-
-/** The text to store for what a user typed into a post, an edit or a direct message. */
-export function normalizeText(typed: string, { asker }: Pick<Context, 'asker'>): string {
-  // A longer text is refused, so it is not worth parsing.
-  return typed.length > limits.postBytesMax ? typed : shortenLocalMentions(typed, asker.publicUrl);
-}

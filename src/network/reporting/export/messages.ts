@@ -1,0 +1,66 @@
+import { isAway } from '../../visibility/accounts-sql.ts';
+import { live } from '../../model/live-schema.ts';
+import type { Picture } from '../../model/picture.ts';
+import { timeOfMessage } from '../../messaging/direct-messages/events.ts';
+import type { MessageId } from '../../messaging/direct-messages/events.ts';
+import { isReadable } from '../../messaging/direct-messages/rules.ts';
+import { wasSuspended } from '../../messaging/direct-messages/tables.ts';
+import { html } from '../../../platform/html.ts';
+import { linkedText } from '../../model/linked-text.ts';
+import { pagesOf } from '../../model/export/pages.ts';
+import { batchesOf, linesOf } from '../../model/export/part.ts';
+import type { ExportedFile, Source } from '../../model/export/part.ts';
+import { imageOf, imageTagOf } from './pictures.ts';
+
+interface Message {
+  readonly id: MessageId;
+  readonly conversation: string;
+  readonly at: number;
+  readonly from: string;
+  readonly to: readonly string[];
+  readonly text: string;
+  readonly media: readonly Picture[];
+  readonly contentWarning: string | null;
+  readonly sensitive: boolean;
+  readonly liked: boolean;
+}
+
+/** An import delivers a message to everyone in `to`, so that leaves out the members who were suspended when it was sent. */
+const select = `
+  select got.place, messages.id, got.conversation, sent_at::float8 as at, text, media::json, content_warning as "contentWarning", sensitive,
+    exists (select from ${live}.message_likes liked where (liked.message_id, liked.user_id) = (messages.id, $1)) as liked,
+    (select handle from ${live}.users where users.id = got.sender) as "from",
+    array(select handle from ${live}.users
+      where users.id = any(mine.people::uuid[]) and users.id <> got.sender and not ${isAway('users.id')}
+        and not ${wasSuspended(live, 'users.id', 'got.place')} order by handle) as "to"
+  from ${live}.deliveries got join ${live}.messages on messages.id = got.message_id
+    join ${live}.conversations mine on (mine.user_id, mine.id) = (got.user_id, got.conversation)
+  where got.user_id = $1 and (got.sender = $1 or ${isReadable})`;
+
+/** Sent and received, with one's own pictures. Not in the outbox, from which an import would publish them. */
+export async function* messages(source: Source): AsyncGenerator<ExportedFile> {
+  async function* all(): AsyncGenerator<Message[]> {
+    for await (const rows of batchesOf<Message>(source, select)) yield rows.map((row) => ({ ...row, at: timeOfMessage(row.id, row.at) }));
+  }
+  if ((await all().next()).done) return;
+  const times = new Intl.DateTimeFormat(source.language, { dateStyle: 'medium', timeStyle: 'long', timeZone: 'UTC' });
+  const show = ({ from, to, at, text, media, contentWarning }: Message) =>
+    html`<p><bdi dir="ltr">@${from} → ${to.map((handle) => `@${handle}`).join(', ')}</bdi> · ${times.format(at)}</p>
+      ${contentWarning ? html`<p dir="auto"><b>${contentWarning}</b></p>` : []}
+      <p dir="auto">${linkedText(text, source.publicUrl)}</p>
+      ${media.map((picture) => imageTagOf(source, picture))}`;
+  yield* pagesOf(source, 'messages', source.t('Messages'), all(), show);
+  const lineOf = ({ conversation, at, from, to, text, media, contentWarning, sensitive, liked }: Message) =>
+    JSON.stringify({
+      conversation,
+      at: new Date(at),
+      from,
+      to,
+      text,
+      ...(contentWarning && { contentWarning }),
+      ...(sensitive && { sensitive }),
+      ...(liked && { liked }),
+      pictures: media.flatMap((picture) => imageOf(source, picture) ?? []),
+    });
+  yield { name: 'messages.ndjson', content: linesOf(all(), lineOf) };
+}

@@ -1,0 +1,15 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { Database } from '../../../projections/postgres/database.ts';
+import { live } from '../../model/live-schema.ts';
+import { userColumns, userRow } from '../../model/rows.ts';
+import type { UserColumns, UserRow } from '../../model/rows.ts';
+
+/** Unlike elsewhere, the suspended are found: their data is still theirs. */
+export async function findOwner(database: Database, id: UserId): Promise<UserRow | undefined> {
+  const [found] = await database.query<UserColumns>({
+    text: `select ${userColumns} from ${live}.users where id = $1
+      and not exists (select from ${live}.absences where user_id = $1 and state <> 'suspended')`,
+    values: [id],
+  });
+  return found && userRow(found);
+}

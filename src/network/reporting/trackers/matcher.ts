@@ -1,0 +1,63 @@
+import { entitiesOf, parseHashtag } from '../../../text/entities.ts';
+import { orderedWordsOf } from '../../../text/search-words.ts';
+import type { Message } from './message.ts';
+
+/** Keywords of a tracker, and characters of one. */
+export const keywordsMax = 100;
+export const keywordLengthMax = 100;
+
+/** The keywords as they are kept; undefined when one has no letter or digit, is too long, or there are none or too many. */
+export function parseKeywords(typed: readonly string[]): readonly string[] | undefined {
+  const keywords = [...new Set(typed.map((each) => each.trim().replaceAll(/\s+/gu, ' ')))];
+  if (keywords.length === 0 || keywords.length > keywordsMax) return undefined;
+  const isGood = (keyword: string) =>
+    keyword.length <= keywordLengthMax &&
+    (/^[#\uff03]/u.test(keyword) ? parseHashtag(keyword) !== undefined : orderedWordsOf(keyword).length > 0);
+  return keywords.every(isGood) ? keywords : undefined;
+}
+
+interface Phrase {
+  readonly words: readonly string[];
+  readonly trackers: Set<string>;
+}
+
+/**
+ * Finds whose keywords a message contains: words in any case, words that follow each other, or hashtags. Each word of a message is looked up once, so
+ * many keywords cost little more than one.
+ */
+export class Matcher {
+  /** By their first word. */
+  private readonly phrases = new Map<string, Phrase[]>();
+  private readonly hashtags = new Map<string, Set<string>>();
+
+  constructor(trackers: readonly { readonly id: string; readonly track: readonly string[] }[]) {
+    for (const { id, track } of trackers) for (const keyword of track) this.add(keyword, id);
+  }
+
+  private add(keyword: string, tracker: string): void {
+    if (/^[#\uff03]/u.test(keyword)) {
+      const { key: tag } = parseHashtag(keyword)!;
+      this.hashtags.set(tag, (this.hashtags.get(tag) ?? new Set()).add(tracker));
+      return;
+    }
+    const words = orderedWordsOf(keyword);
+    const among = this.phrases.get(words[0]!) ?? [];
+    this.phrases.set(words[0]!, among);
+    const known = among.find((phrase) => phrase.words.join(' ') === words.join(' '));
+    if (known === undefined) among.push({ words, trackers: new Set([tracker]) });
+    else known.trackers.add(tracker);
+  }
+
+  /** Ids of the trackers. */
+  match({ text }: Pick<Message, 'text'>): ReadonlySet<string> {
+    const found = new Set<string>();
+    const words = orderedWordsOf(text);
+    for (const [at, word] of words.entries()) {
+      for (const phrase of this.phrases.get(word) ?? [])
+        if (phrase.words.every((each, index) => words[at + index] === each)) for (const tracker of phrase.trackers) found.add(tracker);
+    }
+    if (this.hashtags.size > 0)
+      for (const { key } of entitiesOf(text).hashtags) for (const tracker of this.hashtags.get(key) ?? []) found.add(tracker);
+    return found;
+  }
+}

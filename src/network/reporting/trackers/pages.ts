@@ -1,0 +1,51 @@
+import type { LogId } from '../../../events/ids.ts';
+import type { Position } from '../../../events/position.ts';
+import type { PageRange } from '../../../projections/pages.ts';
+import type { KeptMessage, NumberRange, TrackerRow } from './store.ts';
+import type { Connection, CursorKind } from '../../../gateway/connections.ts';
+import { Edge } from '../../../gateway/connections.ts';
+
+// Trackers and what they keep are numbered by the database. In a cursor the number stands where others have a commit of the log.
+
+function positionOfRow(number: string, logId: LogId): Position {
+  return { logId, commit: Number(number), index: 0 };
+}
+
+export function numberRange({ take, count, after, before }: PageRange, more = 1): NumberRange {
+  return {
+    take,
+    count: count + more,
+    ...(after && { after: String(after.commit) }),
+    ...(before && { before: String(before.commit) }),
+  };
+}
+
+export function rowEdge<Row extends TrackerRow | KeptMessage>(kind: CursorKind, row: Row, logId: LogId): Edge<Row> {
+  return new Edge(kind, positionOfRow(row.number, logId), idOf(row), row);
+}
+
+/** `rows`: one more than asked for, where there are more. */
+export function connectionOfRows<Row extends TrackerRow | KeptMessage>(
+  rows: readonly Row[],
+  range: PageRange,
+  kind: CursorKind,
+  position: Position,
+): Connection<Row> {
+  const { take, count, after, before } = range;
+  const hasMore = rows.length > count;
+  const page = take === 'first' ? rows.slice(0, count) : rows.slice(-count || rows.length);
+  const edges = page.map((row) => rowEdge(kind, row, position.logId));
+  const pageInfo = {
+    hasNextPage: take === 'first' ? hasMore : before !== undefined,
+    hasPreviousPage: take === 'last' ? hasMore : after !== undefined,
+    startCursor: edges[0]?.cursor ?? null,
+    endCursor: edges.at(-1)?.cursor ?? null,
+    position,
+  };
+  return { edges, pageInfo };
+}
+
+/** Cursors hold a UUID. */
+function idOf(row: TrackerRow | KeptMessage): string {
+  return 'track' in row ? row.id : (row.postId ?? '00000000-0000-0000-0000-000000000000');
+}

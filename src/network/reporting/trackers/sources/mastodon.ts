@@ -1,0 +1,73 @@
+import type { Clock } from '../../../../platform/clock.ts';
+import { isRecord, parseRecord } from '../../../../platform/json.ts';
+import { BatchBuilder, StreamRefused } from '../message.ts';
+import type { Message, Source } from '../message.ts';
+import { storableTime } from '../storable.ts';
+import { isRefusal, readFrames } from './web-socket.ts';
+import { textOfHtml } from './html-text.ts';
+
+/** Servers ping every 30 seconds. */
+const silentMs = 90_000;
+/** From the launch to the first connection. After a longer time something was missed. */
+const connectedWithinMs = 10_000;
+
+type Frame = Readonly<Record<string, unknown>>;
+
+/**
+ * The public stream of a Mastodon server. It cannot be resumed: what comes while the connection is broken is lost. `url` may have a token:
+ * `https://TOKEN@HOST`. The cursor is the time of the launch, then `HOST/ID` of the last message: it tells whether there was anything to miss.
+ */
+export function mastodon(address: string, clock: Clock): Source {
+  const { username: token, protocol, host } = new URL(address);
+  const url = `${protocol === 'http:' ? 'ws' : 'wss'}://${host}/api/v1/streaming?stream=public`;
+  const headers: Record<string, string> = token === '' ? {} : { authorization: `Bearer ${decodeURIComponent(token)}` };
+  const isResumed = (cursor: string) => cursor.includes('/') || (cursor !== '' && clock.now() - Number(cursor) > connectedWithinMs);
+  return {
+    now: async () => String(clock.now()),
+    async *read(cursor, signal) {
+      let latest = cursor ?? '';
+      // Nobody knows how many were lost.
+      let dropped = isResumed(latest) ? 1 : 0;
+      for await (const frames of readFrames(url, { clock, signal, silentMs, headers })) {
+        const batch = new BatchBuilder();
+        batch.dropped = dropped;
+        for (const frame of frames.map(parseRecord)) latest = takeFrame(frame, batch, { host, now: clock.now() }) ?? latest;
+        yield batch.build(latest);
+        dropped = 0;
+      }
+    },
+  };
+}
+
+/** Returns the id of a new message. @throws {StreamRefused} A server that refuses a token may say so over an open socket. */
+function takeFrame(frame: Frame | undefined, batch: BatchBuilder, { host, now }: { host: string; now: number }): string | undefined {
+  const { event, payload, error, status } = frame ?? {};
+  if (typeof error === 'string') throw new (isRefusal(status) ? StreamRefused : Error)(`${host}: ${error}`);
+  if (event === 'delete') batch.delete(`${host}/${String(payload)}`);
+  if (frame !== undefined && event !== 'update' && event !== 'status.update') return undefined;
+  const message = typeof payload === 'string' ? messageOf(parseRecord(payload), host, now) : undefined;
+  if (message === undefined) {
+    batch.dropped += 1;
+    return undefined;
+  }
+  // The author has changed it.
+  if (event === 'status.update') batch.delete(message.id);
+  batch.add(message);
+  return message.id;
+}
+
+function messageOf(status: Frame | undefined, host: string, now: number): Message | undefined {
+  const account = status?.['account'];
+  if (!status || typeof status['id'] !== 'string' || typeof status['content'] !== 'string' || !isRecord(account)) return undefined;
+  return {
+    id: `${host}/${status['id']}`,
+    authorId: textOf(account['url']) || textOf(account['id']),
+    authorName: textOf(account['acct']),
+    text: textOfHtml(status['content']),
+    createdAt: storableTime(status['created_at'], now),
+  };
+}
+
+function textOf(value: unknown): string {
+  return typeof value === 'string' ? value : '';
+}

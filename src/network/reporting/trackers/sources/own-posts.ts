@@ -1,0 +1,43 @@
+import type { EventLog, RecordedCommit } from '../../../../events/event-log.ts';
+import { userOfStream } from '../../../../events/ids.ts';
+import { lastPositionOf, placeOf, positionOf } from '../../../../events/position.ts';
+import type { Position } from '../../../../events/position.ts';
+import { BatchBuilder } from '../message.ts';
+import type { Batch, Source } from '../message.ts';
+import { isPublic } from '../../../content/posts/events.ts';
+
+/**
+ * The public posts of this system, out of its log. The cursor is a place, which a restored log has too. `untilReadable`: waits until the read models have
+ * everything up to a position, so that nobody is told of a post that cannot be read yet.
+ */
+export function ownPosts(log: EventLog, untilReadable: (position: Position, signal: AbortSignal) => Promise<void>): Source {
+  return {
+    async *read(cursor, signal) {
+      // Empty: the log was.
+      const after = cursor ? positionOf(log.id, cursor) : undefined;
+      for await (const commits of log.subscribe(after ?? 'start', signal)) {
+        const last = lastPositionOf(log.id, commits.at(-1)!);
+        await untilReadable(last, signal);
+        yield batchOf(commits, placeOf(last).toString());
+      }
+    },
+    now: async () => {
+      const tail = await log.tail();
+      return tail === undefined ? '' : placeOf(tail.position).toString();
+    },
+  };
+}
+
+function batchOf(commits: readonly RecordedCommit[], cursor: string): Batch {
+  const batch = new BatchBuilder();
+  for (const { stream, time, events } of commits) {
+    const author = userOfStream(stream);
+    for (const event of events) {
+      if (event.type === 'PostDeleted') batch.delete(event.postId);
+      if (event.type === 'AccountDeleted' && author !== undefined) batch.deleteAuthor(author);
+      if (event.type !== 'PostCreated' || event.history || author === undefined || !isPublic(event.details)) continue;
+      batch.add({ id: event.postId, postId: event.postId, authorId: author, authorName: '', text: event.text, createdAt: time });
+    }
+  }
+  return batch.build(cursor);
+}

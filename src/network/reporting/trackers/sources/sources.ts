@@ -1,0 +1,35 @@
+import type { Clock } from '../../../../platform/clock.ts';
+import type { EventLog } from '../../../../events/event-log.ts';
+import type { CaughtUp } from '../../../../projections/runner/caught-up.ts';
+import type { Source, SourceName } from '../message.ts';
+import { jetstream } from './jetstream.ts';
+import { mastodon } from './mastodon.ts';
+import { ndjsonFile } from './ndjson-file.ts';
+import type { OutsideSource } from '../../../../config/addresses/sources.ts';
+import { ownPosts } from './own-posts.ts';
+
+/** A replay or an outage may take longer: then it waits again. */
+const waitMs = 5_000;
+
+/** Finds a source by its name. Clients name it, and never give an address. */
+export function createSources(
+  outside: readonly OutsideSource[],
+  { log, clock, caughtUp }: { log: EventLog; clock: Clock; caughtUp: CaughtUp },
+): (name: SourceName) => Source | undefined {
+  const own = ownPosts(log, async (position, signal) => {
+    while (!signal.aborted && !(await caughtUp.waitFor(['network'], position, waitMs, true)));
+  });
+  const opened = new Map(outside.map((source) => [`${source.type} ${source.name}`, openOutsideSource(source, clock)]));
+  return ({ type, name }) => (type === 'STARLING' ? (name === null ? own : undefined) : opened.get(`${type} ${name}`));
+}
+
+export function openOutsideSource({ type, addresses }: OutsideSource, clock: Clock): Source {
+  switch (type) {
+    case 'BLUESKY_JETSTREAM':
+      return jetstream(addresses, clock);
+    case 'MASTODON_STREAMING':
+      return mastodon(addresses[0]!, clock);
+    case 'NDJSON_FILE':
+      return ndjsonFile(addresses[0]!, clock);
+  }
+}

@@ -1,0 +1,23 @@
+import type { KeptMessage, NumberRange } from './store.ts';
+import type { Context } from '../../model/context.ts';
+
+/** Without posts that are gone, or hidden from the viewer. */
+export async function visibleTo({ loaders }: Pick<Context, 'loaders'>, messages: readonly KeptMessage[]): Promise<readonly KeptMessage[]> {
+  const posts = await Promise.all(messages.map(async ({ postId }) => (postId === null ? null : loaders.posts.load(postId))));
+  return messages.filter(({ postId }, index) => postId === null || posts[index] !== null);
+}
+
+/** Reads on until there are as many as asked for, or no more. */
+export async function readVisible(context: Context, tracker: string, range: NumberRange): Promise<readonly KeptMessage[]> {
+  const { trackers: store } = context.services;
+  let found: readonly KeptMessage[] = [];
+  for (let rest = range; ;) {
+    const messages = await store.messages(tracker, rest);
+    const shown = await visibleTo(context, messages);
+    found = range.take === 'first' ? [...found, ...shown] : [...shown, ...found];
+    if (messages.length < rest.count || found.length >= range.count) break;
+    const last = (range.take === 'first' ? messages.at(-1) : messages[0])!.number;
+    rest = range.take === 'first' ? { ...range, after: last } : { ...range, before: last };
+  }
+  return range.take === 'first' ? found.slice(0, range.count) : found.slice(-range.count);
+}

@@ -1,0 +1,149 @@
+import { fileURLToPath } from 'node:url';
+import type { Config } from '../config/config.ts';
+import { readSiteKey } from '../platform/disk/site-key-file.ts';
+import { createSiteKey } from '../platform/site-key.ts';
+import { startDependencyHealth } from '../network/instance/health/health.ts';
+import type { GatewayServices } from '../gateway/context.ts';
+import { alone } from '../gateway/siblings.ts';
+import { createAbout } from '../network/instance/about/about.ts';
+import { createRegistrationMode, startRegistrationSync } from '../network/identity/registration/registration-mode.ts';
+import { startRebuildingUploads } from '../network/instance/media/rebuild-uploads.ts';
+import { startVisibilityMigration } from '../network/identity/privacy/default-visibility.ts';
+import { MachineRoom } from '../network/reporting/dashboard/machine-room.ts';
+import { startEndingPolls } from '../network/content/polls/ends.ts';
+import { StandingWatchers } from '../network/moderation/cases/standing-watchers.ts';
+import { startEnds } from '../network/moderation/cases/ends.ts';
+import { createReadMarks } from '../network/feeds/notifications/read-marks.ts';
+import { startEndingMutes } from '../network/graph/filters/ends.ts';
+import { Popular } from '../network/feeds/search/popular.ts';
+import { MutedWords } from '../network/graph/filters/muted-words.ts';
+import { startRates } from '../network/instance/rate-limits/rates.ts';
+import { Loaders, shareReads } from '../network/model/context.ts';
+import { subscribeActivity } from '../meters/activity-reports.ts';
+import { createSources } from '../network/reporting/trackers/sources/sources.ts';
+import { createProvider } from '../network/identity/oidc/provider.ts';
+import { createTrackerStore } from '../network/reporting/trackers/store.ts';
+import type { ShutdownStack } from './shutdown-stack.ts';
+import { applyOperatorChanges } from '../network/identity/accounts/issuers.ts';
+import { isEnded } from '../network/identity/accounts/ended-sessions.ts';
+import type { Face, GatewayPorts, StartedFace } from './application.ts';
+import { networkApi } from '../api/graphql/api.ts';
+import { createReadModel } from '../network/read-model.ts';
+import { streamingSocket } from '../api/mastodon/streaming/socket.ts';
+import { networkRoutes } from '../api/routes.ts';
+import type { NetworkServices } from '../network/model/context.ts';
+import { startWebPush } from '../network/feeds/web-push/web-push.ts';
+import { startTimelines } from '../network/feeds/timelines/start.ts';
+import { MessageWatchers } from '../network/messaging/direct-messages/watchers.ts';
+import { startMail } from '../network/instance/mail/mail.ts';
+import { startPictures } from '../network/instance/media/pictures.ts';
+import { startSweeper } from '../network/instance/media/sweeper.ts';
+
+/** Where the build puts the pages of `web/`. */
+const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
+
+export const networkFace: Face = { api: networkApi, isSessionEnded: isEnded, start };
+
+async function start(machine: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedFace> {
+  const { database, logId, metrics, sessions, throughput, siblings = alone } = machine;
+  const readModel = createReadModel(database, logId);
+  const about = createAbout(ports);
+  const siteKeyHex = await readSiteKey(config.siteKey);
+  const siteKey = siteKeyHex === undefined ? undefined : createSiteKey(siteKeyHex, ports.random);
+  const health = startDependencyHealth(ports);
+  stack.push('dependency health', () => health.close());
+  const machineRoom = startMachineRoom(ports, stack);
+  const mutedWords = new MutedWords(database, ports.clock);
+  const rates = startRates(ports, config);
+  stack.push('rates', () => rates.stop());
+  const messageWatchers = new MessageWatchers(ports);
+  stack.push('watchers of messages', () => messageWatchers.close());
+  const shareOf = (megabytes: number) => Math.floor((megabytes * 1024 ** 2) / siblings.count);
+  const { timelinePages, liveFeed, close } = startTimelines({
+    ...ports,
+    readModel,
+    bytesMax: shareOf(config.timelineMemoryMb),
+    postsBytesMax: shareOf(config.postsMemoryMb),
+    mutedWords,
+    throughput,
+    sessions,
+    posts: machineRoom.posts,
+  });
+  stack.push('timelines', close);
+  const mail = startMail({ ...ports, about, health }, config);
+  stack.push('mail', () => mail.close());
+  const readMarks = createReadMarks(database);
+  const webPush = startWebPush({ ...ports, about, health, siteKey, readModel, readMarks }, config.pushServices);
+  stack.push('Web Push', () => webPush.close());
+  const pictures = await startPictures({ ...ports, health }, config);
+  stack.push('pictures', () => pictures.close());
+  const services: NetworkServices = {
+    ...machine,
+    about,
+    registrationMode: createRegistrationMode(ports),
+    Loaders,
+    readModel: shareReads(readModel),
+    liveFeed,
+    mail,
+    messageWatchers,
+    standingWatchers: new StandingWatchers(database),
+    pictures,
+    timelinePages,
+    mutedWords,
+    gate: rates.gate,
+    limitUpload: rates.limitUpload,
+    suggested: config.suggested,
+    popular: new Popular(database, ports.clock),
+    machineRoom,
+    evidenceLog: ports.log,
+    readMarks,
+    siteKey,
+    webPush,
+    trackers: createTrackerStore(database),
+    provider: config.oidc && createProvider(config.oidc, config.origins, ports.logger, health),
+    trackerSources: createSources(config.sources, ports),
+  };
+  const readingAhead = services.popular.readAhead();
+  stack.push('popular users and hashtags', () => readingAhead);
+  if (siblings.isFirst) {
+    await applyOperatorChanges(services);
+    const sweeper = startSweeper({ ...ports, pictures }, config);
+    stack.push('sweeper of pictures', () => sweeper.stop());
+    if (pictures.storage) stack.push('rebuild of uploads', startRebuildingUploads(ports, pictures.storage.store));
+    stack.push('registration mode', await startRegistrationSync(services.registrationMode, ports));
+    stack.push('migration of default visibilities', startVisibilityMigration(services));
+    stack.push('ends of mutes', startEndingMutes(services));
+    stack.push('ends of polls', startEndingPolls(services));
+    stack.push('ends of measures', startEnds(services));
+  }
+  // A rate would miss the first event of a series that does not begin with 0.
+  for (const field of ['homeTimeline', 'userTimeline', 'publicTimeline', 'hashtagTimeline', 'throughput']) {
+    metrics.pushes.inc({ field }, 0);
+    metrics.subscribers.inc({ field }, 0);
+  }
+  return {
+    services,
+    routes: networkRoutes(services, site, config.mediaUrl),
+    socketRoute: streamingSocket(services),
+    async ready() {
+      const { ready, details } = await ports.ready();
+      if (liveFeed.stoppedBy === null) return { ready, details: { ...details, liveFeed: 'running' } };
+      const problems = [...(details.problems ?? []), 'the log is damaged, so nothing is pushed to subscribers'];
+      return { ready: false, details: { ...details, problems, liveFeed: 'stopped' } };
+    },
+  };
+}
+
+function startMachineRoom(ports: GatewayPorts, stack: ShutdownStack): MachineRoom {
+  const room = new MachineRoom(ports);
+  const stopping = new AbortController();
+  const watching = room.happenings.watch(stopping.signal);
+  const reports = subscribeActivity(ports, (activity) => room.activities.hear(activity));
+  reports.catch((error: unknown) => ports.logger.warn({ err: error }, 'no reports of the nodes come: the machine room lacks them'));
+  stack.push('machine room', async () => {
+    stopping.abort();
+    await watching;
+    await reports.then((stop) => stop()).catch(() => undefined);
+  });
+  return room;
+}

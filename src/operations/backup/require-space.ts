@@ -1,0 +1,27 @@
+import { stat } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { freeBytes } from '../../platform/disk/disk-space.ts';
+import { limits } from '../../config/limits.ts';
+import { JobFailed } from '../../cli/control/protocol.ts';
+
+/** The log is copied beside the backup, and then compressed into it. This assumes that it shrinks to half. Pictures do not shrink. */
+const logFactor = 1.5;
+
+/** Refuses a backup that would not fit, or that would leave the running system without space. @throws {JobFailed} with the sizes. */
+export async function requireSpace(
+  file: string,
+  dataDirectory: string,
+  { logBytes, pictureBytes }: { readonly logBytes: number; readonly pictureBytes: number },
+): Promise<void> {
+  const [free, target, data] = await Promise.all([freeBytes(dirname(file)), stat(dirname(file)), stat(dataDirectory)]);
+  const reserve = target.dev === data.dev ? limits.backupFreeBytesMin : 0;
+  if (logFactor * logBytes + pictureBytes + reserve <= free) return;
+  const needs = `about ${megabytes(logFactor * logBytes)} for the log and ${megabytes(pictureBytes)} for pictures`;
+  const leaves = reserve > 0 ? `, and must leave ${megabytes(reserve)} for the data directory on the same disk` : '';
+  throw new JobFailed(
+    'BACKUP_FILE',
+    `${file} cannot be written: its disk has ${megabytes(free)} free, but the backup needs ${needs}${leaves}. Free some space or choose another disk`,
+  );
+}
+
+const megabytes = (bytes: number): string => `${Math.ceil(bytes / 1e6).toLocaleString('en-US')} MB`;

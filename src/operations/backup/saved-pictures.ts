@@ -1,0 +1,109 @@
+import { appendFile, copyFile, open, rename, rm, writeFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { Readable } from 'node:stream';
+import { exists } from '../../platform/disk/exists.ts';
+import type { Storage } from '../../media/storage.ts';
+import { isMediaKey } from '../../media/store/media-store.ts';
+import type { MediaKey, MediaStore } from '../../media/store/media-store.ts';
+import { readFiles } from '../../media/store/read-files.ts';
+import { readUploads } from '../../network/instance/media/uploads.ts';
+import { uploadsState } from '../../network/state-tables.ts';
+import type { Database } from '../../projections/postgres/database.ts';
+import type { JobContext } from '../../cli/control/server.ts';
+import { entryOf } from './archive.ts';
+import type { Entry } from './archive.ts';
+import { damaged, digest } from './manifest.ts';
+import { lineOf } from './saved-tables.ts';
+
+// A picture gets its row, then its files, then its place in the log. A backup goes the other way: it copies the log, lists the files, and saves the rows.
+// So it has the files of each post and the row of each file, without a lock. The files of a post that is deleted meanwhile stay for a day.
+
+/** The last file of the archive, as `sha256sum` would write it. */
+const digestsName = 'media.sha256';
+const nameOf = (key: MediaKey) => `media/${key.slice(0, 2)}/${key}`;
+
+/** Files that a restore stores at once: each waits for its disk. */
+const concurrency = 8;
+
+export function isOfPictures(name: string): boolean {
+  return name === digestsName || keyOf(name) !== undefined;
+}
+
+function keyOf(name: string): MediaKey | undefined {
+  const key = basename(name);
+  return isMediaKey(key) && name === nameOf(key) ? key : undefined;
+}
+
+/** Appends the rows to `file`. `listed`: undefined for a backup without files. Returns how many, and those used ones that were not listed. */
+export async function saveUploads(database: Database, file: string, listed: ReadonlySet<string> | undefined) {
+  let rows = 0;
+  const unlisted: string[] = [];
+  for await (const page of readUploads(database)) {
+    // An upload that came too late for the list must not be posted after a restore.
+    const saved = page.filter(({ id }) => listed?.has(id) ?? true);
+    await appendFile(file, saved.map(({ json }) => lineOf(uploadsState.name, json)).join(''));
+    rows += saved.length;
+    for (const { id, state } of page) if (state === 'claimed' && listed?.has(id) === false) unlisted.push(id);
+  }
+  return { rows, unlisted };
+}
+
+/** Straight from the store: only their digests pass through `folder`. @throws {MediaStoreUnavailable} */
+export async function* pictureEntries(
+  store: MediaStore,
+  ids: ReadonlySet<string>,
+  folder: string,
+  { signal, report }: JobContext,
+): AsyncIterable<Entry> {
+  const digests = join(folder, digestsName);
+  await writeFile(digests, '');
+  let done = 0;
+  for await (const { key, found } of readFiles(store, ids, signal)) {
+    report({ phase: 'packing pictures', done: ++done, total: 2 * ids.size, unit: 'files' });
+    if (found === undefined) continue;
+    await appendFile(digests, `${found.sha256}  ${nameOf(key)}\n`);
+    yield { name: nameOf(key), ...found };
+  }
+  yield await entryOf(folder, digestsName);
+}
+
+/** Of an unpacked backup. @throws {JobFailed} which names the damage. */
+export async function verifyPictures(folder: string): Promise<void> {
+  if (!(await exists(join(folder, digestsName)))) throw damaged(`${digestsName} is missing`);
+  for await (const { key, path, sha256 } of savedFiles(folder))
+    if ((await digest(path).catch(() => undefined))?.sha256 !== sha256) throw damaged(`${nameOf(key)} is not what was saved`);
+}
+
+/** Moves the files of an unpacked backup into the store. Those that it has already stay as they are. @throws {MediaStoreUnavailable} */
+export async function restorePictures(folder: string, storage: Storage): Promise<void> {
+  async function restore({ key, path }: SavedFile): Promise<void> {
+    if (await storage.store.get(key)) return;
+    await storage.withFolder(async (incoming) => {
+      const near = join(incoming, key);
+      // The store may be on another disk.
+      await rename(path, near).catch(() => copyFile(path, near).then(() => rm(path)));
+      await storage.store.put(key, near);
+    });
+  }
+  await Readable.from(savedFiles(folder)).forEach(restore, { concurrency });
+}
+
+interface SavedFile {
+  readonly key: MediaKey;
+  readonly path: string;
+  readonly sha256: string;
+}
+
+async function* savedFiles(folder: string): AsyncIterable<SavedFile> {
+  const digests = await open(join(folder, digestsName));
+  try {
+    for await (const line of digests.readLines()) {
+      const [sha256 = '', name = ''] = line.split('  ');
+      const key = keyOf(name);
+      if (key === undefined) throw damaged(`${digestsName} cannot be read`);
+      yield { key, path: join(folder, name), sha256 };
+    }
+  } finally {
+    await digests.close();
+  }
+}

@@ -1,0 +1,42 @@
+import { type FileHandle, rm } from 'node:fs/promises';
+import type { DataDirectory } from '../../platform/disk/data-directory.ts';
+import { exists } from '../../platform/disk/exists.ts';
+import type { Logger } from '../../platform/logger.ts';
+import type { Database } from '../../projections/postgres/database.ts';
+import { loadRows, readRows, saveTables } from './saved-tables.ts';
+
+// Users would miss their sessions, and these are not in the log. So a backup has them in a file, with a JSON object on each line.
+// A restore leaves that file in the data directory, and the next start puts the sessions into the database.
+
+/** Sessions that a backup reads with one statement. */
+const sessionsPerStatementMax = 5_000;
+
+export const savedSessionsName = 'sessions.ndjson';
+
+/** Writes all sessions of one moment, and what else users have beside the log; returns how many of each. */
+export async function saveSessions(database: Database, file: FileHandle): Promise<{ sessions: number; others: number }> {
+  return database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (session) => {
+    let count = 0;
+    let after = '\\x';
+    for (;;) {
+      const rows = await session.query<{ key: string; line: string }>({
+        text: 'select token_hash::text as key, to_jsonb(s)::text as line from starling.sessions s where token_hash > $1::bytea order by token_hash limit $2',
+        values: [after, sessionsPerStatementMax],
+      });
+      if (rows.length === 0) return { sessions: count, others: await saveTables(session, file) };
+      // Not `write`: on a disk that is nearly full it writes a part and reports no error.
+      await file.appendFile(`${rows.map((row) => row.line).join('\n')}\n`);
+      count += rows.length;
+      after = rows.at(-1)!.key;
+    }
+  });
+}
+
+/** Loads the sessions that a restore left, and removes the file when all are in the database. */
+export async function loadSavedSessions(directory: DataDirectory, database: Database, logger: Logger): Promise<void> {
+  const path = directory.inside(savedSessionsName);
+  if (!(await exists(path))) return;
+  await loadRows(database, readRows(path));
+  await rm(path);
+  logger.info({}, 'sessions of the backup are back');
+}

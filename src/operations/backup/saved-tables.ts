@@ -1,0 +1,106 @@
+import { createReadStream } from 'node:fs';
+import type { FileHandle } from 'node:fs/promises';
+import { restSweeper } from '../../network/instance/media/uploads.ts';
+import { markStateRestored } from '../../network/state-loss.ts';
+import { sessionsState, stateTables, uploadsState } from '../../network/state-tables.ts';
+import type { Session } from '../../projections/postgres/database.ts';
+
+// Backups and copies keep the rows of the state tables in a file, one on each line with the name of its table. A line without a name is a session.
+
+export interface SavedRow {
+  readonly table: string;
+  /** Not parsed, because JavaScript would round large integers. */
+  readonly json: string;
+}
+
+const rowsPerStatement = 2_000;
+
+/** Writes the rows that belong in a backup, and returns their number. */
+export async function saveTables(session: Session, file: FileHandle): Promise<number> {
+  let count = 0;
+  // Sessions are saved before these tables, and uploads after the log.
+  for (const { name, backup } of stateTables.filter((table) => table !== sessionsState && table !== uploadsState))
+    if (backup !== 'none') count += await saveTable(session, file, name, backup === 'all' ? 'true' : backup.where);
+  return count;
+}
+
+/** Needs a transaction. Returns the number of rows: 0 if the database is of a version that lacks the table. */
+export async function saveTable(session: Session, file: FileHandle, name: string, where = 'true'): Promise<number> {
+  const [found] = await session.query<{ exists: boolean }>({ text: 'select to_regclass($1) is not null as exists', values: [name] });
+  if (!found?.exists) return 0;
+  await session.query({ text: `declare saved no scroll cursor for select to_jsonb(t)::text as row from ${name} t where ${where}` });
+  let count = 0;
+  for (;;) {
+    const rows = await session.query<{ row: string }>({ text: `fetch ${rowsPerStatement} from saved` });
+    if (rows.length === 0) break;
+    await file.appendFile(rows.map(({ row }) => lineOf(name, row)).join(''));
+    count += rows.length;
+  }
+  await session.query({ text: 'close saved' });
+  return count;
+}
+
+/** `row`: as JSON. */
+export function lineOf(table: string, row: string): string {
+  return `{"table": "${table}", "row": ${row}}\n`;
+}
+
+export async function* readRows(path: string): AsyncIterable<SavedRow> {
+  // Not `readline`: since Node.js 24, it also splits at U+2028 and U+2029, which JSON does not escape.
+  let rest = '';
+  for await (const chunk of createReadStream(path, 'utf8')) {
+    const lines = (rest + (chunk as string)).split('\n');
+    rest = lines.pop()!;
+    yield* lines.map(rowOf);
+  }
+  if (rest !== '') yield rowOf(rest);
+}
+
+function rowOf(line: string): SavedRow {
+  const [, table = sessionsState.name, json = line] = /^\{"table": "([\w.]+)", "row": (.*)\}$/s.exec(line) ?? [];
+  return { table, json };
+}
+
+/** Inserts saved rows, unless they exist, and prepares the tables for use. Ignores tables that this version no longer has. */
+export async function loadRows(session: Session, rows: AsyncIterable<SavedRow>): Promise<void> {
+  const batch: string[] = [];
+  let current = '';
+  for await (const { table, json } of rows) {
+    if (table !== current || batch.length === rowsPerStatement) await insertRows(session, current, batch.splice(0));
+    current = table;
+    if (stateTables.some(({ name }) => name === table)) batch.push(json);
+  }
+  await insertRows(session, current, batch);
+  await advanceIdentities(session);
+  await session.query({ text: 'update trackers.sources set reader = null' });
+  await restSweeper(session);
+  await markStateRestored(session);
+}
+
+/** Takes JSON objects with the same keys. Columns that were added since the rows were saved get their defaults. */
+async function insertRows(session: Session, table: string, rows: readonly string[]): Promise<void> {
+  if (rows.length === 0) return;
+  const columns = await session.query<{ name: string; isRequiredJson: boolean }>({
+    text: `select quote_ident(attname) as name, attnotnull and atttypid in ('json'::regtype, 'jsonb'::regtype) as "isRequiredJson"
+      from pg_attribute where attrelid = $1::regclass and attnum > 0 and attgenerated = '' and $2::jsonb ? attname`,
+    values: [table, rows[0]],
+  });
+  // PostgreSQL reads a saved JSON null as SQL's null, which such a column would refuse.
+  const values = columns.map(({ name, isRequiredJson }) => (isRequiredJson ? `coalesce(${name}, 'null')` : name));
+  await session.query({
+    text: `insert into ${table} (${columns.map(({ name }) => name).join(', ')}) overriding system value
+      select ${values.join(', ')} from jsonb_populate_recordset(null::${table}, $1::jsonb) on conflict do nothing`,
+    values: [`[${rows.join(',')}]`],
+  });
+}
+
+async function advanceIdentities(session: Session): Promise<void> {
+  const identities = await session.query<{ name: string; column: string }>({
+    text: `select name, attname as column from unnest($1::text[]) as name join pg_attribute on attrelid = to_regclass(name) where attidentity <> ''`,
+    values: [stateTables.map(({ name }) => name)],
+  });
+  for (const { name, column } of identities)
+    await session.query({
+      text: `select setval(pg_get_serial_sequence('${name}', '${column}'), (select coalesce(max(${column}), 0) + 1 from ${name}), false)`,
+    });
+}

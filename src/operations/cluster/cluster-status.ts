@@ -1,0 +1,88 @@
+import { watchMembers } from '../../actors/cluster/watch-members.ts';
+import type { Clock } from '../../platform/clock.ts';
+import type { Config } from '../../config/config.ts';
+import type { Logger } from '../../platform/logger.ts';
+import { stateLossWarnings } from '../../network/state-loss.ts';
+import { openDatabase } from '../../projections/postgres/pg-database.ts';
+import { readProjectionStatuses } from '../../projections/runner/statuses.ts';
+import { systemRandom } from '../../platform/random.ts';
+import { createShutdownStack } from '../../node/shutdown-stack.ts';
+import { connectNats } from '../../transport/nats-transport.ts';
+import { configuredLog, openLogToRead } from '../log-copy/log-address.ts';
+import { network } from '../../node/network.ts';
+import { describeFailure } from '../../network/instance/health/describe.ts';
+import {
+  dependencyFailuresOf,
+  exemptionsOf,
+  logStatusOf,
+  nodeStatusOf,
+  problemsOf,
+  problemsOfPictures,
+  projectionStatusOf,
+  warningsOf,
+} from '../../cli/control/status-report.ts';
+import type { NodeStatus, ReadModelStatus, StatusReport } from '../../cli/control/status-report.ts';
+import { readPictureStatus } from '../../network/reporting/dashboard/picture-status.ts';
+
+/** A cluster, seen from outside. */
+export interface ClusterReport extends Pick<StatusReport, 'pictures' | 'rateLimitExemptions' | 'dependencyFailures'> {
+  /** There is no problem. */
+  readonly healthy: boolean;
+  /** What is wrong, in sentences. */
+  readonly problems: readonly string[];
+  readonly warnings: readonly string[];
+  readonly log: StatusReport['log'];
+  readonly nodes: readonly NodeStatus[];
+  /** Null where the address of their database is not known. */
+  readonly projections: readonly ReadModelStatus[] | null;
+}
+
+/** Changes nothing. @throws {TransportUnreachable} @throws {LogUnavailable} @throws {DatabaseUnavailable} with the cure. */
+export async function readClusterStatus(
+  config: Config & { readonly natsUrl: readonly string[] },
+  ports: { readonly clock: Clock; readonly logger: Logger },
+  signal: AbortSignal,
+): Promise<ClusterReport> {
+  const { natsUrl: servers, natsFiles: files, databaseUrl, space = 'starling' } = config;
+  const stack = createShutdownStack(ports.logger);
+  const all = { ...ports, random: systemRandom };
+  try {
+    const transport = await connectNats({ ...all, servers, files, name: 'starling status' });
+    stack.push('transport', () => transport.close());
+    const { log } = await openLogToRead(configuredLog(config), all);
+    stack.push('event log', () => log.close());
+    const database =
+      databaseUrl === undefined
+        ? undefined
+        : await openDatabase({ url: databaseUrl }, { ...ports, applicationName: 'starling status', readOnly: true });
+    if (database) stack.push('database', () => database.close());
+    const [members, logStatus, statuses, pictures] = await Promise.all([
+      watchMembers({ ...ports, transport, space }, signal),
+      logStatusOf(log),
+      database ? readProjectionStatuses(database, log, network.projections) : null,
+      database ? readPictureStatus(database, config.media, ports.clock) : null,
+    ]);
+    const dependencyFailures = await dependencyFailuresOf(database, pictures);
+    signal.throwIfAborted();
+    const nodes = members.map(nodeStatusOf);
+    const projections = statuses?.map(projectionStatusOf) ?? null;
+    const problems = [...problemsOf(nodes, projections ?? []), ...problemsOfPictures(pictures)];
+    return {
+      healthy: problems.length === 0,
+      problems,
+      warnings: [
+        ...warningsOf(logStatus),
+        ...dependencyFailures.map(describeFailure),
+        ...(database ? await stateLossWarnings(database) : []),
+      ],
+      log: logStatus,
+      nodes,
+      projections,
+      pictures,
+      rateLimitExemptions: await exemptionsOf(database),
+      dependencyFailures,
+    };
+  } finally {
+    await stack.stop();
+  }
+}

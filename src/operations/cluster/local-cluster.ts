@@ -1,0 +1,43 @@
+import { readFile, rename, writeFile } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import { DataDirectoryError } from '../../platform/disk/data-directory-error.ts';
+import { holderOf } from '../../platform/disk/directory-lock.ts';
+import { exists } from '../../platform/disk/exists.ts';
+import { roles } from '../../config/settings.ts';
+import type { SettingName } from '../../config/settings.ts';
+
+// `starling cluster` chooses its addresses at each start, and leaves them in its directory for the operator's commands. It does not pass the balancer's
+// URL as --public-url, which would also turn on rate limits for this machine and tie the site to one host name.
+
+const fileName = 'cluster.json';
+const nodeFolder = new RegExp(`^(?:${roles.join('|')})-\\d+$`);
+
+export interface LocalCluster {
+  /** Of the balancer. */
+  readonly url: string;
+  readonly natsUrl: string;
+  readonly databaseUrl: string;
+}
+
+export async function writeLocalCluster(directory: string, cluster: LocalCluster): Promise<void> {
+  const path = join(directory, fileName);
+  await writeFile(`${path}.new`, JSON.stringify(cluster), { mode: 0o600 });
+  await rename(`${path}.new`, path);
+}
+
+/** `dataDirectory`: that of the cluster, or of one of its nodes. Returns undefined for any other directory. */
+export async function findLocalCluster(dataDirectory: string): Promise<(LocalCluster & { readonly directory: string }) | undefined> {
+  const directory = nodeFolder.test(basename(dataDirectory)) ? dirname(dataDirectory) : dataDirectory;
+  const path = join(directory, fileName);
+  return (await exists(path)) ? { ...(JSON.parse(await readFile(path, 'utf8')) as LocalCluster), directory } : undefined;
+}
+
+/** The settings with which a command reaches the servers of such a cluster. @throws {DataDirectoryError} if it is stopped. */
+export async function localClusterSettings(dataDirectory: string): Promise<Partial<Record<SettingName, string>> | undefined> {
+  const cluster = await findLocalCluster(dataDirectory);
+  if (cluster === undefined) return undefined;
+  const { directory, natsUrl, databaseUrl } = cluster;
+  if ((await holderOf(directory)) === undefined)
+    throw new DataDirectoryError(`the servers of this cluster are not running: start them with "starling cluster --data ${directory}"`);
+  return { log: 'jetstream', nats: natsUrl, database: databaseUrl, media: join(directory, 'media') };
+}

@@ -1,0 +1,59 @@
+import { fileURLToPath } from 'node:url';
+import type { Config } from '../../config/config.ts';
+import type { DataDirectory } from '../../platform/disk/data-directory.ts';
+import type { Role } from '../../config/settings.ts';
+import { freePorts } from './free-ports.ts';
+import { nodeOptions } from './node-options.ts';
+import type { Processes } from './processes.ts';
+
+const program = fileURLToPath(new URL('../../../bin/starling.js', import.meta.url));
+
+interface NodesOptions {
+  readonly directory: DataDirectory;
+  readonly processes: Processes;
+  readonly env: NodeJS.ProcessEnv;
+  /** Who may see the machine room. */
+  readonly operators: Config['operators'];
+  /** People live in the cluster: the first gateway lets them act. */
+  readonly demo: boolean;
+}
+
+/** Starts so many nodes of each role, each as a process of its own. Returns the ports of the gateways. */
+export async function startNodes(
+  counts: Readonly<Record<Role, number>>,
+  { directory, processes, env, operators, demo }: NodesOptions,
+): Promise<number[]> {
+  const shown = operators.length === 0 ? [] : ['--operators', operators === 'everybody' ? '*' : operators.join()];
+  function start(role: Role, number: number, port?: number): void {
+    const name = `${role}-${number}`;
+    const args = [
+      program,
+      'start',
+      '--roles',
+      role,
+      '--data',
+      directory.inside(name),
+      '--name',
+      name,
+      ...(port === undefined ? [] : ['--port', String(port), ...shown]),
+      ...(demo && name === 'gateway-1' ? ['--demo'] : []),
+    ];
+    processes.start({
+      name,
+      command: process.execPath,
+      args: role === 'projections' ? [...nodeOptions, ...args] : args,
+      env: role === 'gateway' ? { ...env, STARLING_MEDIA: directory.inside('media') } : env,
+      shows: isWorthShowing,
+    });
+  }
+  const gatewayPorts = await freePorts(counts.gateway);
+  for (let number = 1; number <= counts.actors; number++) start('actors', number);
+  for (let number = 1; number <= counts.projections; number++) start('projections', number);
+  for (const [index, port] of gatewayPorts.entries()) start('gateway', index + 1, port);
+  return gatewayPorts;
+}
+
+/** What a node tells a person who starts it alone, the cluster tells for all of them. */
+function isWorthShowing(line: string): boolean {
+  return !/^ |^A first query|^Ctrl-C|^Starling starts/.test(line);
+}

@@ -1,0 +1,61 @@
+import type { Clock } from '../../platform/clock.ts';
+import { narrowEnvironment, readProgramSearch } from '../../config/config.ts';
+import type { Config } from '../../config/config.ts';
+import { postgresFolder } from '../../platform/disk/data-directory.ts';
+import type { DataDirectory } from '../../platform/disk/data-directory.ts';
+import { ensureSiteKey } from '../../platform/disk/site-key-file.ts';
+import type { Logger } from '../../platform/logger.ts';
+import type { ShutdownStack } from '../../node/shutdown-stack.ts';
+import { startEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
+import { systemRandom } from '../../platform/random.ts';
+import type { Terminal } from '../../cli/terminal/terminal.ts';
+import { superviseNatsHealth } from './nats-health.ts';
+import { configureNatsServers } from './nats-servers.ts';
+import { superviseProcesses } from './processes.ts';
+import type { Processes } from './processes.ts';
+import type { StartedProcesses } from './orphans.ts';
+
+export interface SharedServers {
+  /** Runs the NATS servers, and can run more programs. */
+  readonly processes: Processes;
+  readonly natsUrl: string;
+  readonly databaseUrl: string;
+  /** The environment of a node that uses them. */
+  readonly env: NodeJS.ProcessEnv;
+}
+
+/** Starts what all nodes of a cluster share: PostgreSQL and the NATS servers, each with a copy of the log. */
+export async function startSharedServers(
+  config: Config,
+  natsServer: { readonly path: string; readonly ports: readonly number[] },
+  ports: { directory: DataDirectory; started: StartedProcesses; terminal: Terminal; clock: Clock; logger: Logger; signal: AbortSignal },
+  stack: ShutdownStack,
+): Promise<SharedServers> {
+  const { directory, terminal, clock } = ports;
+  terminal.print('PostgreSQL starts …');
+  const postgres = await startEmbeddedPostgres({ ...ports, directory: directory.inside(postgresFolder), environment: readProgramSearch() });
+  stack.push('PostgreSQL', () => postgres.stop());
+  const { host, user, database } = postgres.connection;
+  terminal.print(`${terminal.bold('postgresql')} runs with pid ${postgres.pid()}`);
+
+  const processes = superviseProcesses(ports);
+  stack.push('processes', () => processes.stop());
+  const { environment } = narrowEnvironment([]);
+  const nats = await configureNatsServers(natsServer.path, { directory: directory.path, ports: natsServer.ports, env: environment });
+  for (const program of nats.programs) processes.start(program);
+  void superviseNatsHealth(nats, processes, clock, ports.signal);
+
+  const natsUrl = nats.urls.join(',');
+  const databaseUrl = `postgresql:///${database}?user=${user}&host=${encodeURIComponent(host)}&port=5432`;
+  const env = {
+    ...environment,
+    NATS_URL: natsUrl,
+    DATABASE_URL: databaseUrl,
+    STARLING_LOG: 'jetstream',
+    STARLING_LOG_REPLICAS: String(natsServer.ports.length),
+    STARLING_SITE_KEY: await ensureSiteKey(config.siteKey ?? { directory: directory.path }, systemRandom),
+    STARLING_LABEL: config.label,
+    STARLING_LOG_LEVEL: config.logLevel,
+  };
+  return { processes, natsUrl, databaseUrl, env };
+}

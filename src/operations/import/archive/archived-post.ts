@@ -1,0 +1,113 @@
+import { isRecord } from '../../../platform/json.ts';
+import { limits } from '../../../config/limits.ts';
+import { parseCaption } from '../../../network/instance/media/resolvers.ts';
+import { type Caption, isFocus } from '../../../network/model/picture.ts';
+import { isFitPoll, type Poll } from '../../../network/model/poll.ts';
+import type { LeftOut } from '../left-out.ts';
+import type { AccountData, Origin } from '../personal/archived-account.ts';
+import type { PicturesOfPost } from '../pictures/columns.ts';
+import type { ArchivePost } from '../posts-file.ts';
+import type { JsonRecord } from '../text/records.ts';
+
+/** A post as an archive has it. The ids are those of the network that it comes from. */
+export interface ArchivedPost extends Omit<ArchivePost, 'author' | 'key'> {
+  /** Added to the text if the quoted post is not imported. Null if it is unknown. */
+  readonly quoteUrl?: string | null;
+  /** The parts of this post that cannot be imported. */
+  readonly lost?: readonly string[];
+}
+
+/** What the reader of a format returns for one person. */
+export interface Archive extends Origin {
+  readonly username: string | undefined;
+  /** Includes the posts that are left out, because threads pass through them. */
+  readonly posts: readonly ArchivedPost[];
+  readonly account: AccountData;
+  readonly leftOut: readonly LeftOut[];
+}
+
+/** Why a post is left out. Nobody can correct what another network exported, so none of these stops the import. */
+export const reasons = {
+  repost: 'reposts',
+  direct: 'direct posts and posts for an audience that Starling does not have',
+  circle: 'Twitter Circle tweets and replies to them',
+  outdated: 'earlier versions of edited tweets',
+  mediaOnly: 'posts that are only a picture or video that could not be imported',
+  tooLong: 'posts that are too long',
+  unreadable: 'posts with a damaged id, date or text',
+} as const;
+
+export function forFollowers(post: ArchivedPost): ArchivedPost {
+  return { ...post, details: { ...post.details, visibility: 'followers' } };
+}
+
+/** A poll that exceeds Starling's limits, or has no question, is kept as text. */
+export function withPoll(post: ArchivedPost, poll: Poll | undefined): ArchivedPost {
+  if (poll === undefined) return post;
+  if (isFitPoll(poll) && post.text !== '')
+    return {
+      ...post,
+      details: { ...post.details, poll },
+      ...(poll.hidesTotals && { lost: ['votes in polls whose totals were still hidden'] }),
+    };
+  const options = poll.options.map((option, at) => `- ${option}${poll.imported ? ` (${poll.imported.votes[at]})` : ''}`);
+  return {
+    ...post,
+    text: `${post.text}\n\n${options.join('\n')}`.trim(),
+    lost: ['polls that do not fit here, whose options were kept as text'],
+  };
+}
+
+interface Attachment {
+  /** Of its file; undefined for all but pictures. */
+  readonly name: string | undefined;
+  readonly description: unknown;
+  readonly focus?: unknown;
+}
+
+export function picturesOf(attachments: readonly Attachment[]): PicturesOfPost {
+  const pictures = attachments
+    .flatMap((each) => (each.name ? { name: each.name, ...captionOf(each) } : []))
+    .slice(0, limits.mediaPerPostMax);
+  const otherMedia = attachments.length - pictures.length;
+  return { ...(pictures.length > 0 && { pictures }), ...(otherMedia > 0 && { otherMedia }) };
+}
+
+/** Other networks allow longer descriptions: those are cut. */
+function captionOf({ description, focus }: Attachment): Caption {
+  const cut = Array.from(stringOf(description) ?? '')
+    .slice(0, limits.mediaDescriptionGraphemesMax)
+    .join('');
+  try {
+    return parseCaption({ description: cut, focus: isFocus(focus) ? (focus as Caption['focus']) : undefined });
+  } catch {
+    // A damaged description does not cost the picture.
+    return {};
+  }
+}
+
+export function stringOf(value: unknown): string | undefined {
+  return typeof value === 'string' ? value : undefined;
+}
+
+/** Milliseconds since the epoch. Undefined for a time that does not fit the 48 bits of a post id. */
+export function timeOf(value: unknown): number | undefined {
+  const time = Date.parse(stringOf(value) ?? '');
+  return time >= 0 && time < 2 ** 48 ? time : undefined;
+}
+
+/** The object at a path of field names, or an empty one. */
+export function recordIn(value: unknown, ...path: readonly string[]): JsonRecord {
+  const found = path.reduce((outer, name) => (isRecord(outer) ? outer[name] : undefined), value);
+  return isRecord(found) ? found : {};
+}
+
+export function listIn(value: unknown, name: string): readonly JsonRecord[] {
+  const list = recordIn(value)[name];
+  return Array.isArray(list) ? list.filter(isRecord) : [];
+}
+
+/** Later posts have greater ids, as numbers. */
+export function compareIds(one: string, other: string): number {
+  return one.length - other.length || (one < other ? -1 : 1);
+}

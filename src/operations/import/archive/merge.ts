@@ -1,0 +1,132 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { isStorable } from '../../../actors/decider.ts';
+import type { Handle } from '../../../events/ids.ts';
+import { rejectionOfHistoryText, rejectionOfPostText } from '../../../network/content/posts/commands.ts';
+import { isOpen } from '../../../network/content/posts/events.ts';
+import { textParts } from '../../../text/text-parts.ts';
+import { type LeftOut, leftOutItem } from '../left-out.ts';
+import { hasValidWarning } from '../post-details.ts';
+import type { ArchivePost, PostsArchive } from '../posts-file.ts';
+import { ImportFileError } from '../text/import-file-error.ts';
+import { type FileUser, handleOf, quote } from '../users.ts';
+import { type Archive, type ArchivedPost, compareIds, forFollowers, reasons } from './archived-post.ts';
+
+export interface OwnedArchive extends Archive {
+  /** The local user who gets it. */
+  readonly owner: FileUser;
+}
+
+/** The local handles of the people whose archives are imported together, by their former `name@server`. */
+type Owners = ReadonlyMap<string, Handle>;
+type Sources = ReadonlyMap<string, { readonly post: ArchivedPost; readonly archive: OwnedArchive }>;
+
+/** RFC 2606 reserves `.invalid`, so this never names a real person. */
+const unknownServer = 'unknown.invalid';
+/** The import may run in a node that is serving requests. */
+const postsPerTurn = 512;
+
+/** Combines archives into one list of valid posts, oldest first. @throws {ImportFileError} */
+export async function mergeArchives(path: string, archives: readonly OwnedArchive[], followersOnly: boolean): Promise<PostsArchive> {
+  // Statuses of many authors seed a network, as a table does.
+  const isHistory = archives.length === 1 || archives.every(({ network }) => network !== 'api');
+  const owners = new Map(
+    archives.map(({ username = '', server = unknownServer, owner }) => [`${username.toLowerCase()}@${server}`, handleOf(owner)]),
+  );
+  const sources = sourcesOf(archives);
+  const [posts, omitted]: [ArchivePost[], ArchivePost[]] = [[], []];
+  const leftOut: LeftOut[] = [];
+  for (const archive of archives) {
+    const { owner: author, folder, server } = archive;
+    for (const [at, original] of archive.posts.entries()) {
+      if (at % postsPerTurn === 0) await nextTurn();
+      // Pages that were saved from an API may overlap.
+      if (original.id !== '' && sources.get(original.id)!.post !== original) continue;
+      const { lost = [], ...linked } = withCheckedLinks(followersOnly ? forFollowers(original) : original, archive, sources);
+      const { details, pictures, ...rest } = linked;
+      // A community that moves between Starling servers keeps its handles. But a mention also grants access to a followers-only post.
+      const keepsMentions = archive.network === 'starling' && isOpen(details);
+      const post: ArchivePost = {
+        ...rest,
+        author,
+        key: linked.id,
+        text: keepsMentions ? linked.text : qualifyMentions(linked.text, server, owners),
+        ...(details && Object.keys(details).length > 0 && { details }),
+        ...(pictures && { pictures: pictures.map((picture) => ({ ...picture, folder })) }),
+      };
+      const reason = post.leftOut ?? whyInvalid(post, isHistory);
+      for (const what of reason === undefined ? lost : [reason]) leftOut.push(leftOutItem(what, post.url ?? post.id));
+      (reason === undefined ? posts : omitted).push(post);
+    }
+  }
+  return {
+    path,
+    format: 'archive',
+    isHistory,
+    posts: posts.toSorted((one, other) => one.time! - other.time! || compareIds(one.id, other.id)),
+    omitted,
+    accounts: archives.map(({ account, owner, folder, network, server, username }) => ({
+      ...account,
+      ...(followersOnly && { locked: true }),
+      profile: network === 'starling' ? account.profile : { ...account.profile, bio: qualifyMentions(account.profile.bio, server, owners) },
+      owner,
+      folder,
+      network,
+      server,
+      formerName: username?.toLowerCase(),
+    })),
+    leftOut: [...leftOut, ...archives.flatMap((archive) => archive.leftOut)],
+  };
+}
+
+function sourcesOf(archives: readonly OwnedArchive[]): Sources {
+  const sources = new Map<string, { post: ArchivedPost; archive: OwnedArchive }>();
+  for (const archive of archives) {
+    for (const post of archive.posts) {
+      const other = sources.get(post.id)?.archive ?? archive;
+      if (other !== archive)
+        throw new ImportFileError(
+          archive.folder.path,
+          undefined,
+          `both ${other.owner} and ${archive.owner} claim the post ${quote(post.id)}`,
+        );
+      if (post.id !== '') sources.set(post.id, { post, archive });
+    }
+  }
+  return sources;
+}
+
+function withCheckedLinks(post: ArchivedPost, { folder }: OwnedArchive, sources: Sources): ArchivedPost {
+  const { answers = '', quotes = '', quoteUrl, text, lost = [] } = post;
+  // The author of the parent can read a followers-only reply. An archive can claim any id, so the id itself has to name that author.
+  const parent = sources.get(answers)?.archive;
+  const isUnproven =
+    parent && parent.folder !== folder && !isOpen(post.details) && /\/(?:@|users\/)(\w+)\//.exec(answers)?.[1] !== parent.username;
+  const lacksQuoted = quotes !== '' && (!sources.has(quotes) || sources.get(quotes)!.post.leftOut !== undefined);
+  return {
+    ...post,
+    ...(isUnproven && { answers: '' }),
+    ...(lacksQuoted && quoteUrl && !text.includes(quoteUrl) && { text: `${text}\n\n${quoteUrl}`.trim() }),
+    ...(lacksQuoted && quoteUrl === null && { lost: [...lost, 'links to quoted posts, whose URL the file does not contain'] }),
+  };
+}
+
+/** The local `@ben` may be somebody else, so a mention stays local only if that person's archive is part of the import. */
+function qualifyMentions(text: string, server: string | undefined, owners: Owners): string {
+  if (!/[@\uff20]/.test(text)) return text;
+  const host = server ?? unknownServer;
+  return textParts(text)
+    .map((part) => {
+      if (part.type !== 'mention') return part.text;
+      const local = owners.get(`${part.handle}@${host}`);
+      if (local === undefined) return `${part.text.normalize('NFKC')}@${host}`;
+      return local === part.handle ? part.text : `@${local}`;
+    })
+    .join('');
+}
+
+function whyInvalid({ text, details, pictures }: ArchivePost, isHistory: boolean): string | undefined {
+  const rejection = isHistory ? rejectionOfHistoryText(text) : rejectionOfPostText(text);
+  if (rejection === 'post-too-long') return reasons.tooLong;
+  if (!isStorable(text) || !hasValidWarning(details)) return reasons.unreadable;
+  return rejection === 'post-empty' && !pictures ? reasons.mediaOnly : undefined;
+}

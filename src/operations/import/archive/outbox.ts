@@ -1,0 +1,95 @@
+import { isRecord } from '../../../platform/json.ts';
+import { pollOfQuestion } from '../../../network/content/polls/question.ts';
+import type { PostDetails } from '../../../network/content/posts/events.ts';
+import { textOfHtml } from '../../../network/reporting/trackers/sources/html-text.ts';
+import { parseUrl } from '../../../text/parse-url.ts';
+import type { Folder } from '../folders/folder.ts';
+import { readAccount } from '../personal/account-files.ts';
+import type { PicturesOfPost } from '../pictures/columns.ts';
+import { type Audience, detailsOf } from '../post-details.ts';
+import type { InputFile } from '../text/input-file.ts';
+import type { JsonRecord } from '../text/records.ts';
+import { type Archive, type ArchivedPost, picturesOf, reasons, recordIn, stringOf, timeOf, withPoll } from './archived-post.ts';
+import { type Reading, readObject, recordsOf } from './reading.ts';
+
+// `outbox.json` of Mastodon, Starling and others is an OrderedCollection of ActivityPub, with a `Create` for each post and an `Announce` for each repost.
+
+const publicAddresses = new Set<unknown>(['https://www.w3.org/ns/activitystreams#Public', 'as:Public', 'Public']);
+
+/** `givenServer` overrides the server that the archive names. @throws {ImportFileError} */
+export async function readOutboxArchive(folder: Folder, file: InputFile, reading: Reading, givenServer?: string): Promise<Archive> {
+  const actor = await readObject(folder.file('actor.json'));
+  let actorId = stringOf(actor['id']);
+  const posts: ArchivedPost[] = [];
+  for await (const activity of recordsOf([file], '$.orderedItems.*', reading)) {
+    actorId ??= stringOf(activity['actor']);
+    const post = parseActivity(activity, folder, stringOf(actor['followers']));
+    if (post !== undefined) posts.push(reading.keep(file, post));
+  }
+  const server = givenServer ?? parseUrl(actorId ?? '')?.host;
+  const username = stringOf(actor['preferredUsername']) ?? /\/(?:users\/|@)(\w+)$/.exec(actorId ?? '')?.[1];
+  const network = folder.names.includes('private.json') ? 'starling' : 'activitypub';
+  return { folder, network, server, username, posts, ...(await readAccount(folder, actor, server, reading)) };
+}
+
+function parseActivity(activity: JsonRecord, folder: Folder, followersUrl: string | undefined): ArchivedPost | undefined {
+  const { type, actor, object, published } = activity;
+  if (type === 'Announce') return { id: '', url: idOf(object) ?? '', text: '', leftOut: reasons.repost };
+  if (type !== 'Create') return undefined;
+  const note = recordIn(activity, 'object');
+  const [id, time] = [idOf(object), timeOf(note['published'] ?? published)];
+  if (id === undefined || time === undefined || !isRecord(object)) return { id: id ?? '', text: '', leftOut: reasons.unreadable };
+  const parent = idOf(note['inReplyTo']) ?? (note['isReply'] === true ? `${id}#unavailable-parent` : undefined);
+  const placed = { id, time, ...(parent && { answers: parent }) };
+  const audience = audienceOf(note, [followersUrl, `${idOf(actor)}/followers`]);
+  if (audience === undefined) return { ...placed, text: '', leftOut: reasons.direct };
+
+  const translations = Object.entries(recordIn(note, 'contentMap'));
+  const language = translations.length === 1 ? translations[0]![0] : undefined;
+  const quotes = idOf(note['quote'] ?? note['quoteUrl'] ?? note['quoteUri']);
+  const editedAt = timeOf(note['updated']) ?? 0;
+  const post: ArchivedPost = {
+    ...placed,
+    text: textOfHtml(stringOf(note['content'] ?? translations[0]?.[1]) ?? '', { qualifyMentions: true }),
+    details: { ...detailsOf(audience, note['summary'], note['sensitive'], language), ...replyRuleOf(note) },
+    ...mediaOf(note, folder.names),
+    ...(editedAt > time && { editedAt }),
+    ...(quotes && { quotes, quoteUrl: quotes }),
+  };
+  return withPoll(post, pollOfQuestion(note, time));
+}
+
+export function mediaOf({ attachment }: JsonRecord, beside: readonly string[]): PicturesOfPost {
+  // Some servers write their bucket or their own folders before the path that the file has in the archive.
+  const prefix = beside.includes('media_attachments') ? /^.*\/(?=media_attachments\/)|^\// : /^\//;
+  return picturesOf(
+    [attachment]
+      .flat()
+      .filter(isRecord)
+      .map(({ mediaType, url, name: description, focalPoint }) => {
+        const [x, y] = [focalPoint].flat();
+        return {
+          name: String(mediaType).startsWith('image/') ? stringOf(url)?.replace(prefix, '') : undefined,
+          description,
+          focus: { x, y },
+        };
+      }),
+  );
+}
+
+function audienceOf({ to, cc }: JsonRecord, followersUrls: readonly unknown[]): Audience | undefined {
+  if ([to].flat().some((each) => publicAddresses.has(each))) return 'public';
+  if ([cc].flat().some((each) => publicAddresses.has(each))) return 'unlisted';
+  return [to, cc].flat().some((each) => each !== undefined && followersUrls.includes(each)) ? 'followers' : undefined;
+}
+
+/** Starling exports this field. An unknown rule means the narrowest. */
+function replyRuleOf({ whoMayReply: rule }: JsonRecord): PostDetails {
+  if (typeof rule !== 'string' || rule === 'everybody') return {};
+  return { answers: rule === 'followed' || rule === 'mentioned' ? rule : 'nobody' };
+}
+
+/** A reference is either an id or the object itself. */
+function idOf(reference: unknown): string | undefined {
+  return stringOf(isRecord(reference) ? reference['id'] : reference);
+}

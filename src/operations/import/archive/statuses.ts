@@ -1,0 +1,108 @@
+import { isRecord } from '../../../platform/json.ts';
+import type { Poll } from '../../../network/model/poll.ts';
+import { textOfHtml } from '../../../network/reporting/trackers/sources/html-text.ts';
+import { parseUrl } from '../../../text/parse-url.ts';
+import type { Folder } from '../folders/folder.ts';
+import { emptyAccount } from '../personal/archived-account.ts';
+import { detailsOf, parseAudience } from '../post-details.ts';
+import type { JsonRecord, RecordPath } from '../text/records.ts';
+import { type Archive, type ArchivedPost, listIn, reasons, recordIn, stringOf, timeOf, withPoll } from './archived-post.ts';
+import { type Reading, recordsOf } from './reading.ts';
+
+// Statuses saved from Mastodon's API, and notes from Misskey's export or API. These files contain no media, and may have several authors.
+
+const isNote = (record: JsonRecord): boolean => 'createdAt' in record && 'renoteId' in record;
+
+export function isStatusOrNote(record: JsonRecord): boolean {
+  const isStatus = 'created_at' in record && 'content' in record && ('spoiler_text' in record || isRecord(record['account']));
+  return 'id' in record && 'visibility' in record && (isStatus || isNote(record));
+}
+
+export function usernameIn(record: JsonRecord): string | undefined {
+  const { username, acct } = recordIn(record, isNote(record) ? 'user' : 'account');
+  return stringOf(username ?? acct);
+}
+
+/** Returns one archive for each author. @throws {ImportFileError} */
+export async function readStatuses(folder: Folder, file: string, path: RecordPath, reading: Reading, server?: string): Promise<Archive[]> {
+  const archives = new Map<string | undefined, Archive & { posts: ArchivedPost[] }>();
+  for await (const record of recordsOf([file], path, reading)) {
+    const username = usernameIn(record)?.toLowerCase();
+    const status = isNote(record) ? statusOfNote(record) : record;
+    if (!archives.has(username)) {
+      const { url, locked } = recordIn(status, 'account');
+      const host = server ?? parseUrl(stringOf(url ?? status['url'] ?? status['uri']) ?? '')?.host;
+      const account = { ...emptyAccount, ...(typeof locked === 'boolean' && { locked }) };
+      archives.set(username, { folder, network: 'api', server: host, username, posts: [], account, leftOut: [] });
+    }
+    archives.get(username)!.posts.push(reading.keep(file, parseStatus(status)));
+  }
+  return [...archives.values()];
+}
+
+function parseStatus(status: JsonRecord): ArchivedPost {
+  const [id = '', answers] = [status['id'], status['in_reply_to_id']].map((each) =>
+    typeof each === 'number' ? String(each) : stringOf(each),
+  );
+  const [time, editedAt] = [timeOf(status['created_at']), timeOf(status['edited_at'])];
+  const [html, plain] = [stringOf(status['content']), stringOf(status['text'])];
+  const url = stringOf(status['url']);
+  const placed = { id, text: '', tableKey: (plain ?? html ?? '').trim(), ...(url && { url }), ...(answers && { answers }) };
+  if (id === '' || time === undefined) return { ...placed, leftOut: reasons.unreadable };
+  if (isRecord(status['reblog'])) return { ...placed, leftOut: reasons.repost };
+  const audience = parseAudience(stringOf(status['visibility'])?.trim() ?? '');
+  if (audience === undefined) return { ...placed, time, leftOut: reasons.direct };
+  const quoted = recordIn(status, 'quote', 'quoted_status');
+  const [quotes, quoteUrl] = [stringOf(quoted['id']), stringOf(quoted['url'])];
+  const post: ArchivedPost = {
+    ...placed,
+    time,
+    text: html === undefined ? (plain ?? '').trim() : textOfHtml(html, { qualifyMentions: true }),
+    details: detailsOf(audience, status['spoiler_text'], status['sensitive'], status['language']),
+    otherMedia: listIn(status, 'media_attachments').length,
+    ...(editedAt && { editedAt }),
+    ...(quotes && { quotes, quoteUrl: quoteUrl ?? null }),
+  };
+  return withPoll(post, pollOf(recordIn(status, 'poll'), time));
+}
+
+function pollOf(poll: JsonRecord, written: number): Poll | undefined {
+  const options = listIn(poll, 'options');
+  if (options.length === 0) return undefined;
+  const votes = options.map(({ votes_count: count }) => Number(count ?? 0));
+  const voters = Number(poll['voters_count'] ?? votes.reduce((sum, count) => sum + count, 0));
+  return {
+    options: options.map(({ title }) => stringOf(title)?.trim() ?? ''),
+    endsAt: timeOf(poll['expires_at']) ?? written,
+    ...(poll['multiple'] === true && { multiple: true }),
+    ...(options.some(({ votes_count: count }) => count === null) ? { hidesTotals: true } : { imported: { votes, voters } }),
+  };
+}
+
+/** Renames the fields of a Misskey note to those of a Mastodon status. */
+function statusOfNote(note: JsonRecord): JsonRecord {
+  const { id, text, url, uri, visibility, renoteId, fileIds } = note;
+  const { choices, votes, multiple, expiresAt } = recordIn(note, 'poll');
+  // The export has two parallel lists, whereas the API has one object for each choice.
+  const options = [choices ?? []]
+    .flat()
+    .map((choice: unknown, at) =>
+      isRecord(choice) ? { title: choice['text'], votes_count: choice['votes'] } : { title: choice, votes_count: [votes].flat()[at] },
+    );
+  const files = [fileIds ?? []].flat().map((fileId) => ({ id: fileId }));
+  const addsNothing = !text && files.length === 0 && options.length === 0;
+  return {
+    id,
+    text,
+    url: url ?? uri,
+    visibility,
+    created_at: note['createdAt'],
+    edited_at: note['updatedAt'],
+    in_reply_to_id: note['replyId'],
+    spoiler_text: note['cw'],
+    sensitive: listIn(note, 'files').some(({ isSensitive }) => isSensitive === true),
+    media_attachments: files,
+    poll: { options, multiple, expires_at: expiresAt },
+    ...(typeof renoteId === 'string' && (addsNothing ? { reblog: { id: renoteId } } : { quote: { quoted_status: { id: renoteId } } })),
+  };
+}

@@ -1,0 +1,35 @@
+import { isOpen } from '../../../network/content/posts/events.ts';
+import type { ArchivePost, PostsArchive } from '../posts-file.ts';
+
+/** Also ends the search in a damaged archive whose replies form a cycle. */
+const gapLengthMax = 1_000;
+
+/** Attaches replies across posts that are left out, and orders the posts so that each follows its parent and the post it quotes. */
+export function withWholeThreads(archive: PostsArchive): PostsArchive {
+  const kept = new Map(archive.posts.map((post) => [post.id, post]));
+  const omitted = new Map(archive.omitted.map((post) => [post.id, post]));
+  for (const post of archive.posts) {
+    let id = post.answers;
+    for (let steps = 0; id && omitted.has(id) && steps < gapLengthMax; steps++) id = omitted.get(id)!.answers;
+    const ancestor = id === post.answers ? undefined : kept.get(id ?? '');
+    // The author of the new parent could read a followers-only reply that was not addressed to them.
+    if (ancestor && (isOpen(post.details) || ancestor.author === post.author)) kept.set(post.id, { ...post, answers: ancestor.id });
+  }
+  return { ...archive, posts: parentsFirst(kept) };
+}
+
+/** The last version of an edited tweet can be newer than its replies. Threads can be too long for recursion. */
+function parentsFirst(posts: ReadonlyMap<string, ArchivePost>): ArchivePost[] {
+  const ordered: ArchivePost[] = [];
+  const unvisited = new Map(posts);
+  for (const first of unvisited.values()) {
+    const stack = [first];
+    for (let post = stack.at(-1); post !== undefined; post = stack.at(-1)) {
+      unvisited.delete(post.id);
+      const needed = unvisited.get(post.answers ?? '') ?? unvisited.get(post.quotes ?? '');
+      if (needed) stack.push(needed);
+      else ordered.push(stack.pop()!);
+    }
+  }
+  return ordered;
+}

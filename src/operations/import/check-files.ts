@@ -1,0 +1,182 @@
+import { limits } from '../../config/limits.ts';
+import { isOpen } from '../../network/content/posts/events.ts';
+import { startReading } from './archive/reading.ts';
+import type { FollowsFile } from './follows-file.ts';
+import { openFollows } from './follows-format.ts';
+import type { LeftOut } from './left-out.ts';
+import { createOrderCheck } from './links.ts';
+import { findFollowingFile, type Following, readFollowing } from './personal/following-file.ts';
+import { type ArchivedMessage, readMessages } from './personal/messages-file.ts';
+import { countNotTaken } from './personal/not-taken.ts';
+import { type CheckContext, nobody, type Population, readPopulation } from './population.ts';
+import { hasAuthors, hasIds, type PostsFile, readPosts } from './posts-file.ts';
+import { openPosts, type PostsFormat } from './posts-format.ts';
+import { openReactions, type ReactionsFile, readReactions } from './reactions-file.ts';
+import { ImportFileError } from './text/import-file-error.ts';
+import type { FileUser } from './users.ts';
+
+export interface ImportFiles {
+  /** Absolute paths. */
+  readonly follows?: string | undefined;
+  readonly posts?: string | undefined;
+  readonly postsFormat?: PostsFormat | undefined;
+  /** Who wrote the posts, where the file does not say it, or has the name of another network. */
+  readonly author?: FileUser | undefined;
+  /** Who likes and reposts what. */
+  readonly reactions?: string | undefined;
+  /** The server that personal files come from, if they do not name it. */
+  readonly server?: string | undefined;
+  /** Makes an archive's account private, and all its posts followers-only. */
+  readonly followersOnly?: boolean | undefined;
+  /** An export, or a folder of them. */
+  readonly messages?: string | undefined;
+}
+
+/** All files, read to the end and found to be in order. */
+export interface CheckedFiles {
+  readonly follows: FollowsFile | undefined;
+  /** Instead of `follows`, if that file lists the accounts that one person follows. */
+  readonly following: Following | undefined;
+  readonly population: Population;
+  readonly posts: PostsFile | undefined;
+  readonly postCount: number;
+  readonly hasPictures: boolean;
+  readonly reactions: ReactionsFile | undefined;
+  /** To posts that the file has. */
+  readonly reactionCount: number;
+  /** Authors, and others, whom the follows file does not name. */
+  readonly newcomers: readonly FileUser[];
+  readonly messages: readonly ArchivedMessage[];
+  /** Authors of posts for followers, and owners of private accounts. */
+  readonly closedAuthors: ReadonlySet<FileUser>;
+  readonly leftOut: readonly LeftOut[];
+}
+
+/** @throws {ImportFileError} */
+export async function checkFiles(files: ImportFiles, context: CheckContext): Promise<CheckedFiles> {
+  const reading = startReading(context);
+  const followingFile = files.follows === undefined ? undefined : await findFollowingFile(files.follows, context.signal);
+  const follows = files.follows === undefined || followingFile ? undefined : await openFollows(files.follows);
+  const population = follows === undefined ? nobody : await readPopulation(follows, context);
+  const known = { naming: follows?.naming, users: population.users };
+  const options = { format: files.postsFormat, writer: files.author, server: files.server, followersOnly: files.followersOnly };
+  const posts = files.posts === undefined ? undefined : await openPosts(files.posts, options, known, reading);
+  if (files.reactions !== undefined && (posts === undefined || !hasIds(posts)))
+    throw new ImportFileError(files.reactions, undefined, 'names posts by their ids: a posts file with a column "id" is needed beside it');
+  const naming = follows?.naming ?? (posts?.format === 'table' ? posts.naming : 'handles');
+  const reactions = files.reactions === undefined ? undefined : await openReactions(files.reactions, naming);
+  const media = { pictures: 0, others: 0 };
+  const checking: Checking = { ...context, population, newcomers: new Set(), closedAuthors: new Set(), ids: new Set(), media };
+  const postCount = posts === undefined ? 0 : await checkPosts(posts, checking);
+  if (postCount > 0 && !hasAuthors(posts!) && population.users.length === 0)
+    throw follows === undefined
+      ? new ImportFileError(
+          posts!.path,
+          undefined,
+          'does not say who wrote the posts: say it with --author HANDLE, or name a network with --follows',
+        )
+      : new ImportFileError(follows.path, undefined, 'has no users who could be authors of the posts');
+  const { count: reactionCount, unknown } = reactions === undefined ? { count: 0, unknown: 0 } : await checkReactions(reactions, checking);
+  const archive = posts?.format === 'archive' ? posts : undefined;
+  const notTaken: LeftOut[] = [];
+  for (const { owner, locked, network, folder } of archive?.accounts ?? []) {
+    if (!population.has(owner)) checking.newcomers.add(owner);
+    // Anybody could follow an open account on its old server too, so its followers-only posts reach no wider audience here.
+    if (locked === false) checking.closedAuthors.delete(owner);
+    if (locked) checking.closedAuthors.add(owner);
+    if (network === 'activitypub' || network === 'starling')
+      notTaken.push(...(await countNotTaken(folder, files.messages !== undefined, context)));
+  }
+  const only = archive?.accounts.length === 1 ? archive.accounts[0] : undefined;
+  const origin = { owner: files.author ?? only?.owner, server: files.server ?? only?.server };
+  const following = followingFile && (await readFollowing(followingFile, origin, reading));
+  if (following) checking.newcomers.add(following.owner);
+  const messages = files.messages === undefined ? undefined : await readMessages(files.messages, files, reading);
+  // The archive may contain the same file.
+  const listed = new Set(following && archive?.leftOut.map(({ what, item }) => `${what} ${item}`));
+  const otherMedia = 'videos, remote media and other attachments that cannot be imported';
+  const leftOut = [
+    ...(archive?.leftOut ?? []),
+    ...notTaken,
+    ...(following?.leftOut.filter(({ what, item }) => !listed.has(`${what} ${item}`)) ?? []),
+    ...(messages?.leftOut ?? []),
+    ...(archive?.posts.map(({ otherMedia: count = 0, url, id }) => ({ what: otherMedia, count, item: url ?? id })) ?? [
+      { what: otherMedia, count: media.others },
+    ]),
+    ...(unknown > 0 ? [{ what: 'likes and reposts of posts that the posts file does not have', count: unknown }] : []),
+  ];
+  return {
+    follows,
+    following,
+    population,
+    posts,
+    postCount,
+    hasPictures: media.pictures > 0,
+    reactions,
+    reactionCount,
+    messages: messages?.sent ?? [],
+    newcomers: [...checking.newcomers],
+    closedAuthors: checking.closedAuthors,
+    leftOut: leftOut.filter(({ count }) => count > 0),
+  };
+}
+
+interface Checking extends CheckContext {
+  readonly population: Population;
+  readonly newcomers: Set<FileUser>;
+  readonly closedAuthors: Set<FileUser>;
+  /** Of posts. */
+  readonly ids: Set<string>;
+  readonly media: { pictures: number; others: number };
+}
+
+async function checkPosts(
+  posts: PostsFile,
+  { population, newcomers, closedAuthors, ids, media, signal, count: tell }: Checking,
+): Promise<number> {
+  const areAuthored = hasAuthors(posts);
+  const checkOrder = posts.format === 'archive' ? () => undefined : createOrderCheck(posts.path);
+  let count = 0;
+  let isSomeoneKnown = false;
+  for await (const batch of readPosts(posts)) {
+    signal.throwIfAborted();
+    // The records of an archive were counted when it was opened.
+    if (posts.format !== 'archive') tell(batch.length);
+    count += batch.length;
+    if (count > limits.importPostsMax)
+      throw new ImportFileError(posts.path, undefined, `more than ${limits.importPostsMax} posts: import it in several parts`);
+    for (const post of batch) {
+      if (post.id !== undefined) ids.add(post.id);
+      checkOrder(post);
+      media.pictures += post.pictures?.length ?? 0;
+      media.others += post.otherMedia ?? 0;
+      if (!areAuthored) continue;
+      if (!isOpen(post.details)) closedAuthors.add(post.author!);
+      if (population.has(post.author!)) isSomeoneKnown = true;
+      else newcomers.add(post.author!);
+    }
+  }
+  // Names of many people. One person need not be in the network.
+  if (count > 0 && posts.format === 'table' && posts.author !== undefined && population.users.length > 0 && !isSomeoneKnown)
+    throw new ImportFileError(posts.path, undefined, 'none of the authors is in the follows file: both must name people in the same way');
+  return count;
+}
+
+async function checkReactions(reactions: ReactionsFile, { population, newcomers, ids, signal, count: tell }: Checking) {
+  let count = 0;
+  let unknown = 0;
+  for await (const batch of readReactions(reactions)) {
+    signal.throwIfAborted();
+    tell(batch.length);
+    for (const { user, post } of batch) {
+      if (!ids.has(post)) unknown += 1;
+      else {
+        count += 1;
+        if (!population.has(user)) newcomers.add(user);
+      }
+    }
+  }
+  if (count === 0 && unknown > 0)
+    throw new ImportFileError(reactions.path, undefined, 'names no post of the posts file: both must have the same ids');
+  return { count, unknown };
+}

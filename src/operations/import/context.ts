@@ -1,0 +1,18 @@
+import type { Pace } from '../../platform/throttle.ts';
+import type { Session } from '../../projections/postgres/database.ts';
+import type { Progress } from '../../cli/control/protocol.ts';
+import type { LeftOut } from './left-out.ts';
+import type { Intake } from './pictures/intake.ts';
+import type { Sender } from './sending/send-commands.ts';
+
+export interface ImportContext extends Sender {
+  readonly namespace: string;
+  readonly pace?: Pace;
+  /** Waits until they have all that was sent. Absent on a node without a database. */
+  readonly readModels?: (() => Promise<Session>) | undefined;
+  /** Called if posts or messages name pictures. */
+  readonly openIntake?: () => Promise<Intake | undefined>;
+  /** Receives every item that was left out or needs attention. The summary has only counts and examples. */
+  readonly writeReport?: ((items: readonly LeftOut[]) => Promise<void>) | undefined;
+  report(progress: Progress): void;
+}

@@ -1,0 +1,93 @@
+import type { Wanted } from '../../actors/command-client.ts';
+import type { UserId } from '../../events/ids.ts';
+import type { PostId } from '../../network/content/posts/events.ts';
+import type { createCommandIds } from './authors.ts';
+import type { LinkedPost } from './linked-posts.ts';
+import { hasAuthors, hasIds, type PostsFile } from './posts-file.ts';
+import type { Absent } from './sending/absent.ts';
+import type { Phase } from './sending/run-phase.ts';
+import { wanted } from './sending/send-commands.ts';
+import type { FileUser } from './users.ts';
+
+interface PostsContext {
+  readonly total: number;
+  readonly idOf: (user: FileUser) => UserId;
+  readonly commandIdOf: ReturnType<typeof createCommandIds>;
+  readonly absent: Absent;
+  /** The import makes these accounts private, which must not change the visibility that the file gives their posts. */
+  readonly closedAuthors: ReadonlySet<FileUser>;
+  /** Posts with pictures that an earlier import has written. */
+  readonly written: ReadonlySet<PostId> | undefined;
+}
+
+/** Half of what NATS carries in one message. */
+const messageBytesMax = 512 * 1024;
+/** In JSON, at worst. */
+const bytesPerCharacter = 6;
+
+/** The phase of an import that sends the posts. */
+export function postsPhase(file: PostsFile, posts: AsyncIterable<readonly LinkedPost[]>, context: PostsContext): Phase<LinkedPost> {
+  const archive = file.format === 'archive' ? file : undefined;
+  // Posts of several known authors reply to each other, so they start in the order of the file. One author's commands stay in order anyway.
+  const isOrdered = (hasAuthors(file) || hasIds(file)) && archive?.accounts.length !== 1;
+  const longest = archive?.posts.reduce((length, post) => Math.max(length, lengthOf(post)), 1) ?? 1;
+  return {
+    name: 'posts',
+    total: archive?.posts.length ?? context.total,
+    ...(isOrdered ? { items: oneByOne(posts), aheadMax: 1 } : { items: posts }),
+    togetherMax: Math.max(1, Math.floor(messageBytesMax / (longest * bytesPerCharacter))),
+    userOf: ({ author }) => author,
+    otherOf: ({ reposted }) => reposted?.author,
+    wantedOf: (post) => postCommand(post, archive?.isHistory ?? false, context),
+    isDone: ({ postId, exists }) => exists || context.written?.has(postId) === true,
+    isSlow: ({ details }) => details?.media !== undefined,
+    ...(hasIds(file) && { inTurn: createTurns() }),
+  };
+}
+
+function lengthOf({ text, details, pictures = [] }: Partial<Pick<LinkedPost, 'text' | 'details' | 'pictures'>>): number {
+  return [text, details?.contentWarning, ...pictures.map(({ description }) => description)].reduce(
+    (sum, each) => sum + (each?.length ?? 0),
+    0,
+  );
+}
+
+function postCommand(post: LinkedPost, isHistory: boolean, { idOf, commandIdOf, absent, closedAuthors }: PostsContext): Wanted {
+  const { postId, text, reposted, editedAt } = post;
+  if (reposted !== undefined)
+    return wanted(commandIdOf('repost', reposted.postId), { type: 'Repost', postId: reposted.postId, authorId: idOf(reposted.author) });
+  const [inReplyTo, quote] = [post.answered, post.quoted].map((other) =>
+    other && !absent.has(other.author) ? { postId: other.postId, authorId: idOf(other.author) } : undefined,
+  );
+  const details = quote ? { ...post.details, quote } : post.details;
+  const content = {
+    postId,
+    text,
+    ...(details && { details }),
+    ...(closedAuthors.has(post.author) && { closed: false }),
+    ...(inReplyTo && { inReplyTo }),
+  };
+  if (isHistory) {
+    const history = { ...(editedAt && { editedAt }), ...(post.isReply && !inReplyTo && { parentUnavailable: true as const }) };
+    return wanted(commandIdOf('history', postId), { type: 'ImportPost', ...content, history });
+  }
+  // An older release imported the same post without its quote or poll, and a command id cannot be reused with other content.
+  const key = (quote ?? details?.poll) ? `${postId} whole` : postId;
+  return wanted(commandIdOf(inReplyTo ? 'answer' : 'post', key), { type: 'CreatePost', ...content });
+}
+
+/** A post waits until the posts that it refers to are in the log, because other actors write them. */
+function createTurns(): NonNullable<Phase<LinkedPost>['inTurn']> {
+  const underWay = new Map<PostId, Promise<void>>();
+  return async (posts, send) => {
+    const own = new Set(posts.map(({ postId }) => postId));
+    const before = posts.flatMap(({ answered, reposted, quoted }) => [answered, reposted, quoted].flatMap((post) => post?.postId ?? []));
+    const sending = Promise.all(before.flatMap((id) => (own.has(id) ? [] : (underWay.get(id) ?? [])))).then(send);
+    for (const id of own) underWay.set(id, sending);
+    await sending.finally(() => own.forEach((id) => underWay.delete(id)));
+  };
+}
+
+async function* oneByOne<T>(batches: AsyncIterable<readonly T[]>): AsyncGenerator<readonly T[]> {
+  for await (const batch of batches) for (const item of batch) yield [item];
+}

@@ -1,0 +1,87 @@
+import type { Handle } from '../../../events/ids.ts';
+import { escapeFormulas } from '../../../network/model/export/csv.ts';
+import { parseFilter } from '../../../network/graph/filters/parse-filter.ts';
+import { parseReplyPolicy } from '../../../network/feeds/lists/events.ts';
+import { textOfHtml } from '../../../network/reporting/trackers/sources/html-text.ts';
+import { parseHashtag } from '../../../text/entities.ts';
+import { listIn, recordIn, stringOf, timeOf } from '../archive/archived-post.ts';
+import { type Reading, readObject } from '../archive/reading.ts';
+import type { Folder } from '../folders/folder.ts';
+import type { LeftOut } from '../left-out.ts';
+import { ImportFileError } from '../text/import-file-error.ts';
+import type { JsonRecord } from '../text/records.ts';
+import { quote } from '../users.ts';
+import { handleAt, leftOutAddress, readAddresses } from './addresses-file.ts';
+import type { AccountData, Profile } from './archived-account.ts';
+import { readLists, titleIn } from './lists-file.ts';
+
+/** Reads the files next to an `outbox.json`. @throws {ImportFileError} */
+export async function readAccount(
+  folder: Folder,
+  actor: JsonRecord,
+  server: string | undefined,
+  reading: Reading,
+): Promise<{ account: AccountData; leftOut: LeftOut[] }> {
+  const ownFile = folder.file('private.json');
+  const own = await readObject(ownFile);
+  function texts(name: string): string[] {
+    const list = own[name] ?? [];
+    if (Array.isArray(list) && list.every((each) => typeof each === 'string')) return list;
+    throw new ImportFileError(ownFile!, undefined, `"${name}" is no list of texts, such as ["birds"]`);
+  }
+  const tags = texts('followedTags').map((text) => {
+    const tag = parseHashtag(text.trim());
+    if (tag === undefined) throw new ImportFileError(ownFile!, undefined, `${quote(text)} is no hashtag: take it out of "followedTags"`);
+    return tag.name;
+  });
+
+  // Only private.json has the empty lists, and the titles as they were before formulas were escaped.
+  const lists = new Map(texts('lists').map((title) => [titleIn(ownFile!, undefined, title), new Set<Handle>()]));
+  const originalTitles = new Map([...lists.keys()].map((title) => [escapeFormulas(title), title]));
+  const listsFile = folder.file('lists.csv');
+  const leftOut: LeftOut[] = [];
+  for (const { title, address } of listsFile ? await readLists(listsFile, originalTitles, reading) : []) {
+    if (!lists.has(title)) lists.set(title, new Set());
+    const member = handleAt(server, address);
+    if (member !== undefined) lists.get(title)!.add(member);
+    else leftOut.push(leftOutAddress('list members', server, address));
+  }
+
+  const read = (name: string, kind: string) => readAddresses(folder.file(name), kind, server, reading);
+  const following = await read('following_accounts.csv', 'followed accounts');
+  const followers = await read('followers.csv', 'followers');
+  const blocked = await read('blocked_accounts.csv', 'blocked accounts');
+  const muted = await read('muted_accounts.csv', 'muted accounts');
+  const { orderedItems: pins } = await readObject(folder.file('featured.json'));
+  const locked = actor['manuallyApprovesFollowers'];
+  const account: AccountData = {
+    ...(typeof locked === 'boolean' && { locked }),
+    ...(folder.names.includes('followers.csv') && { followers: new Set(followers.handles) }),
+    profile: profileOf(actor),
+    lists,
+    listReplyPolicies: new Map([...lists.keys()].map((title) => [title, parseReplyPolicy(recordIn(own, 'listReplyPolicies')[title])])),
+    filters: listIn(own, 'filters').flatMap((filter) => parseFilter(filter) ?? []),
+    tags,
+    following: following.handles,
+    blocked: blocked.handles,
+    muted: muted.handles.map((handle) => ({ handle, until: timeOf(recordIn(own, 'mutedAccountsUntil')[handle]) })),
+    mutedWords: texts('mutedWords').map((word) => ({ word, until: timeOf(recordIn(own, 'mutedWordsUntil')[word]) })),
+    // An export has the newest pin first.
+    pins: [pins]
+      .flat()
+      .flatMap((pin) => stringOf(pin) ?? stringOf(recordIn(pin)['id']) ?? [])
+      .toReversed(),
+    hiddenReplies: texts('hiddenReplies'),
+  };
+  leftOut.push({ what: 'filters that are not valid here', count: listIn(own, 'filters').length - account.filters.length });
+  return { account, leftOut: [leftOut, following.leftOut, blocked.leftOut, muted.leftOut].flat() };
+}
+
+function profileOf(actor: JsonRecord): Profile {
+  return {
+    name: stringOf(actor['name']) ?? '',
+    bio: textOfHtml(stringOf(actor['summary']) ?? '', { qualifyMentions: true }),
+    avatar: stringOf(recordIn(actor, 'icon')['url']),
+    header: stringOf(recordIn(actor, 'image')['url']),
+  };
+}

@@ -1,0 +1,63 @@
+import type { Handle } from '../../../events/ids.ts';
+import { readHandle } from '../../../network/identity/accounts/names.ts';
+import type { Reading } from '../archive/reading.ts';
+import { type LeftOut, leftOutItem } from '../left-out.ts';
+import { ImportFileError } from '../text/import-file-error.ts';
+import type { InputFile } from '../text/input-file.ts';
+import { columnName, findHeader, isNote, type Layout } from '../text/layout.ts';
+import { readBeginning } from '../text/lines.ts';
+import { readCells } from '../text/rows.ts';
+import { quote } from '../users.ts';
+
+// Mastodon and Starling export follows, blocks and mutes with one address in each row, such as `ada@example.org`. Blocks have no header.
+
+export const addressPattern = /^@?([^\s@,;"]+)@([^\s@,;"]+)$/;
+const addressColumn = 'account address';
+
+/** Undefined for somebody on another server, whose handle may belong to somebody else here. */
+export function handleAt(server: string | undefined, address: string): Handle | undefined {
+  const [, name = '', host = ''] = addressPattern.exec(address) ?? [];
+  // A Mastodon at social.example.org may have addresses at example.org.
+  return server !== undefined && `.${server}`.endsWith(`.${host.toLowerCase()}`) ? readHandle(name) : undefined;
+}
+
+/** `kind` is a plural, such as "blocks". */
+export function leftOutAddress(kind: string, server: string | undefined, address: string): LeftOut {
+  const why = server === undefined ? 'because the server that the file comes from is unknown: add --server HOST' : 'on other servers';
+  return leftOutItem(`${kind} ${why}`, address);
+}
+
+/** Undefined unless the file has Mastodon's header. */
+export async function findAddressHeader(file: InputFile): Promise<Layout | undefined> {
+  return findHeader((await readBeginning(file)).replaceAll(/\r\n?/g, '\n'), (names) => names.includes(addressColumn));
+}
+
+/** @throws {ImportFileError} */
+export async function readAddresses(
+  file: InputFile | undefined,
+  kind: string,
+  server: string | undefined,
+  reading: Reading,
+): Promise<{ handles: Handle[]; leftOut: LeftOut[] }> {
+  if (file === undefined) return { handles: [], leftOut: [] };
+  const layout = await findAddressHeader(file);
+  let column = layout?.header?.map(columnName).indexOf(addressColumn) ?? 0;
+  let above = layout?.rowsAbove ?? 0;
+  const [handles, leftOut]: [Set<Handle>, LeftOut[]] = [new Set(), []];
+  for await (const { rows, lineOf } of readCells(file, layout?.separator ?? ',')) {
+    reading.signal.throwIfAborted();
+    for (const [at, row] of rows.entries()) {
+      if (above-- > 0 || isNote(row)) continue;
+      const address = reading.keep(file, row[column]?.trim() ?? '');
+      const handle = handleAt(server, address);
+      if (handle !== undefined) handles.add(handle);
+      else if (addressPattern.test(address)) leftOut.push(leftOutAddress(kind, server, address));
+      else {
+        // Files that were joined repeat their header.
+        column = row.map(columnName).indexOf(addressColumn);
+        if (column < 0) throw new ImportFileError(file, lineOf(at), `${quote(address)} is not an account address such as ada@example.org`);
+      }
+    }
+  }
+  return { handles: [...handles], leftOut };
+}

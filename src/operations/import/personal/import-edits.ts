@@ -1,0 +1,67 @@
+import type { UserId } from '../../../events/ids.ts';
+import { live } from '../../../network/model/live-schema.ts';
+import type { Picture } from '../../../network/model/picture.ts';
+import { entitiesOf } from '../../../text/entities.ts';
+import type { ImportContext } from '../context.ts';
+import type { PostsArchive } from '../posts-file.ts';
+import type { Tally } from './tally.ts';
+
+interface PostHere {
+  readonly author: UserId;
+  readonly text: string;
+  readonly warning: string | null;
+  readonly sensitive: boolean;
+  readonly visibility: 'followers' | 'unlisted' | null;
+  readonly media: Picture[] | null;
+  readonly edits: number;
+  readonly changedAt: number;
+}
+
+const select = `select author_id as author, text, content_warning as warning, sensitive, media::json,
+    case when closed then 'followers' when unlisted then 'unlisted' end as visibility,
+    coalesce(edit_count, 0)::int as edits, coalesce(edited_at, case when history then 0 else created_at end)::float8 as "changedAt"
+  from ${live}.posts where id = $1`;
+
+/** Updates posts of an earlier import that were edited later in the archive than here, and completes long tweets that were cut. */
+export async function importEdits({ posts }: PostsArchive, tally: Tally, context: ImportContext): Promise<void> {
+  for (const { id, url, time, editedAt = 0 } of posts)
+    if (editedAt > time!) tally.leaveOutItem('histories of edited posts, since the archive has only the last version', url ?? id);
+  const edited = posts.filter(({ existingId, editedAt, isLongTweet }) => existingId && (editedAt ?? isLongTweet));
+  if (edited.length === 0) return;
+  const database = await context.readModels?.();
+  if (database === undefined) return;
+  for (const {
+    id,
+    url,
+    existingId,
+    text,
+    time,
+    editedAt = time!,
+    isLongTweet,
+    details: { contentWarning, language, sensitive } = {},
+  } of edited) {
+    const postId = existingId!;
+    const [here] = await database.query<PostHere>({ text: select, values: [postId] });
+    if (here === undefined || (here.text === text && here.warning === (contentWarning ?? null))) continue;
+    if (editedAt <= here.changedAt && !(isLongTweet && here.edits === 0)) {
+      tally.leaveOutItem('edits from before the post was imported or last edited here', url ?? id);
+      continue;
+    }
+    const details = {
+      ...(contentWarning && { contentWarning }),
+      ...((sensitive || here.sensitive) && { sensitive: true as const }),
+      ...(language && { language }),
+      ...(here.visibility && { visibility: here.visibility }),
+      ...(here.media && { media: here.media }),
+    };
+    const asked = String(editedAt);
+    const edit = { postId, number: here.edits + 1, text, details, formerHandles: entitiesOf(here.text).handles };
+    await tally.send(
+      'edit',
+      here.author,
+      `${postId}:${asked}`,
+      { type: 'EditPost', ...edit, asked, changesNothing: false, history: { editedAt } },
+      url ?? id,
+    );
+  }
+}

@@ -1,0 +1,63 @@
+import { type UserId, userIdOf } from '../../../events/ids.ts';
+import { MediaRefused } from '../../../media/picture.ts';
+import { faces } from '../../../network/identity/accounts/events.ts';
+import { parseBio, parseName } from '../../../network/identity/accounts/names.ts';
+import { live } from '../../../network/model/live-schema.ts';
+import type { Picture } from '../../../network/model/picture.ts';
+import type { ImportContext } from '../context.ts';
+import { handleOf } from '../users.ts';
+import type { ArchivedAccount } from './archived-account.ts';
+import type { Tally } from './tally.ts';
+
+type ProfilePictures = Partial<Record<(typeof faces)[number], Picture>>;
+
+const selectBlank = `select from ${live}.users where id = $1 and lower(name) = handle and bio = '' and avatar is null and header is null`;
+
+/** Fills in a blank profile. One that its owner has set up here is never overwritten. */
+export async function importProfile(account: ArchivedAccount, tally: Tally, context: ImportContext): Promise<void> {
+  const { profile } = account;
+  const handle = handleOf(account.owner);
+  const hasName = ![handle, account.formerName, ''].includes(profile.name);
+  if (!hasName && !profile.bio && !profile.avatar && !profile.header) return;
+  const ownerId = userIdOf(handle, context.namespace);
+  const database = await context.readModels?.();
+  if (database === undefined) return tally.leaveOutItem('profiles, because this node has no database', handle);
+  const blank = await database.query({ text: selectBlank, values: [ownerId] });
+  if (blank.length === 0) return tally.leaveOutItem('profiles of users who already have one here', handle);
+
+  function valid(parse: (text: string) => string | undefined, text: string): string | undefined {
+    try {
+      return parse(text);
+    } catch {
+      tally.leaveOutItem('display names and bios that are too long or damaged', handle);
+      return undefined;
+    }
+  }
+  const [name, bio] = [hasName && valid(parseName, profile.name), valid(parseBio, profile.bio)];
+  const texts = { ...(name && { name }), ...(bio && { bio }) };
+  const pictures = await takePictures(account, ownerId, tally, context);
+  if (pictures.avatar ?? pictures.header) await tally.send('profile', ownerId, handle, { type: 'ChangeFaces', ...texts, faces: pictures });
+  else if (name || bio) await tally.send('profile', ownerId, handle, { type: 'UpdateProfile', ...texts });
+}
+
+async function takePictures(
+  { profile, folder }: ArchivedAccount,
+  owner: UserId,
+  tally: Tally,
+  context: ImportContext,
+): Promise<ProfilePictures> {
+  const pictures: ProfilePictures = {};
+  for (const purpose of faces) {
+    const name = profile[purpose];
+    if (!name) continue;
+    const intake = await context.openIntake?.();
+    try {
+      if (intake) pictures[purpose] = await intake.take(owner, await folder.findPicture(name), {}, purpose);
+      else tally.leaveOutItem('profile pictures, because this node has no STARLING_MEDIA', name);
+    } catch (error) {
+      if (!(error instanceof MediaRefused) || error.code === 'media-unavailable') throw error;
+      tally.leaveOutItem('profile pictures that are missing, damaged or too large', name);
+    }
+  }
+  return pictures;
+}

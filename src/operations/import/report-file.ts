@@ -1,0 +1,25 @@
+import { open, rm } from 'node:fs/promises';
+import { csvLine } from '../../network/model/export/csv.ts';
+import type { LeftOut } from './left-out.ts';
+import { ImportFileError } from './text/import-file-error.ts';
+
+/** Runs an import and writes what it left out as CSV. The file is created first, so that a wrong path is noticed before anything is imported. */
+export async function withReport<Result>(
+  path: string | undefined,
+  run: (write?: (leftOut: readonly LeftOut[]) => Promise<void>) => Promise<Result>,
+): Promise<Result> {
+  if (path === undefined) return run();
+  const file = await open(path, 'wx', 0o600).catch((cause: NodeJS.ErrnoException) => {
+    const why = cause.code === 'EEXIST' ? 'already exists' : `cannot be created (${cause.code})`;
+    throw new ImportFileError(path, undefined, `${why}: choose another file for --report`, { cause });
+  });
+  try {
+    return await run((leftOut) => {
+      const rows = leftOut.filter(({ count }) => count > 0).map(({ what, count, item = '' }) => csvLine([what, String(count), item]));
+      return file.writeFile(`\uFEFF${csvLine(['reason', 'count', 'item'])}${rows.join('')}`);
+    }).finally(() => file.close());
+  } catch (error) {
+    await rm(path, { force: true });
+    throw error;
+  }
+}

@@ -1,0 +1,95 @@
+import { execFile } from 'node:child_process';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { basename, join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { UsageError, hint } from '../../cli/terminal/arguments.ts';
+import type { Scenario } from '../../../bin/load.d.ts';
+import { celebrity } from './scenarios/celebrity.ts';
+import { mix } from './scenarios/mix.ts';
+import { reconnect } from './scenarios/reconnect.ts';
+import { createReplay } from './scenarios/replay.ts';
+import { signupFollowFeed } from './scenarios/signup-follow-feed.ts';
+
+export const scenarios: Readonly<Record<string, Scenario>> = { 'signup-follow-feed': signupFollowFeed, mix, celebrity, reconnect };
+
+/** By its name, or from a file of JavaScript or TypeScript. `files`: what `replay` is made of. @throws {UsageError} */
+export async function loadScenario(name: string, files: { follows?: string; posts?: string }, users: number): Promise<Scenario> {
+  if (name === 'replay') {
+    const { follows, posts } = files;
+    if (follows === undefined || posts === undefined) throw new UsageError('the scenario replay needs --follows FILE and --posts FILE');
+    return createReplay({ follows, posts }, users);
+  }
+  const known = Object.hasOwn(scenarios, name) ? scenarios[name] : undefined;
+  if (known !== undefined) return known;
+  if (!/[./\\]/.test(name))
+    throw new UsageError(
+      `there is no scenario "${name}"${hint(name, Object.keys(scenarios))}: it is one of ${Object.keys(scenarios).join(', ')}, replay, or a file such as ./mine.js`,
+    );
+  const file = resolve(name);
+  const module = (await importFile(file)) as { default?: unknown } & Scenario;
+  const scenario = (typeof module.default === 'object' && module.default !== null ? module.default : module) as Scenario;
+  if (typeof scenario.begin !== 'function' && typeof scenario.act !== 'function')
+    throw new UsageError(`${name} exports neither a function "begin" nor a function "act"`);
+  return scenario;
+}
+
+async function importFile(file: string): Promise<object> {
+  const text = await readFile(file, 'utf8').catch((cause: unknown) => {
+    throw new UsageError(`the scenario cannot be read: ${(cause as Error).message}`);
+  });
+  try {
+    const knowsTypes = 'typescript' in process.features && process.features.typescript !== false;
+    if (!file.endsWith('.ts') || knowsTypes) return (await import(pathToFileURL(file).href)) as object;
+    return await importWithoutTypes(file);
+  } catch (error) {
+    if (error instanceof UsageError) throw error;
+    const place = error instanceof SyntaxError ? await placeOfSyntaxError(file, text) : undefined;
+    throw new UsageError(`the scenario has a mistake: ${placeOf(error, file)}${place === undefined ? '' : ` (${place})`}`);
+  }
+}
+
+/** Older versions of Node read no TypeScript. */
+async function importWithoutTypes(file: string): Promise<object> {
+  const esbuild = await import('esbuild').catch(() => {
+    throw new UsageError(
+      `Node ${process.versions.node} reads no TypeScript: run "npm install esbuild", take Node 22.18, or write the scenario as .js`,
+    );
+  });
+  const folder = await mkdtemp(join(tmpdir(), 'starling-scenario-'));
+  const outfile = join(folder, 'scenario.mjs');
+  // Errors then name the lines of the file itself.
+  process.setSourceMapsEnabled(true);
+  try {
+    await esbuild.build({
+      entryPoints: [file],
+      outfile,
+      bundle: true,
+      format: 'esm',
+      platform: 'node',
+      sourcemap: 'inline',
+      logLevel: 'silent',
+    });
+    return (await import(pathToFileURL(outfile).href)) as object;
+  } finally {
+    await rm(folder, { recursive: true, force: true });
+  }
+}
+
+/** Node tells the line of such an error only when it ends a process. */
+async function placeOfSyntaxError(file: string, text: string): Promise<string | undefined> {
+  const output = await new Promise<string>((done) => {
+    const check = execFile(process.execPath, ['--check', '--input-type=module', '-'], (_, __, stderr) => done(stderr));
+    check.stdin!.end(text);
+  });
+  const line = /^\[stdin\]:(\d+)$/m.exec(output)?.[1];
+  return line === undefined ? undefined : `${basename(file)}:${line}`;
+}
+
+/** The message, with the line of the file where there is one. */
+export function placeOf(error: unknown, file?: string): string {
+  const { message = String(error), stack = '' } = error as Partial<Error>;
+  const name = basename(file ?? '');
+  const line = stack.split('\n').find((each) => name !== '' && each.includes(name) && /:\d+/.test(each));
+  return line === undefined || message.includes(name) ? message : `${message} (${line.trim().replace(/^at /, '')})`;
+}

@@ -1,0 +1,60 @@
+import type { Terminal } from '../../cli/terminal/terminal.ts';
+import type { Latency } from './distribution.ts';
+import type { Figures } from './measurements.ts';
+import type { LoadResult, Second } from './run-load.ts';
+
+/** Above it, the latencies say as much about this program as about the servers. */
+const clientLateMsMax = 20;
+
+export function secondLine({ at, figures }: Second): string {
+  const { operations, pushes, errors } = figures;
+  const all = Object.values(operations);
+  const count = all.reduce((total, each) => total + each.count, 0);
+  const worst = Math.max(0, ...all.map(({ p99 }) => p99));
+  const middle = Math.max(0, ...all.map(({ p50 }) => p50));
+  const pushed = pushes.count === 0 ? '' : `, ${pushes.count} pushes (p99 ${ms(pushes.p99)})`;
+  return `${String(at).padStart(4)} s  ${count} answers, p50 ${ms(middle)}, p99 ${ms(worst)}${pushed}, ${sum(errors)} errors`;
+}
+
+export function summaryLines(result: LoadResult, terminal: Terminal): string[] {
+  const { whole, seconds } = result;
+  const rows = Object.entries(whole.operations).map(([name, latency]) => row(name, latency, seconds));
+  const pushes = whole.pushes.count === 0 ? [] : [row('pushes', whole.pushes, seconds)];
+  const heads = ['', 'count', 'a second', 'p50', 'p90', 'p99', 'longest'];
+  return [
+    terminal.bold(line(heads)),
+    ...[...rows, ...pushes].map(line),
+    '',
+    `Errors of the servers: ${listOf(whole.errors)}. Refused by the rules: ${listOf(whole.refusals)}.`,
+    ...(sum(result.beginning.errors) > 0 ? [`Errors while users signed up: ${listOf(result.beginning.errors)}.`] : []),
+    ...(result.leftOut > 0 ? [`${result.leftOut} turns were left out: too many waited for an answer.`] : []),
+    ...(result.pushesMissing > 0 ? [`${result.pushesMissing} subscribers did not get their last post in time.`] : []),
+    ...(result.clientLateP99 > clientLateMsMax
+      ? [
+          `This program itself was late by up to ${ms(result.clientLateP99)} (p99), which is part of the times above: use more machines, or a lower --rate.`,
+        ]
+      : []),
+  ];
+}
+
+function row(name: string, { count, p50, p90, p99, max }: Latency, seconds: number): string[] {
+  const perSecond = seconds === 0 ? 0 : count / seconds;
+  return [name, String(count), perSecond.toFixed(perSecond < 10 ? 1 : 0), ...[p50, p90, p99, max].map(ms)];
+}
+
+function line([first = '', ...others]: readonly string[]): string {
+  return first.padEnd(12) + others.map((each) => each.padStart(12)).join('');
+}
+
+function ms(value: number): string {
+  return value < 10 ? `${value.toFixed(1)} ms` : value < 10_000 ? `${Math.round(value)} ms` : `${(value / 1_000).toFixed(1)} s`;
+}
+
+function sum(counts: Figures['errors']): number {
+  return Object.values(counts).reduce((total, count) => total + count, 0);
+}
+
+function listOf(counts: Figures['errors']): string {
+  const entries = Object.entries(counts).toSorted(([, one], [, other]) => other - one);
+  return entries.length === 0 ? 'none' : entries.map(([code, count]) => `${count} ${code}`).join(', ');
+}

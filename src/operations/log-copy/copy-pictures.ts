@@ -1,0 +1,91 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import type { UserId } from '../../events/ids.ts';
+import { listPictures, openStorage, picturesOfFiles, storeAt } from '../../media/storage.ts';
+import { nameOfStore } from '../../media/store/address.ts';
+import type { StoreAddress } from '../../media/store/address.ts';
+import { variants } from '../../media/picture.ts';
+import { readFiles } from '../../media/store/read-files.ts';
+import { uploadsState } from '../../network/state-tables.ts';
+import { readRows } from '../backup/saved-tables.ts';
+import { counted } from '../../cli/terminal/counted.ts';
+import type { CopyPlan, PartResult } from './plan.ts';
+import type { TableSnapshot } from './table-snapshot.ts';
+
+/** Pictures that are copied at once. Each mostly waits for a disk or for S3. */
+const concurrency = 4;
+
+/** Copies the files that the target lacks, and deletes none. Returns undefined if the source has no pictures. */
+export async function copyPictures(plan: CopyPlan, snapshot: TableSnapshot | undefined): Promise<PartResult | undefined> {
+  const { from, to, media, forgotten, ports, job } = plan;
+  const source = from.engine === 'lmdb' ? { folder: join(from.directory, 'media') } : media;
+  const target = to.engine === 'lmdb' ? { folder: join(to.directory, 'media') } : media;
+  const listed = source && source !== target ? await listPictures(source, ports.clock, job.signal) : new Set<string>();
+  const owners = await readOwners(snapshot);
+
+  if (!source || listed.size === 0) {
+    if (media && (await hasPictures(media, plan)))
+      return { outcome: 'done', message: `The pictures stay in ${nameOfStore(media)}: start TO with the same STARLING_MEDIA.` };
+    if (snapshot && owners.size === 0) return undefined;
+    return {
+      outcome: 'skipped',
+      message: 'the pictures, because none were found. If FROM uses STARLING_MEDIA, start TO with the same value.',
+    };
+  }
+  if (!target)
+    return {
+      outcome: 'skipped',
+      message: `${counted(listed.size, 'picture')}. Set STARLING_MEDIA to the store of the new gateways, and copy again.`,
+    };
+
+  const ids = [...listed].filter((id) => !forgotten?.hasPicture(id, owners.get(id)));
+  const copied = await copyFiles(ids, source, target, plan);
+  return {
+    outcome: 'done',
+    message: `Copied ${counted(copied, 'picture')} to ${nameOfStore(target)}; ${ids.length.toLocaleString('en-US')} in total.`,
+  };
+}
+
+async function hasPictures(address: StoreAddress, { ports, job }: CopyPlan): Promise<boolean> {
+  const ids = picturesOfFiles(address, ports.clock, job.signal);
+  const { done } = await ids.next();
+  await ids.return(undefined);
+  return !done;
+}
+
+/** By the id of the picture. */
+async function readOwners(snapshot: TableSnapshot | undefined): Promise<Map<string, UserId>> {
+  const owners = new Map<string, UserId>();
+  for await (const { table, json } of snapshot ? readRows(snapshot.file) : []) {
+    if (table !== uploadsState.name) continue;
+    const { id, owner, state } = JSON.parse(json) as { id: string; owner: UserId; state: string };
+    if (state !== 'going') owners.set(id, owner);
+  }
+  return owners;
+}
+
+/** Returns how many pictures the target lacked. */
+async function copyFiles(ids: readonly string[], from: StoreAddress, to: StoreAddress, { ports, job }: CopyPlan): Promise<number> {
+  const source = storeAt(from, ports.clock, job);
+  const target = await openStorage(to, ports.clock, job);
+  // One listing instead of a request for each file keeps the final run short, during which the site is down.
+  const present = new Set<string>();
+  for await (const { key } of target.store.list()) present.add(key);
+  const missing = ids.filter((id) => variants.some((variant) => !present.has(`${id}.${variant}`)));
+
+  let done = 0;
+  async function copy(id: string, folder: string): Promise<void> {
+    for await (const { key, found } of readFiles(source, [id], job.signal)) {
+      if (found === undefined) continue;
+      await writeFile(join(folder, key), found.content);
+      await target.store.put(key, join(folder, key));
+    }
+    job.report({ phase: 'pictures', done: ++done * variants.length, total: missing.length * variants.length, unit: 'files' });
+  }
+  await Readable.from(missing).forEach((id: string) => target.withFolder((folder) => copy(id, folder)), {
+    concurrency,
+    signal: job.signal,
+  });
+  return missing.length;
+}

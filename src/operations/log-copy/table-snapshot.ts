@@ -1,0 +1,79 @@
+import { copyFile, open } from 'node:fs/promises';
+import { join } from 'node:path';
+import { postgresFolder } from '../../platform/disk/data-directory.ts';
+import { exists } from '../../platform/disk/exists.ts';
+import { openTemporaryDirectory } from '../../platform/disk/temporary-directory.ts';
+import type { LogId } from '../../events/ids.ts';
+import { stateTables } from '../../network/state-tables.ts';
+import { createShutdownStack } from '../../node/shutdown-stack.ts';
+import type { ShutdownStack } from '../../node/shutdown-stack.ts';
+import type { DatabaseTarget } from '../../projections/postgres/address.ts';
+import type { Database, Session } from '../../projections/postgres/database.ts';
+import { findEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
+import { openDatabase } from '../../projections/postgres/pg-database.ts';
+import { savedSessionsName } from '../backup/saved-sessions.ts';
+import { saveTable } from '../backup/saved-tables.ts';
+import { ownDatabase } from '../verify/open-system.ts';
+import { copiedTablesName } from './copied-tables.ts';
+import type { CopyPlan } from './plan.ts';
+
+/** All rows of the source's state tables at one moment, in a temporary file. */
+export interface TableSnapshot {
+  readonly file: string;
+  /** Where they came from, for messages. */
+  readonly origin: string;
+}
+
+/** Returns undefined if the source's tables cannot be found. Stopping `stack` deletes the file. */
+export async function snapshotTables(plan: CopyPlan, stack: ShutdownStack): Promise<TableSnapshot | undefined> {
+  const { from, databaseUrl, ports } = plan;
+  const folder = await openTemporaryDirectory();
+  stack.push('snapshot of the tables', () => folder.release());
+  const file = folder.inside(copiedTablesName);
+
+  // A stopped source is locked only while its tables are read.
+  const reading = createShutdownStack(ports.logger);
+  async function connect(target: DatabaseTarget): Promise<Database> {
+    const database = await openDatabase(target, { logger: ports.logger, applicationName: 'starling log copy', readOnly: true });
+    reading.push('database', () => database.close());
+    return database;
+  }
+
+  try {
+    const external = databaseUrl === undefined ? undefined : await connect({ url: databaseUrl });
+    if (external && (await logServedBy(external)) === plan.sourceLogId) {
+      await saveAll(external, file);
+      return { file, origin: 'DATABASE_URL' };
+    }
+    if (from.engine !== 'lmdb') return undefined;
+    // A restored or copied directory keeps its rows in a file until its first start.
+    for (const origin of [copiedTablesName, savedSessionsName].map((name) => join(from.directory, name))) {
+      if (!(await exists(origin))) continue;
+      await copyFile(origin, file);
+      return { file, origin };
+    }
+    if ((await findEmbeddedPostgres(join(from.directory, postgresFolder))) === undefined) return undefined;
+    const embedded = await ownDatabase({ dataDirectory: from.directory, logEngine: 'lmdb' }, ports, reading);
+    await saveAll(await connect(embedded!), file);
+    return { file, origin: 'the embedded PostgreSQL of FROM' };
+  } finally {
+    await reading.stop();
+  }
+}
+
+/** The log whose read models a database holds. Undefined if no node has used the database yet. */
+export async function logServedBy(session: Session): Promise<LogId | undefined> {
+  if ((await session.query({ text: `select where to_regclass('starling.checkpoints') is null` })).length > 0) return undefined;
+  return (await session.query<{ id: LogId }>({ text: 'select log_id as id from starling.checkpoints limit 1' }))[0]?.id;
+}
+
+async function saveAll(database: Database, path: string): Promise<void> {
+  const file = await open(path, 'wx', 0o600);
+  try {
+    await database.transaction({ isolation: 'repeatable read', readOnly: true, unlimited: true }, async (session) => {
+      for (const { name } of stateTables) await saveTable(session, file, name);
+    });
+  } finally {
+    await file.close();
+  }
+}

@@ -1,0 +1,73 @@
+import { getHeapStatistics } from 'node:v8';
+import { live as schema } from '../../network/model/live-schema.ts';
+import { entriesPerOwnerMax } from '../../network/feeds/timelines/memory/timeline-index.ts';
+import { loadTimelineIndex } from '../../network/feeds/timelines/memory/load.ts';
+import type { RowsOf } from '../../network/feeds/timelines/memory/load.ts';
+import type { IndexedPage } from '../../network/feeds/timelines/pages.ts';
+import { limits } from '../../config/limits.ts';
+import { readHomeTimeline } from '../../network/feeds/timelines/home.ts';
+import { readPublicTimeline, readUserTimelines } from '../../network/feeds/timelines/queries.ts';
+import { placeText } from '../../events/position.ts';
+import type { Page } from '../../projections/pages.ts';
+import type { PostRow } from '../../network/model/rows.ts';
+import type { Comparing } from './compare-tables.ts';
+import type { Viewer } from './sample.ts';
+import { homeIn, profileIn, publicIn } from '../../network/feeds/timelines/pages.ts';
+
+const range = { take: 'first', count: limits.pageSizeMax } as const;
+const wholeProfile = { replies: true, reposts: true };
+
+/** Room for timelines in memory. A page that needs older entries is not compared. */
+const memoryBytesMax = Math.min(256 * 1024 ** 2, getHeapStatistics().heap_size_limit / 8);
+
+/** Looks whether the memory of gateways gives the same first pages as their queries: each viewer's home, the profile of the next one, and the public timeline. */
+export async function compareMemory(
+  { live, log, findings, report, signal, giveWay }: Comparing,
+  viewers: readonly Viewer[],
+): Promise<void> {
+  if (viewers.length === 0) return;
+  const memory = await loadTimelineIndex(live, log, memoryBytesMax, { rowsOf: rowsFor(viewers) });
+  let compared = 0;
+  for (const [index, { id: viewer, handle }] of viewers.entries()) {
+    signal.throwIfAborted();
+    await giveWay?.();
+    const owner = viewers[(index + 1) % viewers.length]!.id;
+    const [profile] = await readUserTimelines(live, log.id, viewer, [owner], wholeProfile, range);
+    const pages = [
+      ['home timeline', homeIn(memory, viewer, true, range), await readHomeTimeline(live, log.id, viewer, range)],
+      [`posts of ${owner}`, profileIn(memory, viewer, owner, wholeProfile, range), profile!],
+      ['public timeline', publicIn(memory, viewer, range), await readPublicTimeline(live, log.id, viewer, range)],
+    ] as const;
+    for (const [what, remembered, read] of pages)
+      if (remembered !== undefined && !isSame(remembered, read)) findings.found('entriesInMemory', `${what}, as ${handle} sees it`);
+    compared += pages.filter(([, remembered]) => remembered !== undefined).length;
+    report({ phase: 'timelines in memory', done: index + 1, total: viewers.length, unit: 'users' });
+  }
+  findings.looked('home timelines', { 'pages from memory': compared });
+}
+
+/** What the pages of these viewers are made of. All rows would grow with the network. */
+function rowsFor(viewers: readonly Viewer[]): RowsOf {
+  const ids = `'{${viewers.map(({ id }) => id).join()}}'::uuid[]`;
+  const owners = `select unnest(${ids}) union select followee from ${schema}.follows where follower = any(${ids})`;
+  const shown = `${owners}
+    union select author_id from ${schema}.reposts join ${schema}.posts on posts.id = post_id where user_id in (${owners})
+    union (select author_id from ${schema}.posts where not unlisted and not history order by place desc limit ${entriesPerOwnerMax + 1})`;
+  const conditions = {
+    absences: `user_id in (${shown})`,
+    limitations: `user_id in (${shown})`,
+    blocks: `blocker = any(${ids}) or blocked = any(${ids})`,
+    mutes: `muter = any(${ids})`,
+    followed_tags: `user_id = any(${ids})`,
+    follows: `follower = any(${ids})`,
+    posts: `author_id in (${owners})`,
+    reposts: `user_id in (${owners})`,
+  };
+  // Materialized, since a cursor's plan for the first rows alone might go through all owners for each post.
+  return (table) => `(with kept as materialized (select * from ${schema}.${table} where ${conditions[table]}) select * from kept) ${table}`;
+}
+
+function isSame({ entries, hasNextPage }: IndexedPage, { rows, ...read }: Page<PostRow>): boolean {
+  const places = rows.map((row) => placeText(row.entry?.position ?? row.position));
+  return hasNextPage === read.hasNextPage && entries.map(({ position }) => placeText(position)).join() === places.join();
+}

@@ -1,0 +1,150 @@
+import type { LogId, UserId } from '../../events/ids.ts';
+import type { PostId } from '../../network/content/posts/events.ts';
+import { comparePositions, placeOf } from '../../events/position.ts';
+import type { Position } from '../../events/position.ts';
+import { limits } from '../../config/limits.ts';
+import { readUserLists } from '../../network/graph/follows/queries.ts';
+import { readNotifications } from '../../network/feeds/notifications/queries.ts';
+import { termsOfPost, wordsOfUser } from '../../network/feeds/search/tables.ts';
+import { readHomeTimeline } from '../../network/feeds/timelines/home.ts';
+import type { Session } from '../../projections/postgres/database.ts';
+import { checkClosedPosts } from './closed-check.ts';
+import { compareMemory } from './compare-memory.ts';
+import type { Comparing } from './compare-tables.ts';
+import { drawViewers } from './sample.ts';
+import type { Sample, Viewer } from './sample.ts';
+import { networkProjection } from '../../network/tables.ts';
+
+const firstPage = { take: 'first', count: limits.pageSizeMax } as const;
+
+/** Words of posts, and as many of people, whose finds are counted. */
+const wordsSearched = 100;
+
+/** Reads as the gateway does, for some users. Right rows do not make right pages where an index is damaged. */
+export async function compareQueries(comparing: Comparing, sample: Sample): Promise<void> {
+  const { live, rebuilt, findings, report } = comparing;
+  // As in the gateway: to plan these queries anew takes longer than to carry them out.
+  for (const session of [live, rebuilt]) await session.query({ text: 'set local plan_cache_mode = force_generic_plan' });
+  const viewers = await drawViewers(rebuilt, sample);
+  let [entries, notifications] = [0, 0];
+  for (const [index, viewer] of viewers.entries()) {
+    entries += await compareHome(comparing, viewer);
+    notifications += await compareNotifications(comparing, viewer);
+    await compareLists(comparing, viewer, viewers[(index + 1) % viewers.length]!.id);
+    report({ phase: 'timelines and lists', done: index + 1, total: viewers.length, unit: 'users' });
+  }
+  findings.looked('home timelines', {
+    users: viewers.length,
+    'of users': await count(rebuilt, `${networkProjection.schema}.users`),
+    entries,
+  });
+  findings.looked('notifications', { users: viewers.length, entries: notifications });
+  await compareSearch(comparing);
+  await checkClosedPosts(comparing);
+  await compareMemory(comparing, viewers);
+}
+
+/** Returns how many entries were compared. */
+async function compareHome({ live, rebuilt, log, findings }: Comparing, viewer: Viewer): Promise<number> {
+  const [shown, expected] = [await homeOf(live, log.id, viewer), await homeOf(rebuilt, log.id, viewer)];
+  const missing = new Map(expected.map(({ position, what }) => [placeOf(position), what]));
+  const seen = new Set<bigint>();
+  for (const [index, { position, what }] of shown.entries()) {
+    const place = placeOf(position);
+    if (seen.has(place)) findings.found('entriesDoubled', what);
+    else if (!missing.delete(place)) findings.found('entriesForeign', what);
+    if (index > 0 && comparePositions(position, shown[index - 1]!.position) > 0) findings.found('entriesUnordered', what);
+    seen.add(place);
+  }
+  for (const what of missing.values()) findings.found('entriesMissing', what);
+  return seen.size;
+}
+
+async function homeOf(session: Session, logId: LogId, viewer: Viewer) {
+  const entries: { readonly position: Position; readonly what: string }[] = [];
+  while (entries.length < limits.verifyEntriesPerUserMax) {
+    const after = entries.at(-1)?.position;
+    const { rows, hasNextPage } = await readHomeTimeline(session, logId, viewer.id, { ...firstPage, ...(after && { after }) });
+    for (const { id, author, entry, position } of rows)
+      entries.push({ position: entry?.position ?? position, what: `timeline of ${viewer.handle}: post ${id} by ${author.handle}` });
+    if (!hasNextPage) break;
+  }
+  return entries;
+}
+
+/** Returns how many were compared. */
+async function compareNotifications({ live, rebuilt, log, findings }: Comparing, { id, handle }: Viewer): Promise<number> {
+  const read = async (session: Session) =>
+    (await readNotifications(session, log.id, id, firstPage)).rows.map(
+      ({ kind, actor, postId, position }) =>
+        `notifications of ${handle}: ${kind} by ${actor.id}${postId ? ` of ${postId}` : ''} at ${placeOf(position)}`,
+    );
+  const [shown, missing] = [await read(live), new Set(await read(rebuilt))];
+  for (const what of shown) if (!missing.delete(what)) findings.found('notifications', `${what}: too many, or twice`);
+  for (const what of missing) findings.found('notifications', `${what}: missing`);
+  return shown.length;
+}
+
+/**
+ * Whom the viewer mutes and blocks, the follows of `owner`, and who likes and reposts that one's best liked post. What is expected shares no SQL with the
+ * gateway, so a wrong query shows too.
+ */
+async function compareLists({ live, rebuilt, log, findings }: Comparing, viewer: Viewer, owner: UserId): Promise<void> {
+  const ids = async (text: string, ...values: unknown[]) =>
+    (await rebuilt.query<{ id: string }>({ name: text, text, values })).map(({ id }) => id);
+  const [post] = await ids(
+    `select id from ${networkProjection.schema}.posts where author_id = $1 order by like_count desc, place limit 1`,
+    owner,
+  );
+  const blocks = `select blocked as id from ${networkProjection.schema}.blocks where blocker = $1 union select blocker from ${networkProjection.schema}.blocks where blocked = $1`;
+  const hidden = await ids(blocks, viewer.id);
+  const lists = [
+    ['followers', owner, `follower from ${networkProjection.schema}.follows where followee`],
+    ['following', owner, `followee from ${networkProjection.schema}.follows where follower`],
+    ['muted', viewer.id, `muted from ${networkProjection.schema}.mutes where muter`],
+    ['blocked', viewer.id, `blocked from ${networkProjection.schema}.blocks where blocker`],
+    ['likedBy', post, `user_id from ${networkProjection.schema}.likes where post_id`],
+    ['repostedBy', post, `user_id from ${networkProjection.schema}.reposts where post_id`],
+  ] as const;
+  for (const [list, of, people] of lists) {
+    if (of === undefined) continue;
+    const text = `select who || ' ' || since as id from (select place, ${people} = $1) listed (since, who)
+      join ${networkProjection.schema}.users on users.id = who left join ${networkProjection.schema}.absences on user_id = who
+      where state is null and who <> all($2) order by since desc limit ${firstPage.count}`;
+    const expected = hidden.includes(of) ? [] : await ids(text, of, list === 'blocked' ? [] : hidden);
+    const [page] = await readUserLists(live, log.id, viewer.id, list, [of as UserId | PostId], firstPage);
+    const shown = page!.rows.map(({ user, position }) => `${user.id} ${placeOf(position)}`);
+    if (shown.join() !== expected.join())
+      findings.found('lists', `${list} of ${of}, as ${viewer.handle} sees it: ${shown.length} for ${expected.length}`);
+  }
+}
+
+async function compareSearch({ live, rebuilt, findings }: Comparing): Promise<void> {
+  const indexes = [
+    ['posts', `${networkProjection.schema}.post_words`, 'words || poll_words', `${termsOfPost} @> $1::text[]`],
+    ['imported posts', `${networkProjection.schema}.history_words`, 'words || poll_words', `${termsOfPost} @> $1::text[]`],
+    [
+      'people',
+      `${networkProjection.schema}.user_words`,
+      'handle_words || name_words',
+      `${wordsOfUser} @@ array_to_tsvector($1::text[])::text::tsquery`,
+    ],
+  ] as const;
+  let searched = 0;
+  for (const [what, table, words, matches] of indexes) {
+    const text = `select word, count(distinct place)::int as have from (select place, unnest(${words}) as word from ${table}) words
+      group by word order by hashtext(word) limit ${wordsSearched}`;
+    for (const { word, have } of await rebuilt.query<{ word: string; have: number }>({ text })) {
+      const found = await count(live, `${table} where ${matches}`, [word]);
+      // A word is a text of users.
+      if (found !== have) findings.found('search', `${what}: a word finds ${found}, and ${have} have it`);
+      searched += 1;
+    }
+  }
+  findings.looked('read models', { 'words searched': searched });
+}
+
+async function count(session: Session, from: string, ...values: unknown[]): Promise<number> {
+  const [found] = await session.query<{ count: string }>({ text: `select count(*) from ${from}`, values });
+  return Number(found!.count);
+}

@@ -1,0 +1,86 @@
+import { commitsPerBatchMax } from '../../events/commit-feed.ts';
+import { LogCorrupt } from '../../events/event-log.ts';
+import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
+import { lastPositionOf } from '../../events/position.ts';
+import type { Position } from '../../events/position.ts';
+import type { GiveWay } from '../../platform/throttle.ts';
+import { readCommits } from '../log-copy/read-commits.ts';
+import type { JobContext } from '../../cli/control/server.ts';
+
+export interface PacedJob extends JobContext {
+  readonly giveWay?: GiveWay | undefined;
+}
+
+/** Reads a log from its start, in several steps. It skips commits that it cannot decode: other readers stop there, and verify counts them. */
+export interface LogWalk {
+  /** Visits the next commits, up to and including this number. */
+  to(commit: number): Promise<void>;
+}
+
+export interface Visitor {
+  visit(commit: RecordedCommit): void;
+  /** `commit`: the number of the damaged one. Undefined when nothing after the last visited commit can be read. */
+  undecodable(commit: number | undefined, why: string): void;
+  /** The walk waits for it after each batch of commits. */
+  afterBatch?(): Promise<void>;
+}
+
+/** Sees every commit, and then says what it has found. */
+export interface Check {
+  /** A walk before that of `visit`, for a check that has to learn first what is worth keeping. */
+  survey?(commit: RecordedCommit): void;
+  visit(commit: RecordedCommit): void;
+  finish(): void | Promise<void>;
+}
+
+export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report, giveWay }: PacedJob, phase = 'log'): LogWalk {
+  let after: Position | 'start' = 'start';
+  let stopped = false;
+
+  const visit = (commit: RecordedCommit) => {
+    visitor.visit(commit);
+    after = lastPositionOf(log.id, commit);
+  };
+  const reached = () => (after === 'start' ? 0 : after.commit);
+
+  /** The subscription stopped at a damaged commit. Visits the commits before it one by one, then skips it. */
+  async function stepOver(cause: LogCorrupt, last: number): Promise<void> {
+    const end = Math.min(last, reached() + commitsPerBatchMax);
+    for (let number = reached() + 1; number <= end; number += 1) {
+      try {
+        const commit = await log.commitAt({ logId: log.id, commit: number, index: 0 });
+        if (commit === undefined) break;
+        visit(commit);
+      } catch (error) {
+        if (!(error instanceof LogCorrupt)) throw error;
+        visitor.undecodable(number, error.message);
+        after = { logId: log.id, commit: number, index: 0 };
+        return;
+      }
+    }
+    stopped = true;
+    visitor.undecodable(undefined, `${cause.message}: what comes after commit ${reached()} was not read`);
+  }
+
+  return {
+    async to(last) {
+      while (!stopped && reached() < last) {
+        try {
+          for await (const batch of readCommits(log, after, last, signal)) {
+            for (const commit of batch) {
+              visit(commit);
+              const resting = giveWay?.();
+              if (resting) await resting;
+            }
+            await visitor.afterBatch?.();
+            report({ phase, done: reached(), total: last, unit: 'commits' });
+          }
+          return;
+        } catch (error) {
+          if (!(error instanceof LogCorrupt)) throw error;
+          await stepOver(error, last);
+        }
+      }
+    },
+  };
+}

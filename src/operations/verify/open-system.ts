@@ -1,0 +1,74 @@
+import { spawn } from 'node:child_process';
+import { readProgramSearch } from '../../config/config.ts';
+import type { Config } from '../../config/config.ts';
+import { openDataDirectory, postgresFolder } from '../../platform/disk/data-directory.ts';
+import { DirectoryInUse } from '../../platform/disk/directory-lock.ts';
+import { openTemporaryDirectory } from '../../platform/disk/temporary-directory.ts';
+import { migrate } from '../../projections/migrate.ts';
+import type { Database } from '../../projections/postgres/database.ts';
+import { findEmbeddedPostgres, startEmbeddedPostgres } from '../../projections/postgres/embedded/server.ts';
+import { openDatabase } from '../../projections/postgres/pg-database.ts';
+import type { DatabaseTarget } from '../../projections/postgres/address.ts';
+import type { ShutdownStack } from '../../node/shutdown-stack.ts';
+import { configuredLog, openLogToRead } from '../log-copy/log-address.ts';
+import type { LogPorts } from '../log-copy/log-address.ts';
+import { takesTemporaryTables } from './rebuild.ts';
+import type { System } from './verify-system.ts';
+
+/** Opens the log and the database of a system to read them, whether it runs or not. @throws {LogUnavailable} @throws {DatabaseUnavailable} */
+export async function openSystem(config: Config, ports: LogPorts, stack: ShutdownStack): Promise<System> {
+  const { log } = await openLogToRead(configuredLog(config), ports);
+  stack.push('event log', () => log.close());
+  const target = config.databaseUrl === undefined ? await ownDatabase(config, ports, stack) : { url: config.databaseUrl };
+  const database = target && (await openDatabase(target, { logger: ports.logger, applicationName: 'starling verify', readOnly: true }));
+  if (database) stack.push('database', () => database.close());
+  if (database === undefined || (await takesTemporaryTables(database))) return { log, database };
+  const scratch = await scratchDatabase(ports, stack).catch((cause: unknown) => {
+    const cure = 'name a primary and a role with the right TEMPORARY in DATABASE_URL, or let verify start a PostgreSQL below TMPDIR';
+    throw new Error(`verify needs temporary tables: ${cure}. That failed: ${(cause as Error).message}`, { cause });
+  });
+  return { log, database, scratch };
+}
+
+/** Its input ends when this process does, also by kill -9. It then stops the server whose lock file is `$2`, and removes the folder `$1`. */
+const sweep = 'read -r _; [ -d "$1" ] || exit; kill -QUIT "$(head -n 1 "$2")"; sleep 1; rm -rf "$1"';
+
+/** An empty PostgreSQL that lives as long as this process. */
+async function scratchDatabase(ports: LogPorts, stack: ShutdownStack): Promise<Database> {
+  const directory = await openTemporaryDirectory();
+  stack.push('scratch directory', () => directory.release());
+  const folder = directory.inside(postgresFolder);
+  spawn('/bin/sh', ['-c', sweep, 'sh', directory.path, `${folder}/cluster/postmaster.pid`], {
+    detached: true,
+    stdio: ['pipe', 'ignore', 'ignore'],
+  })
+    .on('error', (error) => ports.logger.warn({ error: error.message }, `if verify is killed, ${directory.path} stays until its next run`))
+    .unref();
+  const postgres = await startEmbeddedPostgres({ directory: folder, ...ports, environment: readProgramSearch() });
+  stack.push('scratch PostgreSQL', () => postgres.stop());
+  const database = await openDatabase(postgres.connection, { logger: ports.logger });
+  stack.push('scratch database', () => database.close());
+  // Queries of pages read the table of checkpoints.
+  await migrate(database);
+  return database;
+}
+
+/** The PostgreSQL of a data directory. Where it does not run, this starts it and keeps the directory locked. */
+export async function ownDatabase(
+  { dataDirectory, logEngine }: Pick<Config, 'dataDirectory' | 'logEngine'>,
+  ports: LogPorts,
+  stack: ShutdownStack,
+): Promise<DatabaseTarget | undefined> {
+  if (logEngine !== 'lmdb') return undefined;
+  const directory = await openDataDirectory(dataDirectory).catch((error: unknown) => {
+    if (error instanceof DirectoryInUse) return undefined;
+    throw error;
+  });
+  if (directory === undefined) return findEmbeddedPostgres(`${dataDirectory}/postgres`);
+  stack.push('data directory', () => directory.release());
+  const folder = directory.inside(postgresFolder);
+  if ((await findEmbeddedPostgres(folder)) === undefined) return undefined;
+  const postgres = await startEmbeddedPostgres({ directory: folder, ...ports, environment: readProgramSearch() });
+  stack.push('PostgreSQL', () => postgres.stop());
+  return postgres.connection;
+}

@@ -1,0 +1,94 @@
+import assert from 'node:assert/strict';
+import { closeSync, openSync, readSync, statfsSync, unlinkSync, writeSync } from 'node:fs';
+import { join } from 'node:path';
+import { StringDecoder } from 'node:string_decoder';
+import { systemRandom } from '../../platform/random.ts';
+
+/** The disk may be that of the log, which must not get full. */
+const freeBytesMin = 1024 ** 3;
+
+/** Of each run that is being merged, so much is in memory. */
+const bytesPerRead = 8 * 1024;
+
+/** A file without a name: it goes with the process, however that ends. */
+export interface Spill {
+  /** Puts lines away. What it returns reads them again, once. */
+  put(lines: readonly string[]): Generator<string, undefined>;
+  close(): void;
+}
+
+/** The file is made when it is needed, in the first folder that has room. Without room, lines stay in memory, and `onFull` is told once. */
+export function createSpill(folders: readonly string[], onFull?: () => void): Spill {
+  let file: ReturnType<typeof openIn>;
+  let size = 0;
+  let isFull = false;
+
+  function write(bytes: Buffer): boolean {
+    file ??= openIn(folders);
+    try {
+      return file !== undefined && hasRoom(file.folder) && writeSync(file.descriptor, bytes, 0, bytes.length, size) === bytes.length;
+    } catch {
+      return false;
+    }
+  }
+
+  return {
+    put(lines) {
+      const bytes = Buffer.from(`${lines.join('\n')}\n`);
+      if (!isFull && write(bytes)) {
+        size += bytes.length;
+        return linesOf(chunksOfFile(file!.descriptor, size - bytes.length, size));
+      }
+      if (!isFull) onFull?.();
+      isFull = true;
+      return linesOf(chunksOf(bytes));
+    },
+    close() {
+      if (file) closeSync(file.descriptor);
+    },
+  };
+}
+
+function* linesOf(chunks: Iterable<Buffer>): Generator<string, undefined> {
+  const decoder = new StringDecoder();
+  let rest = '';
+  for (const chunk of chunks) {
+    const lines = (rest + decoder.write(chunk)).split('\n');
+    rest = lines.pop()!;
+    yield* lines;
+  }
+}
+
+function* chunksOfFile(descriptor: number, start: number, end: number): Generator<Buffer> {
+  const chunk = Buffer.allocUnsafe(bytesPerRead);
+  for (let at = start; at < end;) {
+    const length = readSync(descriptor, chunk, 0, Math.min(bytesPerRead, end - at), at);
+    assert(length > 0, 'a temporary file was cut short');
+    at += length;
+    yield chunk.subarray(0, length);
+  }
+}
+
+function* chunksOf(bytes: Buffer): Generator<Buffer> {
+  for (let at = 0; at < bytes.length; at += bytesPerRead) yield bytes.subarray(at, at + bytesPerRead);
+}
+
+function openIn(folders: readonly string[]): { readonly descriptor: number; readonly folder: string } | undefined {
+  for (const folder of folders) {
+    const path = join(folder, `starling-verify-${Buffer.from(systemRandom.bytes(8)).toString('hex')}`);
+    try {
+      if (!hasRoom(folder)) continue;
+      const descriptor = openSync(path, 'wx+', 0o600);
+      unlinkSync(path);
+      return { descriptor, folder };
+    } catch {
+      // It is missing, or may only be read.
+    }
+  }
+  return undefined;
+}
+
+function hasRoom(folder: string): boolean {
+  const { bavail, bsize } = statfsSync(folder);
+  return bavail * bsize >= freeBytesMin;
+}
