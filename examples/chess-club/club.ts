@@ -24,8 +24,8 @@ const join: CommandEntry<Join, Player, string> = {
   type: 'Join',
   format: 3,
   parse: (body) => parsed(body['name'], (name) => ({ type: 'Join', name })),
-  wish: ({ name }) => [name],
-  topic: () => undefined,
+  fingerprintFields: ({ name }) => [name],
+  conflictKey: () => undefined,
   decide: ({ name }, player) => (player.isMember ? reject('already-a-member') : accept({ type: 'Joined', name })),
 };
 const changes = { Joined: (player: Player) => void (player.isMember = true) };
@@ -55,5 +55,5 @@ export const club: Application = {
   eventTypes: { ...machineEvents, Joined: eventAbout<Joined>('Joined', 'name', 1) },
   decider: deciderOf<Player>([{ initial: { isMember: false }, commands: [join], rejections: ['already-a-member'], changes }]),
   projections: [projectionOf({ name: 'club', schema: 'club', version: 1, tables: [members] })],
-  loadFace: async () => ({ api: { typeDefs, resolvers: [{ Query, Mutation }] } }),
+  loadApi: async () => ({ api: { typeDefs, resolvers: [{ Query, Mutation }] } }),
 };

@@ -108,12 +108,12 @@ export interface CommandEntry<Wish extends { readonly type: string }, State, No 
    * What the user wants, to recognise a command that is sent again. Its hash is stored, so it never changes. Without secrets (a password hash),
    * what the sender makes up for each try (a new id), and what was looked up on the way.
    */
-  wish(command: Wish): readonly unknown[];
+  fingerprintFields(command: Wish): readonly unknown[];
   /**
    * What it is about; undefined for all of the user. Commands about different things never change what is decided on each other, in any
    * order: so they can be decided on the same state.
    */
-  topic(command: Wish): string | undefined;
+  conflictKey(command: Wish): string | undefined;
   /** Pure. Facts about other users were looked up by the gateway, and travel inside the command. */
   decide(command: Wish, state: State): Decision<No>;
   /** What its answer names. `recorded`: for a command that comes again, the events of the first time. */
@@ -139,8 +139,8 @@ export function reject<No extends string>(rejection: No): Decision<No> {
 
 /** Says whether two commands want the same: 66 bits of SHA-256 as 11 characters of base64url. */
 export function fingerprintOf(command: Command, decider: Decider): string {
-  const wish = [command.type, ...entryOf(command, decider).wish(command)];
-  return hash('sha256', JSON.stringify(wish), 'base64url').slice(0, 11);
+  const fingerprintFields = [command.type, ...entryOf(command, decider).fingerprintFields(command)];
+  return hash('sha256', JSON.stringify(fingerprintFields), 'base64url').slice(0, 11);
 }
 
 // Parts of commands as they come from another node, or from a user.

@@ -16,15 +16,15 @@ import { mediaRoutes } from './media/routes.ts';
 
 /** What the network serves beside GraphQL. `site`: the folder of the pages that were built. */
 export function networkRoutes(services: NetworkServices, site?: string, mediaUrl?: string): Routes {
-  return async (app, { answerOperation, admit, ready, askerOf }) => {
+  return async (app, { answerOperation, admit, ready, clientInfoOf }) => {
     app.get('/graphql/schema.graphql', (_, reply) => reply.type('text/plain; charset=utf-8').send(readSchemaText()));
     addGraphiqlRoutes(app);
     await app.register(exportRoutes(services));
     addManifestRoute(app, services.about);
     await addRestRoutes(app, { services, answerOperation, admit, ready });
-    await app.register(mediaRoutes(services, askerOf));
+    await app.register(mediaRoutes(services, clientInfoOf));
     const forApps = [...oauthRoutes, ...instanceRoutes, ...wellKnownRoutes, ...pushRoutes, ...eventStreamRoutes(app, services.siblings)];
-    await app.register(mastodonRoutes(services, { admit, askerOf }, forApps));
+    await app.register(mastodonRoutes(services, { admit, clientInfoOf }, forApps));
     await addSiteRoutes(app, { folder: site, about: services.about, ask: answerOperation, admit, publicUrl: services.publicUrl, mediaUrl });
   };
 }

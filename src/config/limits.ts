@@ -72,7 +72,7 @@ export const limits = {
   /** Mails of one kind that can be asked for in an hour, for one account. */
   mailsPerAccountMax: 3,
   /** The same from one network, and confirmations to one mailbox: a school shares both. */
-  mailsPerAskerMax: 100,
+  mailsPerClientMax: 100,
   /** How long a mail without a secret link is tried. */
   mailKeptMs: 2 * 24 * 3_600_000,
   /** How long links are good. Mails and commands say it in words. */

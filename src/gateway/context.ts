@@ -67,12 +67,12 @@ export interface GatewayContext {
   readonly services: GatewayServices;
   readonly session: SignedIn | null;
   readonly viewerId: UserId | null;
-  readonly asker: Asker;
+  readonly clientInfo: ClientInfo;
   readonly loaders: unknown;
 }
 
 /** Where a client is, and where it finds us. */
-export interface Asker {
+export interface ClientInfo {
   /** Address of the client, for rate limits alone; never logged. */
   readonly address: string;
   /** What the client calls itself: `User-Agent`. */
@@ -81,9 +81,9 @@ export interface Asker {
   readonly publicUrl: string;
 }
 
-export function createContext(services: GatewayServices, session: SignedIn | null, asker: Asker): GatewayContext {
+export function createContext(services: GatewayServices, session: SignedIn | null, clientInfo: ClientInfo): GatewayContext {
   const viewerId = session?.userId ?? null;
-  return { services, session, viewerId, asker, loaders: services.Loaders && new services.Loaders(services as never, viewerId) };
+  return { services, session, viewerId, clientInfo, loaders: services.Loaders && new services.Loaders(services as never, viewerId) };
 }
 
 /** What became of a command. Every other end is thrown. */

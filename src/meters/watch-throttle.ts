@@ -1,21 +1,21 @@
 import type { Clock } from '../platform/clock.ts';
-import { createPace } from '../platform/throttle.ts';
-import type { Pace } from '../platform/throttle.ts';
+import { createThrottle } from '../platform/throttle.ts';
+import type { Throttle } from '../platform/throttle.ts';
 import type { Stop, Transport } from '../transport/transport.ts';
 import { subscribeActivity } from './activity-reports.ts';
 
 /** The pace for jobs, by what all gateways report: they share the log and the database with this node. */
-export async function watchPace(ports: {
+export async function watchThrottle(ports: {
   readonly transport: Transport;
   readonly space: string;
   readonly clock: Clock;
-}): Promise<Pace & { readonly stop: Stop }> {
-  const pace = createPace(ports.clock, () => performance.eventLoopUtilization().active);
+}): Promise<Throttle & { readonly stop: Stop }> {
+  const throttle = createThrottle(ports.clock, () => performance.eventLoopUtilization().active);
   const secondsOfNodes = new Map<string, number>();
   const stop = await subscribeActivity(ports, ({ nodeId, times, servedSeconds = times.gateway.seconds }) => {
     const before = secondsOfNodes.get(nodeId) ?? servedSeconds;
     secondsOfNodes.set(nodeId, servedSeconds);
-    if (servedSeconds > before) pace.served((servedSeconds - before) * 1_000);
+    if (servedSeconds > before) throttle.served((servedSeconds - before) * 1_000);
   });
-  return { ...pace, stop };
+  return { ...throttle, stop };
 }

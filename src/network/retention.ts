@@ -2,7 +2,7 @@ import type { GatewayServices } from '../gateway/context.ts';
 import { repeat } from '../platform/repeat.ts';
 import { live } from './model/live-schema.ts';
 import { deleteIdleApps } from './identity/oauth/idle-apps.ts';
-import { mailsState, stateTables } from './state-tables.ts';
+import { mailsState, allStateTables } from './state-tables.ts';
 import type { StateTable } from './state-tables.ts';
 
 // No event reaches the tables that are kept beside the log. So what has expired in them, or belongs to a deleted account, is deleted here.
@@ -10,14 +10,14 @@ import type { StateTable } from './state-tables.ts';
 type Ports = Pick<GatewayServices, 'database' | 'clock' | 'logger' | 'metrics'>;
 
 /** Returns what stops it. */
-export function sweepLeftovers(ports: Ports): () => Promise<void> {
+export function startRetention(ports: Ports): () => Promise<void> {
   const failure = 'what has expired, or belongs to deleted accounts, could not be deleted: it is tried every minute';
-  return repeat(ports, { firstMs: 1_000, everyMs: 60_000, failure }, () => deleteLeftovers(ports));
+  return repeat(ports, { firstMs: 1_000, everyMs: 60_000, failure }, () => applyRetention(ports));
 }
 
-export async function deleteLeftovers(ports: Ports): Promise<void> {
+export async function applyRetention(ports: Ports): Promise<void> {
   const { database, logger, metrics } = ports;
-  for (const table of stateTables) {
+  for (const table of allStateTables) {
     const count = await deleteExpired(ports, table);
     if (table !== mailsState) continue;
     metrics.mails.inc({ outcome: 'expired' }, count);
@@ -27,7 +27,7 @@ export async function deleteLeftovers(ports: Ports): Promise<void> {
 
   // A backup may come before the read model is made.
   if ((await database.query({ text: `select where to_regclass('${live}.absences') is null` })).length > 0) return;
-  for (const { name, onAccountDeletion } of stateTables) {
+  for (const { name, onAccountDeletion } of allStateTables) {
     if (typeof onAccountDeletion === 'string') continue;
     await database.query({
       text: `delete from ${name} where ${onAccountDeletion.deleteBy} in (select user_id from ${live}.absences where state <> 'suspended')`,

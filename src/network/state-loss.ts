@@ -2,7 +2,7 @@ import { LogCorrupt } from '../events/event-log.ts';
 import type { EventLog } from '../events/event-log.ts';
 import { runsStream } from '../events/ids.ts';
 import type { Logger } from '../platform/logger.ts';
-import type { KeptTables } from '../projections/migrate.ts';
+import type { StateTableSql } from '../projections/migrate.ts';
 import type { Session } from '../projections/postgres/database.ts';
 import { describeState } from './state-tables.ts';
 
@@ -12,7 +12,7 @@ import { describeState } from './state-tables.ts';
 /** After this time, restoring a backup would probably lose more than it brings back. */
 const warningDays = 7;
 
-export const stateOriginTable: KeptTables = {
+export const stateOriginTable: StateTableSql = {
   name: 'origin of the state tables',
   schema: 'starling',
   sql: `

@@ -1,5 +1,5 @@
 // The tables that cannot be rebuilt from the event log. Backups, `log copy`, the cleanup job, the help texts and docs/data.md all derive from this
-// list, and a test fails if the database has a table that is missing here. The SQL that creates a table stays with its feature (`keptTables`).
+// list, and a test fails if the database has a table that is missing here. The SQL that creates a table stays with its feature (`stateTables`).
 
 export interface StateTable {
   /** Qualified with the schema. */
@@ -50,7 +50,7 @@ export const uploadsState: StateTable = {
 };
 
 /** Rows are restored in this order, so list a table after the tables that it references. */
-export const stateTables: readonly StateTable[] = [
+export const allStateTables: readonly StateTable[] = [
   sessionsState,
   {
     name: 'starling.log_in_attempts',
@@ -271,6 +271,6 @@ export const bookkeepingTables: readonly string[] = [
 ];
 
 /** Lists the contents of tables for a message. By default, these are the tables that are worth restoring from a backup. */
-export function describeState(tables: readonly StateTable[] = stateTables.filter(({ backup }) => backup !== 'none')): string {
+export function describeState(tables: readonly StateTable[] = allStateTables.filter(({ backup }) => backup !== 'none')): string {
   return tables.map(({ description }) => description).join('; ');
 }

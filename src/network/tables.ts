@@ -100,7 +100,7 @@ export const networkProjection = projectionOf({
   formerSchemas: ['network', 'network2', 'network3', 'network4'],
   version: tablesVersion,
   tables,
-  sequels: [movingOfFollows],
+  afterBatch: [movingOfFollows],
   cleanUp: departuresOf(tables),
 });
 
@@ -110,7 +110,7 @@ export const projections: NonEmpty<Projection> = [networkProjection, statisticsP
 export const projectionNames = projections.map(({ name }) => name);
 
 /** What is kept beside the sessions, and not built from the log. */
-export const keptTables = [
+export const stateTables = [
   // Declare each new table in `state-tables.ts` too.
   proofsOfSessions,
   challengesTable,

@@ -18,7 +18,7 @@ import type { Clock } from '../platform/clock.ts';
 import type { CommandClient } from '../actors/command-client.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import type { Siblings } from '../gateway/siblings.ts';
-import type { KeptTables } from '../projections/migrate.ts';
+import type { StateTableSql } from '../projections/migrate.ts';
 
 /** What runs on the machine: the network (`network.ts`), or something else. */
 export interface Application {
@@ -26,11 +26,11 @@ export interface Application {
   readonly decider: Decider;
   /** Its read models. Nodes tell each other the version of the first. */
   readonly projections: NonEmpty<Projection>;
-  readonly keptTables?: readonly KeptTables[];
+  readonly stateTables?: readonly StateTableSql[];
   /** Starts what works beside the projections, on the nodes that have this role. */
   startWorkers?(ports: WorkerPorts, config: Config, stack: ShutdownStack): Promise<void>;
   /** Called only on gateways, while the other parts start: GraphQL takes longest to load. */
-  loadFace(): Promise<Face>;
+  loadApi(): Promise<ApiModule>;
 }
 
 export interface WorkerPorts {
@@ -45,15 +45,15 @@ export interface WorkerPorts {
 }
 
 /** What clients see of an application. */
-export interface Face {
+export interface ApiModule {
   readonly api: Api;
   /** SQL of a boolean over a row of `starling.sessions`: has the log ended it? */
   readonly isSessionEnded?: string;
   /** Starts what its resolvers need beyond the services of the machine. */
-  start?(machine: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedFace>;
+  start?(machine: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedApi>;
 }
 
-export interface StartedFace {
+export interface StartedApi {
   readonly services: GatewayServices;
   readonly routes?: Routes;
   readonly socketRoute?: SocketRoute;

@@ -6,7 +6,7 @@ import type { ShutdownStack } from './shutdown-stack.ts';
 
 /** Loads the modules of a gateway, which take longest of all. Returns what starts it. */
 export async function loadGateway(application: Application) {
-  const [{ startGateway }, face] = await Promise.all([import('./start-gateway.ts'), application.loadFace()]);
+  const [{ startGateway }, face] = await Promise.all([import('./start-gateway.ts'), application.loadApi()]);
   return (ports: Omit<GatewayPorts, 'cluster'> & { readonly membership: MembersView }, config: Config, stack: ShutdownStack) => {
     const { membership, transport, database, log } = ports;
     const cluster = {

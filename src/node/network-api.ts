@@ -26,7 +26,7 @@ import { createTrackerStore } from '../network/reporting/trackers/store.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import { applyOperatorChanges } from '../network/identity/accounts/issuers.ts';
 import { isEnded } from '../network/identity/accounts/ended-sessions.ts';
-import type { Face, GatewayPorts, StartedFace } from './application.ts';
+import type { ApiModule, GatewayPorts, StartedApi } from './application.ts';
 import { networkApi } from '../api/graphql/api.ts';
 import { createReadModel } from '../network/read-model.ts';
 import { streamingSocket } from '../api/mastodon/streaming/socket.ts';
@@ -42,9 +42,9 @@ import { startSweeper } from '../network/instance/media/sweeper.ts';
 /** Where the build puts the pages of `web/`. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
 
-export const networkFace: Face = { api: networkApi, isSessionEnded: isEnded, start };
+export const networkApiModule: ApiModule = { api: networkApi, isSessionEnded: isEnded, start };
 
-async function start(machine: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedFace> {
+async function start(machine: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedApi> {
   const { database, logId, metrics, sessions, throughput, siblings = alone } = machine;
   const readModel = createReadModel(database, logId);
   const about = createAbout(ports);

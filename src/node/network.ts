@@ -1,22 +1,22 @@
 import { createSources } from '../network/reporting/trackers/sources/sources.ts';
-import { sweepLeftovers } from '../network/retention.ts';
+import { startRetention } from '../network/retention.ts';
 import { eventTypes } from '../network/events.ts';
 import { decider } from '../network/commands.ts';
 import { startTrackerWorker } from '../network/reporting/trackers/worker.ts';
 import type { Application } from './application.ts';
-import { keptTables, projections } from '../network/tables.ts';
+import { stateTables, projections } from '../network/tables.ts';
 
 /** The network, as the machine takes it. */
 export const network: Application = {
   eventTypes,
   decider,
   projections,
-  keptTables,
+  stateTables,
   async startWorkers(ports, config, stack) {
-    stack.push('sweeper of leftovers', sweepLeftovers(ports));
+    stack.push('sweeper of leftovers', startRetention(ports));
     const sourceOf = createSources(config.sources, ports);
     const trackers = startTrackerWorker({ ...ports, node: ports.nodeId, sourceOf, keepDays: config.keepDays });
     stack.push('trackers', () => trackers.stop());
   },
-  loadFace: async () => (await import('./network-api.ts')).networkFace,
+  loadApi: async () => (await import('./network-api.ts')).networkApiModule,
 };

@@ -21,8 +21,8 @@ import { systemRandom } from '../platform/random.ts';
 import type { Role } from '../config/settings.ts';
 import { startActivityReports } from '../meters/activity-reports.ts';
 import { startMeters } from '../meters/meter-reports.ts';
-import { watchPace } from '../meters/watch-throttle.ts';
-import type { Pace } from '../platform/throttle.ts';
+import { watchThrottle } from '../meters/watch-throttle.ts';
+import type { Throttle } from '../platform/throttle.ts';
 import { measureTransport } from '../transport/transport.ts';
 import type { Transport } from '../transport/transport.ts';
 import { rolesOfMain } from './cores/plan.ts';
@@ -70,7 +70,7 @@ export interface Node {
   readonly actors: ActorHost | undefined;
   readonly commands: CommandClient;
   /** For long jobs. */
-  readonly pace: Pace;
+  readonly throttle: Throttle;
   /** May a load balancer send clients here? */
   readonly ready: () => Promise<Readiness>;
   /** Address of the gateway, if there is one. */
@@ -118,8 +118,8 @@ export async function startNode(application: Application, config: Config, option
   stack.push('meters', () => meters.stop());
   const activity = startActivityReports({ transport, space, nodeId: id, clock, metrics });
   stack.push('reports of activity', () => activity.stop());
-  const pace = await watchPace({ transport, space, clock });
-  stack.push('pace of jobs', () => pace.stop());
+  const throttle = await watchThrottle({ transport, space, clock });
+  stack.push('throttle of jobs', () => throttle.stop());
   let actors: ActorHost | undefined;
   const describe = () => actors ?? { activeActors: 0, commandsAnswered: 0 };
   const membership = await joinCluster(
@@ -138,7 +138,7 @@ export async function startNode(application: Application, config: Config, option
     bareTransport,
     space,
     meters,
-    pace,
+    throttle,
     membership,
     clock,
     random,
@@ -186,7 +186,7 @@ export async function startNode(application: Application, config: Config, option
       ...ports,
       roles: ownRoles,
       ...(options.beforeServing && { beforeServing: options.beforeServing }),
-      keptTables: application.keptTables ?? [],
+      stateTables: application.stateTables ?? [],
       isAlone: natsUrl === undefined,
       databaseConnections: workers?.plan.connections.main ?? databaseConnections,
       onApplied,

@@ -3,7 +3,7 @@ import type { Role } from '../config/settings.ts';
 import type { EventLog } from '../events/event-log.ts';
 import type { Logger } from '../platform/logger.ts';
 import type { Metrics } from '../platform/metrics.ts';
-import type { Pace } from '../platform/throttle.ts';
+import type { Throttle } from '../platform/throttle.ts';
 import type { CaughtUp } from '../projections/runner/caught-up.ts';
 import { createCaughtUp } from '../projections/runner/caught-up.ts';
 import {
@@ -29,7 +29,7 @@ import { readProjectionStatuses } from '../projections/runner/statuses.ts';
 import type { ProjectionStatus } from '../projections/runner/statuses.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
 import type { Positions } from '../projections/runner/checkpoints.ts';
-import type { KeptTables } from '../projections/migrate.ts';
+import type { StateTableSql } from '../projections/migrate.ts';
 
 /** A projection gives up a batch without an answer for this long. It holds thousands of rows, and a busy server may need some time. */
 const batchAnswerMs = 30_000;
@@ -53,14 +53,14 @@ export interface ReadSidePorts {
   readonly nodeId: string;
   readonly log: EventLog;
   readonly projections: readonly Projection[];
-  readonly keptTables?: readonly KeptTables[];
+  readonly stateTables?: readonly StateTableSql[];
   readonly roles: readonly Role[];
   /** The most connections to PostgreSQL. */
   readonly databaseConnections: number;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly metrics: Metrics;
-  readonly pace?: Pace;
+  readonly throttle?: Throttle;
   /** Told how many events a projection has just applied. */
   readonly onApplied: (events: number) => void;
   /** No other node serves requests. */
@@ -77,11 +77,11 @@ export interface ReadSidePorts {
 
 /** Opens the database, brings it up to date, and runs the projections where that is this node's role. @throws {DatabaseUnavailable} with the cure. */
 export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts, stack: ShutdownStack): Promise<ReadSide> {
-  const { log, projections, keptTables = [], roles, clock, logger } = ports;
+  const { log, projections, stateTables = [], roles, clock, logger } = ports;
   const share = shareConnections(ports);
   const database = await openDatabase(target, { logger, clock, poolSize: share.requests });
   stack.push('database', () => database.close());
-  await migrate(database, keptTables).catch((cause: unknown) => {
+  await migrate(database, stateTables).catch((cause: unknown) => {
     throw 'url' in target ? explainAddress(cause) : cause;
   });
   // A replay is the cure of rows that are ahead, so a node that only runs jobs takes them.
@@ -99,7 +99,7 @@ export async function openReadSide(target: DatabaseTarget, ports: ReadSidePorts,
   const running = roles.includes('projections')
     ? await startProjections(target, { ...ports, caughtUp, isAwaited, poolSize: share.projections }, stack)
     : [];
-  const restore = async () => roles.length > 0 && makeMissingTables(database, { projections, keptTables, logId: log.id, logger });
+  const restore = async () => roles.length > 0 && makeMissingTables(database, { projections, stateTables, logId: log.id, logger });
   const watch = await watchDatabase({ database, clock, logger, caughtUp, projections: running, restore });
   stack.push('watch of the database', () => watch.stop());
   return { database, positions, caughtUp, projections, running };

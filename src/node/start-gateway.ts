@@ -12,11 +12,11 @@ import { createPostgresSessions } from '../gateway/sessions/sessions-postgres.ts
 import { attachWebSocket } from '../gateway/websocket/websocket.ts';
 import { subscribeMeters } from '../meters/meter-reports.ts';
 import type { ShutdownStack } from './shutdown-stack.ts';
-import type { Face, GatewayPorts } from './application.ts';
+import type { ApiModule, GatewayPorts } from './application.ts';
 
 /** The wiring of the gateway: a file of its own, so that its many modules are loaded while PostgreSQL starts. */
 export async function startGateway(
-  face: Face,
+  face: ApiModule,
   ports: GatewayPorts,
   config: Config,
   stack: ShutdownStack,

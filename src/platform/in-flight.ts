@@ -1,5 +1,5 @@
 /** Counts the work that is under way, so that closing can wait for it. */
-export interface UnderWay {
+export interface InFlight {
   readonly count: number;
   /** Returns the work itself. */
   add<W extends Promise<unknown>>(work: W): W;
@@ -7,7 +7,7 @@ export interface UnderWay {
   ended(): Promise<void>;
 }
 
-export function createUnderWay(): UnderWay {
+export function createInFlight(): InFlight {
   let waiting: (() => void)[] = [];
 
   const end = () => {

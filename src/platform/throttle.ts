@@ -3,13 +3,13 @@ import type { Clock } from './clock.ts';
 // Long jobs give way to people. While somebody is being served they take small steps, so that no request waits long for one, and rest in between:
 // the longer, the more requests are in progress. With nobody there they run at full speed.
 
-export interface Pace {
+export interface Throttle {
   /** Has somebody been served lately? */
   isGentle(): boolean;
   restMsAfter(workedMs: number): number;
 }
 
-export const fullSpeed: Pace = { isGentle: () => false, restMsAfter: () => 0 };
+export const fullSpeed: Throttle = { isGentle: () => false, restMsAfter: () => 0 };
 
 /** Whoever has asked for a page reads it, and then asks again. */
 const presentMs = 30_000;
@@ -52,7 +52,7 @@ function growthOf(sum: () => number): () => number {
 const thread = { busyMax: 0.7, restMax: 15 };
 
 /** `busyMs`: how long this thread has worked so far. `served`: tells that requests were answered, which took so long together. */
-export function createPace(clock: Clock, busyMs = () => 0): Pace & { served(ms: number): void } {
+export function createThrottle(clock: Clock, busyMs = () => 0): Throttle & { served(ms: number): void } {
   let told: { readonly at: number; readonly ms: number }[] = [];
   const lately = () => told.filter(({ at }) => clock.monotonicMs() - at < windowMs);
   const busySince = growthOf(busyMs);
@@ -79,7 +79,11 @@ export const machineRestMax = { lowPriority: 5, idleClass: 3 };
  * For a job of low priority in a process of its own, which hears no reports. Priority alone does not protect requests: it counts only within one
  * session or container. `idleMs`, `usualMs`: sums over all cores so far.
  */
-export function createMachinePace(clock: Clock, times: { idleMs(): number; usualMs(): number }, most = machineRestMax.lowPriority): Pace {
+export function createMachineThrottle(
+  clock: Clock,
+  times: { idleMs(): number; usualMs(): number },
+  most = machineRestMax.lowPriority,
+): Throttle {
   const [idleSince, usualSince] = [growthOf(times.idleMs), growthOf(times.usualMs)];
   const rest = followLoad(clock, most, (ms) => {
     const [idle, usual] = [idleSince() / ms, usualSince() / ms];
@@ -97,14 +101,14 @@ const stepMs = 3;
 /** To be awaited often in a loop. It returns nothing until a rest is due, so that it costs next to nothing. */
 export type GiveWay = () => Promise<void> | undefined;
 
-export function createGiveWay(pace: Pace, clock: Clock): GiveWay {
+export function createGiveWay(throttle: Throttle, clock: Clock): GiveWay {
   let since: number | undefined;
   const rest = async (workedMs: number) => {
-    await clock.sleep(pace.restMsAfter(workedMs));
+    await clock.sleep(throttle.restMsAfter(workedMs));
     since = clock.monotonicMs();
   };
   return () => {
-    if (!pace.isGentle()) return (since = undefined);
+    if (!throttle.isGentle()) return (since = undefined);
     const now = clock.monotonicMs();
     since ??= now;
     return now - since < stepMs ? undefined : rest(now - since);

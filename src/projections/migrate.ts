@@ -11,13 +11,13 @@ const advisoryLock = 7_254_113_001;
  * Tables that are kept beside the sessions, and not built from the log. This is the way to make all new ones: older nodes pass over them, while they would
  * refuse a numbered migration. `sql` runs once for each `name`. It only adds, with `if not exists`, since earlier versions made some without a record.
  */
-export interface KeptTables {
+export interface StateTableSql {
   readonly name: string;
   readonly schema: string;
   readonly sql: string;
 }
 
-const sessionDetails: KeptTables = {
+const sessionDetails: StateTableSql = {
   name: 'details of sessions',
   schema: 'starling',
   sql: `alter table starling.sessions
@@ -28,7 +28,7 @@ const sessionDetails: KeptTables = {
     add column if not exists last_used_at bigint`,
 };
 
-const sessionApps: KeptTables = {
+const sessionApps: StateTableSql = {
   name: 'apps of sessions',
   schema: 'starling',
   sql: 'alter table starling.sessions add column if not exists app jsonb',
@@ -38,7 +38,7 @@ const sessionApps: KeptTables = {
  * Brings the shared schema `starling` up to date, all or nothing, one process at a time.
  * @throws {Error} with the cure, when a newer Starling has been here, or when a migration is not the one that ran.
  */
-export async function migrate(database: Database, kept: readonly KeptTables[] = []): Promise<void> {
+export async function migrate(database: Database, kept: readonly StateTableSql[] = []): Promise<void> {
   const ours = await readMigrations();
   // A new index over many rows takes its time.
   await database.transaction({ unlimited: true }, async (session) => {
@@ -74,7 +74,7 @@ export async function migrate(database: Database, kept: readonly KeptTables[] = 
   });
 }
 
-async function addKept(session: Session, kept: readonly KeptTables[]): Promise<void> {
+async function addKept(session: Session, kept: readonly StateTableSql[]): Promise<void> {
   await session.query({ text: 'create table if not exists starling.additions (name text primary key, schema text not null)' });
   // A schema that somebody has dropped is made again.
   const done = await session.query<{ name: string }>({

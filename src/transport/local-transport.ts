@@ -1,8 +1,8 @@
 import { endsWithin } from '../platform/clock.ts';
 import type { Clock } from '../platform/clock.ts';
 import type { Logger } from '../platform/logger.ts';
-import { createUnderWay } from '../platform/in-flight.ts';
-import type { UnderWay } from '../platform/in-flight.ts';
+import { createInFlight } from '../platform/in-flight.ts';
+import type { InFlight } from '../platform/in-flight.ts';
 import { createReceivers } from './receivers.ts';
 import type { Receivers } from './receivers.ts';
 import { assertPattern, assertSubject } from './subject-pattern.ts';
@@ -14,7 +14,7 @@ interface Receiver<Handler> {
   /** Empty for subscribers: each of them gets every message. */
   readonly queue: string | undefined;
   readonly handler: Handler;
-  readonly running: UnderWay;
+  readonly running: InFlight;
   stopped: boolean;
 }
 
@@ -88,9 +88,9 @@ export function createLocalTransport({ clock, logger }: { clock: Clock; logger?:
   return {
     name: 'local',
     request,
-    respond: (subject, queue, handler) => receive(responders, { subject, queue, handler, running: createUnderWay(), stopped: false }),
+    respond: (subject, queue, handler) => receive(responders, { subject, queue, handler, running: createInFlight(), stopped: false }),
     publish,
-    subscribe: (subject, handler) => receive(subscribers, { subject, queue: '', handler, running: createUnderWay(), stopped: false }),
+    subscribe: (subject, handler) => receive(subscribers, { subject, queue: '', handler, running: createInFlight(), stopped: false }),
     connected: () => closing === undefined,
     losses: () => 0,
     close: () => (closing ??= drain()),

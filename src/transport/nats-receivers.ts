@@ -3,8 +3,8 @@ import type { Msg, NatsConnection, NatsError } from 'nats';
 import { endsWithin } from '../platform/clock.ts';
 import type { Clock } from '../platform/clock.ts';
 import type { Logger } from '../platform/logger.ts';
-import { createUnderWay } from '../platform/in-flight.ts';
-import type { UnderWay } from '../platform/in-flight.ts';
+import { createInFlight } from '../platform/in-flight.ts';
+import type { InFlight } from '../platform/in-flight.ts';
 import type { NatsMessages } from './nats-messages.ts';
 import { assertPattern } from './subject-pattern.ts';
 import { TransportUnreachable, requestsRunningMax, transportDrainMs } from './transport.ts';
@@ -24,7 +24,7 @@ export function createNatsReceivers(
   const stops = new Set<Stop>();
 
   /** `handle` must not throw: it runs inside the parser of the connection. `running`: the handlers that stopping waits for. */
-  async function receive(subject: string, queue: string | undefined, running: UnderWay, handle: (raw: Msg) => void): Promise<Stop> {
+  async function receive(subject: string, queue: string | undefined, running: InFlight, handle: (raw: Msg) => void): Promise<Stop> {
     assertPattern(subject);
     let refused: NatsError | undefined;
     const subscription = connection.subscribe(subject, {
@@ -70,7 +70,7 @@ export function createNatsReceivers(
 
   return {
     respond(subject, queue, handler) {
-      const running = createUnderWay();
+      const running = createInFlight();
       return receive(subject, queue, running, (raw) => {
         const message = messages.decode(raw);
         if (message === undefined) return;
@@ -80,7 +80,7 @@ export function createNatsReceivers(
       });
     },
     subscribe: (subject, handler) =>
-      receive(subject, undefined, createUnderWay(), (raw) => {
+      receive(subject, undefined, createInFlight(), (raw) => {
         try {
           const message = messages.decode(raw);
           if (message !== undefined) handler(message, raw.subject);

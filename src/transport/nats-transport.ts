@@ -9,7 +9,7 @@ import { createNatsRequests } from '../platform/nats/nats-requests.ts';
 import { NatsUnreachable } from '../platform/nats/nats-unreachable.ts';
 import { NatsRequestFailed } from '../platform/nats/pending-requests.ts';
 import { watchConnection } from '../platform/nats/watch-connection.ts';
-import { createUnderWay } from '../platform/in-flight.ts';
+import { createInFlight } from '../platform/in-flight.ts';
 import { createNatsMessages } from './nats-messages.ts';
 import { createNatsReceivers } from './nats-receivers.ts';
 import { assertSubject } from './subject-pattern.ts';
@@ -33,7 +33,7 @@ export async function connectNats(options: NatsTransportOptions): Promise<Transp
   const requests = createNatsRequests(connection, { clock });
   const messages = createNatsMessages(connection, options);
   const receivers = createNatsReceivers(connection, messages, options);
-  const sending = createUnderWay();
+  const sending = createInFlight();
   let closing: Promise<void> | undefined;
 
   function assertOpen(): void {

@@ -76,7 +76,7 @@ function checkStream(
     const wishes = sent.filter((each) => each.commandId === commandId && fingerprintOf(each.command, decider) === fingerprint);
     assert(wishes.length > 0, `nobody wished for what ${commandId} did`);
     assert(
-      wishes.some((wish) => isDecision(wish, state, commit.events as readonly UserEvent[])),
+      wishes.some((fingerprintFields) => isDecision(fingerprintFields, state, commit.events as readonly UserEvent[])),
       `${commandId} was not decided on the state that its stream has`,
     );
     byId.set(commandId, commit);

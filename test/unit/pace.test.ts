@@ -3,14 +3,14 @@ import type { CommandClient, Wanted } from '../../src/actors/command-client.ts';
 import type { Answer } from '../../src/actors/messages.ts';
 import { syncAlong } from '../../src/operations/backup/share-disk.ts';
 import { createAbsent } from '../../src/operations/import/sending/absent.ts';
-import { gentleAheadMax, gentleUsersMax, pacedCommands } from '../../src/operations/import/sending/paced-commands.ts';
+import { gentleAheadMax, gentleUsersMax, throttledCommands } from '../../src/operations/import/sending/paced-commands.ts';
 import { runPhase } from '../../src/operations/import/sending/run-phase.ts';
 import type { LogId, UserId } from '../../src/events/ids.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { startActivityReports } from '../../src/meters/activity-reports.ts';
-import { watchPace } from '../../src/meters/watch-throttle.ts';
+import { watchThrottle } from '../../src/meters/watch-throttle.ts';
 import { createMetrics } from '../../src/platform/metrics.ts';
-import { createGiveWay, createMachinePace, createPace } from '../../src/platform/throttle.ts';
+import { createGiveWay, createMachineThrottle, createThrottle } from '../../src/platform/throttle.ts';
 import { createCaughtUp } from '../../src/projections/runner/caught-up.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 import { createLocalTransport } from '../../src/transport/local-transport.ts';
@@ -20,31 +20,31 @@ it('is gentle for a while after any gateway has served somebody, and not for pro
   const [clock, metrics] = [createManualClock(), createMetrics()];
   const ports = { clock, metrics, random: seededRandom(1), logger: silentLogger, space: 'test', nodeId: 'other' };
   const transport = createLocalTransport(ports);
-  const pace = await watchPace({ ...ports, transport });
+  const throttle = await watchThrottle({ ...ports, transport });
   const reports = startActivityReports({ ...ports, transport });
   const isGentleAfter = async (route: string, ms: number) => {
     metrics.httpSeconds.observe({ route, status: 200 }, 0.01);
     await clock.advance(ms);
-    return pace.isGentle();
+    return throttle.isGentle();
   };
   await clock.advance(2_000);
   expect(await isGentleAfter('/readyz', 2_000)).toBe(false);
   expect(await isGentleAfter('/api/v1/timelines/home', 2_000)).toBe(true);
   expect(await isGentleAfter('/metrics', 30_000)).toBe(false);
-  await Promise.all([reports.stop(), pace.stop(), transport.close()]);
+  await Promise.all([reports.stop(), throttle.stop(), transport.close()]);
 });
 
 it('lets a job rest the longer the more people wait, but never for good, and not at all without them', async () => {
   const clock = createManualClock();
-  const pace = createPace(clock);
-  const giveWay = createGiveWay(pace, clock);
+  const throttle = createThrottle(clock);
+  const giveWay = createGiveWay(throttle, clock);
   const rests = async () => {
     await giveWay();
     await clock.advance(10);
     return giveWay() !== undefined;
   };
   expect(await rests()).toBe(false);
-  const [few, many, crowd] = [10, 4_000, 1e9].map((ms) => (pace.served(ms), pace.restMsAfter(10)));
+  const [few, many, crowd] = [10, 4_000, 1e9].map((ms) => (throttle.served(ms), throttle.restMsAfter(10)));
   expect(few).toBeLessThan(0.1);
   // Two requests in progress leave a job a quarter of the time.
   expect(many).toBeCloseTo(30, 0);
@@ -55,15 +55,15 @@ it('lets a job rest the longer the more people wait, but never for good, and not
 it('lets a job rest at once when its own thread is full, before requests are late', async () => {
   const clock = createManualClock();
   let busyMs = 0;
-  const pace = createPace(clock, () => busyMs);
+  const throttle = createThrottle(clock, () => busyMs);
   const restAfter = async (tenths: number, share: number) => {
     for (let tenth = 0; tenth < tenths; tenth++) {
       await clock.advance(100);
       busyMs += 100 * share;
-      pace.served(1);
-      pace.restMsAfter(1);
+      throttle.served(1);
+      throttle.restMsAfter(1);
     }
-    return pace.restMsAfter(1);
+    return throttle.restMsAfter(1);
   };
   expect(await restAfter(10, 0.6)).toBeLessThan(0.1);
   expect(await restAfter(8, 0.75)).toBeGreaterThan(3);
@@ -74,15 +74,15 @@ it('lets a job rest at once when its own thread is full, before requests are lat
 it('lets a job in a process of its own rest while others fill the machine, and not while it fills the machine itself', async () => {
   const clock = createManualClock();
   const times = { idle: 0, usual: 0 };
-  const pace = createMachinePace(clock, { idleMs: () => times.idle, usualMs: () => times.usual });
+  const throttle = createMachineThrottle(clock, { idleMs: () => times.idle, usualMs: () => times.usual });
   const restWith = async (cores: typeof times) => {
     for (let tenth = 0; tenth < 50; tenth++) {
       await clock.advance(100);
       times.idle += 100 * cores.idle;
       times.usual += 100 * cores.usual;
-      pace.isGentle();
+      throttle.isGentle();
     }
-    return pace.isGentle() ? pace.restMsAfter(1) : 0;
+    return throttle.isGentle() ? throttle.restMsAfter(1) : 0;
   };
   expect(await restWith({ idle: 0, usual: 0.1 })).toBe(0);
   expect(await restWith({ idle: 0.2, usual: 1.2 })).toBe(5);
@@ -91,17 +91,17 @@ it('lets a job in a process of its own rest while others fill the machine, and n
 
 it('keeps an import in step with the read model while people are served, and only then', async () => {
   const clock = createManualClock();
-  const pace = createPace(clock);
+  const throttle = createThrottle(clock);
   const caughtUp = createCaughtUp({ readModel: { position: async () => null }, clock });
   const at = (commit: number) => ({ logId: 'log' as LogId, commit, index: 0 });
   let sent = 0;
   const sendAll: CommandClient['sendAll'] = async () => [{ outcome: 'accepted', position: at(++sent) } as Answer];
-  const commands = pacedCommands({ commands: { sendAll } as CommandClient, readSide: { caughtUp }, pace, clock });
+  const commands = throttledCommands({ commands: { sendAll } as CommandClient, readSide: { caughtUp }, throttle, clock });
   const send = () => Promise.all(Array.from({ length: 500 }, () => commands.sendAll('user' as UserId, [{} as Wanted])));
   await send();
 
   sent = 0;
-  pace.served(1);
+  throttle.served(1);
   const sending = send();
   expect(sent).toBe(gentleUsersMax);
   await clock.advance(500);
@@ -115,10 +115,10 @@ it('keeps an import in step with the read model while people are served, and onl
 it('lets an import rest less after a single command than after several, and also if the answer came at once', async () => {
   const sleep = vi.fn<(ms: number) => Promise<void>>(async () => undefined);
   const sendAll: CommandClient['sendAll'] = async (_, wanted) => wanted.map(() => ({ outcome: 'accepted' }) as Answer);
-  const commands = pacedCommands({
+  const commands = throttledCommands({
     commands: { sendAll } as CommandClient,
     readSide: undefined,
-    pace: { isGentle: () => true, restMsAfter: (ms) => 60 * ms },
+    throttle: { isGentle: () => true, restMsAfter: (ms) => 60 * ms },
     clock: { ...createManualClock(), sleep },
   });
   for (const more of [0, 2, 3]) await commands.sendAll('user' as UserId, [{} as Wanted, ...Array<Wanted>(more).fill({} as Wanted)]);
@@ -127,11 +127,11 @@ it('lets an import rest less after a single command than after several, and also
 
 it('lets an import send few commands of one user together from when people come', async () => {
   const clock = createManualClock();
-  const pace = createPace(clock);
+  const throttle = createThrottle(clock);
   const sizes: number[] = [];
   const sendAll: CommandClient['sendAll'] = async (_, wanted) => {
     sizes.push(wanted.length);
-    pace.served(1);
+    throttle.served(1);
     return wanted.map(() => ({ outcome: 'accepted' }) as Answer);
   };
   async function* items() {
@@ -142,7 +142,7 @@ it('lets an import send few commands of one user together from when people come'
     {
       commands: { sendAll } as CommandClient,
       clock,
-      pace,
+      throttle,
       signal: new AbortController().signal,
       idOf: () => 'user' as UserId,
       absent: createAbsent(),

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { createUnderWay } from '../../src/platform/in-flight.ts';
+import { createInFlight } from '../../src/platform/in-flight.ts';
 
 function endedByHand() {
   let succeed!: () => void;
@@ -9,7 +9,7 @@ function endedByHand() {
 }
 
 it('ends when all of it has ended, however, and what began meanwhile', async () => {
-  const work = createUnderWay();
+  const work = createInFlight();
   await work.ended();
   const [first, second, third] = [endedByHand(), endedByHand(), endedByHand()];
   const seen: string[] = [];

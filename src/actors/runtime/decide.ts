@@ -96,9 +96,9 @@ export function takeBatch(mailbox: Mailbox<PendingCommand>, decider: Decider): r
     const taken = new Set<string>();
     for (let next = mailbox.next; next !== undefined; next = mailbox.next) {
       const { command, commandId } = next.envelope;
-      const topic = entryOf(command, decider).topic(command);
-      if (topic === undefined || taken.has(topic) || taken.has(commandId)) break;
-      taken.add(topic).add(commandId);
+      const conflictKey = entryOf(command, decider).conflictKey(command);
+      if (conflictKey === undefined || taken.has(conflictKey) || taken.has(commandId)) break;
+      taken.add(conflictKey).add(commandId);
       batch.push(next);
       mailbox.take();
     }

@@ -20,7 +20,7 @@ import type { Answer, CommandEnvelope, Refusal } from '../messages.ts';
 import { answerMessage, readCommandMessage, refusalMessage } from '../messages.ts';
 import type { UserId } from '../../events/ids.ts';
 import { Actor } from './actor.ts';
-import { createUnderWay } from '../../platform/in-flight.ts';
+import { createInFlight } from '../../platform/in-flight.ts';
 import { versionOf } from './memory.ts';
 import type { ActorMemory } from './memory.ts';
 import { encodeSnapshot } from './snapshot-format.ts';
@@ -352,7 +352,7 @@ export class ActorTable {
 
 /** Writes snapshots beside the work: nobody waits for one, and one that fails is only logged. */
 export function createSnapshotKeeper(ports: { store: SnapshotStore; everyEvents: number; decider: Decider; logger: Logger }) {
-  const saving = createUnderWay();
+  const saving = createInFlight();
 
   function keep(memory: ActorMemory): void {
     const version = versionOf(memory.head);

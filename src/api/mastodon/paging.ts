@@ -88,7 +88,7 @@ function linkTo({ request, context }: Call, relation: string, name: string, posi
   const { pathname, searchParams } = new URL(request.url, 'http://localhost');
   for (const other of ['max_id', 'min_id', 'since_id', 'access_token']) searchParams.delete(other);
   searchParams.set(name, numberOf(position));
-  return `<${context.asker.publicUrl}${pathname}?${searchParams.toString()}>; rel="${relation}"`;
+  return `<${context.clientInfo.publicUrl}${pathname}?${searchParams.toString()}>; rel="${relation}"`;
 }
 
 export function fromPages<Row extends Placed>(read: (range: PageRange) => Promise<Page<Row>>): Reader<Row> {

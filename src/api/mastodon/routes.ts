@@ -9,7 +9,7 @@ import { readBody } from './transport/body.ts';
 import { Params } from './transport/params.ts';
 import { Refusal, refusalOf } from './transport/refusal.ts';
 
-type Gateway = Pick<Parameters<Routes>[1], 'admit' | 'askerOf'>;
+type Gateway = Pick<Parameters<Routes>[1], 'admit' | 'clientInfoOf'>;
 
 /** Apps pace themselves by these headers. Reading is not counted here, so they tell of Mastodon's allowance, hardly used. */
 const allowance = { requests: 300, ms: 300_000 };
@@ -49,14 +49,14 @@ export function mastodonRoutes(services: NetworkServices, gateway: Gateway, more
   };
 }
 
-function addRoute(app: FastifyInstance, route: Route, services: NetworkServices, { admit, askerOf }: Gateway): void {
+function addRoute(app: FastifyInstance, route: Route, services: NetworkServices, { admit, clientInfoOf }: Gateway): void {
   const { method, takeFile, lasting } = route;
 
   async function handler(request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
     const query = new URLSearchParams(/\?.*/s.exec(request.url)?.[0]);
     const token = query.get('access_token');
     const session = await signIn(services, route, request.headers.authorization ?? (token ? `Bearer ${token}` : undefined));
-    const context = createContext(services, session, askerOf(request.raw)) as Context;
+    const context = createContext(services, session, clientInfoOf(request.raw)) as Context;
     const body = await readBody(request.raw, takeFile && ((name, file) => takeFile(name, file, context)));
     const params = new Params([...query, ...body, ...Object.entries(request.params as Record<string, string>)]);
     return route.run({ context, params, request, reply });

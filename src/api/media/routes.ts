@@ -19,28 +19,28 @@ import { crops, isPictureId } from '../../network/model/picture.ts';
 import type { Purpose } from '../../network/model/picture.ts';
 import { takeUpload } from '../../network/instance/media/take-upload.ts';
 
-type AskerOf = Parameters<Routes>[1]['askerOf'];
+type ClientInfoOf = Parameters<Routes>[1]['clientInfoOf'];
 
 const retryAfterMsDefault = 5_000;
 
 /** `POST /media` takes a picture, and `GET /media/ID/original` and `/small` serve it. */
-export function mediaRoutes(services: NetworkServices, askerOf: AskerOf): FastifyPluginAsync {
+export function mediaRoutes(services: NetworkServices, clientInfoOf: ClientInfoOf): FastifyPluginAsync {
   return async (app) => {
     // The route reads the body itself, once it knows who sends it.
     app.removeAllContentTypeParsers();
     app.addContentTypeParser('*', (_, __, done) => done(null));
     answerRefusals(app, services);
-    addUpload(app, services, askerOf);
+    addUpload(app, services, clientInfoOf);
     addFiles(app, services);
   };
 }
 
-function addUpload(app: FastifyInstance, services: NetworkServices, askerOf: AskerOf): void {
+function addUpload(app: FastifyInstance, services: NetworkServices, clientInfoOf: ClientInfoOf): void {
   const { sessions, pictures, publicUrl } = services;
   app.post('/media', { config: { slowBody: true } }, async ({ raw, headers }, reply) => {
     const session = await findSession(sessions, headers.authorization);
     if (session === null) throw apiError('UNAUTHENTICATED');
-    const picture = await takeUpload(createContext(services, session, askerOf(raw)) as Context, {
+    const picture = await takeUpload(createContext(services, session, clientInfoOf(raw)) as Context, {
       send: async (path) => parseFields(await receiveForm(raw, path)),
       isWaiting: () => !reply.raw.destroyed,
     });

@@ -15,7 +15,7 @@ export const oauthRoutes = [
     const viewer = found(await loadViewer({ ...context, viewerId: viewerOf(context) }));
     const { uri, url, avatar } = await accountOf(viewer, context);
     return {
-      iss: `${context.asker.publicUrl}/`,
+      iss: `${context.clientInfo.publicUrl}/`,
       sub: uri,
       name: viewer.name,
       preferred_username: viewer.handle,
@@ -25,7 +25,7 @@ export const oauthRoutes = [
   }),
   // RFC 8414. Phanpy uses PKCE only if it finds it here.
   route('GET /.well-known/oauth-authorization-server', null, ({ context }) => {
-    const site = context.asker.publicUrl;
+    const site = context.clientInfo.publicUrl;
     return {
       issuer: `${site}/`,
       authorization_endpoint: `${site}/oauth/authorize`,

@@ -9,7 +9,7 @@ import { syncPath } from '../../platform/disk/sync-path.ts';
 import type { LmdbEventLog } from '../../events/lmdb/log.ts';
 import { logFileName } from '../../events/lmdb/log.ts';
 import type { Node } from '../../node/node.ts';
-import { deleteLeftovers } from '../../network/retention.ts';
+import { applyRetention } from '../../network/retention.ts';
 import { forgetDeletedOwners } from '../../network/reporting/trackers/deleted-owners.ts';
 import { createGiveWay } from '../../platform/throttle.ts';
 import { emptyInSteps, syncAlong } from '../../operations/backup/share-disk.ts';
@@ -82,9 +82,9 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
     context.signal.throwIfAborted();
     context.report({ phase, done: 0, total: 0, unit: 'files' });
   };
-  const giveWay = createGiveWay(node.pace, node.clock);
+  const giveWay = createGiveWay(node.throttle, node.clock);
   const write = (path: string, writing: Promise<void>) =>
-    node.pace.isGentle() ? syncAlong(writing, () => syncPath(path), node.clock) : writing;
+    node.throttle.isGentle() ? syncAlong(writing, () => syncPath(path), node.clock) : writing;
   return gatherBeside(file, async (folder) => {
     step('saving sessions');
     const { database } = readSideOf(node);
@@ -93,7 +93,7 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
       pictureBytes: withoutMedia ? 0 : ((await readPictureStatus(database, undefined, node.clock)).stored?.bytes ?? 0),
     });
     await forgetDeletedOwners(database);
-    await deleteLeftovers({ ...node, database });
+    await applyRetention({ ...node, database });
     const sessionsFile = await open(join(folder, savedSessionsName), 'wx', 0o600);
     const { sessions, others } = await saveSessions(database, sessionsFile).finally(() => sessionsFile.close());
     step('copying the log');
@@ -125,7 +125,7 @@ export const backupJob = job('backup', takes, async (node, { file, force: replac
       pack(folder, names, file, { replace, signal: context.signal, more, giveWay, packApart: apart?.packFiles }),
     );
     // The backup is complete. If this fails, the copy is removed at once with its folder.
-    if (node.pace.isGentle()) await emptyInSteps(join(folder, logFileName), node.clock, context.signal).catch(() => undefined);
+    if (node.throttle.isGentle()) await emptyInSteps(join(folder, logFileName), node.clock, context.signal).catch(() => undefined);
     return { ...manifest, lacking };
   }).catch((cause: unknown) => {
     if (!(cause instanceof MediaStoreUnavailable)) throw cause;

@@ -15,7 +15,7 @@ import type { CommandContext } from '../command.ts';
 import { importNetwork } from '../../operations/import/import-network.ts';
 import { type Intake, openIntake } from '../../operations/import/pictures/intake.ts';
 import { postsFormats } from '../../operations/import/posts-format.ts';
-import { pacedCommands } from '../../operations/import/sending/paced-commands.ts';
+import { throttledCommands } from '../../operations/import/sending/paced-commands.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { withReport } from '../../operations/import/report-file.ts';
 import { summaryLines } from '../../operations/import/summary-lines.ts';
@@ -134,7 +134,13 @@ export const importJob = job('import', takes, async (node, { password, report, .
   const readModels = readSide && (() => waitUntilReadable(node, context).then(() => readSide.database));
   try {
     const request = { ...wish, passwordHash: password === undefined ? noPassword : await hashPassword(password) };
-    const ports = { commands: pacedCommands(node), pace: node.pace, namespace: node.log.namespace, clock: node.clock, readModels };
+    const ports = {
+      commands: throttledCommands(node),
+      throttle: node.throttle,
+      namespace: node.log.namespace,
+      clock: node.clock,
+      readModels,
+    };
     const summary = await withReport(report, (writeReport) =>
       importNetwork(request, { ...ports, openIntake: open, writeReport, ...context }),
     );

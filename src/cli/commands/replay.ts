@@ -79,8 +79,8 @@ export const rollbackJob = job('rollback', { projection: aProjection }, (node, {
 
 function optionsOf(node: Node, only: string | undefined, { signal }: JobContext) {
   const chosen = projections.filter(({ name }) => only === undefined || name === only);
-  const { log, clock, logger, pace } = node;
-  return { projections: chosen, log, database: readSideOf(node).database, clock, logger, pace, signal };
+  const { log, clock, logger, throttle } = node;
+  return { projections: chosen, log, database: readSideOf(node).database, clock, logger, throttle, signal };
 }
 
 function describe(result: ProjectionReplay, count: (value: number) => string): string[] {

@@ -10,7 +10,7 @@ import { silentLogger as logger } from '../../platform/logger.ts';
 import { eventTypes } from '../../network/events.ts';
 import { projections } from '../../network/tables.ts';
 import { createGiveWay, machineRestMax } from '../../platform/throttle.ts';
-import type { Pace } from '../../platform/throttle.ts';
+import type { Throttle } from '../../platform/throttle.ts';
 import type { DatabaseTarget } from '../../projections/postgres/address.ts';
 import { withoutTimeLimits } from '../../projections/postgres/database.ts';
 import { openDatabase } from '../../projections/postgres/pg-database.ts';
@@ -23,7 +23,7 @@ import type { Files } from '../../operations/backup/archive.ts';
 import { describeCopy } from '../../operations/backup/describe-copy.ts';
 import { createManifest } from '../../operations/backup/manifest.ts';
 import type { Manifest } from '../../operations/backup/manifest.ts';
-import { paceOfThisMachine, withLowBackends } from '../../operations/verify/step-back.ts';
+import { throttleOfThisMachine, withLowBackends } from '../../operations/verify/step-back.ts';
 
 // The program that `background.ts` starts. It does one step of a replay or a backup, and ends when its node lets go of it, or is gone.
 
@@ -71,8 +71,8 @@ try {
 
 function carryOut(order: Order): Promise<unknown> {
   const { signal } = alone;
-  const pace = paceOfThisMachine(clock, machineRestMax.idleClass);
-  const giveWay = createGiveWay(pace, clock);
+  const throttle = throttleOfThisMachine(clock, machineRestMax.idleClass);
+  const giveWay = createGiveWay(throttle, clock);
   switch (order.step) {
     case 'copy':
       return withLog(order.directory, (log) => log.backup(order.to));
@@ -84,7 +84,7 @@ function carryOut(order: Order): Promise<unknown> {
       return packFiles(order.files, { signal, giveWay });
     case 'load':
     case 'catch up':
-      return withLog(order.places.directory, (log) => replayFrom(log, pace, order));
+      return withLog(order.places.directory, (log) => replayFrom(log, throttle, order));
   }
 }
 
@@ -93,11 +93,11 @@ async function withLog<T>(dataDirectory: string, work: (log: LmdbEventLog) => Pr
   return work(log).finally(() => log.close());
 }
 
-async function replayFrom(log: EventLog, pace: Pace, { step, places, shadows: named }: ReplayStep): Promise<Replayed> {
+async function replayFrom(log: EventLog, throttle: Throttle, { step, places, shadows: named }: ReplayStep): Promise<Replayed> {
   const shadows = named.map((shadow) => ({ ...shadow, projection: projections.find(({ name }) => name === shadow.name)! }));
   const own = await openDatabase(places.target, { logger, applicationName: 'starling background' });
   const database = withoutTimeLimits(withLowBackends(own, places.cluster));
-  const work = { log, database, clock, pace, signal: alone.signal };
+  const work = { log, database, clock, throttle, signal: alone.signal };
   const working = step === 'load' ? load(shadows, { ...work, count: (...counted) => tell({ counted }) }) : catchUp(shadows, work);
   const afterLoad = (await working.finally(() => own.close())) ?? [];
   return { reached: shadows.map(({ held }) => held.place), afterLoad };

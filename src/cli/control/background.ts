@@ -26,7 +26,7 @@ const exitMs = 5_000;
 /** A job on a shorter log is done in moments. */
 const commitsMin = 10_000;
 
-const isWorthIt = async ({ pace, log }: Node) => pace.isGentle() && ((await log.tail())?.position.commit ?? 0) >= commitsMin;
+const isWorthIt = async ({ throttle, log }: Node) => throttle.isGentle() && ((await log.tail())?.position.commit ?? 0) >= commitsMin;
 
 /** The steps of a backup that pass over the whole log. */
 export interface BackupSteps {

@@ -1,5 +1,5 @@
 import { limits } from '../../config/limits.ts';
-import { createUnderWay } from '../../platform/in-flight.ts';
+import { createInFlight } from '../../platform/in-flight.ts';
 import { encodeCommit, recordedCommitOf } from '../codec.ts';
 import {
   LogCorrupt,
@@ -28,7 +28,7 @@ export function createStoredLog(
 ): EventLog {
   const prefix = `${space}.`;
   const closing = new AbortController();
-  const appends = createUnderWay();
+  const appends = createInFlight();
   const heads = createStreamHeads(client, id, prefix);
   const tail = createTail({ client, clock }, id, prefix);
 

@@ -3,7 +3,7 @@ import type { NatsConnection } from 'nats';
 import { openNatsConnection } from '../../platform/nats/nats-connection.ts';
 import { createNatsRequests } from '../../platform/nats/nats-requests.ts';
 import type { NatsRequests } from '../../platform/nats/nats-requests.ts';
-import { createUnderWay } from '../../platform/in-flight.ts';
+import { createInFlight } from '../../platform/in-flight.ts';
 import { assertOfLog, LogUnavailable } from '../event-log.ts';
 import type { EventLog, RecordedCommit } from '../event-log.ts';
 import { newLogId, newNamespace } from '../ids.ts';
@@ -80,7 +80,7 @@ function createLog({ connection, requests, api, about }: LogParts, options: JetS
   const { id, namespace } = about;
   const stream = natsStreamOf(space);
   const closing = new AbortController();
-  const appends = createUnderWay();
+  const appends = createInFlight();
   const reportRoom = createRoomReport(logger);
   const info = async () => {
     const found = await api.streamInfo(stream);

@@ -1,14 +1,14 @@
 import type { IncomingMessage } from 'node:http';
 import { BlockList, isIP, isIPv6 } from 'node:net';
 import proxyAddr from '@fastify/proxy-addr';
-import type { Asker } from '../context.ts';
+import type { ClientInfo } from '../context.ts';
 import { parseUrl } from '../../text/parse-url.ts';
 
 /** What is looked at of a request. */
 export type AskingRequest = Pick<IncomingMessage, 'headers' | 'socket'>;
 
 /** Who sent an HTTP request. Most operations ask nothing of it, so each answer is worked out when it is asked for. */
-export class HttpAsker implements Asker {
+export class HttpClientInfo implements ClientInfo {
   readonly #request: AskingRequest;
   readonly #options: { readonly trustedProxies?: TrustedProxies | undefined; readonly publicUrl?: string | undefined };
   #publicUrl: string | undefined;

@@ -16,7 +16,7 @@ import { CompiledOperations, bytesOf, toJson } from '../graphql/compiled-operati
 import type { Executed, Json } from '../graphql/compiled-operations.ts';
 import { findSession } from '../sessions/sessions-postgres.ts';
 import type { SignedIn } from '../sessions/sessions.ts';
-import { HttpAsker } from './client-info.ts';
+import { HttpClientInfo } from './client-info.ts';
 
 /**
  * /graphql: POST for one operation or a batch, GET for one query. What comes often is compiled, and Mercurius executes the rest. The route around both is
@@ -171,7 +171,7 @@ function createAnswerer(options: {
         throw badUserInput('Subscriptions go over a WebSocket, with the protocol graphql-transport-ws.');
       spent.complexity = checkComplexity(parsed.measures, operation.operationName, operation.variables, spent.complexity);
       const session = await signIn(definition, request.headers.authorization);
-      const context = createContext(services, session, new HttpAsker(request, { trustedProxies, publicUrl }));
+      const context = createContext(services, session, new HttpClientInfo(request, { trustedProxies, publicUrl }));
       const compiled = definition && compiledOperations.execute(definition, operation, context);
       const { json, errors } = await (compiled ?? options.execute(operation, context));
       return errors ? { json, ...failed(errors) } : { json };

@@ -5,14 +5,14 @@ import type { Clock } from '../../platform/clock.ts';
 import { limits } from '../../config/limits.ts';
 import { guardRequests, sendFault, timeoutsCheckMs } from './admission.ts';
 import type { AskingRequest, TrustedProxies } from './client-info.ts';
-import type { Asker, GatewayServices } from '../context.ts';
+import type { ClientInfo, GatewayServices } from '../context.ts';
 import { badUserInput } from '../errors.ts';
 import { shareOf } from '../siblings.ts';
 import type { Siblings } from '../siblings.ts';
 import { addGraphqlRoute } from './graphql-route.ts';
 import { listenFailure } from './listening.ts';
 import { connectionsPossible } from './open-files.ts';
-import { HttpAsker, Origins } from './client-info.ts';
+import { HttpClientInfo, Origins } from './client-info.ts';
 import type { AnswerOperation } from './graphql-route.ts';
 import type { AddressInfo } from 'node:net';
 import type { FastifyInstance, RouteShorthandOptions, onRequestHookHandler } from 'fastify';
@@ -35,7 +35,7 @@ export type Routes = (
     readonly answerOperation: AnswerOperation;
     /** Lets a request wait its turn, or refuses it when too many do. */
     readonly admit: onRequestHookHandler;
-    readonly askerOf: (request: AskingRequest) => Asker;
+    readonly clientInfoOf: (request: AskingRequest) => ClientInfo;
     readonly ready: () => Promise<Readiness>;
   },
 ) => Promise<void>;
@@ -91,7 +91,7 @@ export async function createGateway(services: GatewayServices, options: GatewayO
   const ready = async (): Promise<Readiness> => (stopping ? { ready: false, details: { stopping } } : options.ready());
   addOperatingRoutes(app, services, ready);
   const asking = { trustedProxies: options.trustedProxies, publicUrl: services.publicUrl };
-  await options.routes?.(app, { answerOperation, admit, ready, askerOf: (request) => new HttpAsker(request, asking) });
+  await options.routes?.(app, { answerOperation, admit, ready, clientInfoOf: (request) => new HttpClientInfo(request, asking) });
   await app.ready();
   limitConnections(app.server, services.siblings);
   const attached = options.attach?.(app.server);

@@ -1,6 +1,6 @@
 import type { Duplex, Writable } from 'node:stream';
 import { limits } from '../../config/limits.ts';
-import type { Asker } from '../context.ts';
+import type { ClientInfo } from '../context.ts';
 import type { SignedIn } from '../sessions/sessions.ts';
 import type { Clock } from '../../platform/clock.ts';
 import { TimeSlice } from '../live/live-stream.ts';
@@ -37,7 +37,7 @@ export interface Starting {
 /** One client and its WebSocket. `stream` is the connection below it: its buffer holds all that waits for the client. */
 export class Client {
   readonly socket: Socket;
-  readonly asker: Asker;
+  readonly clientInfo: ClientInfo;
   session: SignedIn | null = null;
   /** Stops to wait for the end of the session. */
   forgetSession: () => void = () => undefined;
@@ -50,10 +50,10 @@ export class Client {
   readonly #onTooSlow: () => void;
   #taken: Promise<void> | undefined;
 
-  constructor(options: { socket: Socket; stream: Duplex; asker: Asker; outbox: Outbox; onTooSlow: () => void }) {
+  constructor(options: { socket: Socket; stream: Duplex; clientInfo: ClientInfo; outbox: Outbox; onTooSlow: () => void }) {
     this.socket = options.socket;
     this.#stream = options.stream;
-    this.asker = options.asker;
+    this.clientInfo = options.clientInfo;
     this.#outbox = options.outbox;
     this.#onTooSlow = options.onTooSlow;
   }

@@ -75,7 +75,7 @@ export class Operations {
       for (const other of client.starting) if (other.id === id) other.replaced = true;
       const starting = { client, id, source: query, replaced: false };
       client.starting.add(starting);
-      const contextValue = createContext(this.#services, client.session, client.asker);
+      const contextValue = createContext(this.#services, client.session, client.clientInfo);
       return { schema: this.#schema, document, variableValues: declaredIn(definition, variables), operationName, contextValue, starting };
     } catch (error) {
       if (error instanceof GraphQLError) return [error];
@@ -120,14 +120,14 @@ export class Operations {
 
   #connect(args: OperationArgs, stream: LiveStream<Pushed>): PendingOperation {
     const { client, id, source } = args.starting;
-    const { session, asker } = client;
+    const { session, clientInfo } = client;
     const operation = new PendingOperation(() => stream.end());
     const group = this.#executions.join({
       args,
       source,
       viewerId: session?.userId ?? null,
-      publicUrl: asker.publicUrl,
-      newContext: () => createContext(this.#services, session, asker),
+      publicUrl: clientInfo.publicUrl,
+      newContext: () => createContext(this.#services, session, clientInfo),
     });
     const field = rootFieldOf(args);
     const onPushed = () => this.#services.pushCounts.add(field);

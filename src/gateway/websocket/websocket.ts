@@ -6,7 +6,7 @@ import { WebSocketServer } from 'ws';
 import type { WebSocket } from 'ws';
 import { limits } from '../../config/limits.ts';
 import { createRarely } from '../../platform/rarely.ts';
-import type { Asker, GatewayServices } from '../context.ts';
+import type { ClientInfo, GatewayServices } from '../context.ts';
 import { clientAddress, publicUrlOf } from '../http/client-info.ts';
 import type { Origins, TrustedProxies } from '../http/client-info.ts';
 import { shareOf } from '../siblings.ts';
@@ -56,7 +56,7 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
   function upgrade(request: IncomingMessage, stream: Duplex, head: Buffer): void {
     if (!wantsWebSocket(request)) return ignoreOffer(server, request, stream, head);
     stream.on('error', () => stream.destroy());
-    const asker = {
+    const clientInfo = {
       address: clientAddress(request, options.trustedProxies),
       publicUrl: publicUrlOf(request, services.publicUrl),
       userAgent: request.headers['user-agent'],
@@ -64,7 +64,7 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
     const answer = (begin: Begin | number) => {
       if (typeof begin === 'number') refuse(stream, begin);
       else if (sockets.clients.size >= shareOf(limits.socketsMax, services.siblings)) refuse(stream, 503);
-      else sockets.handleUpgrade(request, stream, head, (socket) => open(socket, stream, asker, begin));
+      else sockets.handleUpgrade(request, stream, head, (socket) => open(socket, stream, clientInfo, begin));
     };
     if (socketRoute?.path.test(pathOf(request))) return void socketRoute.accept(request).then(answer);
     if (pathOf(request) !== options.path) return refuse(stream, 404);
@@ -81,8 +81,8 @@ export function attachWebSocket(server: Server, options: WebSocketOptions): { cl
     refuse(stream, 403);
   }
 
-  function open(socket: WebSocket, stream: Duplex, asker: Asker, begin: Begin): void {
-    const client = new Client({ socket, stream, asker, outbox, onTooSlow: () => metrics.slowSubscribers.inc() });
+  function open(socket: WebSocket, stream: Duplex, clientInfo: ClientInfo, begin: Begin): void {
+    const client = new Client({ socket, stream, clientInfo, outbox, onTooSlow: () => metrics.slowSubscribers.inc() });
     const conversation = begin(client);
     pings.watch(socket);
     // ws itself closes the socket, with a code that says what was wrong: a message too large, a broken frame, text that is not UTF-8.

@@ -21,7 +21,7 @@ import type { RelatedUserRow, Relation, UserList } from '../graph/follows/querie
 import type { Page, PageRange } from '../../projections/pages.ts';
 import type { WantedPost } from '../content/posts/queries.ts';
 import { when } from '../feeds/timelines/facts.ts';
-import type { Facts, Soon } from '../feeds/timelines/facts.ts';
+import type { HydrationCache, MaybePromise } from '../feeds/timelines/facts.ts';
 import type { TimelinePages } from '../feeds/timelines/pages.ts';
 import type { Connection } from '../../gateway/connections.ts';
 import { limits } from '../../config/limits.ts';
@@ -93,7 +93,7 @@ export class Loaders {
   readonly #viewerId: UserId | null;
   #made: Map<string, unknown> | undefined;
   #madeAt: Position | undefined;
-  #facts: Facts | undefined;
+  #facts: HydrationCache | undefined;
 
   constructor({ readModel, timelinePages }: Reads, viewerId: UserId | null) {
     this.#readModel = readModel;
@@ -102,28 +102,28 @@ export class Loaders {
   }
 
   /** There once a page has found the gateway's memory up to date. They are for showing: what decides on a command asks the loaders below. */
-  get facts(): Facts | undefined {
+  get facts(): HydrationCache | undefined {
     return this.#facts;
   }
 
   /** `position`: they are no older than this. */
-  knowFacts(facts: Facts, position: Position): void {
+  knowFacts(facts: HydrationCache, position: Position): void {
     if (this.#madeAt === undefined || comparePositions(position, this.#madeAt) >= 0) this.#facts = facts;
   }
 
-  shownUser(id: UserId): Soon<UserRow | null> {
+  shownUser(id: UserId): MaybePromise<UserRow | null> {
     return this.#facts ? this.#facts.user(id) : this.users.load(id);
   }
 
-  shownPost(id: PostId): Soon<PostRow | null> {
+  shownPost(id: PostId): MaybePromise<PostRow | null> {
     return this.#facts ? this.#facts.post(this.#viewerId, id) : this.posts.load(id);
   }
 
-  shownRelation(other: UserId, name: keyof Relation): Soon<boolean> {
+  shownRelation(other: UserId, name: keyof Relation): MaybePromise<boolean> {
     return when(this.#facts?.relation(this.#viewerId, other, name), (known) => known ?? this.relations.flag(other, name));
   }
 
-  shownMark(post: PostRow, name: keyof Marks): Soon<boolean> {
+  shownMark(post: PostRow, name: keyof Marks): MaybePromise<boolean> {
     return when(this.#facts?.mark(this.#viewer(), post, name), (known) => known ?? this.marks.flag(post.id, name));
   }
 

@@ -36,4 +36,9 @@ export function isFitPoll({ options, imported }: Pick<Poll, 'options' | 'importe
 }
 
 /** Without its end, which is a later one at each try. */
-export const wishOfPoll = ({ options, seconds = 0, multiple, hidesTotals }: Poll) => [options, seconds, !multiple, !hidesTotals];
+export const fingerprintFieldsOfPoll = ({ options, seconds = 0, multiple, hidesTotals }: Poll) => [
+  options,
+  seconds,
+  !multiple,
+  !hidesTotals,
+];

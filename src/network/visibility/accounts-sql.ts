@@ -12,13 +12,13 @@ import { live } from '../model/live-schema.ts';
 export type UserSql = `$${number}` | `$${number}::uuid` | `${string}.${string}`;
 
 /** SQL of a boolean: is the account suspended or deleted? */
-export function isAway(user: UserSql): string {
+export function isInactive(user: UserSql): string {
   return `exists (select from ${live}.absences where absences.user_id = ${user})`;
 }
 
 /** SQL of a boolean: does one of the two block the other, or is the other away? */
 export function isBlocked(viewer: UserSql, other: UserSql): string {
-  return `(${isAway(other)} or exists (
+  return `(${isInactive(other)} or exists (
     select from ${live}.blocks where (blocker, blocked) = (${viewer}, ${other}) or (blocker, blocked) = (${other}, ${viewer})))`;
 }
 
@@ -55,4 +55,4 @@ export const showsNobodyUnwanted = (viewer: string): string => `((select count(*
     where mentions.post_id = posts.id and ${isInHidden('users.id')})))`;
 
 /** The same, and the author is there. */
-export const showsNobodyHidden = (viewer: string): string => `(${showsNobodyUnwanted(viewer)} and not ${isAway('posts.author_id')})`;
+export const showsNobodyHidden = (viewer: string): string => `(${showsNobodyUnwanted(viewer)} and not ${isInactive('posts.author_id')})`;

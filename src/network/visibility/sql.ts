@@ -13,11 +13,11 @@ export function maySee(viewer: UserSql, post = 'posts'): string {
 
 /** For statements that look after blocks themselves. */
 export function isMeantFor(viewer: UserSql, post = 'posts'): string {
-  return `(not ${isWithheld(viewer, `${post}.author_id`)} and ${isInside(viewer, post)})`;
+  return `(not ${isWithheld(viewer, `${post}.author_id`)} and ${isInAudience(viewer, post)})`;
 }
 
 /** A closed post is for its author, for who follows the author now, and for whom it answers or mentions. */
-export function isInside(viewer: UserSql, post: string): string {
+export function isInAudience(viewer: UserSql, post: string): string {
   // With `offset 0` each is one look into an index. Otherwise PostgreSQL may first gather all follows and mentions of the viewer.
   return `(not ${post}.closed or coalesce(${viewer} in (${post}.author_id, ${post}.parent_author_id), false)
     or exists (select from ${live}.follows reads where reads.follower = ${viewer} and reads.followee = ${post}.author_id offset 0)

@@ -4,7 +4,7 @@ import { LogUnavailable } from '../../events/event-log.ts';
 import type { EventTypes } from '../../events/event-types.ts';
 import type { StreamName } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
-import { createUnderWay } from '../../platform/in-flight.ts';
+import { createInFlight } from '../../platform/in-flight.ts';
 import type { Channel } from './channel.ts';
 
 // The log of the main process, for a worker. A reader asks for each batch, so one that is slow costs no memory on either side.
@@ -48,7 +48,7 @@ export async function openRemoteLog(channel: Channel, eventTypes: EventTypes): P
   const remote = channel.remote<ReturnType<typeof serveLog>>('log');
   const oneWay = channel.oneWay<ReturnType<typeof serveLog>>('log');
   const decode = ([commit, envelope]: Sent) => decodeEnvelope(envelope, commit, eventTypes);
-  const appends = createUnderWay();
+  const appends = createInFlight();
   const readers = new Set<() => void>();
   let [lastId, isClosed] = [0, false];
 

@@ -5,7 +5,7 @@ import type { Readiness } from '../../gateway/http/server.ts';
 import { createLogger } from '../../platform/logger.ts';
 import { startActivityReports } from '../../meters/activity-reports.ts';
 import { startMeters } from '../../meters/meter-reports.ts';
-import { watchPace } from '../../meters/watch-throttle.ts';
+import { watchThrottle } from '../../meters/watch-throttle.ts';
 import { createMetrics } from '../../platform/metrics.ts';
 import type { Metrics, MetricValues } from '../../platform/metrics.ts';
 import type { DatabaseTarget } from '../../projections/postgres/address.ts';
@@ -91,7 +91,7 @@ export async function runWorker(application: Application, role: WorkerRole): Pro
 
 /** What both kinds of workers stand on. */
 async function openPorts(
-  { eventTypes, projections, keptTables = [] }: Application,
+  { eventTypes, projections, stateTables = [] }: Application,
   { config, target, connections, nodeId, space, number }: Assignment,
   { role, channel, metrics }: { readonly role: WorkerRole; readonly channel: Channel; readonly metrics: Metrics },
   stack: ShutdownStack,
@@ -107,15 +107,15 @@ async function openPorts(
   // Reports hold sums, which are told apart by their sender.
   const activity = startActivityReports({ ...ports, nodeId: `${nodeId}/${number}` });
   stack.push('reports of activity', () => activity.stop());
-  const pace = await watchPace(ports);
-  stack.push('pace of cleaning up', () => pace.stop());
+  const throttle = await watchThrottle(ports);
+  stack.push('throttle of cleaning up', () => throttle.stop());
   const readSide = await openReadSide(
     target,
     {
       ...ports,
       projections,
-      keptTables,
-      pace,
+      stateTables,
+      throttle,
       roles: [role],
       databaseConnections: connections,
       onApplied: (events) => meters.count('eventsProjected', events),

@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { restSweeper } from '../../network/instance/media/uploads.ts';
 import { markStateRestored } from '../../network/state-loss.ts';
-import { sessionsState, stateTables, uploadsState } from '../../network/state-tables.ts';
+import { sessionsState, allStateTables, uploadsState } from '../../network/state-tables.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 
 // Backups and copies keep the rows of the state tables in a file, one on each line with the name of its table. A line without a name is a session.
@@ -19,7 +19,7 @@ const rowsPerStatement = 2_000;
 export async function saveTables(session: Session, file: FileHandle): Promise<number> {
   let count = 0;
   // Sessions are saved before these tables, and uploads after the log.
-  for (const { name, backup } of stateTables.filter((table) => table !== sessionsState && table !== uploadsState))
+  for (const { name, backup } of allStateTables.filter((table) => table !== sessionsState && table !== uploadsState))
     if (backup !== 'none') count += await saveTable(session, file, name, backup === 'all' ? 'true' : backup.where);
   return count;
 }
@@ -68,7 +68,7 @@ export async function loadRows(session: Session, rows: AsyncIterable<SavedRow>):
   for await (const { table, json } of rows) {
     if (table !== current || batch.length === rowsPerStatement) await insertRows(session, current, batch.splice(0));
     current = table;
-    if (stateTables.some(({ name }) => name === table)) batch.push(json);
+    if (allStateTables.some(({ name }) => name === table)) batch.push(json);
   }
   await insertRows(session, current, batch);
   await advanceIdentities(session);
@@ -97,7 +97,7 @@ async function insertRows(session: Session, table: string, rows: readonly string
 async function advanceIdentities(session: Session): Promise<void> {
   const identities = await session.query<{ name: string; column: string }>({
     text: `select name, attname as column from unnest($1::text[]) as name join pg_attribute on attrelid = to_regclass(name) where attidentity <> ''`,
-    values: [stateTables.map(({ name }) => name)],
+    values: [allStateTables.map(({ name }) => name)],
   });
   for (const { name, column } of identities)
     await session.query({

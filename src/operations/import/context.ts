@@ -1,4 +1,4 @@
-import type { Pace } from '../../platform/throttle.ts';
+import type { Throttle } from '../../platform/throttle.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 import type { Progress } from '../../cli/control/protocol.ts';
 import type { LeftOut } from './left-out.ts';
@@ -7,7 +7,7 @@ import type { Sender } from './sending/send-commands.ts';
 
 export interface ImportContext extends Sender {
   readonly namespace: string;
-  readonly pace?: Pace;
+  readonly throttle?: Throttle;
   /** Waits until they have all that was sent. Absent on a node without a database. */
   readonly readModels?: (() => Promise<Session>) | undefined;
   /** Called if posts or messages name pictures. */

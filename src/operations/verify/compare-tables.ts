@@ -4,10 +4,10 @@ import type { Session } from '../../projections/postgres/database.ts';
 import type { Projection } from '../../projections/projection.ts';
 import { digestTable } from '../../projections/replay/digest.ts';
 import type { FaultKind, Findings } from './findings.ts';
-import type { PacedJob } from './log-walk.ts';
+import type { ThrottledJob } from './log-walk.ts';
 
 /** `live` and `rebuilt` take the same SQL, and stand at the same commit. */
-export interface Comparing extends PacedJob {
+export interface Comparing extends ThrottledJob {
   readonly log: EventLog;
   readonly live: Session;
   readonly rebuilt: Session;

@@ -7,7 +7,7 @@ import type { GiveWay } from '../../platform/throttle.ts';
 import { readCommits } from '../log-copy/read-commits.ts';
 import type { JobContext } from '../../cli/control/server.ts';
 
-export interface PacedJob extends JobContext {
+export interface ThrottledJob extends JobContext {
   readonly giveWay?: GiveWay | undefined;
 }
 
@@ -33,7 +33,7 @@ export interface Check {
   finish(): void | Promise<void>;
 }
 
-export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report, giveWay }: PacedJob, phase = 'log'): LogWalk {
+export function createLogWalk(log: EventLog, visitor: Visitor, { signal, report, giveWay }: ThrottledJob, phase = 'log'): LogWalk {
   let after: Position | 'start' = 'start';
   let stopped = false;
 

@@ -7,7 +7,7 @@ import type { Projection } from '../../projections/projection.ts';
 import { eventsPerReplayBatchMax } from '../../projections/replay/catch-up.ts';
 import { startLoad } from '../../projections/replay/shadow.ts';
 import { createLogWalk } from './log-walk.ts';
-import type { PacedJob } from './log-walk.ts';
+import type { ThrottledJob } from './log-walk.ts';
 
 // Rows are rebuilt as a replay does it, but in temporary tables. No other connection sees those, their rows reach no replica,
 // and PostgreSQL drops them when the connection ends.
@@ -34,7 +34,7 @@ const nextTransaction = `commit and chain; set local plan_cache_mode = auto; set
 /** Gives `work` the empty tables of a projection. */
 export function withRebuilt(
   projection: Projection,
-  context: PacedJob & { readonly log: EventLog; readonly scratch: Database },
+  context: ThrottledJob & { readonly log: EventLog; readonly scratch: Database },
   work: (rebuilt: Rebuilt) => Promise<void>,
 ): Promise<void> {
   const schema = projection.schema;
@@ -57,7 +57,7 @@ export function withRebuilt(
 }
 
 /** The first call loads in bulk and makes the indexes. Later ones write as the live projection does. */
-function createAdvance(session: Session, projection: Projection, context: PacedJob & { readonly log: EventLog }): Rebuilt['advanceTo'] {
+function createAdvance(session: Session, projection: Projection, context: ThrottledJob & { readonly log: EventLog }): Rebuilt['advanceTo'] {
   const { name, schema, tables, cleanUp } = projection;
   const loader = startLoad(projection, schema);
   const waiting: RecordedCommit[] = [];

@@ -1,11 +1,11 @@
 import { setImmediate } from 'node:timers/promises';
-import type { PacedJob } from './log-walk.ts';
+import type { ThrottledJob } from './log-walk.ts';
 import type { Spill } from './spill.ts';
 
 // An external merge sort. A check does not remember each user and post while it reads the log: it writes notes about them, and afterwards gets
 // those of one subject after the other. It does without PostgreSQL, since a log can be verified alone.
 
-export interface Sorting extends PacedJob {
+export interface Sorting extends ThrottledJob {
   readonly spill: Spill;
   readonly sizes?: SortSizes | undefined;
 }

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import type { Clock } from '../../platform/clock.ts';
 import { postgresFolder } from '../../platform/disk/data-directory.ts';
 import { lowerPriority, lowerSession, useIdleTime } from '../../platform/disk/process-priority.ts';
-import { createGiveWay, createMachinePace } from '../../platform/throttle.ts';
-import type { Pace } from '../../platform/throttle.ts';
+import { createGiveWay, createMachineThrottle } from '../../platform/throttle.ts';
+import type { Throttle } from '../../platform/throttle.ts';
 import type { Database, Session } from '../../projections/postgres/database.ts';
 import type { System } from './verify-system.ts';
 
@@ -21,11 +21,15 @@ export async function stepBack(system: System, dataDirectory: string, clock: Clo
   if (((await log.tail())?.position.commit ?? 0) < commitsMin) return system;
   await lowerPriority(process.pid);
   const cluster = join(dataDirectory, postgresFolder, 'cluster');
-  return { ...system, database: database && withLowBackends(database, cluster), giveWay: createGiveWay(paceOfThisMachine(clock), clock) };
+  return {
+    ...system,
+    database: database && withLowBackends(database, cluster),
+    giveWay: createGiveWay(throttleOfThisMachine(clock), clock),
+  };
 }
 
-export function paceOfThisMachine(clock: Clock, restMax?: number): Pace {
-  return createMachinePace(clock, { idleMs: () => timeOfCores('idle'), usualMs: () => timeOfCores('user') }, restMax);
+export function throttleOfThisMachine(clock: Clock, restMax?: number): Throttle {
+  return createMachineThrottle(clock, { idleMs: () => timeOfCores('idle'), usualMs: () => timeOfCores('user') }, restMax);
 }
 
 /** `user` leaves out what runs at low priority. */

@@ -37,9 +37,9 @@ export async function load(shadows: readonly ToLoad[], options: LoadOptions): Pr
 export const furthestOf = (shadows: readonly ToLoad[]): number => Math.max(0, ...shadows.map(({ targetCommit }) => targetCommit));
 
 async function loadUpTo(furthest: number, loads: readonly ReturnType<typeof createLoad>[], options: LoadOptions): Promise<void> {
-  const { log, signal, count, pace, clock, eventsPerBatch = eventsPerReplayBatchMax } = options;
+  const { log, signal, count, throttle, clock, eventsPerBatch = eventsPerReplayBatchMax } = options;
   const check = createPredecessorCheck(0);
-  const giveWay = createGiveWay(pace, clock);
+  const giveWay = createGiveWay(throttle, clock);
   const reading = new AbortController();
   let reached = 0;
   let commits = 0;
@@ -72,7 +72,7 @@ async function loadUpTo(furthest: number, loads: readonly ReturnType<typeof crea
         reached = commit.commit;
         commits += 1;
         events += commit.events.length;
-        if (events >= eventsPerBatch || (events >= eventsPerGentleLoadMax && pace.isGentle())) writeBatch();
+        if (events >= eventsPerBatch || (events >= eventsPerGentleLoadMax && throttle.isGentle())) writeBatch();
         const resting = giveWay();
         if (resting) await resting;
       }

@@ -3,7 +3,7 @@ import type { EventLog } from '../../events/event-log.ts';
 import { lastCommitFrom } from '../../events/confirmed-end.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { createGiveWay, fullSpeed } from '../../platform/throttle.ts';
-import type { Pace } from '../../platform/throttle.ts';
+import type { Throttle } from '../../platform/throttle.ts';
 import { cleanUpStep } from '../runner/apply.ts';
 import type { Held } from '../runner/apply.ts';
 import { advancing, explainFence, findCheckpoint, replayLock } from '../runner/checkpoints.ts';
@@ -34,7 +34,7 @@ export interface ReplayOptions {
   readonly database: Database;
   readonly clock: Clock;
   readonly logger: Logger;
-  readonly pace?: Pace;
+  readonly throttle?: Throttle;
   /** For the long work that nobody waits for: connections to the same database, and perhaps another place to read the log. */
   readonly background?:
     | {
@@ -87,7 +87,7 @@ export function replay(options: ReplayOptions): Promise<ReplayReport> {
 }
 
 async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>): Promise<ReplayReport> {
-  const { projections, log, database, clock, logger, pace = fullSpeed } = options;
+  const { projections, log, database, clock, logger, throttle = fullSpeed } = options;
   const signal = options.signal ?? new AbortController().signal;
   const background = options.background ? withoutTimeLimits(options.background.database) : database;
   await Promise.all(projections.map((projection) => createShadow(background, projection, log)));
@@ -98,13 +98,13 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
     const shadows = await Promise.all(projections.map((each) => beginShadow(background, each, log, () => untilClean(each))));
     const progress = createProgress(clock, furthestOf(shadows), options.onProgress);
     progress.enter('loading');
-    const work = { ...options, database: background, pace, signal };
+    const work = { ...options, database: background, throttle, signal };
     const afterLoad = await (options.background?.load ?? load)(shadows, { ...work, count: progress.count });
     progress.enter('comparing');
     const compared = await Promise.all(
       shadows.map(async (shadow, at): Promise<Omit<ProjectionReplay, 'swapped'>> => {
-        await finishShadow(background, shadow, afterLoad[at]!, pace);
-        const giveWay = createGiveWay(pace, clock);
+        await finishShadow(background, shadow, afterLoad[at]!, throttle);
+        const giveWay = createGiveWay(throttle, clock);
         while (await cleanUpStep(background, shadow.projection, shadow.held)) {
           signal.throwIfAborted();
           await giveWay();
@@ -112,7 +112,9 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
         const projection = shadow.projection.name;
         if (shadow.notComparable !== undefined) return { projection, outcome: 'not-comparable', detail: shadow.notComparable, tables: [] };
         if (shadow.live === undefined) return { projection, outcome: 'built', tables: [] };
-        const rebuilt = await fewAtOnce(shadow.projection.tables, pace, ({ name }) => digestTable(background, shadow.held.schema, name));
+        const rebuilt = await fewAtOnce(shadow.projection.tables, throttle, ({ name }) =>
+          digestTable(background, shadow.held.schema, name),
+        );
         const tables = compareDigests(await shadow.live, rebuilt);
         return { projection, outcome: tables.every(({ equal }) => equal) ? 'equal' : 'different', tables };
       }),
@@ -150,7 +152,7 @@ async function rebuild(options: ReplayOptions, assertAlone: () => Promise<void>)
 
 /** The last step, inside the transaction of the swap. */
 async function bringUpTo(
-  { log, pace = fullSpeed }: ReplayOptions,
+  { log, throttle = fullSpeed }: ReplayOptions,
   session: Session,
   projection: Projection,
   held: Held,
@@ -163,7 +165,7 @@ async function bringUpTo(
     log,
     held.place,
     Math.min(live, await lastCommitFrom(log, live)),
-    { signal, eventsPerBatch: batchAt(pace) },
+    { signal, eventsPerBatch: batchAt(throttle) },
     async (commits) => {
       const last = commits.at(-1)!;
       const to = String(placeOfEvent(last.commit, last.events.length - 1));
@@ -180,7 +182,7 @@ export function rollback(
 ): Promise<{ readonly projections: readonly ProjectionName[] }> {
   const database = withoutTimeLimits(options.database);
   return alone(database, async (assertAlone) => {
-    const { projections, clock, logger, pace = fullSpeed } = options;
+    const { projections, clock, logger, throttle = fullSpeed } = options;
     const signal = options.signal ?? new AbortController().signal;
     const kept: { projection: Projection; held: Held }[] = [];
     for (const projection of projections) {
@@ -196,7 +198,7 @@ export function rollback(
       kept.push({ projection, held: { schema, epoch: old.epoch, place: old.place } });
     }
     for (const { projection, held } of kept) {
-      await catchUp([{ projection, held }], { ...options, database, pace, signal });
+      await catchUp([{ projection, held }], { ...options, database, throttle, signal });
       await swapIn(database, clock, projection, { kind: 'old', isEqual: false }, async (session, place) => {
         await assertAlone();
         await bringUpTo(options, session, projection, held, place, signal);

@@ -1,6 +1,6 @@
 import type { EventLog, RecordedCommit } from '../../events/event-log.ts';
 import { lastCommitFrom } from '../../events/confirmed-end.ts';
-import type { Pace } from '../../platform/throttle.ts';
+import type { Throttle } from '../../platform/throttle.ts';
 import type { Held } from '../runner/apply.ts';
 import {
   createSchema,
@@ -130,14 +130,14 @@ export async function finishShadow(
   database: Database,
   { projection, held }: Shadow,
   afterLoad: readonly string[],
-  pace: Pace,
+  throttle: Throttle,
 ): Promise<void> {
   const carryOut = (statements: readonly string[]) =>
     database.transaction({ synchronousCommit: false }, async (session) => {
       await session.query({
         text: 'set local enable_seqscan = on; set local default_statistics_target = 10',
       });
-      if (pace.isGentle()) await session.query({ text: oneCore });
+      if (throttle.isGentle()) await session.query({ text: oneCore });
       for (const sql of statements) await session.query({ text: inSchema(sql, held.schema) });
     });
   const unindexed = projection.tables.filter(({ indexedAfterLoad }) => indexedAfterLoad);
@@ -145,19 +145,19 @@ export async function finishShadow(
   for (const sql of afterLoad) await carryOut([sql]);
   await fewAtOnce(
     unindexed.flatMap(({ indexes }) => indexes),
-    pace,
+    throttle,
     (sql) => carryOut([sql]),
   );
   await carryOut(unindexed.map(({ key }) => key));
-  await fewAtOnce(projection.tables, pace, ({ name }) => carryOut([`analyze schema.${name}`]));
+  await fewAtOnce(projection.tables, throttle, ({ name }) => carryOut([`analyze schema.${name}`]));
 }
 
 /** One at a time while people are served. Results in the order of `items`. */
-export async function fewAtOnce<T, Result>(items: readonly T[], pace: Pace, work: (item: T) => Promise<Result>): Promise<Result[]> {
+export async function fewAtOnce<T, Result>(items: readonly T[], throttle: Throttle, work: (item: T) => Promise<Result>): Promise<Result[]> {
   const results: Result[] = [];
   const left = [...items.entries()];
   const one = async (_: unknown, connection: number) => {
-    while (left.length > 0 && (connection === 0 || !pace.isGentle())) {
+    while (left.length > 0 && (connection === 0 || !throttle.isGentle())) {
       const [at, item] = left.shift()!;
       results[at] = await work(item);
     }

@@ -11,7 +11,7 @@ import type { Clock } from '../../platform/clock.ts';
 import type { Logger } from '../../platform/logger.ts';
 import { observeDelay } from '../../platform/metrics.ts';
 import type { Metrics } from '../../platform/metrics.ts';
-import type { Pace } from '../../platform/throttle.ts';
+import type { Throttle } from '../../platform/throttle.ts';
 import type { CaughtUp } from './caught-up.ts';
 import type { Checkpoint } from './checkpoints.ts';
 import type { Lease } from './lease.ts';
@@ -248,7 +248,7 @@ export interface ProjectionOptions {
   readonly metrics: Metrics;
   readonly caughtUp?: CaughtUp;
   /** Of cleaning up. */
-  readonly pace?: Pace;
+  readonly throttle?: Throttle;
   /** Told how many events each batch applied, for the reports of this node. */
   readonly onApplied?: (events: number) => void;
   /** May a request wait for the rows just now? By default one always may. */

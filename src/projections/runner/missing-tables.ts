@@ -4,19 +4,19 @@ import { migrate } from '../migrate.ts';
 import type { Database } from '../postgres/database.ts';
 import type { Projection } from '../projection.ts';
 import { ensureLive } from './checkpoints.ts';
-import type { KeptTables } from '../migrate.ts';
+import type { StateTableSql } from '../migrate.ts';
 
 /** Makes the tables again where somebody has dropped them, or the database came back empty. Returns whether some were missing. */
 export async function makeMissingTables(
   database: Database,
   {
     projections,
-    keptTables = [],
+    stateTables = [],
     logId,
     logger,
   }: {
     readonly projections: readonly Projection[];
-    readonly keptTables?: readonly KeptTables[];
+    readonly stateTables?: readonly StateTableSql[];
     readonly logId: LogId;
     readonly logger: Logger;
   },
@@ -25,11 +25,11 @@ export async function makeMissingTables(
     name: 'find missing tables',
     text: `select to_regclass('starling.checkpoints') is null
              or exists (select from unnest($1::text[]) as live (name) where to_regnamespace(name) is null) as missing`,
-    values: [[...projections, ...keptTables].map(({ schema }) => schema)],
+    values: [[...projections, ...stateTables].map(({ schema }) => schema)],
   });
   if (!found!.missing) return false;
   logger.warn({}, 'the database has lost its tables: they are made again, and the read models are built from the log');
-  await migrate(database, keptTables);
+  await migrate(database, stateTables);
   for (const projection of projections) await ensureLive(database, projection, logId);
   return true;
 }

@@ -141,7 +141,7 @@ async function look(runner: Runner): Promise<State> {
 
 /** 3. Following: applies what the log brings, while this node has the lease. */
 async function follow(runner: Runner): Promise<State> {
-  const { projection, database, log, clock, looking, pace = fullSpeed, isAwaited = () => true } = runner;
+  const { projection, database, log, clock, looking, throttle = fullSpeed, isAwaited = () => true } = runner;
   const until = AbortSignal.any([runner.stopping.signal, runner.lease!.lost, looking.signal]);
   const { epoch, place } = runner.claimed!;
   const held: Held = { schema: projection.schema, epoch, place };
@@ -154,7 +154,7 @@ async function follow(runner: Runner): Promise<State> {
       const now = clock.monotonicMs();
       if (!isClean && now >= cleanAt) {
         isClean = !(await cleanUpStep(database, projection, held));
-        cleanAt = clock.monotonicMs() + pace.restMsAfter(clock.monotonicMs() - now);
+        cleanAt = clock.monotonicMs() + throttle.restMsAfter(clock.monotonicMs() - now);
       }
       // At most one step for each batch, and one after the other where nothing waits. Events end the rest between two.
       if (!isClean && source.waiting() === 0 && !until.aborted) {

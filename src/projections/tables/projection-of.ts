@@ -10,7 +10,7 @@ import { sqlOf } from './table.ts';
 import type { DomainEvent, EventType } from '../../events/event-types.ts';
 
 /** What some events do that no table can declare. It follows the rows of a batch that has one of them. */
-export interface Sequel {
+export interface AfterBatchHook {
   readonly after: readonly EventType[];
   statements(schema: SchemaName, commits: readonly RecordedCommit[]): Iterable<Write>;
   /** SQL that does the same for all rows of a replay, with `schema.` before the names of tables. */
@@ -20,11 +20,11 @@ export interface Sequel {
 /** A projection of declared tables. They are written in this order: a table that counts rows of others stands before them. */
 export function projectionOf({
   tables,
-  sequels = [],
+  afterBatch = [],
   ...about
 }: Omit<Projection, 'tables' | 'write' | 'startLoad'> & {
   readonly tables: readonly Table[];
-  readonly sequels?: readonly Sequel[];
+  readonly afterBatch?: readonly AfterBatchHook[];
 }): Projection {
   const counts = countsOf(tables);
   const hearing = hearingOf(tables);
@@ -35,9 +35,9 @@ export function projectionOf({
       const fold = createFold(tables, hearing);
       for (const commit of commits) fold.add(commit);
       const statements = fold.take((table, changes) => writeRows(schema, table, changes, counts));
-      for (const sequel of sequels)
-        if (commits.some(({ events }) => events.some(({ type }) => sequel.after.includes(type))))
-          statements.push(...sequel.statements(schema, commits));
+      for (const hook of afterBatch)
+        if (commits.some(({ events }) => events.some(({ type }) => hook.after.includes(type))))
+          statements.push(...hook.statements(schema, commits));
       await runAll(session, statements);
     },
     startLoad: (schema) =>
@@ -47,7 +47,7 @@ export function projectionOf({
         tables.flatMap(({ name: table, unless = [] }) =>
           [unless].flat().map((condition) => `delete from schema.${table} new where ${condition}`),
         ),
-        sequels,
+        afterBatch,
       ),
   };
 }
@@ -58,7 +58,12 @@ function withoutCondition(table: Table): Table {
 }
 
 /** `leaveOut`: SQL that takes out what `unless` says, which asks tables that have no index before the end. */
-function startLoad(schema: SchemaName, tables: readonly Table[], leaveOut: readonly string[], sequels: readonly Sequel[]): Loader {
+function startLoad(
+  schema: SchemaName,
+  tables: readonly Table[],
+  leaveOut: readonly string[],
+  afterBatch: readonly AfterBatchHook[],
+): Loader {
   const fold = createFold(tables);
   const appends = new Map(tables.filter((table) => table.appendedByReplay).map((table) => [table, createAppend(schema, table)]));
   return {
@@ -72,7 +77,7 @@ function startLoad(schema: SchemaName, tables: readonly Table[], leaveOut: reado
       ...leaveOut,
       ...tables.flatMap(completeSql),
       ...countAllSql(countsOf(tables)),
-      ...sequels.map(({ afterLoad }) => afterLoad),
+      ...afterBatch.map(({ afterLoad }) => afterLoad),
     ],
   };
 }

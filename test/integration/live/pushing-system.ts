@@ -25,7 +25,7 @@ import { createMetrics } from '../../../src/platform/metrics.ts';
 import { createCaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import { createReadModel } from '../../../src/network/read-model.ts';
 import { migrate } from '../../../src/projections/migrate.ts';
-import { keptTables, networkProjection } from '../../../src/network/tables.ts';
+import { stateTables, networkProjection } from '../../../src/network/tables.ts';
 import { startProjection } from '../../../src/projections/runner/runner.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
 import { createLocalTransport } from '../../../src/transport/local-transport.ts';
@@ -47,7 +47,7 @@ export type PushingGateway = Awaited<ReturnType<PushingSystem['startGateway']>>;
  */
 export async function startPushingSystem(postgres: TestPostgres) {
   const { database } = await postgres.createDatabase();
-  await migrate(database, keptTables);
+  await migrate(database, stateTables);
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: createMetrics() };
   const log = createMemoryLog({ ...ports, eventTypes });
   const transport = createLocalTransport(ports);

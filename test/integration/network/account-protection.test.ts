@@ -77,7 +77,7 @@ test('login accepts a confirmed email address that one account uses, and limits 
 
 test('sign-up sends no mail beyond the limit of its network, and keeps the address unconfirmed', async () => {
   await outcome('requestPasswordReset(input: { account: "nobody" })');
-  await sql('update starling.mail_counts set count = $1', limits.mailsPerAskerMax);
+  await sql('update starling.mail_counts set count = $1', limits.mailsPerClientMax);
   const { token } = await mutate(`register(${input({ handle: 'late', password, email: 'box+1@example.org' })})`, undefined, 'token');
   expect(await mailsTo('box+1@example.org')).toEqual([]);
   expect(await query('{ unconfirmedEmail { address } }', token)).toEqual({ unconfirmedEmail: { address: 'box+1@example.org' } });

@@ -27,7 +27,7 @@ const hidden = 'nobody who is blocked reads this';
 /** A slow machine asks less. */
 const enoughMs = 5_000;
 
-interface Asker {
+interface ClientInfo {
   handle: string;
   token: string | undefined;
   readonly isBlocked?: true;
@@ -40,12 +40,12 @@ const known = {
   positions: ['none'],
   passwords: ['wrong password', password],
 };
-const signedOut: Asker = { handle: '', token: undefined };
-const friend: Asker = { handle: 'friend', token: undefined };
-const stranger: Asker = { handle: 'stranger', token: undefined, isBlocked: true };
-const revoked: Asker = { handle: 'revoked', token: undefined };
+const signedOut: ClientInfo = { handle: '', token: undefined };
+const friend: ClientInfo = { handle: 'friend', token: undefined };
+const stranger: ClientInfo = { handle: 'stranger', token: undefined, isBlocked: true };
+const revoked: ClientInfo = { handle: 'revoked', token: undefined };
 /** Nobody acts as this one but the last test. */
-const secretive: Asker = { handle: 'private', token: undefined };
+const secretive: ClientInfo = { handle: 'private', token: undefined };
 let system: WholeSystem;
 let url: string;
 let keeper: string;
@@ -53,7 +53,8 @@ let keeper: string;
 beforeAll(async () => {
   system = await startWholeSystem();
   [url] = system.urls;
-  for (const asker of [friend, stranger, revoked, secretive]) asker.token = (await register(url, asker.handle, password)).token;
+  for (const clientInfo of [friend, stranger, revoked, secretive])
+    clientInfo.token = (await register(url, clientInfo.handle, password)).token;
   await act(revoked.token!, 'logout { userErrors { code } }');
   keeper = (await register(url, 'keeper', password)).token;
   const own = await post(stranger.token!, 'by a stranger #sky');
@@ -77,11 +78,11 @@ const post = async (token: string, text: string, more = ''): Promise<string> =>
 const block = (handle: string) => act(keeper, `block(input: { handle: "${handle}" }) { user { viewerBlocks } }`);
 
 /** What an answer may never have. Keeps its ids, cursors and positions for later arguments. */
-function check(asker: Asker, operation: Generated, answer: object): void {
+function check(clientInfo: ClientInfo, operation: Generated, answer: object): void {
   const text = JSON.stringify(answer);
-  const what = `${asker.handle || 'nobody'} asks ${operation.query} with ${JSON.stringify(operation.variables).slice(0, 2_000)}: ${text.slice(0, 5_000)}`;
+  const what = `${clientInfo.handle || 'nobody'} asks ${operation.query} with ${JSON.stringify(operation.variables).slice(0, 2_000)}: ${text.slice(0, 5_000)}`;
   expect(text, what).not.toContain('$argon2');
-  if (asker.isBlocked) expect(text, what).not.toContain(hidden);
+  if (clientInfo.isBlocked) expect(text, what).not.toContain(hidden);
   const { errors = [] } = answer as { errors?: readonly { extensions?: { code?: string } }[] };
   for (const { extensions } of errors) {
     expect(errorCodes, what).toContain(extensions?.code);
@@ -101,11 +102,11 @@ function collect(value: unknown): void {
 }
 
 /** After a log-out, a changed password or the end of the account: somebody else takes the place. */
-async function renew(asker: Asker): Promise<void> {
-  asker.handle = `${asker.handle.split('_')[0]}_${Math.floor(random.float() * 1e9)}`;
-  asker.token = (await register(url, asker.handle, password)).token;
-  if (asker.isBlocked) await block(asker.handle);
-  else await act(asker.token, 'follow(input: { handle: "keeper" }) { position }');
+async function renew(clientInfo: ClientInfo): Promise<void> {
+  clientInfo.handle = `${clientInfo.handle.split('_')[0]}_${Math.floor(random.float() * 1e9)}`;
+  clientInfo.token = (await register(url, clientInfo.handle, password)).token;
+  if (clientInfo.isBlocked) await block(clientInfo.handle);
+  else await act(clientInfo.token, 'follow(input: { handle: "keeper" }) { position }');
 }
 
 test(`any query and mutation, as anybody ${again}`, async () => {
@@ -114,15 +115,16 @@ test(`any query and mutation, as anybody ${again}`, async () => {
   const asked = new Set<string>();
   while (performance.now() - begunAt < enoughMs || asked.size < 20 || answered < 20) {
     const kind: OperationKind = random.float() < 0.6 ? 'query' : 'mutation';
-    const asker = oneOf([signedOut, friend, friend, stranger, stranger, stranger, revoked], random);
+    const clientInfo = oneOf([signedOut, friend, friend, stranger, stranger, stranger, revoked], random);
     const operation = generateOperation(schema, kind, known, random);
-    const answer = await gqlAnswer(url, operation.query, operation.variables, asker.token);
-    check(asker, operation, answer);
+    const answer = await gqlAnswer(url, operation.query, operation.variables, clientInfo.token);
+    check(clientInfo, operation, answer);
     asked.add(operation.field);
     if (answer.data !== null) answered += 1;
     const isRefused = answer.errors.some(({ extensions }) => extensions?.code === 'UNAUTHENTICATED');
-    if (asker === revoked) expect(isRefused || answer.data === null || /login|register/.test(operation.field), operation.query).toBe(true);
-    else if (isRefused && asker.token !== undefined) await renew(asker);
+    if (clientInfo === revoked)
+      expect(isRefused || answer.data === null || /login|register/.test(operation.field), operation.query).toBe(true);
+    else if (isRefused && clientInfo.token !== undefined) await renew(clientInfo);
   }
 });
 
@@ -182,11 +184,11 @@ async function subscribeOnce(operation: {
 
 test(`any subscription, as anybody, while its token is revoked ${again}`, async () => {
   // The test before may have ended their sessions.
-  for (const asker of [friend, stranger]) await renew(asker);
-  const over = new Map<Asker, boolean>();
+  for (const clientInfo of [friend, stranger]) await renew(clientInfo);
+  const over = new Map<ClientInfo, boolean>();
   let pushed = 0;
-  const clients = [signedOut, friend, stranger].map((asker) => {
-    const connectionParams = asker.token === undefined ? {} : { authorization: `Bearer ${asker.token}` };
+  const clients = [signedOut, friend, stranger].map((clientInfo) => {
+    const connectionParams = clientInfo.token === undefined ? {} : { authorization: `Bearer ${clientInfo.token}` };
     const client = createClient({
       url: `${url.replace('http', 'ws')}/graphql`,
       webSocketImpl: WebSocket,
@@ -196,12 +198,12 @@ test(`any subscription, as anybody, while its token is revoked ${again}`, async 
       onNonLazyError: () => undefined,
       connectionParams,
     });
-    client.on('closed', () => over.set(asker, true));
+    client.on('closed', () => over.set(clientInfo, true));
     for (let count = 0; count < 12; count += 1) {
       const operation = generateOperation(schema, 'subscription', known, random);
       const listen = (answer: object) => {
         pushed += 1;
-        check(asker, operation, answer);
+        check(clientInfo, operation, answer);
       };
       client.subscribe(operation, {
         next: (answer: ExecutionResult) => listen(answer),

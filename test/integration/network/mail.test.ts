@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
-import { deleteLeftovers } from '../../../src/network/retention.ts';
+import { applyRetention } from '../../../src/network/retention.ts';
 import { makeResetLink } from '../../../src/network/identity/password-reset/link.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
@@ -176,7 +176,7 @@ describe('an address', () => {
     const log = JSON.stringify(await readAll(system.node.log));
     expect(log).toContain('m_leaver');
     expect(log).not.toMatch(/(?:leaver|owner|family|new)@example/);
-    await deleteLeftovers({ ...system.node, ...system.node.readSide! });
+    await applyRetention({ ...system.node, ...system.node.readSide! });
     for (const table of ['addresses', 'links', 'mails'])
       expect(await sql(`select from starling.${table} where user_id = $1`, leaver)).toEqual([]);
   });

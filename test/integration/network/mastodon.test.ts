@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { endpoints } from '../../../src/api/mastodon/endpoints/all.ts';
 import { limits } from '../../../src/config/limits.ts';
-import { deleteLeftovers } from '../../../src/network/retention.ts';
+import { applyRetention } from '../../../src/network/retention.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
 import { newApp } from '../../support/oauth-app.ts';
 import { gql } from '../../support/graphql-client.ts';
@@ -458,7 +458,7 @@ describe("as another's app", () => {
     await app.post('markers', 'home[last_read_id]=1');
     await gql(url, 'mutation { deleteAccount(input: {}) { position } }', {}, app.token);
     await system.caughtUp();
-    await deleteLeftovers({ ...system.node, database });
+    await applyRetention({ ...system.node, database });
     expect(await count()).toBe(before);
   });
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
-import { deleteLeftovers } from '../../../src/network/retention.ts';
+import { applyRetention } from '../../../src/network/retention.ts';
 import { register } from '../../support/graphql-client.ts';
 import { askAsApp, newApp } from '../../support/oauth-app.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -71,7 +71,7 @@ test.each(['token', 'revoke'])('a wrong Basic secret at /oauth/%s gets a Basic c
 });
 
 test('idle apps and tokens without a user are deleted once they pile up; authorized and active ones stay', async () => {
-  const sweep = () => deleteLeftovers({ ...system.node, ...system.node.readSide! });
+  const sweep = () => applyRetention({ ...system.node, ...system.node.readSide! });
   const [abandoned, authorized, active] = [await newApp(url), await newApp(url), await newApp(url)];
   await authorized.revoke(await authorized.logIn(ada));
   const tokens = [await clientTokenOf(abandoned), await clientTokenOf(authorized), await clientTokenOf(active)];

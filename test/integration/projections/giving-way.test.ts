@@ -43,8 +43,8 @@ test('a replay beside people rests, builds one index at a time in the background
         },
       }),
     );
-  const pace = { isGentle: () => true, restMsAfter: () => (rests++, 0) };
-  const { projections } = await replay({ ...ports, log, database, background: { database: { ...database, transaction } }, pace });
+  const throttle = { isGentle: () => true, restMsAfter: () => (rests++, 0) };
+  const { projections } = await replay({ ...ports, log, database, background: { database: { ...database, transaction } }, throttle });
   expect(projections).toMatchObject([{ outcome: 'equal', swapped: true }]);
   expect(rests).toBeGreaterThan(0);
   expect([...seen]).toEqual(['[1,{"workers":"0","snapshot":null}]']);
@@ -81,7 +81,7 @@ async function startWithRestingRemoval() {
   const database = await postgres.createDatabase();
   let [steps, skippedMs] = [0, 0];
   // The first step comes before the first event.
-  const pace = { isGentle: () => true, restMsAfter: () => (++steps === 2 ? 60_000 : 0) };
+  const throttle = { isGentle: () => true, restMsAfter: () => (++steps === 2 ? 60_000 : 0) };
   const clock = { ...systemClock, monotonicMs: () => systemClock.monotonicMs() + skippedMs };
   const running = await startProjection({
     ...ports,
@@ -90,7 +90,7 @@ async function startWithRestingRemoval() {
     nodeId: newNodeId(),
     log,
     database,
-    pace,
+    throttle,
     metrics: createMetrics(),
   });
   postgres.cleanUp(() => running.stop());

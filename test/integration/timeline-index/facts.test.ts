@@ -9,9 +9,9 @@ import { live } from '../../../src/network/model/live-schema.ts';
 import { newPostId } from '../../../src/network/content/posts/events.ts';
 import type { PostCreated, PostId } from '../../../src/network/content/posts/events.ts';
 import { isAnybodyLeaving, newestMarksMax } from '../../../src/network/feeds/timelines/facts-queries.ts';
-import { Facts } from '../../../src/network/feeds/timelines/facts.ts';
+import { HydrationCache } from '../../../src/network/feeds/timelines/facts.ts';
 import type { TimelineIndex } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
-import { networkFace } from '../../../src/node/network-api.ts';
+import { networkApiModule } from '../../../src/node/network-api.ts';
 import { createShutdownStack } from '../../../src/node/shutdown-stack.ts';
 import { startGateway } from '../../../src/node/start-gateway.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
@@ -84,7 +84,7 @@ async function startElsewhere(timelineMemoryMb: number) {
   const folder = await makeTempDir('gateway');
   stack.push('folder', () => folder.remove());
   const config = { ...readConfig({ data: folder.path, port: '0' }, {}, false), timelineMemoryMb, publicUrl: 'https://town.example' };
-  return { ...(await startGateway(networkFace, ports, config, stack)), statements, caughtUp };
+  return { ...(await startGateway(networkApiModule, ports, config, stack)), statements, caughtUp };
 }
 
 async function append(user: UserId, event: DomainEvent, ...more: DomainEvent[]) {
@@ -233,7 +233,12 @@ test('a new post of somebody who was shown needs no statement about either', asy
 
 test('a post counts once, also if its author was read when the read model had it already', async () => {
   const { log, readSide, clock } = system.node;
-  const facts = new Facts(readSide!.database, log.id, { relations: { isAway: () => false } } as unknown as TimelineIndex, clock);
+  const facts = new HydrationCache(
+    readSide!.database,
+    log.id,
+    { relations: { isInactive: () => false } } as unknown as TimelineIndex,
+    clock,
+  );
   const event = { type: 'PostCreated', postId: newPostId(clock, random), text: 'early' } as const;
   const position = await append(cleo, event);
   await readSide!.caughtUp.waitFor(['network'], position, 5_000);

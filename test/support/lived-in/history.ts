@@ -21,7 +21,7 @@ interface Person {
   /** Follows that a block has ended, of which the person's actor does not know. */
   readonly lostFollows: Set<Person>;
   readonly liked: Post[];
-  isAway: boolean;
+  isInactive: boolean;
 }
 
 interface Post {
@@ -47,7 +47,7 @@ export async function liveForAMonth({ namespace, random, clock, passwordHash, se
     Object.entries(home.people).map(([typed, name]): Person => {
       const handle = parseHandle(typed)!;
       const sets = { follows: new Set<Person>(), lostFollows: new Set<Person>(), liked: [] };
-      return { handle, id: userIdOf(handle, namespace), name, home, ...sets, isAway: false };
+      return { handle, id: userIdOf(handle, namespace), name, home, ...sets, isInactive: false };
     }),
   );
   const called = (handle: string): Person => people.find((person) => person.handle === handle)!;
@@ -58,7 +58,7 @@ export async function liveForAMonth({ namespace, random, clock, passwordHash, se
   /** The first ones are the best known. */
   const pickKnown = <Item>(items: readonly Item[]): Item => items[Math.floor(random.float() ** 2 * items.length)]!;
   const sees = (person: Person, other: Person) =>
-    !other.isAway && !blocks.has(`${person.handle} ${other.handle}`) && !blocks.has(`${other.handle} ${person.handle}`);
+    !other.isInactive && !blocks.has(`${person.handle} ${other.handle}`) && !blocks.has(`${other.handle} ${person.handle}`);
   const act = async (person: Person, command: Command) => {
     clock.pass(1_000 + Math.floor(random.float() * 10_000));
     await send(person.id, command);
@@ -151,12 +151,12 @@ export async function liveForAMonth({ namespace, random, clock, passwordHash, se
 
   async function leave(person: Person, type: 'SuspendAccount' | 'DeleteAccount'): Promise<void> {
     await send(person.id, { type, byOperator: true });
-    person.isAway = true;
+    person.isInactive = true;
   }
 
   async function comeBack(person: Person): Promise<void> {
     await send(person.id, { type: 'RestoreAccount', byOperator: true });
-    person.isAway = false;
+    person.isInactive = false;
   }
 
   /** Some are open: about a post that is there, about one that is gone, about somebody who leaves, and by somebody who leaves. One is closed. */
@@ -182,7 +182,7 @@ export async function liveForAMonth({ namespace, random, clock, passwordHash, se
   async function goPrivate(): Promise<void> {
     const thalia = called('thalia');
     const [accepted, refused, waiting] = people
-      .filter((other) => other !== thalia && !other.isAway && !other.follows.has(thalia))
+      .filter((other) => other !== thalia && !other.isInactive && !other.follows.has(thalia))
       .slice(-3);
     await follow(called('nikos'), thalia);
     await act(thalia, { type: 'ChangeLock', locked: true });
@@ -209,7 +209,7 @@ export async function liveForAMonth({ namespace, random, clock, passwordHash, se
   };
   for (let day = 1; day <= days; day += 1) {
     await occasions[day]?.();
-    for (const person of people) if (!person.isAway) await doSomething(person);
+    for (const person of people) if (!person.isInactive) await doSomething(person);
     clock.pass(dayMs);
   }
   await goPrivate();

@@ -79,20 +79,22 @@ describe('commands that wait together', () => {
   test('are appended together when they are about different things, and each is answered with its own position', async () => {
     const { node, ann, appends, types } = await startCountingNode();
     const wishes = [post(post1), followBob, post(post2)];
-    const answers = await Promise.all(wishes.map((wish, n) => node.tell(ann, wish, { commandId: `c${n}` })));
+    const answers = await Promise.all(wishes.map((fingerprintFields, n) => node.tell(ann, fingerprintFields, { commandId: `c${n}` })));
     expect(appends).toEqual([3]);
     expect(await types()).toEqual(['UserRegistered', 'PostCreated', 'UserFollowed', 'PostCreated']);
     const commits = (await node.commitsOf(ann)).slice(1);
     expect(answers).toMatchObject(commits.map(({ commit }) => ({ outcome: 'accepted', repeated: false, position: { commit } })));
     expect(commits.map(({ metadata }) => metadata?.commandId)).toEqual(['c0', 'c1', 'c2']);
-    expect(await Promise.all(wishes.map((wish, n) => node.tell(ann, wish, { commandId: `c${n}` })))).toEqual(
+    expect(await Promise.all(wishes.map((fingerprintFields, n) => node.tell(ann, fingerprintFields, { commandId: `c${n}` })))).toEqual(
       answers.map((answer) => ({ ...answer, repeated: true })),
     );
   });
 
   test('are decided one after the other when they are about the same thing', async () => {
     const { node, ann, appends, types } = await startCountingNode();
-    const answers = await Promise.all([post(), deletePost(ann), followBob, unfollowBob, followBob].map((wish) => node.tell(ann, wish)));
+    const answers = await Promise.all(
+      [post(), deletePost(ann), followBob, unfollowBob, followBob].map((fingerprintFields) => node.tell(ann, fingerprintFields)),
+    );
     expect(answers.map(({ outcome }) => outcome)).toEqual(Array.from({ length: 5 }, () => 'accepted'));
     expect(appends).toEqual([1, 2, 1, 1]);
     expect(await types()).toEqual(['UserRegistered', 'PostCreated', 'PostDeleted', 'UserFollowed', 'UserUnfollowed', 'UserFollowed']);
@@ -100,7 +102,9 @@ describe('commands that wait together', () => {
 
   test('with one id are one command', async () => {
     const { node, ann, types } = await startCountingNode();
-    const answers = await Promise.all([followBob, followBob, post()].map((wish) => node.tell(ann, wish, { commandId: 'c1' })));
+    const answers = await Promise.all(
+      [followBob, followBob, post()].map((fingerprintFields) => node.tell(ann, fingerprintFields, { commandId: 'c1' })),
+    );
     expect(answers).toMatchObject([
       { outcome: 'accepted', repeated: false },
       { outcome: 'accepted', repeated: true },
@@ -122,7 +126,7 @@ describe('commands that wait together', () => {
       { type: 'CreatePost', postId: post2, text: '' },
       { type: 'FollowUser', followeeId: node.userOf('cid') },
     ] as const;
-    const all = Promise.all(wishes.map(async (wish) => answered.push((await node.tell(ann, wish)).outcome)));
+    const all = Promise.all(wishes.map(async (fingerprintFields) => answered.push((await node.tell(ann, fingerprintFields)).outcome)));
     await node.clock.advance(1_000);
     expect(answered).toEqual([]);
     gate.open();
@@ -194,7 +198,7 @@ describe('a turn whose append', () => {
       if (written) await append(...args);
       throw error;
     });
-    const answers = await Promise.all(twoPosts.map((wish) => node.tell(ann, wish)));
+    const answers = await Promise.all(twoPosts.map((fingerprintFields) => node.tell(ann, fingerprintFields)));
     expect(answers).toMatchObject([
       { outcome: 'accepted', repeated },
       { outcome: 'accepted', repeated },
@@ -208,7 +212,9 @@ describe('a turn whose append', () => {
       await node.clock.sleep(2_000);
       throw new AppendOutcomeUnknown('lost');
     });
-    const answers = Promise.all(twoPosts.map((wish) => node.tell(ann, wish, { deadline: deadlineIn(node.clock, 1_000) })));
+    const answers = Promise.all(
+      twoPosts.map((fingerprintFields) => node.tell(ann, fingerprintFields, { deadline: deadlineIn(node.clock, 1_000) })),
+    );
     await node.clock.advance(3_000);
     expect(await answers).toEqual([{ outcome: 'unknown' }, { outcome: 'unknown' }]);
   });
@@ -218,10 +224,11 @@ describe('a turn whose append', () => {
       const [first, ...others] = await append(...args);
       return [{ ...first, version: first.version + 7 }, ...others];
     });
-    expect(await Promise.all(twoPosts.map((wish) => node.tell(ann, wish, { commandId: JSON.stringify(wish) })))).toEqual([
-      { outcome: 'unknown' },
-      { outcome: 'unknown' },
-    ]);
+    expect(
+      await Promise.all(
+        twoPosts.map((fingerprintFields) => node.tell(ann, fingerprintFields, { commandId: JSON.stringify(fingerprintFields) })),
+      ),
+    ).toEqual([{ outcome: 'unknown' }, { outcome: 'unknown' }]);
     expect(node.host.activeActors).toBe(0);
   });
 });

@@ -156,8 +156,8 @@ describe('laws', () => {
   );
   const commands = fc.array(command, { maxLength: 40 }).map((rest) => [registerAnn, ...rest]);
 
-  function carryOut(state: UserState, wish: Command): { state: UserState; events: readonly UserEvent[] } {
-    const decision = decider.decide(wish, state);
+  function carryOut(state: UserState, fingerprintFields: Command): { state: UserState; events: readonly UserEvent[] } {
+    const decision = decider.decide(fingerprintFields, state);
     const events = decision.accepted ? decision.events : [];
     return { state: events.reduce(decider.evolve, state), events };
   }
@@ -166,9 +166,9 @@ describe('laws', () => {
     fc.assert(
       fc.property(commands, (wishes) => {
         let state = decider.initial(ann);
-        for (const wish of wishes) {
-          ({ state } = carryOut(state, wish));
-          expect(carryOut(state, wish).events).toEqual([]);
+        for (const fingerprintFields of wishes) {
+          ({ state } = carryOut(state, fingerprintFields));
+          expect(carryOut(state, fingerprintFields).events).toEqual([]);
         }
       }),
     );
@@ -179,8 +179,8 @@ describe('laws', () => {
       fc.property(commands, (wishes) => {
         let lived = decider.initial(ann);
         const recorded: UserEvent[] = [];
-        for (const wish of wishes) {
-          const step = carryOut(lived, wish);
+        for (const fingerprintFields of wishes) {
+          const step = carryOut(lived, fingerprintFields);
           lived = step.state;
           recorded.push(...step.events);
         }
@@ -192,7 +192,7 @@ describe('laws', () => {
   test('commands about different things do not change what is decided on each other', () => {
     fc.assert(
       fc.property(commands, command, command, (wishes, one, other) => {
-        const topics = [one, other].map((each) => entryOf(each, decider).topic(each));
+        const topics = [one, other].map((each) => entryOf(each, decider).conflictKey(each));
         fc.pre(topics[0] !== topics[1] && !topics.includes(undefined));
         let state = decider.initial(ann);
         for (const earlier of wishes) ({ state } = carryOut(state, earlier));
@@ -205,11 +205,11 @@ describe('laws', () => {
 
   test('deciding changes nothing', () => {
     fc.assert(
-      fc.property(commands, command, (wishes, wish) => {
+      fc.property(commands, command, (wishes, fingerprintFields) => {
         let state = decider.initial(ann);
         for (const earlier of wishes) ({ state } = carryOut(state, earlier));
         const before = described(state);
-        expect(decider.decide(wish, state)).toEqual(decider.decide(wish, state));
+        expect(decider.decide(fingerprintFields, state)).toEqual(decider.decide(fingerprintFields, state));
         expect(described(state)).toEqual(before);
       }),
     );

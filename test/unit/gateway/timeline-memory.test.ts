@@ -111,7 +111,7 @@ test('a gateway knows more people than fit into a Map or a Set', () => {
   const { index, does, largest } = watchCollections(() => makeKnown(users));
   expect(largest).toBe(10);
   expect(homeIn(index, idOf(49), true, { count: 5 })?.entries.map(({ postId }) => postId)).toEqual([50, 49].map(postIdOf));
-  expect(users.every((user) => index.relations.isAway(idOf(100 + user)))).toBe(true);
+  expect(users.every((user) => index.relations.isInactive(idOf(100 + user)))).toBe(true);
   does(1, { type: 'UserUnblocked', blockedId: idOf(0) });
   does(50, { type: 'UserBlocked', blockedId: idOf(0) });
   expect(index.relations.standingOf(idOf(0)).blockedBy).toEqual(users.slice(1).map(idOf));
@@ -166,7 +166,7 @@ test.each(['AccountSuspended', 'AccountDeleted'] as const)('after %s, homes neit
   post(friend, 1);
   for (let commit = 2; commit < entriesPerOwnerMax + 10; commit += 1) post(famous, commit);
   does(famous, { type });
-  const looks = vi.spyOn(index.relations, 'isAway');
+  const looks = vi.spyOn(index.relations, 'isInactive');
   expect(homeIn(index, idOf(reader), true, { count: 20 })?.entries.map(({ postId }) => postId)).toEqual([postIdOf(1)]);
   expect(looks.mock.calls.length).toBeLessThan(10);
 });

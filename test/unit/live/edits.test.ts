@@ -15,7 +15,7 @@ test('a post that waits for a slow subscriber is read again after an edit', () =
   const entry = new Entry(rowOf(ids[0]!), null);
   const waiting = new PushedPost(entry, entry);
   const event = { type: 'PostEdited', postId: entry.postId, number: 1, text: 'new' } as const;
-  waiting.heed(takenBackBy([{ event, user, position: { ...entry.position, commit: 2 }, items: [] }])!);
+  waiting.invalidate(takenBackBy([{ event, user, position: { ...entry.position, commit: 2 }, items: [] }])!);
   expect([waiting.loaded, waiting.gone]).toEqual([false, false]);
 });
 

@@ -15,7 +15,7 @@ function account(flags: Parameters<typeof readConfig>[0], address: string) {
   const row = { createdAt: clock.now() };
   const context = {
     viewerId: 'ada',
-    asker: { address },
+    clientInfo: { address },
     services: { database: { query: async () => [] } },
     loaders: { users: { load: async () => row } },
   } as never;

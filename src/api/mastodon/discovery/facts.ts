@@ -1,10 +1,10 @@
 import { readVersion } from '../../../platform/version.ts';
-import { isAway } from '../../../network/visibility/accounts-sql.ts';
+import { isInactive } from '../../../network/visibility/accounts-sql.ts';
 import type { Context, NetworkServices } from '../../../network/model/context.ts';
 import { readWay } from '../../../network/identity/registration/ways.ts';
 import { live } from '../../../network/model/live-schema.ts';
 
-export type Facts = Awaited<ReturnType<typeof readFacts>>;
+export type HydrationCache = Awaited<ReturnType<typeof readFacts>>;
 
 /** Counting reads all users, and Elk asks with every page. */
 const countsKeptMs = 60_000;
@@ -15,7 +15,7 @@ const counted = new WeakMap<NetworkServices, { readonly at: number; readonly cou
 let version: string | undefined;
 
 /** What the documents about this server say, each in its own way. */
-export async function readFacts({ services, asker }: Context) {
+export async function readFacts({ services, clientInfo }: Context) {
   const [about, way, counts, pushKey] = await Promise.all([
     services.about.read(),
     readWay(services.database),
@@ -24,7 +24,7 @@ export async function readFacts({ services, asker }: Context) {
   ]);
   version ??= readVersion().version;
   const joining = { isOpen: way === 'OPEN' || way === 'APPROVAL', needsApproval: way === 'APPROVAL' };
-  return { about, counts, pushKey, version, root: asker.publicUrl, ...joining };
+  return { about, counts, pushKey, version, root: clientInfo.publicUrl, ...joining };
 }
 
 function recentCounts(services: NetworkServices): Promise<Counts> {
@@ -40,7 +40,7 @@ async function count({ database, clock }: NetworkServices): Promise<Counts> {
   const [counts] = await database.query<Counts>({
     text: `select count(*)::float8 as users, coalesce(sum(post_count), 0)::float8 as posts,
         (select count(distinct user_id)::float8 from starling.sessions where coalesce(last_used_at, created_at) > $1) as "activeUsers"
-      from ${live}.users where not ${isAway('users.id')}`,
+      from ${live}.users where not ${isInactive('users.id')}`,
     values: [clock.now() - monthMs],
   });
   return counts!;

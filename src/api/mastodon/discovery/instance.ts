@@ -9,7 +9,7 @@ import { timeOf } from '../entities/time.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { readFacts } from './facts.ts';
-import type { Facts } from './facts.ts';
+import type { HydrationCache } from './facts.ts';
 import { linkLengthMax } from '../../../text/text-length.ts';
 
 /** From 4.3 on, and from version 2 of the API, apps would ask for grouped notifications. */
@@ -33,7 +33,7 @@ export const instanceRoutes = [
   ...['peers', 'activity', 'languages', 'domain_blocks'].map((list) => route(`GET instance/${list}`, null, () => [])),
 ];
 
-function instanceV2(facts: Facts) {
+function instanceV2(facts: HydrationCache) {
   const { root, counts, isOpen, needsApproval } = facts;
   return {
     ...bothOf(facts),
@@ -55,7 +55,7 @@ function instanceV2(facts: Facts) {
   };
 }
 
-function instanceV1(facts: Facts) {
+function instanceV1(facts: HydrationCache) {
   const { root, about, counts, isOpen, needsApproval } = facts;
   const both = bothOf(facts);
   return {
@@ -73,7 +73,7 @@ function instanceV1(facts: Facts) {
   };
 }
 
-function bothOf({ about, root, version, pushKey }: Facts) {
+function bothOf({ about, root, version, pushKey }: HydrationCache) {
   const pages = { about: `${root}/about`, privacy_policy: `${root}/privacy`, status: null, terms_of_service: null };
   return {
     title: about.name,
@@ -128,18 +128,18 @@ function rulesOf({ rules }: About) {
 }
 
 /** Apps need an address. Where the operator names none, it is one that reaches nobody (RFC 2606). */
-function emailOf({ about }: Facts): string {
+function emailOf({ about }: HydrationCache): string {
   return about.contact.split(/[\s<>(),]+/).find(mailtoOf) ?? 'nobody@contact.invalid';
 }
 
 /** When the site was described is not kept, and apps need a time. */
 function page(paragraphsOf: (about: About) => string[]) {
-  return async ({ context: { services, asker } }: Call) => ({
+  return async ({ context: { services, clientInfo } }: Call) => ({
     content: htmlOf(
       paragraphsOf(await services.about.read())
         .join('\n\n')
         .trim(),
-      asker.publicUrl,
+      clientInfo.publicUrl,
     ),
     updated_at: timeOf(services.clock.now()),
   });

@@ -9,7 +9,7 @@ export const wellKnownRoutes = [
   route('GET /health', null, ({ reply }) => reply.type('text/plain; charset=utf-8').send('OK')),
 
   route('GET /.well-known/nodeinfo', null, ({ context }) => ({
-    links: [{ rel: 'http://nodeinfo.diaspora.software/ns/schema/2.0', href: `${context.asker.publicUrl}/nodeinfo/2.0` }],
+    links: [{ rel: 'http://nodeinfo.diaspora.software/ns/schema/2.0', href: `${context.clientInfo.publicUrl}/nodeinfo/2.0` }],
   })),
 
   route('GET /nodeinfo/2.0', null, async ({ context }) => {
@@ -27,14 +27,14 @@ export const wellKnownRoutes = [
   }),
 
   route('GET /.well-known/host-meta', null, ({ context, reply }) => {
-    const link = `<Link rel="lrdd" template="${html`${context.asker.publicUrl}`.markup}/.well-known/webfinger?resource={uri}"/>`;
+    const link = `<Link rel="lrdd" template="${html`${context.clientInfo.publicUrl}`.markup}/.well-known/webfinger?resource={uri}"/>`;
     return reply
       .type('application/xrd+xml; charset=utf-8')
       .send(`<?xml version="1.0" encoding="UTF-8"?>\n<XRD xmlns="http://docs.oasis-open.org/ns/xri/xrd-1.0">${link}</XRD>\n`);
   }),
 
   route('GET /.well-known/webfinger', null, async ({ context, params, reply }) => {
-    const root = context.asker.publicUrl;
+    const root = context.clientInfo.publicUrl;
     const asked = found(readHandle(nameIn(params.required('resource'), root) ?? ''));
     const { handle } = found(await context.services.readModel.userByHandle(asked));
     return reply.type('application/jrd+json; charset=utf-8').send({

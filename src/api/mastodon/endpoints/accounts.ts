@@ -39,8 +39,8 @@ export const accountRoutes = [
 ];
 
 /** Of `name@HOST` the name, if that host is ours. */
-export function withoutHost(typed: string, { asker }: Context): string {
-  const { host, hostname } = new URL(asker.publicUrl);
+export function withoutHost(typed: string, { clientInfo }: Context): string {
+  const { host, hostname } = new URL(clientInfo.publicUrl);
   const [, name, at = ''] = /^(@?[^@]+)@(.+)$/.exec(typed) ?? [];
   return name && [host, hostname].includes(at.toLowerCase()) ? name : typed;
 }

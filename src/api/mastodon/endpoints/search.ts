@@ -109,6 +109,6 @@ async function best<Row>(type: 'USERS' | 'HASHTAGS', text: string, context: Cont
 const isUrl = (text: string) => /^https?:\/\/\S+$/.test(text);
 
 /** Empty for an address elsewhere: nothing is fetched. */
-function ownPathOf(url: string, { asker: { publicUrl } }: Context): string {
+function ownPathOf(url: string, { clientInfo: { publicUrl } }: Context): string {
   return url.startsWith(`${publicUrl}/`) ? url.slice(publicUrl.length).replace(/\/?(?:[?#].*)?$/, '') : '';
 }

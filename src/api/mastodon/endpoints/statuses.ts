@@ -80,7 +80,7 @@ async function history(call: Call) {
   if (!post.edited) return [{ ...unchanged, content, spoiler_text, sensitive, created_at, media_attachments }];
   return (await edits.Post.edits(post, { first: limits.pageSizeMax }, context)).toReversed().map((version) => ({
     ...unchanged,
-    content: htmlOf(version.text, context.asker.publicUrl),
+    content: htmlOf(version.text, context.clientInfo.publicUrl),
     spoiler_text: version.contentWarning ?? '',
     sensitive: version.sensitive,
     ...(poll && { poll: { ...poll, options: version.pollOptions.map((title, at) => ({ ...poll.options[at], title })) } }),

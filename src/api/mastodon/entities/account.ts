@@ -14,7 +14,7 @@ import { sharedStatement } from '../../../network/model/shared-statement.ts';
 export type Account = ReturnType<typeof shape>;
 
 /** What apps want of a user beyond the row. */
-interface Facts {
+interface HydrationCache {
   readonly place: string;
   readonly locked: boolean;
   readonly posted_at: number | null;
@@ -23,7 +23,7 @@ interface Facts {
 /** The day of the last post is that of an open one. So many are looked at, since a private account may have none among thousands. */
 const lastPostsMax = 20;
 
-const readFacts = sharedStatement<Facts, 'ids'>(
+const readFacts = sharedStatement<HydrationCache, 'ids'>(
   'account-facts',
   ['ids'],
   `select coalesce((select place from ${live}.users where id = wanted.id), 0) as place,
@@ -53,8 +53,8 @@ export async function unavailableAccountOf(id: UserId, context: Context): Promis
   return { ...shape(user, { place: '0', locked: false, posted_at: null }, context), id: numberOfHex(id) };
 }
 
-function shape(user: UserRow, facts: Facts, context: Context) {
-  const root = context.asker.publicUrl;
+function shape(user: UserRow, facts: HydrationCache, context: Context) {
+  const root = context.clientInfo.publicUrl;
   const [avatar, avatarStill] = linksTo('avatar', user, context);
   const [header, headerStill] = linksTo('header', user, context);
   return {
@@ -89,7 +89,7 @@ function shape(user: UserRow, facts: Facts, context: Context) {
 
 /** Apps know the ending `missing.png` as "none". */
 function linksTo(face: 'avatar' | 'header', { [face]: picture }: UserRow, context: Context): [whole: string, still: string] {
-  const url = picture ? media.Media.url(picture, null, context) : `${context.asker.publicUrl}/${face}s/original/missing.png`;
+  const url = picture ? media.Media.url(picture, null, context) : `${context.clientInfo.publicUrl}/${face}s/original/missing.png`;
   return [url, picture?.animated ? media.Media.previewUrl(picture, null, context) : url];
 }
 

@@ -17,7 +17,7 @@ import { timeOf } from './time.ts';
 
 /** A message as a status. It mentions who gets it and nobody else, since apps address an answer to those. */
 export async function directStatusOf(message: MessageRow, context: Context, conversation?: ConversationRow) {
-  const root = context.asker.publicUrl;
+  const root = context.clientInfo.publicUrl;
   const [account, { otherIds, muted }, parent] = await Promise.all([
     accountOf(message.sender, context),
     conversation ?? conversationAround(message, context),

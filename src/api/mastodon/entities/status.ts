@@ -29,7 +29,7 @@ export function statusOf(row: PostRow, context: Context): Promise<object | null>
 }
 
 export async function originalOf(post: PostRow, context: Context, isQuoted = false) {
-  const { viewerId, loaders, asker } = context;
+  const { viewerId, loaders, clientInfo } = context;
   const { handles, hashtags } = entitiesOf(post.text);
   const [account, facts, parent, mentions, filters, poll, quoted] = await Promise.all([
     accountOf(post.author, context),
@@ -47,7 +47,7 @@ export async function originalOf(post: PostRow, context: Context, isQuoted = fal
     created_at: timeOf(posts.Post.createdAt(post)),
     edited_at: timeOrNull(post.edited?.at),
     account,
-    content: htmlOf(post.text, asker.publicUrl, (handle) => mentions.some(({ acct }) => acct === handle)) + (quoted?.line ?? ''),
+    content: htmlOf(post.text, clientInfo.publicUrl, (handle) => mentions.some(({ acct }) => acct === handle)) + (quoted?.line ?? ''),
     reblog: null,
     in_reply_to_id: parent?.place ? numberOfPlace(parent.place, context) : null,
     in_reply_to_account_id: parent?.place ? numberOfPlace(parent.author_place, context) : null,
@@ -55,7 +55,7 @@ export async function originalOf(post: PostRow, context: Context, isQuoted = fal
     sensitive: post.sensitive,
     spoiler_text: post.contentWarning ?? '',
     language: toMastodonLanguage(post.language),
-    uri: `${asker.publicUrl}/objects/${post.id}`,
+    uri: `${clientInfo.publicUrl}/objects/${post.id}`,
     url: `${account.url}/${id}`,
     replies_count: post.replyCount,
     reblogs_count: post.repostCount,

@@ -3,7 +3,10 @@ import type { Context } from '../../../network/model/context.ts';
 import { followedTags } from '../../../network/graph/followed-tags/resolvers.ts';
 import { numberOfText } from '../ids.ts';
 
-export const tagLinkOf = (name: string, { asker }: Context) => ({ name, url: `${asker.publicUrl}/tags/${encodeURIComponent(name)}` });
+export const tagLinkOf = (name: string, { clientInfo }: Context) => ({
+  name,
+  url: `${clientInfo.publicUrl}/tags/${encodeURIComponent(name)}`,
+});
 
 export async function tagOf(name: string, context: Context) {
   const following = await followedTags.Query.followsTag(null, { tag: name }, context);

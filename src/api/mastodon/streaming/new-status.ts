@@ -12,11 +12,11 @@ const untouched = { favourited: false, reblogged: false, bookmarked: false, mute
 
 /** A post that has just come. A plain one is made once for all its readers, and costs none of them a statement. */
 export async function newStatusOf(post: PostRow, context: Context): Promise<object | null> {
-  const { services, asker, viewerId } = context;
+  const { services, clientInfo, viewerId } = context;
   const differsByReader = post.entry?.repostedBy || post.inReplyTo || post.closed || post.quotedId || post.poll || /[@＠]/.test(post.text);
   if (differsByReader || post.author.id === viewerId) return statusOf(post, context);
-  if (made.get(post)?.root !== asker.publicUrl)
-    made.set(post, { root: asker.publicUrl, status: statusOf(post, createContext(services, null, asker) as Context) });
+  if (made.get(post)?.root !== clientInfo.publicUrl)
+    made.set(post, { root: clientInfo.publicUrl, status: statusOf(post, createContext(services, null, clientInfo) as Context) });
   const [status, filters] = await Promise.all([made.get(post)!.status, matchingFilters(post, context)]);
   return { ...status, ...untouched, filtered: filters.map(filterResultOf) };
 }

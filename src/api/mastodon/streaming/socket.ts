@@ -62,7 +62,7 @@ function converse(services: NetworkServices, client: Client, session: SignedIn, 
     opening += 1;
     try {
       await openStream(name, {
-        context: createContext(services, session, client.asker) as Context,
+        context: createContext(services, session, client.clientInfo) as Context,
         signal: ending.signal,
         room: () => client.room(),
         send: (event, payload) => client.write(JSON.stringify({ stream: name, event, payload })),

@@ -72,14 +72,14 @@ export function relay<Item extends Pushed>(
   eventsOf: (item: Item, context: Context) => Promise<Event[]>,
 ): void {
   const { signal } = listener;
-  const { services, session, asker } = listener.context;
+  const { services, session, clientInfo } = listener.context;
   if (signal.aborted) return stream.end();
   signal.addEventListener('abort', () => stream.end());
   stream.attach({
     room: () => listener.room(),
     async deliver(item, isWanted) {
       // A new context each time, since loaders remember what they have read.
-      for (const [name, payload] of await eventsOf(item, createContext(services, session, asker) as Context)) {
+      for (const [name, payload] of await eventsOf(item, createContext(services, session, clientInfo) as Context)) {
         if (!payload || !isWanted()) continue;
         listener.send(name, typeof payload === 'string' ? payload : JSON.stringify(payload));
         services.pushCounts.add(field);

@@ -54,8 +54,8 @@ const editPost: CommandEntry<EditPost, EditsState & PostsState & PollsState, (ty
       ...(history && { history }),
     };
   },
-  wish: ({ postId, asked }) => [postId, asked],
-  topic: ({ postId }) => postId,
+  fingerprintFields: ({ postId, asked }) => [postId, asked],
+  conflictKey: ({ postId }) => postId,
   decide({ postId, number, text, details, formerHandles, changesNothing, isPollOver, keepsText, history }, state) {
     if (!state.posts?.has(postId)) return reject('post-not-found');
     if (number !== (state.editCounts?.[postId] ?? 0) + 1) return reject('edited-meanwhile');

@@ -24,9 +24,9 @@ function entry<const Type extends string>(type: Type, decide: Entry<Type>['decid
       const postId = parsed(body['postId'], parsePostId);
       return postId && { type, postId };
     },
-    wish: ({ postId }) => [postId],
+    fingerprintFields: ({ postId }) => [postId],
     // Each changes how many more there may be.
-    topic: () => undefined,
+    conflictKey: () => undefined,
     decide,
   };
 }

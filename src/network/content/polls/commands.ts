@@ -25,8 +25,8 @@ const vote: CommandEntry<Vote, PollsState, (typeof rejections)[number]> = {
     if (!postId || !Array.isArray(choices) || choices.length === 0 || !choices.every(isChoice)) return undefined;
     return { type: 'Vote', postId, choices, isLate: isLate === true };
   },
-  wish: ({ postId, choices }) => [postId, choices],
-  topic: ({ postId }) => postId,
+  fingerprintFields: ({ postId, choices }) => [postId, choices],
+  conflictKey: ({ postId }) => postId,
   decide({ postId, choices, isLate }, state) {
     if (isLate) return reject('poll-ended');
     return state.votedIn?.has(postId) ? reject('already-voted') : accept({ type: 'PollVoted', postId, choices });
@@ -40,8 +40,8 @@ const endPoll: CommandEntry<EndPoll, PollsState, never> = {
     const postId = parsed(body['postId'], parsePostId);
     return postId && { type: 'EndPoll', postId };
   },
-  wish: ({ postId }) => [postId],
-  topic: ({ postId }) => postId,
+  fingerprintFields: ({ postId }) => [postId],
+  conflictKey: ({ postId }) => postId,
   decide: ({ postId }, state) => (state.openPolls?.has(postId) ? accept({ type: 'PollEnded', postId }) : accept()),
 };
 

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import { repeat } from '../../../platform/repeat.ts';
-import { isAway } from '../../visibility/accounts-sql.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../posts/events.ts';
 import { pollSecondsMin } from '../../model/poll.ts';
@@ -22,7 +22,7 @@ export function startEndingPolls(ports: Ports): () => Promise<void> {
 export async function endDuePolls({ database, commands, clock }: Omit<Ports, 'logger'>, signal: AbortSignal): Promise<number> {
   const open = await database.query<{ author: UserId; postId: PostId; due: number }>({
     text: `select author_id as author, post_id as "postId", ends_at::float8 as due from ${live}.polls
-      where ended is null and not ${isAway('polls.author_id')} order by ends_at limit 100`,
+      where ended is null and not ${isInactive('polls.author_id')} order by ends_at limit 100`,
   });
   for (const { author, postId, due } of open) {
     if (due > clock.now() || signal.aborted) return Math.max(due - clock.now(), pauseMs);

@@ -9,7 +9,7 @@ import { accept, isStorable, parsed, reject, storableText } from '../../../actor
 import type { Changes, CommandEntry } from '../../../actors/decider.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { formatOfOperators, parseOperated } from '../../model/operated.ts';
-import { isFitPoll, wishOfPoll } from '../../model/poll.ts';
+import { isFitPoll, fingerprintFieldsOfPoll } from '../../model/poll.ts';
 import type { LockState } from '../../graph/follow-requests/commands.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { fitIntoPost } from '../../model/picture.ts';
@@ -71,16 +71,18 @@ const createPost: Entry<CreatePost> = {
       ...(details && { details }),
     };
   },
-  wish({ text, inReplyTo, details }) {
+  fingerprintFields({ text, inReplyTo, details }) {
     const plain = [text, inReplyTo?.postId ?? null];
     // `to` was looked up, and may be another at the next try.
     if (details === undefined || Object.keys(details).join() === 'to') return plain;
     const { contentWarning = null, sensitive = null, language = null, visibility = null } = details;
     const pictures = details.media?.map(({ id, description = null, focus }) => [id, description, focus?.x ?? null, focus?.y ?? null]) ?? [];
-    const more = [details.answers, details.quote?.postId, details.poll && wishOfPoll(details.poll)].filter((each) => each !== undefined);
+    const more = [details.answers, details.quote?.postId, details.poll && fingerprintFieldsOfPoll(details.poll)].filter(
+      (each) => each !== undefined,
+    );
     return [...plain, contentWarning, sensitive, language, visibility, ...pictures, ...more];
   },
-  topic: ({ postId }) => postId,
+  conflictKey: ({ postId }) => postId,
   decide: (command, state) => decidePost(command, state),
   // A post that was only noted had been there already under the id that the command brought.
   made: ({ postId }, recorded) => ({ postId: recorded.find((event) => event.type === 'PostCreated')?.postId ?? postId }),
@@ -94,8 +96,8 @@ const importPost: Entry<ImportPost> = {
     if (!post || !isPostHistory(history) || (history.parentUnavailable && post.inReplyTo)) return undefined;
     return { ...post, type: 'ImportPost', history };
   },
-  wish: ({ postId }) => [postId],
-  topic: ({ postId }) => postId,
+  fingerprintFields: ({ postId }) => [postId],
+  conflictKey: ({ postId }) => postId,
   decide: (command, state) => decidePost(command, state, command.history),
   made: ({ postId }) => ({ postId }),
 };
@@ -132,8 +134,8 @@ const deletePost: Entry<DeletePost> = {
     const authorId = parsed(body['authorId'], parseUserId);
     return postId && authorId && { type: 'DeletePost', postId, authorId, ...parseOperated(body) };
   },
-  wish: ({ postId }) => [postId],
-  topic: ({ postId }) => postId,
+  fingerprintFields: ({ postId }) => [postId],
+  conflictKey: ({ postId }) => postId,
   decide({ postId, authorId, byOperator }, state) {
     if (authorId !== state.userId) return reject('not-the-author');
     if (state.posts?.has(postId)) return accept({ type: 'PostDeleted', postId, ...(byOperator && { byOperator }) });

@@ -5,7 +5,7 @@ import { placeText, positionOrNull } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { CountsOfPost, PostColumns, PostCountColumns, PostRow, UserColumns, UserCountColumns, UserRow } from '../../model/rows.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { isAway, isBlocked } from '../../visibility/accounts-sql.ts';
+import { isInactive, isBlocked } from '../../visibility/accounts-sql.ts';
 import {
   postColumns,
   postCountColumns,
@@ -48,7 +48,7 @@ const whereShown = `where ${maySee('wanted.viewer', 'post')}`;
 
 /** For many viewers at once, so closed ones too. Those of limited accounts are marked. */
 export function findPostsToPush(session: Session, logId: LogId, ids: readonly PostId[]): Promise<PostsAsOf> {
-  const [where, limited] = [`where not ${isAway('post.author_id')}`, isLimited('post.author_id')];
+  const [where, limited] = [`where not ${isInactive('post.author_id')}`, isLimited('post.author_id')];
   return readPosts(session, logId, forNobody(ids), { name: 'posts-to-push', where, limited });
 }
 

@@ -61,7 +61,7 @@ export const posts = {
     async postByUrl(_: unknown, { url, atLeast }: { url: string } & AtLeast, context: Context): Promise<PostRow | null> {
       await waitForAtLeast(context, ['network'], atLeast);
       const { services, loaders } = context;
-      const { publicUrl } = context.asker;
+      const { publicUrl } = context.clientInfo;
       const path = url.startsWith(`${publicUrl}/`) ? url.slice(publicUrl.length) : url;
       const [, handle = '', number = ''] = /^\/@(\w+)\/(\d+)$/.exec(path) ?? [];
       const position = positionOfNumber(services.logId, number);
@@ -74,7 +74,8 @@ export const posts = {
   Post: {
     media: ({ media = [], closed }: PostRow) => (closed ? media.map((picture) => ({ ...picture, signed: true })) : media),
     createdAt: ({ id, createdAt }: PostRow) => timeOfPost(id, createdAt),
-    url: ({ author, position }: PostRow, _: unknown, { asker }: Context) => `${asker.publicUrl}/@${author.handle}/${numberOf(position)}`,
+    url: ({ author, position }: PostRow, _: unknown, { clientInfo }: Context) =>
+      `${clientInfo.publicUrl}/@${author.handle}/${numberOf(position)}`,
   },
 
   Mutation: {

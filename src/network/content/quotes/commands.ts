@@ -19,8 +19,8 @@ const revokeQuote: CommandEntry<RevokeQuote, QuotesState & PostsState, 'not-quot
     const [postId, quotedId] = [parsed(body['postId'], parsePostId), parsed(body['quotedId'], parsePostId)];
     return postId && quotedId && { type: 'RevokeQuote', postId, quotedId };
   },
-  wish: ({ postId }) => [postId],
-  topic: ({ quotedId }) => quotedId,
+  fingerprintFields: ({ postId }) => [postId],
+  conflictKey: ({ quotedId }) => quotedId,
   decide({ postId, quotedId }, state) {
     if (state.revokedQuotes?.has(postId) || state.deletedPosts?.has(quotedId)) return accept();
     return state.posts?.has(quotedId) ? accept({ type: 'QuoteRevoked', postId }) : reject('not-quoted');

@@ -28,8 +28,8 @@ function reaction<const Type extends ReactionType>(
       const authorId = parsed(body['authorId'], parseUserId);
       return postId && authorId && { type, postId, authorId };
     },
-    wish: ({ postId }) => [postId],
-    topic: ({ postId }) => postId,
+    fingerprintFields: ({ postId }) => [postId],
+    conflictKey: ({ postId }) => postId,
     decide: ({ postId, authorId }) => accept(eventOf({ postId, authorId })),
   };
 }

@@ -5,7 +5,7 @@ import { entitiesOf } from '../../../text/entities.ts';
 import { isBlocked } from '../../visibility/accounts-sql.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
-import { isInside } from '../../visibility/sql.ts';
+import { isInAudience } from '../../visibility/sql.ts';
 import type { PostRow } from '../../model/rows.ts';
 import { loaderOfPosts } from './standing.ts';
 
@@ -58,7 +58,7 @@ export async function addresseesOfAnswer(parent: PostRow, text: string, without:
 export const loadAddressees = loaderOfPosts<{ readonly ids: readonly UserId[] }>(
   'addressees',
   `select array(select recipient::text from ${live}.notifications
-    join ${live}.posts on posts.id = about and ${isInside('notifications.recipient', 'posts')}
+    join ${live}.posts on posts.id = about and ${isInAudience('notifications.recipient', 'posts')}
     where about = wanted.id and kind = 'CONVERSATION' and not ${isBlocked('$2::uuid', 'notifications.recipient')} order by recipient) as ids
   from unnest($1::uuid[]) with ordinality as wanted (id, number) order by number`,
 );

@@ -20,8 +20,8 @@ const changeAnswerRule: Entry<About<'ChangeAnswerRule'> & { readonly rule: Answe
     const [postId, rule] = [parsed(body['postId'], parsePostId), parseAnswerRule(body['rule'])];
     return postId && rule && { type: 'ChangeAnswerRule', postId, rule };
   },
-  wish: ({ postId, rule }) => [postId, rule],
-  topic: ({ postId }) => postId,
+  fingerprintFields: ({ postId, rule }) => [postId, rule],
+  conflictKey: ({ postId }) => postId,
   decide({ postId, rule }, state) {
     if (state.deletedPosts?.has(postId)) return reject('post-not-found');
     return state.posts?.has(postId) ? accept({ type: 'AnswerRuleChanged', postId, rule }) : reject('not-your-thread');
@@ -39,8 +39,8 @@ function recording<const Type extends string>(
       const postId = parsed(body['postId'], parsePostId);
       return postId && { type, postId };
     },
-    wish: ({ postId }) => [postId],
-    topic: ({ postId }) => postId,
+    fingerprintFields: ({ postId }) => [postId],
+    conflictKey: ({ postId }) => postId,
     decide: ({ postId }) => accept({ type: event, postId }),
   };
 }

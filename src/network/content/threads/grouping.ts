@@ -9,7 +9,7 @@ import { isMeantFor } from '../../visibility/sql.ts';
 import { postColumns, postRow } from '../../model/rows.ts';
 import type { PostColumns, PostRow } from '../../model/rows.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
-import type { Facts } from '../../feeds/timelines/facts.ts';
+import type { HydrationCache } from '../../feeds/timelines/facts.ts';
 import { hidesIn, noRules } from '../../graph/filters/rules.ts';
 
 // A page in the order of its talk. Posts that hang together make one group, which stands where the newest of them does. Entries and cursors stay as they are.
@@ -99,7 +99,7 @@ interface Above {
 const firstStepsOf = ({ entry }: PostRow) => (entry ? broughtMax : 0);
 
 /** As `aboveSql`, from the gateway's memory. */
-async function recallAbove(answers: readonly PostRow[], facts: Facts, viewer: UserId | null): Promise<Above[]> {
+async function recallAbove(answers: readonly PostRow[], facts: HydrationCache, viewer: UserId | null): Promise<Above[]> {
   const found: Above[] = [];
   const climb = async (answer: PostRow) => {
     let [below, steps] = [answer, firstStepsOf(answer)];

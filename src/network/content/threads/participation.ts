@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../posts/events.ts';
-import { isInside } from '../../visibility/sql.ts';
+import { isInAudience } from '../../visibility/sql.ts';
 import { loadStanding, loaderOfPosts } from './standing.ts';
 
 /** Finds out whether the viewer wrote a post in a thread, or was mentioned in or notified about one. */
@@ -21,7 +21,7 @@ const loadParticipation = loaderOfPosts<{ readonly takesPart: boolean }>(
       join ${live}.posts on posts.id = member.id
       where posts.author_id = $2
         or exists (select from ${live}.mentions where post_id = posts.id and handle = (select handle from ${live}.users where id = $2) offset 0)
-        or exists (select from ${live}.notifications told where (told.recipient, told.place) = ($2, posts.place) offset 0) and ${isInside('$2', 'posts')}
+        or exists (select from ${live}.notifications told where (told.recipient, told.place) = ($2, posts.place) offset 0) and ${isInAudience('$2', 'posts')}
     ) as "takesPart"
   from unnest($1::uuid[]) with ordinality as thread (id, number) order by thread.number`,
 );

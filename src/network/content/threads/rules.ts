@@ -1,6 +1,6 @@
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
-import { isInside } from '../../visibility/sql.ts';
+import { isInAudience } from '../../visibility/sql.ts';
 
 // THE RULES OF THREADS, as pieces of SQL. Their arguments are parameters, or columns with the names of their tables.
 
@@ -33,7 +33,7 @@ export const isHiddenAnswer = (post: string): string =>
   `coalesce((select bool_or(mark.hides) from ${live}.hidden_answers mark where mark.post_id = ${post}), ${cameTooLate(post)}, false)`;
 
 /** Over a row of `posts`. Who began the thread may hide an answer, and who is answered by it; nobody their own, or one of who began. */
-export const mayHide = (user: UserSql): string => `coalesce(posts.author_id <> ${user} and ${isInside(user, 'posts')}
+export const mayHide = (user: UserSql): string => `coalesce(posts.author_id <> ${user} and ${isInAudience(user, 'posts')}
   and ${user} in (posts.parent_author_id, ${starterOf('posts.id')}) and posts.author_id is distinct from ${starterOf('posts.id')}, false)`;
 
 /** Had the user left the thread of the post, at a place of the log? */

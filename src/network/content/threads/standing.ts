@@ -6,7 +6,7 @@ import { isHidden } from '../../visibility/accounts-sql.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../posts/events.ts';
-import { isInside } from '../../visibility/sql.ts';
+import { isInAudience } from '../../visibility/sql.ts';
 import type { AnswerRule } from './events.ts';
 import { isHiddenAnswer, mayHide, ruleAdmits, starterOf, threadOf } from './rules.ts';
 
@@ -56,7 +56,7 @@ export const loadStanding = loaderOfPosts<ThreadStanding>(
 export const loadLine = loaderOfPosts<ThreadLine>(
   'thread-lines',
   `select wanted.id, (select parent_id from ${live}.thread_links where post_id = wanted.id) as "parentId", posts.id is null as deleted,
-    ${isHidden('$2::uuid', 'posts.author_id')} or ${isInside('$2::uuid', 'posts')} is false as unwanted, state.hidden, state.may as "viewerMayHide",
+    ${isHidden('$2::uuid', 'posts.author_id')} or ${isInAudience('$2::uuid', 'posts')} is false as unwanted, state.hidden, state.may as "viewerMayHide",
     state.hidden and coalesce(
       (select bool_or(user_id = $2) from ${live}.hidden_answers where post_id = wanted.id and hides),
       ${starterOf('wanted.id')} = $2, false) as "viewerMayUnhide"

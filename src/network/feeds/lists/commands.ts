@@ -38,8 +38,8 @@ const createList: Entry<WithTitle<'CreateList'> & { readonly replyPolicy?: Reply
     const replyPolicy = parseReplyPolicy(body['replyPolicy']);
     return list && replyPolicy && { ...list, replyPolicy };
   },
-  wish: ({ title, replyPolicy = defaultReplyPolicy }) => (replyPolicy === defaultReplyPolicy ? [title] : [title, replyPolicy]),
-  topic: () => undefined,
+  fingerprintFields: ({ title, replyPolicy = defaultReplyPolicy }) => (replyPolicy === defaultReplyPolicy ? [title] : [title, replyPolicy]),
+  conflictKey: () => undefined,
   decide({ listId, title, replyPolicy = defaultReplyPolicy }, state) {
     if (state.lists?.[listId]) return accept();
     if (Object.keys(state.lists ?? {}).length >= limits.listsMax) return reject('too-many-lists');
@@ -53,8 +53,8 @@ const renameList: Entry<WithTitle<'RenameList'>> = {
   type: 'RenameList',
   format: 6,
   parse: (body) => parseTitled('RenameList', body),
-  wish: ({ listId, title }) => [listId, title],
-  topic: () => undefined,
+  fingerprintFields: ({ listId, title }) => [listId, title],
+  conflictKey: () => undefined,
   decide({ listId, title }, state) {
     const list = state.lists?.[listId];
     if (list === undefined) return reject('list-not-found');
@@ -69,8 +69,8 @@ const setReplyPolicy: Entry<WithReplyPolicy<'SetListReplyPolicy'>> = {
     const [listId, replyPolicy] = [parsed(body['listId'], parseListId), parseReplyPolicy(body['replyPolicy'])];
     return listId && replyPolicy && { type: 'SetListReplyPolicy', listId, replyPolicy };
   },
-  wish: ({ listId, replyPolicy }) => [listId, replyPolicy],
-  topic: () => undefined,
+  fingerprintFields: ({ listId, replyPolicy }) => [listId, replyPolicy],
+  conflictKey: () => undefined,
   decide({ listId, replyPolicy }, state) {
     const list = state.lists?.[listId];
     if (list === undefined) return reject('list-not-found');
@@ -87,8 +87,8 @@ const deleteList: Entry<{ readonly type: 'DeleteList'; readonly listId: ListId }
     const listId = parsed(body['listId'], parseListId);
     return listId && { type: 'DeleteList', listId };
   },
-  wish: ({ listId }) => [listId],
-  topic: () => undefined,
+  fingerprintFields: ({ listId }) => [listId],
+  conflictKey: () => undefined,
   decide: ({ listId }, state) => (state.lists?.[listId] ? accept({ type: 'ListDeleted', listId }) : reject('list-not-found')),
 };
 
@@ -145,8 +145,8 @@ function withMember<const Type extends string>(type: Type, decide: Entry<WithMem
       const [listId, memberId] = [parsed(body['listId'], parseListId), parsed(body['memberId'], parseUserId)];
       return listId && memberId && { type, listId, memberId };
     },
-    wish: ({ listId, memberId }) => [listId, memberId],
-    topic: () => undefined,
+    fingerprintFields: ({ listId, memberId }) => [listId, memberId],
+    conflictKey: () => undefined,
     decide,
   };
 }

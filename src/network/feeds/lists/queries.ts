@@ -2,7 +2,7 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { readPages } from '../../../projections/pages.ts';
 import type { List, PageRange } from '../../../projections/pages.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { doesFollow, isAway } from '../../visibility/accounts-sql.ts';
+import { doesFollow, isInactive } from '../../visibility/accounts-sql.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { relatedRows } from '../../graph/follows/queries.ts';
 import { live } from '../../model/live-schema.ts';
@@ -21,7 +21,8 @@ export function membersOf(owner: UserSql, list: string): string {
     and (member.member_id = ${owner} or ${doesFollow(owner, 'member.member_id')})`;
 }
 
-export const presentMembersOf = (owner: UserSql, list: string): string => `${membersOf(owner, list)} and not ${isAway('member.member_id')}`;
+export const presentMembersOf = (owner: UserSql, list: string): string =>
+  `${membersOf(owner, list)} and not ${isInactive('member.member_id')}`;
 
 /** The oldest first. */
 export function findLists(session: Session, owner: UserId, only: { readonly id?: ListId; readonly member?: UserId } = {}) {

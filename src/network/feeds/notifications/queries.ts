@@ -6,7 +6,7 @@ import { readPage } from '../../../projections/pages.ts';
 import type { List, Page, PageRange, Rows } from '../../../projections/pages.ts';
 import { plainArray, textArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { doesFollow, hiddenFrom, isInHidden, isAway, isHidden } from '../../visibility/accounts-sql.ts';
+import { doesFollow, hiddenFrom, isInHidden, isInactive, isHidden } from '../../visibility/accounts-sql.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow } from '../../model/rows.ts';
 import type { UserColumns, UserRow } from '../../model/rows.ts';
@@ -15,7 +15,7 @@ import { isHushed } from '../../content/threads/rules.ts';
 import { Edge } from '../../../gateway/connections.ts';
 import { hasMutedWord } from '../../graph/filters/queries.ts';
 import { hasRequested } from '../../graph/follow-requests/queries.ts';
-import { isInside, isMeantFor } from '../../visibility/sql.ts';
+import { isInAudience, isMeantFor } from '../../visibility/sql.ts';
 import { isLimited } from '../../moderation/cases/limited.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
 import { isRenewedRequest } from './repeated-requests.ts';
@@ -84,7 +84,7 @@ const events = (
         and (kind <> 'FOLLOW' or not exists (select from ${live}.follow_requests request
           where (request.follower, request.followee) = (notifications.actor, ${recipient}) and ${isRenewedRequest} offset 0))
         ${exceptGroups ? `and kind || '-' || about <> all(${exceptGroups}::text[])` : ''}
-        and (not ${isWritten} or (select ${isInside(recipient, 'told')} from ${live}.posts told where told.id = notifications.about) is not false)
+        and (not ${isWritten} or (select ${isInAudience(recipient, 'told')} from ${live}.posts told where told.id = notifications.about) is not false)
         and not (${isWritten} and ${hasMutedWord(recipient, 'notifications.about')})
         and not ${isHushed(recipient, 'notifications.kind', 'notifications.about', 'notifications.place')} and ${condition})
     union all
@@ -124,7 +124,7 @@ const listOf = (list: NotificationList, exceptGroups?: '$4'): List => ({
   name: `notifications ${list}`,
   schema: live,
   with: `${hiddenFrom('$3')},`,
-  entries: (condition) => events(list, '$3', (other) => `(${isInHidden(other)} or ${isAway(other)})`, condition, exceptGroups),
+  entries: (condition) => events(list, '$3', (other) => `(${isInHidden(other)} or ${isInactive(other)})`, condition, exceptGroups),
 });
 
 interface Columns extends UserColumns {

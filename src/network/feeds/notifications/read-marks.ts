@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 
 /** Up to where each user has read the notifications. It is kept beside the sessions and not in the log: it is nothing that happened. */
 export interface ReadMarks {
@@ -10,7 +10,7 @@ export interface ReadMarks {
   set(user: UserId, place: string): Promise<void>;
 }
 
-export const readMarksTable: KeptTables = {
+export const readMarksTable: StateTableSql = {
   name: 'read marks',
   schema: 'starling',
   sql: 'create table if not exists starling.read_marks (user_id uuid primary key, place bigint not null)',

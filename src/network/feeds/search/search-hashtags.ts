@@ -2,7 +2,7 @@ import type { LogId } from '../../../events/ids.ts';
 import { plainArray, textArray } from '../../../projections/postgres/database.ts';
 import type { Session, Statement } from '../../../projections/postgres/database.ts';
 import { entitiesOf } from '../../../text/entities.ts';
-import { isAway } from '../../visibility/accounts-sql.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { isLimited } from '../../moderation/cases/limited.ts';
 import { bestMax, bestOf, readAt } from './queries.ts';
@@ -60,7 +60,7 @@ const bestAmong = (counted: string) => `
   ${readAt} left join (
     select best.*, (
       select text from ${live}.hashtags, lateral (
-        select text from ${live}.posts where id = post_id and not ${isAway('posts.author_id')} and not ${isLimited('posts.author_id')} offset 0) shown
+        select text from ${live}.posts where id = post_id and not ${isInactive('posts.author_id')} and not ${isLimited('posts.author_id')} offset 0) shown
       where hashtags.tag = best.tag order by place desc limit 1) as newest
     from (${counted} order by post_count desc, tag limit ${bestMax}) best
   ) rows on true order by post_count desc, tag`;

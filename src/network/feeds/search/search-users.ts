@@ -5,7 +5,7 @@ import type { Popular } from './popular.ts';
 import type { Best } from './queries.ts';
 import type { UserColumns, UserRow } from '../../model/rows.ts';
 import { initialsOfUser, wordsOfUser } from './tables.ts';
-import { isAway, isHidden } from '../../visibility/accounts-sql.ts';
+import { isInactive, isHidden } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow } from '../../model/rows.ts';
 import { bestMax, bestOf, readAt } from './queries.ts';
 import { live } from '../../model/live-schema.ts';
@@ -38,7 +38,7 @@ const favoured = `array(
   ) candidates where ${fits})`;
 
 /** `$6` is `UserSearch.isLookup`. */
-const isLookedUp = `$6 and exact and not ${isAway('found.user_id')} and (
+const isLookedUp = `$6 and exact and not ${isInactive('found.user_id')} and (
   exists (select from ${live}.blocks where (blocker, blocked) = ($2::uuid, found.user_id))
   or exists (select from ${live}.mutes where (muter, muted) = ($2::uuid, found.user_id)))`;
 

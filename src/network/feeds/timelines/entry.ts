@@ -129,7 +129,7 @@ export interface Viewpoint {
 }
 
 /** As in `posts/may-see.ts`, for a viewer who was there when the post was written. */
-export function isInside(post: Entry, viewerId: UserId | null, followees: Viewpoint['owners'], namespace: string): boolean {
+export function isInAudience(post: Entry, viewerId: UserId | null, followees: Viewpoint['owners'], namespace: string): boolean {
   return !post.row.closed || (viewerId !== null && (followees.has(post.row.author.id) || post.people(namespace).includes(viewerId)));
 }
 
@@ -182,7 +182,7 @@ export function isHidden(id: UserId, { blocked, blockedBy, muted }: Viewpoint): 
 }
 
 /** What events have taken back: posts, reposts, likes, and how users stand to each other. */
-export interface TakenBack {
+export interface Invalidations {
   /**
    * Did that happen after `position`? A post is named by its id, a repost by the post and who reposted it, a like in the same way behind "like", a relation
    * by the two users, an account by its user, and what an edit replaces by the post behind "text".
@@ -195,7 +195,7 @@ export interface FeedItem extends Pushed {
   /** The event that brings it. */
   readonly position: Position;
   /** Something was taken back while it waited for a slow subscriber. */
-  heed?(taken: TakenBack): void;
+  invalidate?(taken: Invalidations): void;
 }
 
 /** What the log says of an entry. */
@@ -228,7 +228,7 @@ export class PushedPost implements FeedItem {
     return this.entry === null;
   }
 
-  heed(taken: TakenBack): void {
+  invalidate(taken: Invalidations): void {
     const { position, postId, repost } = this;
     if (taken.since(position, postId) || (repost && taken.since(position, postId, repost.by))) this.entry = null;
     else if (this.entry && taken.since(position, 'text', postId)) this.entry = undefined;

@@ -7,7 +7,7 @@ import type { Marks } from '../../content/reactions/queries.ts';
 import { postColumns, postCountColumns, postCounts, postRow, userColumns, userRow } from '../../model/rows.ts';
 import type { PostColumns, PostCountColumns, PostCounts, PostRow, UserColumns, UserRow } from '../../model/rows.ts';
 
-// For each column that is read here, `Facts.take` must know the events that change it.
+// For each column that is read here, `HydrationCache.take` must know the events that change it.
 
 export async function readCounts(session: Session, ids: readonly PostId[]): Promise<Map<PostId, PostCounts>> {
   const found = await session.query<PostCountColumns & { id: PostId }>({

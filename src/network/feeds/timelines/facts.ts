@@ -31,9 +31,9 @@ const kindBytesMax = 12 * 1024 ** 2;
 const noCounts: PostCounts = { replyCount: 0, repostCount: 0, likeCount: 0 };
 
 /** Without a promise where it is known: a page asks for hundreds. */
-export type Soon<Value> = Value | Promise<Value>;
+export type MaybePromise<Value> = Value | Promise<Value>;
 
-export class Facts {
+export class HydrationCache {
   readonly departures: Departures;
   readonly #index: TimelineIndex;
   readonly #counts: Remembered<PostId, PostCounts>;
@@ -126,12 +126,12 @@ export class Facts {
   }
 
   /** The posts of entries as they are now. Undefined if one of them is gone. */
-  rowsOf(entries: readonly { readonly row: PostRow }[]): Soon<readonly PostRow[] | undefined> {
+  rowsOf(entries: readonly { readonly row: PostRow }[]): MaybePromise<readonly PostRow[] | undefined> {
     return when(all(entries.map(({ row }) => this.counted(row))), (rows) => (rows.every((row) => row !== null) ? rows : undefined));
   }
 
   /** With the counts and the author of now. Null if it is gone. */
-  counted(row: PostRow): Soon<PostRow | null> {
+  counted(row: PostRow): MaybePromise<PostRow | null> {
     const counts = this.#counts.get(row.id);
     const author = this.#people.get(row.author.id);
     if (counts instanceof Promise || author instanceof Promise) return Promise.all([counts, author]).then((both) => rowOf(row, ...both));
@@ -139,12 +139,12 @@ export class Facts {
   }
 
   /** Whoever may see it. */
-  known(id: PostId): Soon<KnownPost | null> {
+  known(id: PostId): MaybePromise<KnownPost | null> {
     return this.#posts.get(id);
   }
 
   /** As `maySee` in SQL. */
-  post(viewer: UserId | null, id: PostId): Soon<PostRow | null> {
+  post(viewer: UserId | null, id: PostId): MaybePromise<PostRow | null> {
     return when(this.known(id), (post) =>
       post && !this.#isBlocked(viewer, post.row.author.id) && this.#isMeantFor(viewer, post) ? this.counted(post.row) : null,
     );
@@ -153,24 +153,24 @@ export class Facts {
   /** May an answer bring it along? As `aboveSql`. */
   showsAbove(viewer: UserId | null, post: KnownPost): boolean {
     const { author, parentAuthorId } = post.row;
-    if (post.isHiddenAnswer || this.#index.relations.isAway(author.id) || !this.#isMeantFor(viewer, post)) return false;
+    if (post.isHiddenAnswer || this.#index.relations.isInactive(author.id) || !this.#isMeantFor(viewer, post)) return false;
     return author.id === viewer || ![author.id, parentAuthorId, ...post.mentioned].some((id) => id !== null && this.#hides(viewer, id));
   }
 
   /** As `findQuoteStates`. */
-  quoteState(viewer: UserId | null, id: PostId): Soon<QuoteState> {
+  quoteState(viewer: UserId | null, id: PostId): MaybePromise<QuoteState> {
     return when(this.known(id), (post): QuoteState => {
       if (!post?.quotedAuthorId) return 'REVOKED';
       return this.#isBlocked(post.row.author.id, post.quotedAuthorId) || this.#hides(viewer, post.quotedAuthorId) ? 'UNAVAILABLE' : 'SHOWN';
     });
   }
 
-  user(id: UserId): Soon<UserRow | null> {
-    return this.#index.relations.isAway(id) ? null : when(this.#people.get(id), (person) => person?.row ?? null);
+  user(id: UserId): MaybePromise<UserRow | null> {
+    return this.#index.relations.isInactive(id) ? null : when(this.#people.get(id), (person) => person?.row ?? null);
   }
 
   /** Undefined: the post is older than the marks that are known. */
-  mark(viewer: UserId, { id, position }: PostRow, name: keyof Marks): Soon<boolean | undefined> {
+  mark(viewer: UserId, { id, position }: PostRow, name: keyof Marks): MaybePromise<boolean | undefined> {
     return when(this.#marks.get(viewer), (marks) => {
       const { posts, since } = marks![name];
       return posts.includes(id) || (placeOf(position) >= since ? false : undefined);
@@ -178,7 +178,7 @@ export class Facts {
   }
 
   /** Undefined: only PostgreSQL knows. */
-  relation(viewer: UserId | null, other: UserId, name: keyof Relation): Soon<boolean | undefined> {
+  relation(viewer: UserId | null, other: UserId, name: keyof Relation): MaybePromise<boolean | undefined> {
     if (name === 'locked') return when(this.#people.get(other), (person) => person?.locked);
     if (viewer === null) return false;
     const { relations } = this.#index;
@@ -200,7 +200,7 @@ export class Facts {
     }
   }
 
-  #hasRequested(follower: UserId, followee: UserId): Soon<false | undefined> {
+  #hasRequested(follower: UserId, followee: UserId): MaybePromise<false | undefined> {
     return when(this.#people.get(followee), (person) =>
       person?.isAsked && !this.#index.relations.follows(follower, followee) ? undefined : false,
     );
@@ -217,7 +217,7 @@ export class Facts {
 
   /** Also where the other is away. */
   #isBlocked(viewer: UserId | null, other: UserId): boolean {
-    return this.#index.relations.isAway(other) || (viewer !== null && this.#hasBlock(viewer, other));
+    return this.#index.relations.isInactive(other) || (viewer !== null && this.#hasBlock(viewer, other));
   }
 
   #hides(viewer: UserId | null, other: UserId): boolean {
@@ -307,11 +307,11 @@ function rowOf(row: PostRow, counts: PostCounts | null, author: KnownPerson | nu
   return counts && author && countedRow(row, counts, author.row);
 }
 
-export function when<Value, Result>(value: Soon<Value>, use: (value: Value) => Soon<Result>): Soon<Result> {
+export function when<Value, Result>(value: MaybePromise<Value>, use: (value: Value) => MaybePromise<Result>): MaybePromise<Result> {
   return value instanceof Promise ? value.then(use) : use(value);
 }
 
-function all<Value>(values: Soon<Value>[]): Soon<Value[]> {
+function all<Value>(values: MaybePromise<Value>[]): MaybePromise<Value[]> {
   return values.some((value) => value instanceof Promise) ? Promise.all(values as Promise<Value>[]) : (values as Value[]);
 }
 
@@ -335,7 +335,7 @@ export class Remembered<Id extends string, Fact extends object> {
     this.#rounds = rounds;
   }
 
-  get(id: Id): Soon<Fact | null> {
+  get(id: Id): MaybePromise<Fact | null> {
     const known = this.#known.get(id);
     if (known === undefined) return this.#reading.get(id) ?? this.#read(id);
     if (known.round === this.#rounds.round || !this.#rounds.mayRenew()) return known.fact;

@@ -21,7 +21,7 @@ import type { PostRow } from '../../model/rows.ts';
 import type { ReadModel } from '../../read-model.ts';
 import { Entry, rowOfNewPost } from './entry.ts';
 import type { Posted } from './entry.ts';
-import type { Facts } from './facts.ts';
+import type { HydrationCache } from './facts.ts';
 import { loadTimelineIndex } from './memory/load.ts';
 import type { TimelineIndex } from './memory/timeline-index.ts';
 import type { Database, Session } from '../../../projections/postgres/database.ts';
@@ -299,7 +299,7 @@ export class FollowedIndex {
   /** Undefined while it is being loaded. */
   index: TimelineIndex | undefined;
   /** The first page that wants them puts them here. */
-  facts: Facts | undefined;
+  facts: HydrationCache | undefined;
   /** The log has more, and the read model may have applied it a moment ago. */
   isWaiting = false;
   readonly #ports: FollowerPorts;
@@ -429,7 +429,7 @@ export class FollowedIndex {
       const entry = new Entry(index.withSharedAuthor(row), posted!.repost);
       index.add(entry);
       index.addPublic(entry);
-      if (!index.relations.isAway(row.author.id) && !index.relations.limited.has(row.author.id)) happened.entry = entry;
+      if (!index.relations.isInactive(row.author.id) && !index.relations.limited.has(row.author.id)) happened.entry = entry;
     }
     index.shrinkTo(index.roomWithin(this.#ports.bytesMax, this.#ports.postsBytesMax));
     index.position = end;

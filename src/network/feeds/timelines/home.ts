@@ -3,7 +3,7 @@ import { readPage } from '../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../projections/pages.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { PostRow } from '../../model/rows.ts';
-import { hiddenFrom, isInHidden, isAway, showsNobodyUnwanted, showsNobodyHidden } from '../../visibility/accounts-sql.ts';
+import { hiddenFrom, isInHidden, isInactive, showsNobodyUnwanted, showsNobodyHidden } from '../../visibility/accounts-sql.ts';
 import { entryRows } from '../../model/rows.ts';
 import { live } from '../../model/live-schema.ts';
 import { isWithheld } from '../../visibility/withheld.ts';
@@ -29,7 +29,7 @@ export const viewerAndFollowees = (viewer: string): string =>
 export function homeWith(viewer: string, known = viewerAndFollowees(viewer), replyTargets = 'select id from known'): string {
   return `known as materialized (${known}),
     reply_targets as not materialized (${replyTargets}),
-    present as materialized (select id from known where not ${isAway('known.id')}),
+    present as materialized (select id from known where not ${isInactive('known.id')}),
     ${hiddenFrom(viewer)}`;
 }
 

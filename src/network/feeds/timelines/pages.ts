@@ -9,9 +9,9 @@ import type { HandOver } from './hand-over.ts';
 import type { ProfileFilter } from './queries.ts';
 import type { ReadModel } from '../../read-model.ts';
 import type { PageRange } from '../../../projections/pages.ts';
-import { comesByTag, isInside, postEdge, showsInHome, showsInPublic, showsOnProfile, withCounts } from './entry.ts';
+import { comesByTag, isInAudience, postEdge, showsInHome, showsInPublic, showsOnProfile, withCounts } from './entry.ts';
 import type { Entry, Viewpoint } from './entry.ts';
-import { Facts } from './facts.ts';
+import { HydrationCache } from './facts.ts';
 import type { FollowedIndex, FollowerPorts } from './follower.ts';
 import { everybody, placeOf, placeOfEntry } from './memory/timeline-index.ts';
 import type { EntryLists, Shows, TimelineIndex } from './memory/timeline-index.ts';
@@ -66,7 +66,7 @@ export function profileIn(
   const shows = (entry: Entry) =>
     isThere(index, entry, view) &&
     isWanted(entry) &&
-    isInside(entry, viewer, view.owners, index.namespace) &&
+    isInAudience(entry, viewer, view.owners, index.namespace) &&
     showsOnProfile([user, entry.row.author.id], view);
   // A handle that was registered after the post is no mention, and only the read model knows that.
   let isUnsure = false;
@@ -113,7 +113,7 @@ function ownersOfHome({ relations }: TimelineIndex, viewer: UserId, own: boolean
 /** A limited account is there for its followers alone, and in no public list. */
 function isThere({ relations }: TimelineIndex, { ownerId, row }: Entry, { owners }: Viewpoint): boolean {
   if (relations.limited.size > 0 && relations.limited.has(row.author.id) && !owners.has(row.author.id)) return false;
-  return !relations.isAway(ownerId) && !relations.isAway(row.author.id);
+  return !relations.isInactive(ownerId) && !relations.isInactive(row.author.id);
 }
 
 /** Entries of a page, the newest first. */
@@ -153,7 +153,7 @@ const askAgainMs = 20;
 export type Counts = boolean | TakesFacts;
 
 interface TakesFacts {
-  knowFacts(facts: Facts, position: Position): void;
+  knowFacts(facts: HydrationCache, position: Position): void;
 }
 
 type EdgeOf = (entry: Entry) => Connection<PostRow>['edges'][number];
@@ -298,17 +298,17 @@ export class TimelinePages {
   }
 
   /** Undefined unless every change of them would be heard of. */
-  async #factsOf(index: TimelineIndex): Promise<Facts | undefined> {
+  async #factsOf(index: TimelineIndex): Promise<HydrationCache | undefined> {
     const { database, log, clock } = this.#ports;
     const memory = this.#memory;
     if (this.#checked?.told === undefined || memory.index !== index) return undefined;
-    const facts = (memory.facts ??= new Facts(database, log.id, index, clock));
+    const facts = (memory.facts ??= new HydrationCache(database, log.id, index, clock));
     await facts.departures.look();
     return facts;
   }
 
   /** Edges with the counts of now. Undefined if one of the posts is gone by now. */
-  async #countedEdges(edgeOf: EdgeOf, pages: readonly IndexedPage[], facts: Facts | undefined): Promise<EdgeOf | undefined> {
+  async #countedEdges(edgeOf: EdgeOf, pages: readonly IndexedPage[], facts: HydrationCache | undefined): Promise<EdgeOf | undefined> {
     const entries = pages.flatMap((page) => page.entries);
     const rows = await (facts ?? this.#counts).rowsOf(entries);
     const nodes = rows && new Map(entries.map((entry, index) => [entry, rows[index]!]));

@@ -33,14 +33,14 @@ export const webPush = {
 
 /** In place of the one that the session had. @throws BAD_USER_INPUT */
 export async function subscribe(context: Context, input: Input): Promise<void> {
-  const { services, asker } = context;
+  const { services, clientInfo } = context;
   const sessionId = sessionIdOf(context);
   const endpoint = parseEndpoint(input.endpoint, services.webPush.ownServices)?.href;
   if (!endpoint) throw badUserInput('A push service has an https address with a public name. Operators allow others with --push-services.');
   if (!hasKeys(input)) throw badUserInput('"p256dh" is a point of P-256 and "auth" 16 bytes, both in base64url without padding.');
   const language = languageOfTag(input.language ?? '') ?? 'en';
   await beginCollecting(services.database, await services.logTail());
-  await saveSubscription(services.database, sessionId, { ...input, endpoint, language, site: asker.publicUrl });
+  await saveSubscription(services.database, sessionId, { ...input, endpoint, language, site: clientInfo.publicUrl });
   services.webPush.wake();
 }
 

@@ -1,9 +1,9 @@
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { Language } from '../../../i18n/text.ts';
 
 /** A backup has the keys, and the subscriptions of apps: it must not push again, and a page renews its subscription whenever it starts. */
-export const webPushTables: KeptTables = {
+export const webPushTables: StateTableSql = {
   name: 'Web Push',
   schema: 'starling',
   sql: `

@@ -36,8 +36,8 @@ function towards<Command extends BlockUser | UnblockUser | MuteUser | UnmuteUser
       const otherId = parsed(body['otherId'], parseUserId);
       return otherId && ({ type, otherId } as Command);
     },
-    wish: ({ otherId }) => [otherId],
-    topic: ({ otherId }) => otherId,
+    fingerprintFields: ({ otherId }) => [otherId],
+    conflictKey: ({ otherId }) => otherId,
     decide,
   };
 }
@@ -63,7 +63,7 @@ function timed<Command extends MuteUser | UnmuteUser>(type: Command['type'], dec
       const [command, times] = [plain.parse(body), parseTimed(body)];
       return command && times && { ...command, ...times };
     },
-    wish: ({ otherId, term }) => (term ? [otherId, term.seconds] : [otherId]),
+    fingerprintFields: ({ otherId, term }) => (term ? [otherId, term.seconds] : [otherId]),
   };
 }
 

@@ -27,9 +27,9 @@ function entry<const Type extends string>(type: Type, decide: Entry<Type>['decid
       const [word, timed] = [parsed(body['word'], storableText), parseTimed(body)];
       return word && timed ? { type, word, ...timed } : undefined;
     },
-    wish: ({ word, term }) => [word, term?.seconds ?? null],
+    fingerprintFields: ({ word, term }) => [word, term?.seconds ?? null],
     // Each changes how many more there may be.
-    topic: () => undefined,
+    conflictKey: () => undefined,
     decide,
   };
 }

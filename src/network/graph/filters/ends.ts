@@ -4,7 +4,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { ClusterView, GatewayServices } from '../../../gateway/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { repeat } from '../../../platform/repeat.ts';
-import { isAway } from '../../visibility/accounts-sql.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { isUpgrading } from './during-upgrade.ts';
 import { conversionOf, listFilters } from './list-filters.ts';
@@ -37,10 +37,10 @@ export function startEndingMutes(ports: Ports): () => Promise<void> {
 
 /** Actors of suspended accounts decide nothing: their mutes end when they are back. */
 const nextEnds = `
-  (select muter as owner, muted, null as word, until from ${live}.mute_ends where not ${isAway('mute_ends.muter')} order by until limit 100)
+  (select muter as owner, muted, null as word, until from ${live}.mute_ends where not ${isInactive('mute_ends.muter')} order by until limit 100)
   union all
   (select user_id, null, word, until from ${live}.muted_words
-    where until is not null and not ${isAway('muted_words.user_id')} order by until limit 100)
+    where until is not null and not ${isInactive('muted_words.user_id')} order by until limit 100)
   order by until limit 100`;
 
 /** Returns in how many milliseconds there is more to do. */

@@ -42,8 +42,8 @@ const createFilter: Entry<CreateFilter> = {
       ? { type: 'CreateFilter', filter, replacedWords, inputHash }
       : undefined;
   },
-  wish: ({ inputHash }) => [inputHash],
-  topic: () => undefined,
+  fingerprintFields: ({ inputHash }) => [inputHash],
+  conflictKey: () => undefined,
   decide({ filter: { id: filterId, keywords, ...settings }, replacedWords }, state) {
     if (state.filters?.[filterId]) return accept();
     if (Object.keys(state.filters ?? {}).length >= limits.filtersMax) return reject('too-many-filters');
@@ -67,8 +67,8 @@ const updateFilter: Entry<UpdateFilter> = {
     if (!isFilterId(filterId) || typeof inputHash !== 'string' || settings === undefined) return undefined;
     return savedKeywords && removedKeywordIds && { type: 'UpdateFilter', filterId, settings, savedKeywords, removedKeywordIds, inputHash };
   },
-  wish: ({ filterId, inputHash }) => [filterId, inputHash],
-  topic: () => undefined,
+  fingerprintFields: ({ filterId, inputHash }) => [filterId, inputHash],
+  conflictKey: () => undefined,
   decide({ filterId, settings, savedKeywords, removedKeywordIds }, state) {
     const ids = state.filters?.[filterId];
     if (ids === undefined) return reject('filter-not-found');
@@ -87,8 +87,8 @@ const deleteFilter: Entry<{ readonly type: 'DeleteFilter'; readonly filterId: st
   type: 'DeleteFilter',
   format: 7,
   parse: ({ filterId }) => (isFilterId(filterId) ? { type: 'DeleteFilter', filterId } : undefined),
-  wish: ({ filterId }) => [filterId],
-  topic: () => undefined,
+  fingerprintFields: ({ filterId }) => [filterId],
+  conflictKey: () => undefined,
   decide: ({ filterId }, state) => (state.filters?.[filterId] ? accept({ type: 'FilterDeleted', filterId }) : reject('filter-not-found')),
 };
 

@@ -2,21 +2,21 @@ import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostRow } from '../../model/rows.ts';
 import { when } from '../../feeds/timelines/facts.ts';
-import type { Soon } from '../../feeds/timelines/facts.ts';
+import type { MaybePromise } from '../../feeds/timelines/facts.ts';
 import type { Filter } from './filter.ts';
 import { listFilters } from './list-filters.ts';
 import type { Rules } from './rules.ts';
 
 // These run for every post of a page, so they avoid promises where they can.
 
-export function matchingRules(post: PostRow, { services: { mutedWords }, loaders, viewerId }: Context): Soon<Rules> {
+export function matchingRules(post: PostRow, { services: { mutedWords }, loaders, viewerId }: Context): MaybePromise<Rules> {
   const rules = loaders.once('muted words', () => mutedWords.of(viewerId, loaders.reachedAt));
   return when(rules, (all) => mutedWords.foundIn(post, viewerId, all));
 }
 
 /** The viewer's active filters that match the post, as `listFilters` names them. Each has only its matching keywords. */
-export function matchingFilters(post: PostRow, context: Context): Soon<readonly Filter[]> {
-  return when(matchingRules(post, context), (rules): Soon<readonly Filter[]> =>
+export function matchingFilters(post: PostRow, context: Context): MaybePromise<readonly Filter[]> {
+  return when(matchingRules(post, context), (rules): MaybePromise<readonly Filter[]> =>
     rules.words.length === 0 ? rules.filters : withFiltersOfWords(rules, context),
   );
 }

@@ -11,8 +11,8 @@ const changeLock: CommandEntry<{ readonly type: 'ChangeLock'; readonly locked: b
   type: 'ChangeLock',
   format: 6,
   parse: ({ locked }) => (typeof locked === 'boolean' ? { type: 'ChangeLock', locked } : undefined),
-  wish: ({ locked }) => [locked],
-  topic: () => 'lock',
+  fingerprintFields: ({ locked }) => [locked],
+  conflictKey: () => 'lock',
   decide: ({ locked }, state) => (locked === state.locked ? accept() : accept({ type: locked ? 'AccountLocked' : 'AccountUnlocked' })),
 };
 
@@ -28,8 +28,8 @@ function aboutFollower<const Type extends string>(
       const followerId = parsed(body['followerId'], parseUserId);
       return followerId && { type, followerId };
     },
-    wish: ({ followerId }) => [followerId],
-    topic: ({ followerId }) => followerId,
+    fingerprintFields: ({ followerId }) => [followerId],
+    conflictKey: ({ followerId }) => followerId,
     decide: ({ followerId }, { userId }) => (followerId === userId ? reject('cannot-follow-self') : accept({ type: event, followerId })),
   };
 }

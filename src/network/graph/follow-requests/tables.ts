@@ -5,7 +5,7 @@ import { placeOfEvent } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Write } from '../../../projections/postgres/database.ts';
 import type { SchemaName } from '../../../projections/projection.ts';
-import type { Sequel } from '../../../projections/tables/projection-of.ts';
+import type { AfterBatchHook } from '../../../projections/tables/projection-of.ts';
 import { countingSql, countsOf, inSchema } from '../../../projections/tables/table-sql.ts';
 import { table } from '../../../projections/tables/table.ts';
 import type { Table } from '../../../projections/tables/table.ts';
@@ -95,4 +95,4 @@ const letIn = moving(
 );
 
 /** Moves rows between the two tables. */
-export const movingOfFollows: Sequel = { after: mayBeginFollows, statements: movesOf, afterLoad: holdBack('true') };
+export const movingOfFollows: AfterBatchHook = { after: mayBeginFollows, statements: movesOf, afterLoad: holdBack('true') };

@@ -24,9 +24,9 @@ function entry<const Type extends string>(type: Type, decide: Entry<Type>['decid
       const tag = parsed(body['tag'], storableText);
       return tag ? { type, tag } : undefined;
     },
-    wish: ({ tag }) => [tag],
+    fingerprintFields: ({ tag }) => [tag],
     // Each changes how many more there may be.
-    topic: () => undefined,
+    conflictKey: () => undefined,
     decide,
   };
 }

@@ -31,8 +31,8 @@ const followUser: Entry<FollowUser> = {
     const followeeId = parsed(body['followeeId'], parseUserId);
     return followeeId && { type: 'FollowUser', followeeId, ...(body['again'] === true && { again: true }) };
   },
-  wish: ({ followeeId }) => [followeeId],
-  topic: ({ followeeId }) => followeeId,
+  fingerprintFields: ({ followeeId }) => [followeeId],
+  conflictKey: ({ followeeId }) => followeeId,
   decide({ followeeId, again }, state) {
     if (followeeId === state.userId) return reject('cannot-follow-self');
     const known = state.followees?.has(followeeId);
@@ -50,8 +50,8 @@ const unfollowUser: Entry<UnfollowUser> = {
     const followeeId = parsed(body['followeeId'], parseUserId);
     return followeeId && { type: 'UnfollowUser', followeeId };
   },
-  wish: ({ followeeId }) => [followeeId],
-  topic: ({ followeeId }) => followeeId,
+  fingerprintFields: ({ followeeId }) => [followeeId],
+  conflictKey: ({ followeeId }) => followeeId,
   decide({ followeeId }, state) {
     if (followeeId === state.userId) return reject('cannot-follow-self');
     if (!state.followees?.has(followeeId)) return accept();

@@ -4,7 +4,7 @@ import { positionOf } from '../../../events/position.ts';
 import { readPages } from '../../../projections/pages.ts';
 import type { List, Page, PageRange, Rows } from '../../../projections/pages.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { isAway, isBlocked } from '../../visibility/accounts-sql.ts';
+import { isInactive, isBlocked } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow } from '../../model/rows.ts';
 import type { UserColumns, UserRow } from '../../model/rows.ts';
 import { live } from '../../model/live-schema.ts';
@@ -43,7 +43,7 @@ function listOf(name: UserList, table: string, own: string, column: string, at =
   const other = `${table}.${column}` as const;
   const others = `and not ${isBlocked('$4::uuid', other)}`;
   const ofProfile = `${others} and not ${isBlocked('$4::uuid', 'owner.id')}`;
-  const ofBlocks = `and ${own} = $4::uuid and not ${isAway(other)}`;
+  const ofBlocks = `and ${own} = $4::uuid and not ${isInactive(other)}`;
   const shown = name === 'blocked' ? ofBlocks : table === 'follows' ? ofProfile : others;
   return {
     name,

@@ -1,7 +1,7 @@
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 
 /** These columns are null in rows from earlier releases and their backups. Such rows stay valid. */
-export const accessColumns: KeptTables = {
+export const accessColumns: StateTableSql = {
   name: 'origins of links, invitations, addresses and applications',
   schema: 'starling',
   sql: `

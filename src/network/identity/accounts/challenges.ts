@@ -3,10 +3,10 @@ import { networkOf } from '../../../gateway/attempts/client-network.ts';
 import type { GatewayContext } from '../../../gateway/context.ts';
 import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 
 /** What is remembered between two steps of a log-in, which may reach two gateways. No backup has it: a restore must not revive what was used. */
-export const challengesTable: KeptTables = {
+export const challengesTable: StateTableSql = {
   name: 'challenges',
   schema: 'starling',
   sql: `
@@ -36,14 +36,14 @@ export function challengesOf<Content extends object>(kind: string, lifeMs: numbe
     async make(context: GatewayContext, content: Content): Promise<string> {
       const secret = newSecret(context);
       const { client, max } = quotaOf(context, kind);
-      const asker = hash('sha256', client, 'buffer');
+      const clientInfo = hash('sha256', client, 'buffer');
       const made = await context.services.database.query({
         text: `with swept as (delete from starling.challenges where key in (
             select key from starling.challenges where expires_at <= now() for update skip locked))
           insert into starling.challenges select $1, $2, now() + interval '${lifeMs} milliseconds', $3
           where (select count(*) from starling.challenges where asker = $2 and expires_at > now()) < ${max}
           returning 1`,
-        values: [keyOf(secret), asker, JSON.stringify(content)],
+        values: [keyOf(secret), clientInfo, JSON.stringify(content)],
       });
       if (made.length === 0) throw apiError('RATE_LIMITED', undefined, { retryAfterMs: limits.challengeMs });
       return secret;
@@ -63,7 +63,7 @@ function quotaOf(context: GatewayContext, kind: string): { readonly client: stri
   begunByOperation.set(context, begun);
   if (begun > limits.challengesPerOperationMax)
     throw apiError('RATE_LIMITED', `One operation can begin at most ${limits.challengesPerOperationMax} logins.`, { retryAfterMs });
-  return { client: `${kind} ${networkOf(context.asker.address)}`, max: limits.challengesPerAddressMax };
+  return { client: `${kind} ${networkOf(context.clientInfo.address)}`, max: limits.challengesPerAddressMax };
 }
 
 export function newSecret({ services }: GatewayContext): string {

@@ -18,13 +18,13 @@ type Counted = readonly [name: string, origin: string];
  * `ready`: waits until the read model knows the user. @throws RATE_LIMITED @throws OVERLOADED
  */
 export async function checkPassword(
-  { services, asker }: Pick<Context, 'services' | 'asker'>,
+  { services, clientInfo }: Pick<Context, 'services' | 'clientInfo'>,
   typedHandle: string,
   password: string,
   ready: () => Promise<void>,
 ): Promise<Credentials | null> {
   const handle = readHandle(typedHandle);
-  return attempt(services, [handle ?? typedHandle.toLowerCase(), asker.address], async () => {
+  return attempt(services, [handle ?? typedHandle.toLowerCase(), clientInfo.address], async () => {
     await ready();
     return whoHas(handle ?? nobody, password, services);
   });
@@ -35,12 +35,12 @@ export async function checkPassword(
  * the time taken. Attempts are counted apart from the handle's, because a shared lockout would reveal whose address it is.
  */
 export function checkPasswordByEmail(
-  { services, asker }: Pick<Context, 'services' | 'asker'>,
+  { services, clientInfo }: Pick<Context, 'services' | 'clientInfo'>,
   email: string,
   password: string,
   ready: () => Promise<void>,
 ): Promise<Credentials | null> {
-  return attempt(services, [attemptNameOf(email), asker.address], async () => {
+  return attempt(services, [attemptNameOf(email), clientInfo.address], async () => {
     await ready();
     const owners = await findOwners(services.database, email);
     return whoHas(owners.length === 1 ? owners[0]!.handle : nobody, password, services);

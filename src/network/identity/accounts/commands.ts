@@ -63,8 +63,8 @@ const registerUser: Entry<RegisterUser> = {
   },
   // A handle taken in the stream of another user could be taken twice.
   ownerOf: ({ handle }, namespace) => userIdOf(handle, namespace),
-  wish: ({ handle, name }) => [handle, name],
-  topic: () => undefined,
+  fingerprintFields: ({ handle, name }) => [handle, name],
+  conflictKey: () => undefined,
   decide({ handle, name, passwordHash, identity }, state) {
     if (state.registered) return reject('handle-taken');
     const registered = { type: 'UserRegistered', handle, name, passwordHash } as const;
@@ -82,8 +82,8 @@ const updateProfile: Entry<UpdateProfile> = {
     if ((name?.length ?? 0) > nameLengthMax || (bio?.length ?? 0) > bioLengthMax) return undefined;
     return { type: 'UpdateProfile', ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) };
   },
-  wish: ({ name, bio }) => [name ?? null, bio ?? null],
-  topic: () => undefined,
+  fingerprintFields: ({ name, bio }) => [name ?? null, bio ?? null],
+  conflictKey: () => undefined,
   decide: ({ name, bio }) =>
     name === undefined && bio === undefined
       ? accept()
@@ -97,12 +97,12 @@ const changeFaces: Entry<ChangeFaces> = {
     const texts = updateProfile.parse(body);
     return texts && areFaces(body['faces']) ? { ...texts, type: 'ChangeFaces', faces: body['faces'] } : undefined;
   },
-  wish: ({ name, bio, faces: { avatar, header } }) => [
+  fingerprintFields: ({ name, bio, faces: { avatar, header } }) => [
     name ?? null,
     bio ?? null,
     ...[avatar, header].map((face) => (face === null ? '' : (face?.id ?? null))),
   ],
-  topic: () => undefined,
+  conflictKey: () => undefined,
   decide: ({ faces, ...texts }) => accept({ ...texts, ...faces, type: 'ProfileChanged' }),
 };
 
@@ -122,8 +122,8 @@ const changePassword: Entry<ChangePassword> = {
     if (!passwordHash || typeof keptSession !== typeof body['keptSession']) return undefined;
     return { type: 'ChangePassword', passwordHash, ...(keptSession !== undefined && { keptSession }), ...parseOperated(body) };
   },
-  wish: () => [],
-  topic: () => undefined,
+  fingerprintFields: () => [],
+  conflictKey: () => undefined,
   decide: ({ passwordHash, keptSession, byOperator }) =>
     accept({ type: 'PasswordChanged', passwordHash, ...(keptSession !== undefined && { keptSession }), ...(byOperator && { byOperator }) }),
 };
@@ -132,8 +132,8 @@ const endSessions: Entry<EndSessions> = {
   type: 'EndSessions',
   format: 5,
   parse: () => ({ type: 'EndSessions' }),
-  wish: () => [],
-  topic: () => undefined,
+  fingerprintFields: () => [],
+  conflictKey: () => undefined,
   decide: () => accept({ type: 'SessionsEnded' }),
 };
 
@@ -141,8 +141,8 @@ const deleteAccount: Entry<DeleteAccount> = {
   type: 'DeleteAccount',
   format: 5,
   parse: (body) => ({ type: 'DeleteAccount', ...parseOperated(body) }),
-  wish: () => [],
-  topic: () => undefined,
+  fingerprintFields: () => [],
+  conflictKey: () => undefined,
   decide: ({ byOperator }) => accept({ type: 'AccountDeleted', ...(byOperator && { byOperator }) }),
 };
 
@@ -150,8 +150,8 @@ const suspendAccount: Entry<SuspendAccount> = {
   type: 'SuspendAccount',
   format: 5,
   parse: () => ({ type: 'SuspendAccount', byOperator: true }),
-  wish: () => [],
-  topic: () => undefined,
+  fingerprintFields: () => [],
+  conflictKey: () => undefined,
   decide: (_, { standing }) => (standing === 'suspended' ? accept() : accept({ type: 'AccountSuspended' })),
 };
 
@@ -159,8 +159,8 @@ const restoreAccount: Entry<RestoreAccount> = {
   type: 'RestoreAccount',
   format: 5,
   parse: () => ({ type: 'RestoreAccount', byOperator: true }),
-  wish: () => [],
-  topic: () => undefined,
+  fingerprintFields: () => [],
+  conflictKey: () => undefined,
   decide: (_, { standing }) => (standing === 'suspended' ? accept({ type: 'AccountRestored' }) : accept()),
 };
 

@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
-import { isAway } from '../../visibility/accounts-sql.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
 import { waitForLogTail } from '../../model/context.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
@@ -37,7 +37,7 @@ export async function admitIssuer(context: Context): Promise<Issuer & { readonly
 export function hasValidIssuer(table: 'links' | 'invitations', operators: `$${number}`): string {
   return `(issuer_id is null or (
     (issuer_role = 'MODERATOR' or ${operators}::uuid[] is null or issuer_id = any(${operators}::uuid[]))
-    and not ${isAway(`${table}.issuer_id`)}
+    and not ${isInactive(`${table}.issuer_id`)}
     and issuer_term = ${termOf('issuer_id', 'issuer_role')}))`;
 }
 

@@ -2,7 +2,7 @@ import type { Handle, UserId } from '../../../events/ids.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { UserColumns, UserRow } from '../../model/rows.ts';
-import { isAway } from '../../visibility/accounts-sql.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow } from '../../model/rows.ts';
 import { live } from '../../model/live-schema.ts';
 import type { KeptWays } from './ways-in.ts';
@@ -21,7 +21,7 @@ export async function findUsersById(session: Session, ids: readonly UserId[]): P
   if (ids.length === 0) return [];
   const found = await session.query<UserColumns>({
     name: 'users-by-id',
-    text: `select ${userColumns} from ${live}.users where id = any($1::uuid[]) and not ${isAway('users.id')}`,
+    text: `select ${userColumns} from ${live}.users where id = any($1::uuid[]) and not ${isInactive('users.id')}`,
     values: [plainArray(ids)],
   });
   const byId = new Map(found.map((columns) => [columns.user_id, userRow(columns)]));
@@ -31,7 +31,7 @@ export async function findUsersById(session: Session, ids: readonly UserId[]): P
 export async function findUserByHandle(session: Session, handle: Handle): Promise<UserRow | null> {
   const [found] = await session.query<UserColumns>({
     name: 'user-by-handle',
-    text: `select ${userColumns} from ${live}.users where handle = $1 and not ${isAway('users.id')}`,
+    text: `select ${userColumns} from ${live}.users where handle = $1 and not ${isInactive('users.id')}`,
     values: [handle],
   });
   return found ? userRow(found) : null;

@@ -111,13 +111,13 @@ export async function letIn(context: Context, credentials: Credentials, provedAt
  * before it begins.
  */
 export function signIn(
-  { services, asker }: Pick<Context, 'services' | 'asker'>,
+  { services, clientInfo }: Pick<Context, 'services' | 'clientInfo'>,
   userId: UserId,
   place: string,
   app?: AppGrant,
   provedAt?: number,
 ): Pick<SessionPayload, 'userId' | 'session'> {
-  const opened = services.sessions.open(userId, { place, device: app?.name ?? deviceOf(asker.userAgent), app });
+  const opened = services.sessions.open(userId, { place, device: app?.name ?? deviceOf(clientInfo.userAgent), app });
   const session = opened.then(async ({ token, session: { sessionId, expiresAt } }) => {
     if (provedAt !== undefined) await setProvedAt(services.database, sessionId, provedAt);
     return { token, expiresAt };

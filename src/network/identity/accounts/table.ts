@@ -1,4 +1,4 @@
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 import { table } from '../../../projections/tables/table.ts';
 import type { EventAbout } from '../../../projections/tables/table.ts';
 
@@ -78,7 +78,7 @@ export const recoveryCodes = table({
   removedBy: { RecoveryCodeMade: rowsOfUser, RecoveryCodeUsed: rowsOfUser, AccountDeleted: rowsOfUser },
 });
 
-export const proofsOfSessions: KeptTables = {
+export const proofsOfSessions: StateTableSql = {
   name: 'proofs of sessions',
   schema: 'starling',
   // Milliseconds since the epoch; null while the log-in is the last proof.

@@ -31,7 +31,7 @@ export const users = {
   },
 
   User: {
-    url: ({ handle }: UserRow, _: unknown, { asker }: Context) => `${asker.publicUrl}/@${handle}`,
+    url: ({ handle }: UserRow, _: unknown, { clientInfo }: Context) => `${clientInfo.publicUrl}/@${handle}`,
   },
 };
 

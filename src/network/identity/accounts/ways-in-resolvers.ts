@@ -75,7 +75,7 @@ export const waysIn = {
     },
 
     async recoverAccount(_: unknown, { input }: { input: RecoverInput }, context: Context): Promise<SessionPayload> {
-      const { services, asker } = context;
+      const { services, clientInfo } = context;
       checkStorable(input.newPassword, 'newPassword');
       if (!isLongEnough(input.newPassword)) return refused('password-too-short', 'input', 'newPassword');
       const handle = readHandle(input.handle);
@@ -83,7 +83,7 @@ export const waysIn = {
       const userId = userIdOf(handle, services.namespace);
       const codeHash = hashOfCode(userId, input.code);
       // Counted apart from passwords: whoever comes here has often used those attempts up.
-      const credentials = await attempt(services, [`code of ${handle}`, asker.address], async () => {
+      const credentials = await attempt(services, [`code of ${handle}`, clientInfo.address], async () => {
         await waitForLogTail(services);
         const fits = (await findRecoveryCode(services.database, userId))?.codeHash === codeHash;
         return fits ? services.readModel.credentials(handle) : null;
@@ -107,7 +107,7 @@ export const waysIn = {
       if (viewer === null) return refused('user-not-found');
       const secret = await links.make(context, { sessionId: context.session!.sessionId });
       // No proxy logs what stands behind `#`.
-      return { url: `${context.asker.publicUrl}/link#${viewer.handle}.${secret}`, userErrors: [] };
+      return { url: `${context.clientInfo.publicUrl}/link#${viewer.handle}.${secret}`, userErrors: [] };
     },
 
     async loginByLink(_: unknown, { input }: { input: { handle: string; secret: string } }, context: Context): Promise<SessionPayload> {

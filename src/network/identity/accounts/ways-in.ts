@@ -48,8 +48,8 @@ const removePassword: WayEntry<RemovePassword> = {
     const keptSession = parsed(body['keptSession'], parseDigest);
     return keptSession ? { type: 'RemovePassword', keptSession } : undefined;
   },
-  wish: () => [],
-  topic: () => undefined,
+  fingerprintFields: () => [],
+  conflictKey: () => undefined,
   decide: ({ keptSession }, state) =>
     state.hasPassword ? unlessLast(state, { type: 'PasswordChanged', passwordHash: noPassword, keptSession }) : accept(),
 };
@@ -61,8 +61,8 @@ const makeRecoveryCode: WayEntry<MakeRecoveryCode> = {
     const codeHash = parsed(body['codeHash'], parseDigest);
     return codeHash ? { type: 'MakeRecoveryCode', codeHash } : undefined;
   },
-  wish: () => [],
-  topic: () => undefined,
+  fingerprintFields: () => [],
+  conflictKey: () => undefined,
   decide: ({ codeHash }) => accept({ type: 'RecoveryCodeMade', codeHash }),
 };
 
@@ -74,8 +74,8 @@ const recoverAccount: WayEntry<RecoverAccount> = {
     const passwordHash = parsed(body['passwordHash'], parsePasswordHash);
     return codeHash && passwordHash ? { type: 'RecoverAccount', codeHash, passwordHash } : undefined;
   },
-  wish: () => [],
-  topic: () => undefined,
+  fingerprintFields: () => [],
+  conflictKey: () => undefined,
   decide: ({ codeHash, passwordHash }, { recoveryCode }) =>
     codeHash === recoveryCode
       ? accept({ type: 'RecoveryCodeUsed' }, { type: 'PasswordChanged', passwordHash })
@@ -93,8 +93,8 @@ const resetWaysIn: WayEntry<ResetWaysIn> = {
     if (!Array.isArray(kept) || !kept.every((id) => parsed(id, parseDigest))) return undefined;
     return { type: 'ResetWaysIn', passwordHash, kept: kept as string[], keepsIdentity, ...parseOperated(body) };
   },
-  wish: () => [],
-  topic: () => undefined,
+  fingerprintFields: () => [],
+  conflictKey: () => undefined,
   decide({ passwordHash, kept, keepsIdentity, byOperator }, { passkeys, hasIdentity, recoveryCode }) {
     const removals: UserEvent[] = passkeys.filter((id) => !kept.includes(id)).map((keyId) => ({ type: 'PasskeyRemoved', keyId }));
     if (hasIdentity && !keepsIdentity) removals.push({ type: 'IdentityUnlinked' });

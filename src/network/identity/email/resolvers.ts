@@ -45,14 +45,14 @@ export const addresses = {
 
   Mutation: {
     async changeEmail(_: unknown, { input }: { input: ChangeEmailInput }, context: Context): Promise<Payload> {
-      const { services, asker } = context;
+      const { services, clientInfo } = context;
       const viewer = await loadViewer({ ...context, viewerId: viewerOf(context) });
       const recipient = parseRecipient(input.address, input.language);
       if (viewer === null) return refused('account-suspended');
       if (!services.mail.on) return refused('no-mail');
       const refusal = await demandProof(context, input.password);
       if (refusal) return refusal;
-      allowAttempt(await countMail(services, 'requests of client', networkOf(asker.address)));
+      allowAttempt(await countMail(services, 'requests of client', networkOf(clientInfo.address)));
       await proposeAddress(services, viewer, recipient);
       return done;
     },

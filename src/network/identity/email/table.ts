@@ -1,13 +1,13 @@
 import type { Handle, UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { Language } from '../../../i18n/text.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Recipient } from '../../instance/mail/recipient.ts';
 
 /** Confirmed e-mail addresses. They are no events, since the log forgets nothing. Accounts may share one, so nobody learns that it is taken. */
-export const addressesTable: KeptTables = {
+export const addressesTable: StateTableSql = {
   name: 'e-mail addresses',
   schema: 'starling',
   sql: `

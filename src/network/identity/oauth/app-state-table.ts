@@ -1,7 +1,7 @@
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 
 /** What only apps know of: where home was left, dismissed notifications, defaults for posting, titles of filters. It is nothing that happened. */
-export const appNotesTable: KeptTables = {
+export const appNotesTable: StateTableSql = {
   name: 'notes of apps',
   schema: 'starling',
   sql: `create table if not exists starling.app_notes (

@@ -20,7 +20,7 @@ const hashOf = (secret: string) => hash('sha256', secret, 'buffer');
 /** @throws RATE_LIMITED */
 export async function registerApp(context: GatewayContext, app: Omit<App, 'id'>): Promise<App & { readonly secret: string }> {
   const { attempts, database, random } = context.services;
-  allowAttempt(await attempts.app(context.asker.address));
+  allowAttempt(await attempts.app(context.clientInfo.address));
   const id = String(10n ** 17n + (Buffer.from(random.bytes(8)).readBigUInt64BE() >> 5n));
   const secret = newSecret(context);
   await database.query({
@@ -45,7 +45,7 @@ export async function findApp({ services }: GatewayContext, id: string, secret?:
 /** A token without a user. @throws RATE_LIMITED */
 export async function makeAppToken(context: GatewayContext, { id, scopes }: AppGrant): Promise<string> {
   const { attempts, database } = context.services;
-  allowAttempt(await attempts.app(context.asker.address));
+  allowAttempt(await attempts.app(context.clientInfo.address));
   const token = `sc_${newSecret(context)}`;
   await database.query({
     text: 'insert into starling.app_tokens values ($1, $2, $3)',

@@ -1,7 +1,7 @@
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 
 /** Registered apps; `idle-apps.ts` says how long they are kept. A user's authorization of an app is a session. */
-export const oauthTables: KeptTables = {
+export const oauthTables: StateTableSql = {
   name: 'OAuth',
   schema: 'starling',
   sql: `
@@ -21,7 +21,7 @@ export const oauthTables: KeptTables = {
   )`,
 };
 
-export const idleAppColumns: KeptTables = {
+export const idleAppColumns: StateTableSql = {
   name: 'last use of apps',
   schema: 'starling',
   sql: `
@@ -33,7 +33,7 @@ export const idleAppColumns: KeptTables = {
   create index if not exists app_tokens_of_app on starling.app_tokens (app_id)`,
 };
 
-export const codeRedemptionsTable: KeptTables = {
+export const codeRedemptionsTable: StateTableSql = {
   name: 'redeemed authorization codes',
   schema: 'starling',
   sql: `

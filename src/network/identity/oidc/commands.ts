@@ -12,8 +12,8 @@ const linkIdentity: WayEntry<{ readonly type: 'LinkIdentity'; readonly identity:
     const identity = parsed(body['identity'], parseDigest);
     return identity ? { type: 'LinkIdentity', identity } : undefined;
   },
-  wish: ({ identity }) => [identity],
-  topic: () => undefined,
+  fingerprintFields: ({ identity }) => [identity],
+  conflictKey: () => undefined,
   decide: ({ identity }) => accept({ type: 'IdentityLinked', identity }),
 };
 
@@ -21,8 +21,8 @@ const unlinkIdentity: WayEntry<{ readonly type: 'UnlinkIdentity' }> = {
   type: 'UnlinkIdentity',
   format: 6,
   parse: () => ({ type: 'UnlinkIdentity' }),
-  wish: () => [],
-  topic: () => undefined,
+  fingerprintFields: () => [],
+  conflictKey: () => undefined,
   decide: (_, state) => (state.hasIdentity ? unlessLast(state, { type: 'IdentityUnlinked' }) : accept()),
 };
 

@@ -112,7 +112,7 @@ async function begin(purpose: Purpose, { input }: Begin, context: Context) {
   const flows = flowsOf(purpose, context);
   const { provider } = context.services;
   if (provider === undefined) return refused('no-provider');
-  const site = context.asker.publicUrl;
+  const site = context.clientInfo.publicUrl;
   const redirectUri = parseRedirectUri(input.redirectUri ?? `${site}/provider`, [new URL(site).origin, ...provider.origins]);
   const flow: Flow = {
     redirectUri,

@@ -20,8 +20,8 @@ export const addPasskey: WayEntry<{ readonly type: 'AddPasskey' } & Passkey, 'to
     if (!keyId || !credentialId || !publicKey || !domain || !name) return undefined;
     return { type: 'AddPasskey', keyId, credentialId, publicKey, domain, name };
   },
-  wish: ({ keyId }) => [keyId],
-  topic: () => undefined,
+  fingerprintFields: ({ keyId }) => [keyId],
+  conflictKey: () => undefined,
   decide(key, state) {
     if (state.passkeys.includes(key.keyId)) return accept();
     return state.passkeys.length < limits.passkeysMax ? accept({ ...key, type: 'PasskeyAdded' }) : reject('too-many-passkeys');
@@ -35,8 +35,8 @@ const removePasskey: WayEntry<{ readonly type: 'RemovePasskey'; readonly keyId: 
     const keyId = parsed(body['keyId'], parseDigest);
     return keyId ? { type: 'RemovePasskey', keyId } : undefined;
   },
-  wish: ({ keyId }) => [keyId],
-  topic: () => undefined,
+  fingerprintFields: ({ keyId }) => [keyId],
+  conflictKey: () => undefined,
   decide: ({ keyId }, state) => (state.passkeys.includes(keyId) ? unlessLast(state, { type: 'PasskeyRemoved', keyId }) : accept()),
 };
 

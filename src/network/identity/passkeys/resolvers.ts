@@ -47,18 +47,18 @@ export const passkeys = {
       const viewer = await context.loaders.users.load(userId);
       if (viewer === null) return refused('user-not-found');
       return {
-        options: creationOptions(context.asker.publicUrl, await creations.make(context, { sessionId }), viewer, own),
+        options: creationOptions(context.clientInfo.publicUrl, await creations.make(context, { sessionId }), viewer, own),
         userErrors: [],
       };
     },
 
     async addPasskey(_: unknown, { input }: Answered, context: Context) {
       viewerOf(context);
-      const { asker, session } = context;
-      const name = parseName(input.name ?? '') ?? deviceOf(asker.userAgent) ?? 'Passkey';
+      const { clientInfo, session } = context;
+      const name = parseName(input.name ?? '') ?? deviceOf(clientInfo.userAgent) ?? 'Passkey';
       const answer = parseAnswer(input.credential);
       if ((await creations.take(context, answer.challenge))?.sessionId !== session!.sessionId) return wrongPasskey;
-      const key = await verifyCreation(asker.publicUrl, answer);
+      const key = await verifyCreation(clientInfo.publicUrl, answer);
       const command = key && addPasskey.parse({ ...key, name });
       if (command === undefined) return wrongPasskey;
       const result = await sendCommand(context, command, null);
@@ -96,12 +96,12 @@ export const passkeys = {
 };
 
 async function request(context: Context, allowed: readonly Passkey[]) {
-  return { options: requestOptions(context.asker.publicUrl, await requests.make(context, {}), allowed), userErrors: [] };
+  return { options: requestOptions(context.clientInfo.publicUrl, await requests.make(context, {}), allowed), userErrors: [] };
 }
 
 async function isOf(context: Context, userId: UserId, answer: Answer): Promise<boolean> {
   if ((await requests.take(context, answer.challenge)) === undefined) return false;
-  return isSigned(context.asker.publicUrl, answer, await currentKeys(context, userId));
+  return isSigned(context.clientInfo.publicUrl, answer, await currentKeys(context, userId));
 }
 
 /** One that was removed a moment ago is not among them. */

@@ -24,13 +24,13 @@ import { mailResetLinks } from './by-mail.ts';
 
 export const reset = {
   Mutation: {
-    async requestPasswordReset(_: unknown, { input }: { input: { account: string } }, { services, asker }: Context): Promise<Payload> {
+    async requestPasswordReset(_: unknown, { input }: { input: { account: string } }, { services, clientInfo }: Context): Promise<Payload> {
       const { database, mail, namespace } = services;
       const address = readAddress(input.account);
       const handle = address === undefined ? readHandle(input.account) : undefined;
       if (!address && !handle) throw badUserInput('Give one handle or one e-mail address.');
       if (!mail.on) return refused('no-mail');
-      allowAttempt(await countMail(services, 'requests of client', networkOf(asker.address)));
+      allowAttempt(await countMail(services, 'requests of client', networkOf(clientInfo.address)));
       mail.inBackground(async () => {
         const owners = await (handle ? findAddresses(database, [userIdOf(handle, namespace)]) : findOwners(database, address!));
         await mailResetLinks(services, owners);

@@ -21,8 +21,8 @@ const changePrivacy: CommandEntry<ChangePrivacy, object, never> = {
   type: 'ChangePrivacy',
   format: 6,
   parse: changePrivacyOf,
-  wish: chosenIn,
-  topic: () => 'privacy',
+  fingerprintFields: chosenIn,
+  conflictKey: () => 'privacy',
   decide: (command) => accept(...chosenIn(command).map((chosen) => ({ type: 'PrivacyChosen', ...chosen }) as const)),
 };
 
@@ -36,8 +36,8 @@ const chooseDefaultVisibility: CommandEntry<ChooseDefaultVisibility, object, nev
     if (!isDefaultVisibility(visibility) || typeof whileLocked !== 'boolean') return undefined;
     return { type: 'ChooseDefaultVisibility', visibility, whileLocked, ...parseOperated(body) };
   },
-  wish: ({ visibility, whileLocked }) => [visibility, whileLocked],
-  topic: () => 'privacy',
+  fingerprintFields: ({ visibility, whileLocked }) => [visibility, whileLocked],
+  conflictKey: () => 'privacy',
   decide: ({ visibility, whileLocked }) => accept({ type: 'DefaultVisibilityChosen', visibility, whileLocked }),
 };
 

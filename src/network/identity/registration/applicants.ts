@@ -8,12 +8,12 @@ import { findApplication } from './applications.ts';
 import type { Application } from './applications.ts';
 
 /** Why a log-in has failed. Applicants learn in this way how things stand, also where there is no mail. */
-export async function whyNotLoggedIn({ services, asker }: Context, typedHandle: string, password: string) {
+export async function whyNotLoggedIn({ services, clientInfo }: Context, typedHandle: string, password: string) {
   const handle = readHandle(typedHandle);
   const application = handle && (await findApplication(services, handle));
   if (!application || !(await isPasswordOf(services, application, password))) return 'wrong-credentials';
   // Who looks often is not locked out. The handle of a refused one may be somebody else's by now, whose count must stay.
-  await services.attempts.notTried(application.handle, asker.address);
+  await services.attempts.notTried(application.handle, clientInfo.address);
   return application.state === 'refused' ? 'application-refused' : 'application-pending';
 }
 

@@ -41,10 +41,10 @@ const isPending = `state <> 'refused' and expires_at > $1`;
 const retryAfterMs = 3_600_000;
 
 /** False when another application holds the handle. @throws RATE_LIMITED */
-export function apply({ services, asker }: GatewayContext, { handle, name, reason, mailbox, command }: Applicant): Promise<boolean> {
+export function apply({ services, clientInfo }: GatewayContext, { handle, name, reason, mailbox, command }: Applicant): Promise<boolean> {
   const { database, clock, random, namespace } = services;
   const now = clock.now();
-  const network = hash('sha256', `${namespace} ${networkOf(asker.address)}`, 'base64url');
+  const network = hash('sha256', `${namespace} ${networkOf(clientInfo.address)}`, 'base64url');
   return database.transaction({}, async (session) => {
     await session.query({ text: 'select pg_advisory_xact_lock(hashtextextended($1, 0))', values: [`applications ${network}`] });
     const pending = await session.query({

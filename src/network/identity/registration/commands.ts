@@ -13,8 +13,8 @@ const recordAdmission: CommandEntry<{ readonly type: 'RecordAdmission' } & Admis
     return isAdmission(fields) ? { type: 'RecordAdmission', ...fields } : undefined;
   },
   // Without `by`, so that two moderators who approve the same application leave one entry.
-  wish: ({ kind, count, until }) => [kind, count, until],
-  topic: () => undefined,
+  fingerprintFields: ({ kind, count, until }) => [kind, count, until],
+  conflictKey: () => undefined,
   decide: ({ kind, by, count, until }) => accept({ type: 'AdmissionRecorded', kind, by, count, until }),
 };
 

@@ -56,7 +56,7 @@ export async function join(context: Context, newcomer: Newcomer): Promise<Joined
   ]);
   const code = invitation && way !== 'CLOSED' && (await isInvited(services, invitation, userId)) ? invitation : undefined;
   // An invitation has a count of its own, and a whole school may stand behind one address.
-  const countAttempt = async () => code || newcomer.admitted || allowAttempt(await services.attempts.register(context.asker.address));
+  const countAttempt = async () => code || newcomer.admitted || allowAttempt(await services.attempts.register(context.clientInfo.address));
   const isReserved = services.operators.reserve(userId);
 
   // For a user who exists the actor answers: a client may repeat a command whose answer was lost.

@@ -50,7 +50,7 @@ export async function register(
     command: async () => ({ type: 'RegisterUser', handle, name, passwordHash: await services.passwords.hash(password) }),
     async hasSent(application) {
       // It is a guess at a password like any other.
-      allowAttempt(await services.attempts.logIn(handle, context.asker.address));
+      allowAttempt(await services.attempts.logIn(handle, context.clientInfo.address));
       return isPasswordOf(services, application, password);
     },
   });
@@ -65,6 +65,6 @@ export async function register(
     if (credentials.suspended) return refused('account-suspended');
     place = credentials.sessionsFrom;
   }
-  await greet(services, userId, { handle, mailbox }, context.asker.address);
+  await greet(services, userId, { handle, mailbox }, context.clientInfo.address);
   return { ...payloadOf(result, 'handle'), ...signIn(context, userId, place, app) };
 }

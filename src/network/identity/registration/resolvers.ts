@@ -77,7 +77,7 @@ export const joining = {
   },
 
   Invitation: {
-    url: (invitation: Invitation, _: unknown, { asker }: Context) => linkOf(invitation, asker.publicUrl),
+    url: (invitation: Invitation, _: unknown, { clientInfo }: Context) => linkOf(invitation, clientInfo.publicUrl),
     createdBy: async ({ issuerId }: Invitation, _: unknown, { loaders }: Context) =>
       issuerId && (await loaders.users.load(issuerId))?.handle,
   },

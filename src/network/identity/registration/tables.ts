@@ -1,7 +1,7 @@
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 
 /** Times are milliseconds since the epoch. A row counts until `expires_at`. */
-export const joiningTables: KeptTables = {
+export const joiningTables: StateTableSql = {
   name: 'invitations and applications',
   schema: 'starling',
   sql: `

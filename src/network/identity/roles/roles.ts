@@ -4,7 +4,7 @@ import type { GatewayContext, GatewayServices } from '../../../gateway/context.t
 import { apiError } from '../../../gateway/errors.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { isAway } from '../../visibility/accounts-sql.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 
 /** Operators are named by `--operators`, where `*` names nobody. They choose the moderators. */
@@ -36,7 +36,7 @@ export async function admitModerator(context: GatewayContext): Promise<UserId> {
 export async function staffOf({ operators, database }: Services): Promise<UserId[]> {
   const found = await database.query<{ id: UserId }>({
     text: `select id from ${live}.users
-      where id = any($1::uuid[] || array(select user_id from ${live}.moderators)) and not ${isAway('users.id')} order by handle`,
+      where id = any($1::uuid[] || array(select user_id from ${live}.moderators)) and not ${isInactive('users.id')} order by handle`,
     values: [plainArray(operators.named)],
   });
   return found.map(({ id }) => id);

@@ -1,7 +1,7 @@
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 
 /** A destination has a row only while it is failing: its next success deletes the row. */
-export const deliveryDestinationsTable: KeptTables = {
+export const deliveryDestinationsTable: StateTableSql = {
   name: 'delivery destinations',
   schema: 'starling',
   sql: `

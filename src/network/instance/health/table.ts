@@ -1,5 +1,5 @@
 import { limits } from '../../../config/limits.ts';
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 
 /** The external systems whose health is tracked. These names are also metric labels. */
@@ -10,7 +10,7 @@ export type Dependency = (typeof dependencies)[number];
 export type Severity = 'problem' | 'warning';
 
 /** The latest result of using each dependency, from any gateway. It describes this installation, so backups leave it out. */
-export const dependencyHealthTable: KeptTables = {
+export const dependencyHealthTable: StateTableSql = {
   name: 'dependency health',
   schema: 'starling',
   sql: `

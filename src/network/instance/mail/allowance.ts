@@ -7,8 +7,8 @@ const perHourMax = {
   'resets of user': limits.mailsPerAccountMax,
   'confirmations of user': limits.mailsPerAccountMax,
   'security notices of user': limits.mailsPerAccountMax,
-  'confirmations to address': limits.mailsPerAskerMax,
-  'requests of client': limits.mailsPerAskerMax,
+  'confirmations to address': limits.mailsPerClientMax,
+  'requests of client': limits.mailsPerClientMax,
 };
 
 /** Counts a mail that somebody asks for, for all gateways. An hour begins with its first one. */

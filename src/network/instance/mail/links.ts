@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { Handle, UserId } from '../../../events/ids.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { Random } from '../../../platform/random.ts';
-import { isAway } from '../../visibility/accounts-sql.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Recipient } from './recipient.ts';
 import { inMs } from './tables.ts';
@@ -62,7 +62,7 @@ export async function makeLink(
     text: `insert into starling.links
         (token_hash, purpose, user_id, place, address, language, expires_at, issuer_id, issuer_role, issuer_term, ends_on_promotion)
       select $1, $2, id, coalesce($7::bigint, sessions_from), $4, $5, ${inMs('$6')}, $8, $9, $10, $11
-      from ${live}.users where id = $3 and not ${isAway('users.id')}
+      from ${live}.users where id = $3 and not ${isInactive('users.id')}
       returning ${expiresAt}`,
     values: [
       hashOf(token),
@@ -93,7 +93,7 @@ const validLinks = `select token_hash as hash, number, purpose, links.place, use
     case when address is not null then json_build_object('address', address, 'language', language) end as recipient,
     purpose <> 'undo' and links.place <> sessions_from as outdated, issuer_role as "issuerRole", ${expiresAt}
   from starling.links join ${live}.users on id = user_id
-  where expires_at > now() and not ${isAway('users.id')} and ${hasValidIssuer('links', '$1')} and not ${wasPromotedSince}`;
+  where expires_at > now() and not ${isInactive('users.id')} and ${hasValidIssuer('links', '$1')} and not ${wasPromotedSince}`;
 
 export async function findLink({ database, operators }: Ports, token: string): Promise<Link | undefined> {
   return (await database.query<Link>({ text: `${validLinks} and token_hash = $2`, values: [operators.named, hashOf(token)] }))[0];

@@ -1,7 +1,7 @@
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 
 /** No backup has these: a restore must neither send old mails nor revive used links. */
-export const mailTables: KeptTables = {
+export const mailTables: StateTableSql = {
   name: 'mails and their links',
   schema: 'starling',
   sql: `

@@ -23,8 +23,8 @@ export const media = {
 
 /** `signed`: not everybody may see it. */
 function linkTo(variant: 'original' | 'small') {
-  return ({ id, signed }: Picture & { readonly signed?: true }, _: unknown, { services: { pictures }, asker }: Context) =>
-    pictures.urlOf(id, variant, asker.publicUrl) + (signed ? `?signature=${pictures.signatures.sign(id)}` : '');
+  return ({ id, signed }: Picture & { readonly signed?: true }, _: unknown, { services: { pictures }, clientInfo }: Context) =>
+    pictures.urlOf(id, variant, clientInfo.publicUrl) + (signed ? `?signature=${pictures.signatures.sign(id)}` : '');
 }
 
 /** What is signed for a link that shows owners a picture of their deleted post, so that they can post it again. */

@@ -3,16 +3,16 @@ import { limits } from '../../../config/limits.ts';
 import type { Encoded } from '../../../media/picture.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Database, Session } from '../../../projections/postgres/database.ts';
-import { isAway } from '../../visibility/accounts-sql.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
 import type { Picture, Purpose } from '../../model/picture.ts';
 import { live } from '../../model/live-schema.ts';
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 
 /**
  * A row for each picture that may have files. It is kept beside the sessions: an upload is nothing that happened to anybody else.
  * Leases go by the clock of PostgreSQL, since those of nodes may differ.
  */
-export const uploadsTable: KeptTables = {
+export const uploadsTable: StateTableSql = {
   name: 'uploads',
   schema: 'starling',
   sql: `
@@ -81,10 +81,10 @@ export function createUploads(database: Database) {
     /** In the order asked for. Once a picture was used, the read model alone decides. */
     async accessTo(ids: readonly string[]): Promise<Access[]> {
       const select = `select coalesce(
-          (select case when ${isAway('uses.owner')} then 'none' when ended is not null then 'redraft' when open then 'public' else 'signed' end
+          (select case when ${isInactive('uses.owner')} then 'none' when ended is not null then 'redraft' when open then 'public' else 'signed' end
             from ${live}.picture_uses uses where uses.id = wanted.id order by ended is null desc, open desc limit 1),
           (select case state when 'new' then 'signed' when 'claimed' then 'claimed' end
-            from starling.uploads where uploads.id = wanted.id and not ${isAway('uploads.owner')}),
+            from starling.uploads where uploads.id = wanted.id and not ${isInactive('uploads.owner')}),
           'none') as access
         from unnest($1::text[]) with ordinality as wanted (id, number) order by number`;
       return (await query<{ access: Access }>('picture-access', select, plainArray(ids))).map(({ access }) => access);

@@ -15,8 +15,8 @@ const setExemption: CommandEntry<SetRateLimitExemption, object, never> = {
   type: 'SetRateLimitExemption',
   format: 7,
   parse: ({ exempt }) => (typeof exempt === 'boolean' ? { type: 'SetRateLimitExemption', exempt, byOperator: true } : undefined),
-  wish: ({ exempt }) => [exempt],
-  topic: () => 'rate limits',
+  fingerprintFields: ({ exempt }) => [exempt],
+  conflictKey: () => 'rate limits',
   decide: ({ exempt }) => accept({ type: 'RateLimitExemptionSet', exempt }),
 };
 

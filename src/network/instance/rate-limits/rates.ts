@@ -111,7 +111,8 @@ export function startRates(ports: ReportPorts & { readonly siblings?: Siblings }
     throw errorOf(refusal);
   }
 
-  const appliesTo = ({ viewerId, asker }: GatewayContext) => viewerId !== null && !(sparesThisMachine && thisMachine.test(asker.address));
+  const appliesTo = ({ viewerId, clientInfo }: GatewayContext) =>
+    viewerId !== null && !(sparesThisMachine && thisMachine.test(clientInfo.address));
 
   return {
     gate: (context, command, send) =>

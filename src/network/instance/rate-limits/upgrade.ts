@@ -4,7 +4,7 @@ import { LogUnavailable } from '../../../events/event-log.ts';
 import type { EventLog } from '../../../events/event-log.ts';
 import { userOfStream } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { eventTypes } from '../../events.ts';
 
@@ -13,7 +13,7 @@ import { eventTypes } from '../../events.ts';
 
 const firstGenerationWithRateLimits = 4;
 
-export const rateLimitUpgradeTable: KeptTables = {
+export const rateLimitUpgradeTable: StateTableSql = {
   name: 'rate limits after an upgrade',
   schema: 'starling',
   sql: `

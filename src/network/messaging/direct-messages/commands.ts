@@ -55,13 +55,13 @@ const sendMessage: CommandEntry<SendMessage, MessagesState, Refusal> = {
     return { type: 'SendMessage', messageId, to, text, standing, ...(media.length > 0 && { media }), ...detailsOfMessage(details) };
   },
   // `inReplyTo` is left out because gateways omit it during an upgrade, so a retry may differ in it.
-  wish: ({ to, text, media = [], contentWarning = '', sensitive = false }) => [
+  fingerprintFields: ({ to, text, media = [], contentWarning = '', sensitive = false }) => [
     to.toSorted(),
     text,
     ...media.map(({ id, description = null }) => [id, description]),
     ...(contentWarning || sensitive ? [contentWarning, sensitive] : []),
   ],
-  topic: ({ messageId }) => messageId,
+  conflictKey: ({ messageId }) => messageId,
   decide({ messageId, to, text, media, standing, ...details }, state) {
     if (standing === 'closed') return reject('conversation-closed');
     if (Buffer.byteLength(text) > limits.postBytesMax || isLongerThan(text, limits.messageGraphemesMax)) return reject('message-too-long');
@@ -79,8 +79,8 @@ const deleteMessage: CommandEntry<DeleteMessage, MessagesState, Refusal> = {
     const messageId = parsed(body['messageId'], parseMessageId);
     return messageId && { type: 'DeleteMessage', messageId };
   },
-  wish: ({ messageId }) => [messageId],
-  topic: ({ messageId }) => messageId,
+  fingerprintFields: ({ messageId }) => [messageId],
+  conflictKey: ({ messageId }) => messageId,
   decide({ messageId }, state) {
     if (state.messages?.has(messageId)) return accept({ type: 'MessageDeleted', messageId });
     return hasSent(state, messageId) ? accept() : reject('message-not-found');
@@ -95,8 +95,8 @@ const likeMessage: CommandEntry<LikeMessage, MessagesState, never> = {
     const senderId = parsed(body['senderId'], parseUserId);
     return messageId && senderId && { type: 'LikeMessage', messageId, senderId };
   },
-  wish: ({ messageId }) => [messageId],
-  topic: ({ messageId }) => messageId,
+  fingerprintFields: ({ messageId }) => [messageId],
+  conflictKey: ({ messageId }) => messageId,
   decide: ({ messageId, senderId }, state) =>
     state.likedMessages?.has(messageId) ? accept() : accept({ type: 'MessageLiked', messageId, senderId }),
 };
@@ -108,8 +108,8 @@ const unlikeMessage: CommandEntry<UnlikeMessage, MessagesState, never> = {
     const messageId = parsed(body['messageId'], parseMessageId);
     return messageId && { type: 'UnlikeMessage', messageId };
   },
-  wish: ({ messageId }) => [messageId],
-  topic: ({ messageId }) => messageId,
+  fingerprintFields: ({ messageId }) => [messageId],
+  conflictKey: ({ messageId }) => messageId,
   decide: ({ messageId }, state) => (state.likedMessages?.has(messageId) ? accept({ type: 'MessageUnliked', messageId }) : accept()),
 };
 

@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
@@ -7,7 +7,7 @@ import type { ConversationRow } from './conversations.ts';
 import type { ConversationId } from './events.ts';
 
 /** What each has done with a conversation. The log, which is for ever, should not know when people read. */
-export const conversationMarksTable: KeptTables = {
+export const conversationMarksTable: StateTableSql = {
   name: 'conversation marks',
   schema: 'starling',
   sql: `create table if not exists starling.conversation_marks (

@@ -1,4 +1,4 @@
-import { doesFollow, isAway } from '../../visibility/accounts-sql.ts';
+import { doesFollow, isInactive } from '../../visibility/accounts-sql.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { isLimited } from '../../moderation/cases/limited.ts';
@@ -10,7 +10,7 @@ import { isLimited } from '../../moderation/cases/limited.ts';
 // - A conversation is a request until oneself or somebody whom one follows has written in it. Requests stand apart, and do not notify.
 
 const mayReadFrom = (user: UserSql, sender: UserSql): string =>
-  `not (${isAway(sender)} or exists (select from ${live}.blocks where (blocker, blocked) = (${user}, ${sender})))`;
+  `not (${isInactive(sender)} or exists (select from ${live}.blocks where (blocker, blocked) = (${user}, ${sender})))`;
 
 export const isReadable = mayReadFrom('got.user_id', 'got.sender');
 

@@ -36,7 +36,7 @@ const rejections = ['already-decided', 'cannot-appeal', 'account-deleted', 'post
 type State = ModerationState & AccountState & PostsState & MessagesState;
 type Entry<Type extends string, Fields> = CommandEntry<{ readonly type: Type } & Readonly<Fields>, State, (typeof rejections)[number]>;
 
-const common = { format: 6, topic: () => undefined };
+const common = { format: 6, conflictKey: () => undefined };
 
 /** `seen`: the last decision about the user that the sender knew of. */
 const decide: Entry<'Decide', Decided & { seen: DecisionId | null }> = {
@@ -54,7 +54,7 @@ const decide: Entry<'Decide', Decided & { seen: DecisionId | null }> = {
     reportIds: (ids) => Array.isArray(ids) && ids.every((id) => parsed(id, parseReportId)),
     seen: (id) => id === null || isDecision(id),
   }),
-  wish: ({ by, postId, measures, rule, words, seen }) => [by, postId, measures, rule, words, seen],
+  fingerprintFields: ({ by, postId, measures, rule, words, seen }) => [by, postId, measures, rule, words, seen],
   decide({ seen, ...decided }, state) {
     const { postId, measures } = decided;
     if (seen !== (state.moderated.lastDecision ?? null)) return reject('already-decided');
@@ -88,7 +88,7 @@ const endMeasures: Entry<'EndMeasures', { decisionId: DecisionId }> = {
   ...common,
   type: 'EndMeasures',
   parse: checked('EndMeasures', { decisionId: isDecision }),
-  wish: ({ decisionId }) => [decisionId],
+  fingerprintFields: ({ decisionId }) => [decisionId],
   decide({ decisionId }, { moderated }) {
     const lifted = lift(decisionId, moderated);
     return lifted.length === 0 ? accept() : accept({ type: 'MeasuresEnded', decisionId }, ...lifted);
@@ -99,7 +99,7 @@ const appeal: Entry<'Appeal', { decisionId: DecisionId; words: string }> = {
   ...common,
   type: 'Appeal',
   parse: checked('Appeal', { decisionId: isDecision, words: areWords }),
-  wish: ({ decisionId, words }) => [decisionId, words],
+  fingerprintFields: ({ decisionId, words }) => [decisionId, words],
   decide: (command, { moderated }) =>
     moderated.appealable?.includes(command.decisionId) ? accept({ ...command, type: 'AppealMade' }) : reject('cannot-appeal'),
 };
@@ -108,7 +108,7 @@ const answerAppeal: Entry<'AnswerAppeal', { decisionId: DecisionId; by: UserId; 
   ...common,
   type: 'AnswerAppeal',
   parse: checked('AnswerAppeal', { decisionId: isDecision, by: isUser, granted: isBoolean, words: areWords }),
-  wish: ({ decisionId, by, granted, words }) => [decisionId, by, granted, words],
+  fingerprintFields: ({ decisionId, by, granted, words }) => [decisionId, by, granted, words],
   decide(command, { standing, moderated }) {
     if (standing === 'deleted') return reject('account-deleted');
     if (!moderated.appealed?.includes(command.decisionId)) return reject('already-decided');
@@ -128,7 +128,7 @@ const makeNote: Entry<'MakeNote', { by: UserId; words: string }> = {
   ...common,
   type: 'MakeNote',
   parse: checked('MakeNote', { by: isUser, words: areWords }),
-  wish: ({ by, words }) => [by, words],
+  fingerprintFields: ({ by, words }) => [by, words],
   decide: (command, state) => unlessDeleted(state, { ...command, type: 'NoteMade' }),
 };
 
@@ -136,7 +136,7 @@ const setRole: Entry<'SetRole', { by: UserId; moderator: boolean }> = {
   ...common,
   type: 'SetRole',
   parse: checked('SetRole', { by: isUser, moderator: isBoolean }),
-  wish: ({ by, moderator }) => [by, moderator],
+  fingerprintFields: ({ by, moderator }) => [by, moderator],
   decide: ({ by, moderator }, state) =>
     moderator === (state.moderated.isModerator ?? false)
       ? accept()
@@ -147,7 +147,7 @@ const recordResetLink: Entry<'RecordResetLink', { by: UserId | null }> = {
   ...common,
   type: 'RecordResetLink',
   parse: checked('RecordResetLink', { by: (id) => id === null || isUser(id) }),
-  wish: ({ by }) => [by],
+  fingerprintFields: ({ by }) => [by],
   decide: ({ by }, state) => unlessDeleted(state, { type: 'ResetLinkGiven', by }),
 };
 
@@ -155,7 +155,7 @@ const deleteSuspendedAccount: Entry<'DeleteSuspendedAccount', object> = {
   ...common,
   type: 'DeleteSuspendedAccount',
   parse: () => ({ type: 'DeleteSuspendedAccount' }),
-  wish: () => [],
+  fingerprintFields: () => [],
   decide: (_, state) => unlessDeleted(state, { type: 'AccountDeleted' }),
 };
 

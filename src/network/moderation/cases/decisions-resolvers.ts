@@ -103,7 +103,7 @@ export const decisions = {
     },
 
     async giveResetLink(_: unknown, { input }: Input<{ password?: string | null }>, context: Context) {
-      const { services, asker } = context;
+      const { services, clientInfo } = context;
       const issuer = await admitIssuer(context);
       const person = await personCalled(input.handle, context);
       if (person === undefined) return unknown();
@@ -116,7 +116,7 @@ export const decisions = {
       const result = await sendCommand(context, { type: 'RecordResetLink', by: issuer.id }, null, person.id);
       if (!result.accepted) return payloadOf(result, 'handle');
       await tellPerson(services, person.id, { kind: 'RESET_LINK' });
-      const link = await makeResetLink(services, person.id, asker.publicUrl, issuer);
+      const link = await makeResetLink(services, person.id, clientInfo.publicUrl, issuer);
       return link ? { ...link, userErrors: [] } : unknown();
     },
   },

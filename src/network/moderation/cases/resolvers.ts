@@ -102,13 +102,13 @@ export const moderation = {
   Evidence: {
     isMessage: ({ isMessage }: Evidence) => isMessage ?? false,
     isQuote: ({ quotedId }: Evidence) => quotedId !== undefined,
-    url: async ({ postId, handle, place }: Evidence, _: unknown, { loaders, services, asker }: Context) =>
-      (await loaders.posts.load(postId)) && `${asker.publicUrl}/@${handle}/${numberOf(positionOf(services.logId, place))}`,
+    url: async ({ postId, handle, place }: Evidence, _: unknown, { loaders, services, clientInfo }: Context) =>
+      (await loaders.posts.load(postId)) && `${clientInfo.publicUrl}/@${handle}/${numberOf(positionOf(services.logId, place))}`,
   },
 
   EvidencePicture: {
-    url: ({ id }: Picture, _: unknown, { services: { pictures }, asker }: Context) =>
-      `${pictures.urlOf(id, 'original', asker.publicUrl)}?signature=${pictures.signatures.sign(asEvidence(id))}`,
+    url: ({ id }: Picture, _: unknown, { services: { pictures }, clientInfo }: Context) =>
+      `${pictures.urlOf(id, 'original', clientInfo.publicUrl)}?signature=${pictures.signatures.sign(asEvidence(id))}`,
   },
 };
 

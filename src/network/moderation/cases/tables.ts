@@ -1,4 +1,4 @@
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 import { table } from '../../../projections/tables/table.ts';
 import { byCommandLine } from './events.ts';
 import { limitations } from './limited.ts';
@@ -71,7 +71,7 @@ const profileChanges = table({
 export const moderationTables = [moderators, limitations, terms, openAppeals, profileChanges, record];
 
 /** Up to where people have read what they are told; passes of the suspended; who looks at which case. Backups have the first alone. */
-export const keptModerationTables: KeptTables = {
+export const keptModerationTables: StateTableSql = {
   name: 'moderation',
   schema: 'starling',
   sql: `

@@ -38,8 +38,8 @@ const makeReport: CommandEntry<MakeReport, object, never> = {
     if (versions !== undefined && !isVersionRange(versions)) return undefined;
     return { type: 'MakeReport', reportId, userId, ...(postId && { postId }), reason, ...(versions !== undefined && { versions }) };
   },
-  wish: ({ userId, postId, reason }) => [postId ?? userId, reason],
-  topic: ({ reportId }) => reportId,
+  fingerprintFields: ({ userId, postId, reason }) => [postId ?? userId, reason],
+  conflictKey: ({ reportId }) => reportId,
   decide: (command) => accept({ ...command, type: 'ReportMade' }),
 };
 
@@ -50,8 +50,8 @@ const closeReport: CommandEntry<CloseReport, object, never> = {
     const reportId = parsed(body['reportId'], parseReportId);
     return reportId && { type: 'CloseReport', reportId, byOperator: true };
   },
-  wish: ({ reportId }) => [reportId],
-  topic: ({ reportId }) => reportId,
+  fingerprintFields: ({ reportId }) => [reportId],
+  conflictKey: ({ reportId }) => reportId,
   decide: ({ reportId }) => accept({ type: 'ReportClosed', reportId }),
 };
 

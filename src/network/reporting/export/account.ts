@@ -3,7 +3,7 @@ import { listFilters, plainFilter } from '../../graph/filters/list-filters.ts';
 import { findFollowedTags } from '../../graph/followed-tags/queries.ts';
 import { findLists } from '../../feeds/lists/queries.ts';
 import { findRelations } from '../../graph/follows/queries.ts';
-import { isAway } from '../../visibility/accounts-sql.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { html } from '../../../platform/html.ts';
 import { linkedText } from '../../model/linked-text.ts';
@@ -40,7 +40,7 @@ export async function* account(source: Source): AsyncGenerator<ExportedFile> {
   const mutedWords = filters.filter(({ storedAs }) => storedAs === 'muted word');
   const lists = await findLists(database, user.id);
   const timedMutes = await database.query<{ handle: string; until: number }>({
-    text: `select handle, until::float8 from ${live}.mute_ends join ${live}.users on users.id = muted where muter = $1 and not ${isAway('users.id')}`,
+    text: `select handle, until::float8 from ${live}.mute_ends join ${live}.users on users.id = muted where muter = $1 and not ${isInactive('users.id')}`,
     values: [user.id],
   });
   yield jsonFile('private.json', {

@@ -1,4 +1,4 @@
-import { isAway } from '../../visibility/accounts-sql.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Picture } from '../../model/picture.ts';
 import { timeOfMessage } from '../../messaging/direct-messages/events.ts';
@@ -31,7 +31,7 @@ const select = `
     exists (select from ${live}.message_likes liked where (liked.message_id, liked.user_id) = (messages.id, $1)) as liked,
     (select handle from ${live}.users where users.id = got.sender) as "from",
     array(select handle from ${live}.users
-      where users.id = any(mine.people::uuid[]) and users.id <> got.sender and not ${isAway('users.id')}
+      where users.id = any(mine.people::uuid[]) and users.id <> got.sender and not ${isInactive('users.id')}
         and not ${wasSuspended(live, 'users.id', 'got.place')} order by handle) as "to"
   from ${live}.deliveries got join ${live}.messages on messages.id = got.message_id
     join ${live}.conversations mine on (mine.user_id, mine.id) = (got.user_id, got.conversation)

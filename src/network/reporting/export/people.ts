@@ -1,4 +1,4 @@
-import { isAway } from '../../visibility/accounts-sql.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { html } from '../../../platform/html.ts';
 import { pagesOf } from '../../model/export/pages.ts';
@@ -17,7 +17,7 @@ export async function* people(source: Source): AsyncGenerator<ExportedFile> {
     batchesOf<Person>(
       source,
       `select tie.place, users.handle, users.name from ${live}.${table} tie join ${live}.users on users.id = tie.${other}
-        where tie.${own} = $1 and not ${isAway('users.id')}`,
+        where tie.${own} = $1 and not ${isInactive('users.id')}`,
     );
   const following = list('follows', 'follower', 'followee');
   const followers = list('follows', 'followee', 'follower');

@@ -1,6 +1,6 @@
 import { numberOf, positionOf } from '../../../events/position.ts';
 import { textParts } from '../../../text/text-parts.ts';
-import { isAway } from '../../visibility/accounts-sql.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
 import { maySee } from '../../visibility/sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Picture } from '../../model/picture.ts';
@@ -89,7 +89,7 @@ export async function* marks(source: Source): AsyncGenerator<ExportedFile> {
 export async function findHiddenReplies(source: Source): Promise<string[]> {
   const rows = await source.database.query<{ handle: string; place: string }>({
     text: `select handle, posts.place from ${live}.hidden_answers join ${live}.posts on posts.id = post_id
-      join ${live}.users on users.id = author_id where user_id = $1 and hides and not ${isAway('users.id')} order by posts.place`,
+      join ${live}.users on users.id = author_id where user_id = $1 and hides and not ${isInactive('users.id')} order by posts.place`,
     values: [source.user.id],
   });
   return rows.map(({ handle, place }) => urlOf(source, handle, place));

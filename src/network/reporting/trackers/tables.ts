@@ -1,4 +1,4 @@
-import type { KeptTables } from '../../../projections/migrate.ts';
+import type { StateTableSql } from '../../../projections/migrate.ts';
 
 // Trackers and what they keep stand beside the sessions, outside of what a replay builds.
 
@@ -54,4 +54,4 @@ create index if not exists messages_by_age on trackers.messages (kept_at) where 
 -- Names may be longer than other indexes take.
 create index if not exists messages_by_author on trackers.messages using hash (author_id);`;
 
-export const trackerTables: KeptTables = { name: 'trackers', schema: 'trackers', sql: create };
+export const trackerTables: StateTableSql = { name: 'trackers', schema: 'trackers', sql: create };

@@ -1,6 +1,6 @@
 import { type UserId, userIdOf } from '../../../events/ids.ts';
 import { MediaRefused } from '../../../media/picture.ts';
-import { isAway } from '../../../network/visibility/accounts-sql.ts';
+import { isInactive } from '../../../network/visibility/accounts-sql.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { Picture } from '../../../network/model/picture.ts';
 import { conversationWith, mayWrite } from '../../../network/messaging/direct-messages/conversations.ts';
@@ -42,7 +42,7 @@ export async function importMessages(messages: readonly ArchivedMessage[], tally
 /** Without one of its people, a message would stand in another conversation. */
 async function whyNotSent(database: Session, from: UserId, to: readonly UserId[]): Promise<string | undefined> {
   const present = await database.query({
-    text: `select from ${live}.users where id = any($1::uuid[]) and not ${isAway('users.id')}`,
+    text: `select from ${live}.users where id = any($1::uuid[]) and not ${isInactive('users.id')}`,
     values: [plainArray([from, ...to])],
   });
   if (to.length === 0 || present.length <= to.length) return 'messages from or to somebody who has no account here, or is suspended';

@@ -1,5 +1,5 @@
 import { type Handle, userIdOf } from '../../../events/ids.ts';
-import { isAway } from '../../../network/visibility/accounts-sql.ts';
+import { isInactive } from '../../../network/visibility/accounts-sql.ts';
 import type { Timed } from '../../../network/graph/filters/term.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
@@ -52,7 +52,7 @@ const selectUnapproved = `select from ${live}.locks where user_id = $1 and ended
 /** Follows the local users who have the same handles. */
 export async function importFollowing({ owner, handles }: Following, tally: Tally, context: ImportContext): Promise<void> {
   const followerId = userIdOf(handleOf(owner), context.namespace);
-  const present = await findUsers(await context.readModels?.(), handles, `not ${isAway('users.id')}`);
+  const present = await findUsers(await context.readModels?.(), handles, `not ${isInactive('users.id')}`);
   for (const handle of handles) {
     const followeeId = userIdOf(handle, context.namespace);
     if (present.has(handle)) await tally.send('follow', followerId, followeeId, { type: 'FollowUser', followeeId }, handle);

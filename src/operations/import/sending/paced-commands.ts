@@ -1,7 +1,7 @@
 import type { CommandClient } from '../../../actors/command-client.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import type { Position } from '../../../events/position.ts';
-import type { Pace } from '../../../platform/throttle.ts';
+import type { Throttle } from '../../../platform/throttle.ts';
 import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
 import { Semaphore } from '../../../platform/semaphore.ts';
 
@@ -23,12 +23,12 @@ const readModelMs = 2_000;
 interface Ports {
   readonly commands: CommandClient;
   readonly readSide: { readonly caughtUp: Pick<CaughtUp, 'waitFor'> } | undefined;
-  readonly pace: Pace;
+  readonly throttle: Throttle;
   readonly clock: Clock;
 }
 
 /** A client for imports. While people are served it sends few commands at once, and keeps in step with the read model. */
-export function pacedCommands({ commands, readSide, pace, clock }: Ports): CommandClient {
+export function throttledCommands({ commands, readSide, throttle, clock }: Ports): CommandClient {
   const places = new Semaphore(gentleUsersMax);
   const newest: Position[] = [];
 
@@ -36,7 +36,7 @@ export function pacedCommands({ commands, readSide, pace, clock }: Ports): Comma
     const begun = clock.monotonicMs();
     const answers = await commands.sendAll(user, wanted);
     const tookMs = Math.max(sendMinMs, clock.monotonicMs() - begun);
-    await clock.sleep(pace.restMsAfter(tookMs) * Math.min(1, wanted.length / commandsOfFullRest));
+    await clock.sleep(throttle.restMsAfter(tookMs) * Math.min(1, wanted.length / commandsOfFullRest));
     for (const answer of answers) if (answer.outcome === 'accepted' && answer.position) newest.push(answer.position);
     const due = newest.splice(0, newest.length - gentleAheadMax).at(-1);
     if (due) await readSide?.caughtUp.waitFor(['network'], due, readModelMs);
@@ -45,6 +45,6 @@ export function pacedCommands({ commands, readSide, pace, clock }: Ports): Comma
 
   return {
     ...commands,
-    sendAll: (user, wanted) => (pace.isGentle() ? places.run(() => sendGently(user, wanted)) : commands.sendAll(user, wanted)),
+    sendAll: (user, wanted) => (throttle.isGentle() ? places.run(() => sendGently(user, wanted)) : commands.sendAll(user, wanted)),
   };
 }

@@ -2,7 +2,7 @@ import type { Wanted } from '../../../actors/command-client.ts';
 import type { NonEmpty } from '../../../events/event-log.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
-import { fullSpeed, type Pace } from '../../../platform/throttle.ts';
+import { fullSpeed, type Throttle } from '../../../platform/throttle.ts';
 import type { Progress } from '../../../cli/control/protocol.ts';
 import type { FileUser } from '../users.ts';
 import type { Absent } from './absent.ts';
@@ -42,7 +42,7 @@ export interface PhaseContext extends Sender {
   readonly idOf: (user: FileUser) => UserId;
   readonly absent: Absent;
   readonly inFlightMax: number;
-  readonly pace?: Pace;
+  readonly throttle?: Throttle;
   report(progress: Progress): void;
 }
 
@@ -56,7 +56,7 @@ export interface PhaseResult {
 export async function runPhase<T>(phase: Phase<T>, context: PhaseContext): Promise<PhaseResult> {
   const { name, total, userOf, otherOf = () => undefined, wantedOf, aheadMax = importAheadMax, thenAsk } = phase;
   const { inTurn = (_, work) => work(), isDone, isSlow } = phase;
-  const { idOf, absent, inFlightMax, pace = fullSpeed, signal } = context;
+  const { idOf, absent, inFlightMax, throttle = fullSpeed, signal } = context;
   let seen = 0;
   let told = 0;
   let leftOut = 0;
@@ -88,7 +88,7 @@ export async function runPhase<T>(phase: Phase<T>, context: PhaseContext): Promi
   tell();
   await forEachInLanes(present(), {
     keyOf: userOf,
-    togetherMax: () => Math.min(phase.togetherMax ?? Infinity, pace.isGentle() ? gentleTogetherMax : limits.commandsTogetherMax),
+    togetherMax: () => Math.min(phase.togetherMax ?? Infinity, throttle.isGentle() ? gentleTogetherMax : limits.commandsTogetherMax),
     inFlightMax,
     aheadMax,
     signal,

@@ -52,7 +52,7 @@ export class Relations {
     };
   }
 
-  isAway(user: UserId): boolean {
+  isInactive(user: UserId): boolean {
     return this.#away.size > 0 && this.#away.has(user);
   }
 

@@ -135,7 +135,7 @@ export function placeOfEntry({ position }: Entry): number {
  */
 export class EntryLists {
   readonly #kept: KeptEntries;
-  readonly #isAway: (owner: number) => boolean;
+  readonly #isInactive: (owner: number) => boolean;
   readonly #byOwner = new Chains();
   /** A post and its reposts, by a hash of its id. */
   readonly #byPost = new Chains();
@@ -154,10 +154,10 @@ export class EntryLists {
   #count = 0;
   #bytes = 0;
 
-  /** `isAway`: none of this owner's entries shows. So pages neither pass them one by one, nor miss those that were dropped. */
-  constructor(kept: KeptEntries, isAway = (_owner: number) => false) {
+  /** `isInactive`: none of this owner's entries shows. So pages neither pass them one by one, nor miss those that were dropped. */
+  constructor(kept: KeptEntries, isInactive = (_owner: number) => false) {
     this.#kept = kept;
-    this.#isAway = isAway;
+    this.#isInactive = isInactive;
   }
 
   get count(): number {
@@ -224,7 +224,7 @@ export class EntryLists {
     if (place < this.#newestUnread) return true;
     if (place >= this.#newestDropped) return false;
     const dropped = this.#dropped.all;
-    for (const owner of owners) if (dropped[owner]! > place && !this.#isAway(owner)) return true;
+    for (const owner of owners) if (dropped[owner]! > place && !this.#isInactive(owner)) return true;
     return false;
   }
 
@@ -243,7 +243,7 @@ export class EntryLists {
       if (heap.place < below) {
         const entry = this.#kept.get(record);
         if (shows(entry)) found.push(entry);
-        else if (this.#isAway(heap.owner)) {
+        else if (this.#isInactive(heap.owner)) {
           heap.lower(none, -1);
           continue;
         }

@@ -113,7 +113,7 @@ export class HandOvers {
       upToNow = upToNow.filter((item) => stillShows(joined.find(timeline)!, item, log.namespace));
     }
     const taken = takenBackBy(delivered);
-    if (taken !== undefined) for (const item of upToNow) item.heed?.(taken);
+    if (taken !== undefined) for (const item of upToNow) item.invalidate?.(taken);
     audiences.join(timeline, stream, later(readAt, position()), joined.find(timeline)!.view);
     stream.begin(upToNow);
     return true;

@@ -7,7 +7,7 @@ import { notificationEdge } from '../../notifications/queries.ts';
 import type { GoneEntry } from '../hand-over.ts';
 import type { NotificationRow } from '../../notifications/queries.ts';
 import { OnceEdge } from '../entry.ts';
-import type { FeedItem, TakenBack } from '../entry.ts';
+import type { FeedItem, Invalidations } from '../entry.ts';
 
 // What is pushed besides posts: notifications, and what else changes a home.
 
@@ -53,7 +53,7 @@ export class NotificationEntry implements FeedItem {
   }
 
   /** It may be hidden or undone, or not any more: it is read again. */
-  heed(taken: TakenBack): void {
+  invalidate(taken: Invalidations): void {
     const { position, recipient, actorId, postId } = this;
     const isConcerned =
       taken.since(position, actorId) ||

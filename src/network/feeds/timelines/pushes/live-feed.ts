@@ -9,7 +9,7 @@ import type { LogCorrupt } from '../../../../events/event-log.ts';
 import { comparePositions, placeOf } from '../../../../events/position.ts';
 import { LiveStream, TimeSlice } from '../../../../gateway/live/live-stream.ts';
 import { Entry, PushedPost, withCounts } from '../entry.ts';
-import type { FeedItem, TakenBack } from '../entry.ts';
+import type { FeedItem, Invalidations } from '../entry.ts';
 import { checkNotBehind } from '../follower.ts';
 import type { Batch, Follower, FollowerPorts, Happened } from '../follower.ts';
 import type { Recording } from './hand-over.ts';
@@ -230,7 +230,7 @@ export class LiveFeed {
     this.#position = end;
     for (const recording of this.#recordings) recording.add(events);
     // What is deleted or undone may still wait for a slow subscriber.
-    if (taken !== undefined) for (const stream of this.#streams) for (const item of stream.waiting()) item.heed?.(taken);
+    if (taken !== undefined) for (const stream of this.#streams) for (const item of stream.waiting()) item.invalidate?.(taken);
     await this.#deliver(events);
     const pushedAt = clock.now();
     for (const { commits, events: all, committedAt, projectedAt } of batches) {
@@ -266,7 +266,7 @@ export class LiveFeed {
   }
 
   /** Gives posts the entries that the index has made. Those that get none are read. */
-  async #takeEntries(items: readonly FeedItem[], happened: readonly Happened[], taken: TakenBack | undefined): Promise<void> {
+  async #takeEntries(items: readonly FeedItem[], happened: readonly Happened[], taken: Invalidations | undefined): Promise<void> {
     const { clock, readModel } = this.#ports;
     const now = clock.now();
     // An event and its items share the object of their position.
@@ -280,7 +280,7 @@ export class LiveFeed {
     for (const post of posts) {
       const [entry, found] = [made.get(post.position)!, counts?.get(post.postId)];
       post.entry = needsCounts ? found && new Entry(withCounts(entry.row, found), entry.repost) : entry;
-      if (taken !== undefined) post.heed(taken);
+      if (taken !== undefined) post.invalidate(taken);
     }
   }
 

@@ -5,8 +5,8 @@ import { comparePositions } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
-import { PushedPost, comesByTag, isHidden, isInside, showsInHome, showsInPublic, showsOnProfile } from '../entry.ts';
-import type { Entry, FeedItem, TakenBack, Viewpoint } from '../entry.ts';
+import { PushedPost, comesByTag, isHidden, isInAudience, showsInHome, showsInPublic, showsOnProfile } from '../entry.ts';
+import type { Entry, FeedItem, Invalidations, Viewpoint } from '../entry.ts';
 import { changedHandles } from '../../../content/edits/events.ts';
 import { changesMutedWords } from '../../../graph/filters/events.ts';
 import { changesTags, keyOfTag } from '../../../graph/followed-tags/events.ts';
@@ -115,7 +115,7 @@ export function shows(
   namespace: string,
 ): boolean {
   if (!entry) return !loaded;
-  if (!isInside(entry, view.viewerId, view.followees ?? view.owners, namespace)) return false;
+  if (!isInAudience(entry, view.viewerId, view.followees ?? view.owners, namespace)) return false;
   if (entry.row.limited && !showsLimited(entry.row.author.id, timeline, view)) return false;
   if (timeline.kind === 'user') return showsOnProfile([ownerId, entry.row.author.id], view);
   if (timeline.kind === 'public') return showsInPublic(entry, timeline.tag, view, namespace);
@@ -326,7 +326,7 @@ function keyOf(timeline: Timeline): string {
 }
 
 /** Undefined if the events, which are in the order of the log, take nothing back. */
-export function takenBackBy(events: readonly FeedEvent[]): TakenBack | undefined {
+export function takenBackBy(events: readonly FeedEvent[]): Invalidations | undefined {
   const last = new Map<string, Position>();
   const note = (position: Position, ...ids: readonly string[]) => void last.set(ids.join(' '), position);
   for (const { event, user, position } of events) {
