@@ -19,9 +19,9 @@ import type * as sessionsSessionsPostgres from '../src/gateway/sessions/sessions
 import type * as logger from '../src/platform/logger.ts';
 import type * as networkApi from '../src/api/graphql/api.ts';
 import type * as networkCommands from '../src/network/commands.ts';
-import type * as networkContext from '../src/network/model/context.ts';
+import type * as networkContext from '../src/network/model/loaders.ts';
 import type * as notificationsReadMarks from '../src/network/feeds/notifications/read-marks.ts';
-import type * as postsEvents from '../src/network/content/posts/events.ts';
+import type * as postsEvents from '../src/network/model/post-id.ts';
 import type * as networkReadModel from '../src/network/read-model.ts';
 import type * as timelinesEntry from '../src/network/feeds/timelines/entry.ts';
 import type * as memoryLoad from '../src/network/feeds/timelines/memory/load.ts';
@@ -48,9 +48,9 @@ interface Modules {
   'dist/platform/logger.js': typeof logger;
   'dist/api/graphql/api.js': typeof networkApi;
   'dist/network/commands.js': typeof networkCommands;
-  'dist/network/model/context.js': typeof networkContext;
+  'dist/network/model/loaders.js': typeof networkContext;
   'dist/network/feeds/notifications/read-marks.js': typeof notificationsReadMarks;
-  'dist/network/content/posts/events.js': typeof postsEvents;
+  'dist/network/model/post-id.js': typeof postsEvents;
   'dist/network/read-model.js': typeof networkReadModel;
   'dist/network/feeds/timelines/entry.js': typeof timelinesEntry;
   'dist/network/feeds/timelines/memory/load.js': typeof memoryLoad;

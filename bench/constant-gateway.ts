@@ -29,7 +29,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
   const { createPostgresSessions } = await built('dist/gateway/sessions/sessions-postgres.js');
   const { createPostgresAttemptLimits } = await built('dist/gateway/attempts/attempt-limits-postgres.js');
   const { createReadMarks } = await built('dist/network/feeds/notifications/read-marks.js');
-  const { Loaders } = await built('dist/network/model/context.js');
+  const { Loaders } = await built('dist/network/model/loaders.js');
   const { networkApi } = await built('dist/api/graphql/api.js');
   const { Operators } = await built('dist/gateway/operators.js');
   const { createPasswords } = await built('dist/gateway/sessions/passwords.js');

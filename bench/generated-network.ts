@@ -6,8 +6,8 @@ import { newLogId, newNamespace, userIdOf, userStreamOf } from '../src/events/id
 import type { CommandId, Handle, UserId } from '../src/events/ids.ts';
 import { hashPassword } from '../src/gateway/sessions/passwords.ts';
 import { silentLogger } from '../src/platform/logger.ts';
-import { newPostId } from '../src/network/content/posts/events.ts';
-import type { PostId } from '../src/network/content/posts/events.ts';
+import { newPostId } from '../src/network/model/post-id.ts';
+import type { PostId } from '../src/network/model/post-id.ts';
 import { seededRandom } from '../src/platform/random.ts';
 import type { Random } from '../src/platform/random.ts';
 

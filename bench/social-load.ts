@@ -2,7 +2,7 @@ import type { Wanted } from '../src/actors/command-client.ts';
 import type { Command } from '../src/actors/decider.ts';
 import type { NonEmpty } from '../src/events/event-log.ts';
 import type { CommandId, UserId } from '../src/events/ids.ts';
-import type { PostId } from '../src/network/content/posts/events.ts';
+import type { PostId } from '../src/network/model/post-id.ts';
 import type { Node } from '../src/node/node.ts';
 import { seededRandom } from '../src/platform/random.ts';
 import { built } from './built.ts';
@@ -18,7 +18,7 @@ const commandsTogether = 32;
 
 /** Lets random users like, repost and answer random posts; some posts get most of it. Returns the ids of posts. */
 export async function addSocialLife(node: Node, { likes, reposts, replies }: SocialSizes): Promise<readonly string[]> {
-  const { newPostId } = await built('dist/network/content/posts/events.js');
+  const { newPostId } = await built('dist/network/model/post-id.js');
   const random = seededRandom(1);
   const { database } = node.readSide!;
   const users = await database.query<{ id: UserId }>({ text: 'select id from network5.users order by place' });

@@ -25,7 +25,7 @@ import type { MessageId } from './messaging/direct-messages/events.ts';
 import { reports } from './moderation/reports/commands.ts';
 import type { ActorState } from '../actors/decider.ts';
 import { deciderOf } from '../actors/decider.ts';
-import type { PostId } from './content/posts/events.ts';
+import type { PostId } from './model/post-id.ts';
 import { pins } from './content/pins/commands.ts';
 
 /** What users can do. */

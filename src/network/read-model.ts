@@ -1,5 +1,8 @@
+import DataLoader from 'dataloader';
+import type { UserId, LogId } from '../events/ids.ts';
+import { sharedByRequests } from './model/shared-statement.ts';
+import type { PostRow, UserRow } from './model/rows.ts';
 import { readListHandOver } from './feeds/lists/timeline.ts';
-import type { LogId } from '../events/ids.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import {
   findGoneEntries,
@@ -24,7 +27,7 @@ import { findCredentials, findUserByHandle, findUsersById } from './identity/acc
 import { findRunsById, readRuns, readTotals } from '../projections/statistics/queries.ts';
 import { projections } from './tables.ts';
 import { positionsOf } from '../projections/runner/checkpoints.ts';
-import type { WantedPost } from './content/posts/queries.ts';
+import type { WantedPost } from './model/viewer-state.ts';
 import { findHomesWith, findLastEdited } from './content/edits/queries.ts';
 import { findToldOfPost } from './feeds/notifications/post-news.ts';
 
@@ -81,5 +84,16 @@ export function createReadModel(database: Database, logId: LogId) {
     listHandOver: readListHandOver.bind(null, database, logId),
     userHandOver: readUserHandOver.bind(null, database, logId),
     publicHandOver: readPublicHandOver.bind(null, database, logId),
+  };
+}
+
+/** What requests look for in one turn of the event loop is read together. Under load, a statement for each would cost as much as all else that a like does. */
+export function shareReads(readModel: ReadModel): ReadModel {
+  const users = new DataLoader<UserId, UserRow | null>((ids) => readModel.usersById(ids), sharedByRequests);
+  const posts = new DataLoader<WantedPost, PostRow | null>((wanted) => readModel.postsById(wanted), sharedByRequests);
+  return {
+    ...readModel,
+    usersById: (ids) => Promise.all(ids.map((id) => users.load(id))),
+    postsById: (wanted) => Promise.all(wanted.map((each) => posts.load(each))),
   };
 }

@@ -1,13 +1,12 @@
 import { hash } from 'node:crypto';
 import { copyFile, readFile, stat, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable } from '../../src/events/event-log.ts';
 import type { StreamHead } from '../../src/events/event-log.ts';
 import type { EncodedCommit, LmdbStore } from '../../src/events/lmdb/store.ts';
 import type { LogId, StreamName } from '../../src/events/ids.ts';
-import type { PostId } from '../../src/network/content/posts/events.ts';
+import type { PostId } from '../../src/network/model/post-id.ts';
 import { frameAlignment, journalAreaBytes, openJournal, readJournal } from '../../src/events/lmdb/journal.ts';
 import type { Journal } from '../../src/events/lmdb/journal.ts';
 import {
@@ -23,6 +22,7 @@ import { createManualClock } from '../support/manual-clock.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { eventTypes } from '../../src/network/events.ts';
+import fc from 'fast-check';
 
 // The journal is a real file; the table behind it is a double, so that its writes can be held, refused, and cut off by a crash at any moment.
 

@@ -8,7 +8,7 @@ import { systemClock } from '../../src/platform/clock.ts';
 import { eventTypes } from '../../src/network/events.ts';
 import { newestGeneration } from '../../src/events/codec.ts';
 import { newCommandId, parseHandle, userIdOf } from '../../src/events/ids.ts';
-import { newPostId } from '../../src/network/content/posts/events.ts';
+import { newPostId } from '../../src/network/model/post-id.ts';
 import type { Handle, UserId } from '../../src/events/ids.ts';
 import { openJetStreamLog } from '../../src/events/jetstream/log.ts';
 import { silentLogger } from '../../src/platform/logger.ts';

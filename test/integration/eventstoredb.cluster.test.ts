@@ -4,7 +4,7 @@ import type { Clock } from '../../src/platform/clock.ts';
 import { openEventStoreDbLog } from '../../src/events/eventstoredb/log.ts';
 import { AppendOutcomeUnknown, LogCorrupt, LogUnavailable, WrongExpectedVersion } from '../../src/events/event-log.ts';
 import type { EventLog, ExpectedVersion, NewCommit, RecordedCommit, StreamHead } from '../../src/events/event-log.ts';
-import type { PostId } from '../../src/network/content/posts/events.ts';
+import type { PostId } from '../../src/network/model/post-id.ts';
 import type { StreamName } from '../../src/events/ids.ts';
 import type { Position } from '../../src/events/position.ts';
 import { limits } from '../../src/config/limits.ts';

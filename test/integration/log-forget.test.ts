@@ -7,7 +7,7 @@ import { readCommits } from '../../src/operations/log-copy/read-commits.ts';
 import { openLmdbImport, openLmdbLog } from '../../src/events/lmdb/log.ts';
 import type { EventLog, RecordedCommit } from '../../src/events/event-log.ts';
 import type { CommandId, UserId } from '../../src/events/ids.ts';
-import type { PostId } from '../../src/network/content/posts/events.ts';
+import type { PostId } from '../../src/network/model/post-id.ts';
 import type { ReportId } from '../../src/network/moderation/reports/events.ts';
 import { userStreamOf } from '../../src/events/ids.ts';
 import { silentLogger } from '../../src/platform/logger.ts';

@@ -5,7 +5,7 @@ import type { UserEvent } from '../../src/events/event-types.ts';
 import { newLogId, newNamespace, userIdOf, userStreamOf } from '../../src/events/ids.ts';
 import type { CommandId, Handle } from '../../src/events/ids.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
-import type { PostId } from '../../src/network/content/posts/events.ts';
+import type { PostId } from '../../src/network/model/post-id.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 
 /** Writes the log of a data directory in which everybody does the same, however many there are: ten commits each. One in a hundred leaves. */

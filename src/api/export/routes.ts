@@ -7,7 +7,7 @@ import { createSlots } from '../../gateway/siblings.ts';
 import { limits } from '../../config/limits.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { languageOfTag } from '../../i18n/text.ts';
-import { waitForLogTail } from '../../network/model/context.ts';
+import { waitForLogTail } from '../../network/model/read-your-writes.ts';
 import type { NetworkServices } from '../../network/model/context.ts';
 import { findOwner } from '../../network/reporting/export/owner.ts';
 

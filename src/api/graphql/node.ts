@@ -1,16 +1,17 @@
 import { Kind } from 'graphql';
 import type { FragmentDefinitionNode, GraphQLResolveInfo, SelectionNode } from 'graphql';
-import { parsePostId } from '../../network/content/posts/events.ts';
+import { parsePostId } from '../../network/model/post-id.ts';
 import { parseRunId, parseUserId } from '../../events/ids.ts';
 import type { NotificationRow } from '../../network/feeds/notifications/queries.ts';
 import type { PostRow, UserRow } from '../../network/model/rows.ts';
 import type { ProjectionName } from '../../projections/projection.ts';
 import type { RunRow } from '../../projections/statistics/queries.ts';
 import type { KeptMessage, TrackerRow } from '../../network/reporting/trackers/store.ts';
-import type { AtLeast, Context } from '../../network/model/context.ts';
+import type { AtLeast } from '../../network/model/read-your-writes.ts';
+import type { Context } from '../../network/model/context.ts';
 import { findTracked } from '../../network/reporting/trackers/find.ts';
 import { findNotification } from '../../network/feeds/notifications/resolvers.ts';
-import { waitForAtLeast } from '../../network/model/context.ts';
+import { waitForAtLeast } from '../../network/model/read-your-writes.ts';
 
 type Node = UserRow | PostRow | RunRow | NotificationRow | TrackerRow | KeptMessage;
 type Fragments = Readonly<Record<string, FragmentDefinitionNode>>;

@@ -4,7 +4,7 @@ import type { UserId } from '../../events/ids.ts';
 import { numberOf, placeText, positionOf, positionOfNumber } from '../../events/position.ts';
 import type { Context } from '../../network/model/context.ts';
 import { live } from '../../network/model/live-schema.ts';
-import type { PostId } from '../../network/content/posts/events.ts';
+import type { PostId } from '../../network/model/post-id.ts';
 import { asEntry } from '../../network/model/rows.ts';
 import type { PostRow, UserRow } from '../../network/model/rows.ts';
 import type { Call } from './route.ts';

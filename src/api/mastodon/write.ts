@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto';
 import { hasCode } from '../../gateway/errors.ts';
 import { limits } from '../../config/limits.ts';
 import type { Context } from '../../network/model/context.ts';
-import type { Payload, UserError, UserErrorCode } from '../../network/model/payloads.ts';
+import type { Payload } from '../../network/model/payloads.ts';
+import type { UserError, UserErrorCode } from '../../network/model/user-errors.ts';
 import type { Call } from './route.ts';
 import { invalid, notFound, Refusal } from './transport/refusal.ts';
 

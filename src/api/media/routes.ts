@@ -5,7 +5,7 @@ import { createContext } from '../../gateway/context.ts';
 import type { Routes } from '../../gateway/http/server.ts';
 import { apiError, statusOf } from '../../gateway/errors.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
-import { waitForLogTail } from '../../network/model/context.ts';
+import { waitForLogTail } from '../../network/model/read-your-writes.ts';
 import { findSession } from '../../gateway/sessions/sessions-postgres.ts';
 import { MediaRefused } from '../../media/picture.ts';
 import type { Variant } from '../../media/picture.ts';

@@ -5,7 +5,7 @@ import { route } from '../mastodon/route.ts';
 import { bearerOf } from '../mastodon/transport/bearer.ts';
 import type { Params } from '../mastodon/transport/params.ts';
 import { invalid, invalidToken, Refusal } from '../mastodon/transport/refusal.ts';
-import type { UserError, UserErrorCode } from '../../network/model/payloads.ts';
+import type { UserError, UserErrorCode } from '../../network/model/user-errors.ts';
 import { findApp, findAppToken, registerApp } from '../../network/identity/oauth/apps.ts';
 import type { App } from '../../network/identity/oauth/apps.ts';
 import { makeAppPermanent } from '../../network/identity/oauth/idle-apps.ts';

@@ -1,5 +1,5 @@
 import { viewerOf } from '../../gateway/context.ts';
-import { loadViewer } from '../../network/model/context.ts';
+import { loadViewer } from '../../network/model/viewer.ts';
 import { accountOf } from '../mastodon/entities/account.ts';
 import { route } from '../mastodon/route.ts';
 import { found } from '../mastodon/transport/refusal.ts';

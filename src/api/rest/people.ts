@@ -1,6 +1,6 @@
 import { parseUserId } from '../../events/ids.ts';
 import { apiError } from '../../gateway/errors.ts';
-import { readHandle } from '../../network/identity/accounts/names.ts';
+import { readHandle } from '../../network/model/lookups.ts';
 import { Refusal } from './endpoint.ts';
 import type { Call, GraphqlData } from './endpoint.ts';
 

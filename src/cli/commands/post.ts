@@ -1,4 +1,4 @@
-import { parsePostId } from '../../network/content/posts/events.ts';
+import { parsePostId } from '../../network/model/post-id.ts';
 import { findAuthor } from '../../network/identity/accounts/operator-queries.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';

@@ -1,6 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
-import { userError } from '../../network/model/payloads.ts';
+import { userError } from '../../network/model/user-errors.ts';
 import type { Command } from '../../actors/decider.ts';
 import type { Node } from '../../node/node.ts';
 import { readProjectionStatus } from '../../projections/runner/statuses.ts';

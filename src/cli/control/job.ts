@@ -1,6 +1,6 @@
 import type { Handle } from '../../events/ids.ts';
 import { limits } from '../../config/limits.ts';
-import { readHandle } from '../../network/identity/accounts/names.ts';
+import { readHandle } from '../../network/model/lookups.ts';
 import type { Node } from '../../node/node.ts';
 import type { ReadSide } from '../../node/read-side.ts';
 import { JobFailed } from './protocol.ts';

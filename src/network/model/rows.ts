@@ -1,5 +1,5 @@
 import type { Handle, LogId, UserId } from '../../events/ids.ts';
-import type { PostHistory, PostId } from '../content/posts/events.ts';
+import type { PostId } from './post-id.ts';
 import { positionOf } from '../../events/position.ts';
 import type { Rows } from '../../projections/pages.ts';
 import type { Picture } from './picture.ts';
@@ -224,4 +224,15 @@ export interface PostCounts {
 export interface CountsOfPost {
   readonly post: PostCounts;
   readonly author: UserCounts;
+}
+
+/**
+ * Marks a post as history: it was imported from a personal archive, and its id carries the time it was written. History appears in profiles, threads
+ * and search. It is never new in a timeline and notifies nobody.
+ */
+export interface PostHistory {
+  /** When it was last edited before the import, in milliseconds since the epoch. */
+  readonly editedAt?: number;
+  /** It replies to a post that is not on this server. Never set together with `inReplyTo`. */
+  readonly parentUnavailable?: true;
 }

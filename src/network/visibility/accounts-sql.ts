@@ -56,3 +56,8 @@ export const showsNobodyUnwanted = (viewer: string): string => `((select count(*
 
 /** The same, and the author is there. */
 export const showsNobodyHidden = (viewer: string): string => `(${showsNobodyUnwanted(viewer)} and not ${isInactive('posts.author_id')})`;
+
+/** SQL of a boolean. */
+export function isLimited(user: UserSql): string {
+  return `exists (select from ${live}.limitations where limitations.user_id = ${user})`;
+}

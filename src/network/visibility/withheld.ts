@@ -1,6 +1,6 @@
 import type { UserSql } from './accounts-sql.ts';
 import { live } from '../model/live-schema.ts';
-import { isLimited } from '../moderation/cases/limited.ts';
+import { isLimited } from './accounts-sql.ts';
 
 /** SQL of a boolean. What a limited account writes is seen by itself and its followers alone. */
 export function isWithheld(viewer: string, author: UserSql): string {

@@ -1,7 +1,7 @@
 import { hash as hashOf } from 'node:crypto';
 import type { CommandId } from '../../events/ids.ts';
-import type { PostId } from '../../network/content/posts/events.ts';
-import { parsePostId, timeOfUndatedPosts } from '../../network/content/posts/events.ts';
+import type { PostId } from '../../network/model/post-id.ts';
+import { parsePostId, timeOfUndatedPosts } from '../../network/model/post-id.ts';
 import { seededRandom } from '../../platform/random.ts';
 import type { Population } from './population.ts';
 import type { Post } from './posts-file.ts';

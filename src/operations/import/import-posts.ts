@@ -1,6 +1,6 @@
 import type { Wanted } from '../../actors/command-client.ts';
 import type { UserId } from '../../events/ids.ts';
-import type { PostId } from '../../network/content/posts/events.ts';
+import type { PostId } from '../../network/model/post-id.ts';
 import type { createCommandIds } from './authors.ts';
 import type { LinkedPost } from './linked-posts.ts';
 import { hasAuthors, hasIds, type PostsFile } from './posts-file.ts';

@@ -1,4 +1,5 @@
-import type { PostDetails, PostId } from '../../network/content/posts/events.ts';
+import type { PostDetails } from '../../network/content/posts/events.ts';
+import type { PostId } from '../../network/model/post-id.ts';
 import { type AuthoredPost, importedPostId } from './authors.ts';
 import type { NamedPicture } from './pictures/files.ts';
 import { type FileUser, handleOf } from './users.ts';

@@ -1,6 +1,6 @@
 import type { Handle, UserId } from '../../events/ids.ts';
 import { parseHandle, userIdOf } from '../../events/ids.ts';
-import { readHandle } from '../../network/identity/accounts/names.ts';
+import { readHandle } from '../../network/model/lookups.ts';
 import { isMissing } from './text/missing.ts';
 
 /** A user as the files name them. Numbers of up to 15 digits stay numbers, which take little memory; all others are handles. */

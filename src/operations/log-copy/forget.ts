@@ -6,7 +6,7 @@ import type { DecisionId } from '../../network/moderation/cases/events.ts';
 import { asReported } from '../../network/messaging/direct-messages/events.ts';
 import { userStreamOf } from '../../events/ids.ts';
 import { isOpen } from '../../network/content/posts/events.ts';
-import type { PostId } from '../../network/content/posts/events.ts';
+import type { PostId } from '../../network/model/post-id.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';
 import type { Picture } from '../../network/model/picture.ts';
 import { picturesInEvent } from '../../network/instance/media/pictures-in-event.ts';

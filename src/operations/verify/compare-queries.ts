@@ -1,5 +1,5 @@
 import type { LogId, UserId } from '../../events/ids.ts';
-import type { PostId } from '../../network/content/posts/events.ts';
+import type { PostId } from '../../network/model/post-id.ts';
 import { comparePositions, placeOf } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { limits } from '../../config/limits.ts';

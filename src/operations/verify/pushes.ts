@@ -1,6 +1,6 @@
 import { userOfStream } from '../../events/ids.ts';
 import type { LogId, UserId } from '../../events/ids.ts';
-import type { PostId } from '../../network/content/posts/events.ts';
+import type { PostId } from '../../network/model/post-id.ts';
 import { comparePositions } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import type { Findings } from './findings.ts';

@@ -1,9 +1,9 @@
 import { createReadStream } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { parseCommandId, parseHandle, parseUserId, userIdOf } from '../../events/ids.ts';
-import { parsePostId } from '../../network/content/posts/events.ts';
+import { parsePostId } from '../../network/model/post-id.ts';
 import type { CommandId, LogId, UserId } from '../../events/ids.ts';
-import type { PostId } from '../../network/content/posts/events.ts';
+import type { PostId } from '../../network/model/post-id.ts';
 import { parsePosition } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { parseCursor } from '../../gateway/connections.ts';

@@ -3,7 +3,8 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { networkApi } from '../../../src/api/graphql/api.ts';
-import { Loaders, waitForLogTail } from '../../../src/network/model/context.ts';
+import { Loaders } from '../../../src/network/model/loaders.ts';
+import { waitForLogTail } from '../../../src/network/model/read-your-writes.ts';
 import { startSystem } from './system.ts';
 
 test('pages of one turn share their statements, and each viewer is answered as if alone', async () => {

@@ -1,7 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { systemClock } from '../../../src/platform/clock.ts';
-import type { PostCreated, PostId } from '../../../src/network/content/posts/events.ts';
-import { newPostId } from '../../../src/network/content/posts/events.ts';
+import type { PostCreated } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
+import { newPostId } from '../../../src/network/model/post-id.ts';
 import { userIdOf, userStreamOf } from '../../../src/events/ids.ts';
 import type { Handle, UserId } from '../../../src/events/ids.ts';
 import { systemRandom } from '../../../src/platform/random.ts';

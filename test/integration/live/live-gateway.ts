@@ -17,7 +17,7 @@ import { systemRandom } from '../../../src/platform/random.ts';
 import { createWorld, postRow } from '../../unit/live/world.ts';
 import type { World } from '../../unit/live/world.ts';
 import { networkApi } from '../../../src/api/graphql/api.ts';
-import { Loaders } from '../../../src/network/model/context.ts';
+import { Loaders } from '../../../src/network/model/loaders.ts';
 import { PushCounts } from '../../../src/gateway/live/throughput.ts';
 
 /** Sessions in memory: the token of user N is `token-<id>`. */

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 import { formatPosition } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { subscribeLive } from '../../support/live-entries.ts';

@@ -1,9 +1,8 @@
 import { rename } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { isBlurhashValid } from 'blurhash';
-import sharp from 'sharp';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { newPostId } from '../../../src/network/content/posts/events.ts';
+import { newPostId } from '../../../src/network/model/post-id.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { limits } from '../../../src/config/limits.ts';
@@ -12,6 +11,7 @@ import { download, formOf, sample } from '../../support/pictures.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startPictureSystem } from './system.ts';
 import type { Person, PictureSystem } from './system.ts';
+import sharp from 'sharp';
 
 let system: PictureSystem;
 let ada: Person;

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { userIdOf, userStreamOf } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/events/ids.ts';
 import { comparePositions } from '../../../src/events/position.ts';
-import { newPostId } from '../../../src/network/content/posts/events.ts';
+import { newPostId } from '../../../src/network/model/post-id.ts';
 import { createReadModel } from '../../../src/network/read-model.ts';
 import { Follower } from '../../../src/network/feeds/timelines/follower.ts';
 import { LiveFeed } from '../../../src/network/feeds/timelines/pushes/live-feed.ts';

@@ -10,7 +10,7 @@ import { userIdOf } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/events/ids.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
 import { endDuePolls } from '../../../src/network/content/polls/ends.ts';
-import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { tableSql } from '../../../src/projections/projection.ts';
 import type { SchemaName } from '../../../src/projections/projection.ts';

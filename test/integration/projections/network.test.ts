@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { positionOf } from '../../../src/events/position.ts';
 import type { RecordedCommit } from '../../../src/events/event-log.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { inSchema } from '../../../src/projections/tables/table-sql.ts';
 import { tableSql } from '../../../src/projections/projection.ts';

@@ -9,7 +9,7 @@ import type { UserId } from '../../../src/events/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
 import type { Connection, CursorKind } from '../../../src/gateway/connections.ts';
 import { connectionOf } from '../../../src/gateway/connections.ts';
-import { postEdge } from '../../../src/network/feeds/timelines/entry.ts';
+import { postEdge } from '../../../src/network/model/edges.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import type { HandOver } from '../../../src/network/feeds/timelines/hand-over.ts';
 import type { PostRow } from '../../../src/network/model/rows.ts';

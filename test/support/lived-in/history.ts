@@ -1,10 +1,10 @@
 import type { Command } from '../../../src/actors/decider.ts';
 import type { Clock } from '../../../src/platform/clock.ts';
-import { newPostId } from '../../../src/network/content/posts/events.ts';
+import { newPostId } from '../../../src/network/model/post-id.ts';
 import { newReportId } from '../../../src/network/moderation/reports/events.ts';
 import { parseHandle, userIdOf } from '../../../src/events/ids.ts';
 import type { Handle, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { Random } from '../../../src/platform/random.ts';
 import { fates, neighbourhoods, separations } from './people.ts';
 

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { partsOfName, wordsOfUser } from '../../../src/network/feeds/search/tables.ts';
 import { authorWord } from '../../../src/network/feeds/search/terms.ts';

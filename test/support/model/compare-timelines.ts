@@ -1,5 +1,5 @@
 import type { LogId, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 import { comparePositions, placeOf } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { limits } from '../../../src/config/limits.ts';

@@ -1,4 +1,4 @@
-import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { ReportClosed, ReportId, ReportMade } from '../../../src/network/moderation/reports/events.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { Session } from '../../../src/projections/postgres/database.ts';

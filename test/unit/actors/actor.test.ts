@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { AppendOutcomeUnknown, LogUnavailable } from '../../../src/events/event-log.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
-import { newPostId } from '../../../src/network/content/posts/events.ts';
+import { newPostId } from '../../../src/network/model/post-id.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import { lastPositionOf } from '../../../src/events/position.ts';
 import { createGate, startNode } from './actor-node.ts';

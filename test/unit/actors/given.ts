@@ -5,7 +5,7 @@ import { clocksOf } from '../../../src/actors/messages.ts';
 import type { Clock } from '../../../src/platform/clock.ts';
 import type { UserEvent } from '../../../src/events/event-types.ts';
 import type { Handle, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 import { decider } from '../../../src/network/commands.ts';
 
 // People and things of which the tests tell.

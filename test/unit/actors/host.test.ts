@@ -3,7 +3,7 @@ import type { Command } from '../../../src/actors/decider.ts';
 import { commandMessage, newestFormat } from '../../../src/actors/messages.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
-import { newPostId } from '../../../src/network/content/posts/events.ts';
+import { newPostId } from '../../../src/network/model/post-id.ts';
 import { parseHandle } from '../../../src/events/ids.ts';
 import { NoResponders } from '../../../src/transport/transport.ts';
 import { createGate, startNode } from './actor-node.ts';

@@ -4,7 +4,7 @@ import { entryOf } from '../../../src/actors/decider.ts';
 import type { Command } from '../../../src/actors/decider.ts';
 import type { UserState } from '../../../src/network/commands.ts';
 import type { UserEvent } from '../../../src/events/event-types.ts';
-import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { ann, annRegistered, bob, given, post1, post2, registerAnn } from './given.ts';
 import { decider } from '../../../src/network/commands.ts';

@@ -5,7 +5,7 @@ import type { CommandClient, Wanted } from '../../../src/actors/command-client.t
 import { commandMessage } from '../../../src/actors/messages.ts';
 import type { Answer } from '../../../src/actors/messages.ts';
 import { importNetwork } from '../../../src/operations/import/import-network.ts';
-import { newPostId } from '../../../src/network/content/posts/events.ts';
+import { newPostId } from '../../../src/network/model/post-id.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { startNode } from '../actors/actor-node.ts';

@@ -2,14 +2,14 @@ import { execFileSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { createAuthors, createCommandIds, createFingerprints, importedPostId } from '../../../src/operations/import/authors.ts';
 import { readLines } from '../../../src/operations/import/text/lines.ts';
 import { parseCommandId } from '../../../src/events/ids.ts';
-import { parsePostId } from '../../../src/network/content/posts/events.ts';
+import { parsePostId } from '../../../src/network/model/post-id.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { tempDir } from '../../support/temp-dir.ts';
+import fc from 'fast-check';
 
 async function fileOf(content: string | Uint8Array): Promise<string> {
   const path = join(await tempDir(), 'file');

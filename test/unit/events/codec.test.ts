@@ -8,7 +8,7 @@ import { registrationStream } from '../../../src/network/identity/registration/e
 import { eventTypes } from '../../../src/network/events.ts';
 import type { DomainEvent, EventType } from '../../../src/events/event-types.ts';
 import type { CommandId, Handle, RunId, StreamName, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { DecisionId } from '../../../src/network/moderation/cases/events.ts';
 import type { ReportId } from '../../../src/network/moderation/reports/events.ts';
 import { limits } from '../../../src/config/limits.ts';

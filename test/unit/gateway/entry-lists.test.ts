@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { Handle, LogId, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { PostRow, UserRow } from '../../../src/network/model/rows.ts';
 import { Entry, rowOfNewPost } from '../../../src/network/feeds/timelines/entry.ts';
 import { unpacked } from '../../../src/network/feeds/timelines/memory/kept-entries.ts';

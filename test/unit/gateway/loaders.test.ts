@@ -1,11 +1,12 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
-import { Loaders, shareReads } from '../../../src/network/model/context.ts';
+import { Loaders } from '../../../src/network/model/loaders.ts';
+import { shareReads } from '../../../src/network/read-model.ts';
 import type { PostRow } from '../../../src/network/model/rows.ts';
 import type { ReadModel } from '../../../src/network/read-model.ts';
-import type { WantedPost } from '../../../src/network/content/posts/queries.ts';
+import type { WantedPost } from '../../../src/network/model/viewer-state.ts';
 
 test('requests of one turn look for posts in one statement, each with its own viewer, and later ones read again', async () => {
   const reads: (readonly WantedPost[])[] = [];

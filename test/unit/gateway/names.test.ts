@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { parseName } from '../../../src/network/identity/accounts/names.ts';
-import { checkStorable } from '../../../src/network/model/payloads.ts';
+import { checkStorable } from '../../../src/network/model/storable.ts';
 
 describe('texts', () => {
   test('with NUL or half a surrogate pair are refused, since they would come back as something else', () => {

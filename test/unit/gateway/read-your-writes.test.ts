@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import type { LogId, UserId } from '../../../src/events/ids.ts';
 import type { Context } from '../../../src/network/model/context.ts';
-import { Loaders, waitForAtLeast } from '../../../src/network/model/context.ts';
+import { Loaders } from '../../../src/network/model/loaders.ts';
+import { waitForAtLeast } from '../../../src/network/model/read-your-writes.ts';
 import type { ProjectionName } from '../../../src/projections/projection.ts';
 import type { ReadModel } from '../../../src/network/read-model.ts';
 

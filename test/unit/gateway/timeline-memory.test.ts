@@ -4,7 +4,7 @@ import type { Handle, LogId, UserId } from '../../../src/events/ids.ts';
 import { part } from '../../../src/platform/collections/large-collections.ts';
 import { defaultTimelineMemoryMb } from '../../../src/platform/machine-memory.ts';
 import { MutedWords } from '../../../src/network/graph/filters/muted-words.ts';
-import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 import { Tally } from '../../../src/network/instance/rate-limits/tally.ts';
 import { Entry, rowOfNewPost } from '../../../src/network/feeds/timelines/entry.ts';
 import { unpacked } from '../../../src/network/feeds/timelines/memory/kept-entries.ts';

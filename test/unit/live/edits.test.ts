@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { PostWatchers } from '../../../src/network/content/edits/watchers.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
-import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { PostRow } from '../../../src/network/model/rows.ts';
 import { Entry, PushedPost } from '../../../src/network/feeds/timelines/entry.ts';
 import { takenBackBy } from '../../../src/network/feeds/timelines/pushes/who-gets-a-push.ts';

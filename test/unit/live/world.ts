@@ -5,7 +5,7 @@ import type { EventLog } from '../../../src/events/event-log.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import type { Handle, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { comparePositions } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { formatOf, newestFormat } from '../../../src/actors/messages.ts';
 import { readConfig } from '../../../src/config/config.ts';
 import { decodeEnvelope, encodeEvent, generationOf } from '../../../src/events/codec.ts';
-import type { PostId } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
 import { entryOf } from '../../../src/actors/decider.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { decider } from '../../../src/network/commands.ts';

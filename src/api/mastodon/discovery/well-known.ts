@@ -1,4 +1,4 @@
-import { readHandle } from '../../../network/identity/accounts/names.ts';
+import { readHandle } from '../../../network/model/lookups.ts';
 import { html } from '../../../platform/html.ts';
 import { route } from '../route.ts';
 import { found } from '../transport/refusal.ts';

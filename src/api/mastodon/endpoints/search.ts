@@ -1,6 +1,6 @@
 import type { Position } from '../../../events/position.ts';
 import { limits } from '../../../config/limits.ts';
-import { readHandle } from '../../../network/identity/accounts/names.ts';
+import { readHandle } from '../../../network/model/lookups.ts';
 import { users } from '../../../network/identity/accounts/users-resolvers.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { posts } from '../../../network/content/posts/resolvers.ts';

@@ -1,7 +1,7 @@
 import { entitiesOf } from '../../../text/entities.ts';
 import type { Position } from '../../../events/position.ts';
 import { viewerOf } from '../../../gateway/context.ts';
-import { findOther } from '../../../network/identity/accounts/names.ts';
+import { findOther } from '../../../network/model/lookups.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { conversationWith } from '../../../network/messaging/direct-messages/conversations.ts';
 import { findMessage } from '../../../network/messaging/direct-messages/messages.ts';

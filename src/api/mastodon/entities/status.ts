@@ -21,7 +21,7 @@ import { pollOf } from './poll.ts';
 import { timeOf, timeOrNull } from './time.ts';
 import { tagLinkOf } from './words.ts';
 import { sharedStatement } from '../../../network/model/shared-statement.ts';
-import type { PostId } from '../../../network/content/posts/events.ts';
+import type { PostId } from '../../../network/model/post-id.ts';
 
 /** A post that the viewer may see, or the repost that its `entry` names. Null if who reposted has gone. The rows of a page share their statements. */
 export function statusOf(row: PostRow, context: Context): Promise<object | null> {

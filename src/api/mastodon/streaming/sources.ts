@@ -2,12 +2,12 @@ import { numberOf } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { createContext, viewerOf } from '../../../gateway/context.ts';
 import type { LiveStream, Pushed } from '../../../gateway/live/live-stream.ts';
-import { waitForPosition } from '../../../network/model/context.ts';
+import { waitForPosition } from '../../../network/model/read-your-writes.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { notificationOf } from '../entities/notification.ts';
 import { statusOf } from '../entities/status.ts';
 import { PushedPost } from '../../../network/feeds/timelines/entry.ts';
-import type { FeedItem } from '../../../network/feeds/timelines/entry.ts';
+import type { FeedItem } from '../../../network/model/live/feed-item.ts';
 import { Removal } from '../../../network/feeds/timelines/pushes/items.ts';
 import { newStatusOf } from './new-status.ts';
 

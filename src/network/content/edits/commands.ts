@@ -4,8 +4,9 @@ import { limits } from '../../../config/limits.ts';
 import type { PollsState } from '../polls/commands.ts';
 import { parseDetails, rejectionOfHistoryText, rejectionOfPostText } from '../posts/commands.ts';
 import type { PostsState } from '../posts/commands.ts';
-import { isPostHistory, parsePostId } from '../posts/events.ts';
-import type { PostId } from '../posts/events.ts';
+import { isPostHistory } from '../posts/events.ts';
+import { parsePostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { PostEdited } from './events.ts';
 
 // An actor knows no texts. So the gateway makes the new version of the last one, and the actor checks by its number that this was the last.

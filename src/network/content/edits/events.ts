@@ -4,8 +4,9 @@ import { userIdOf } from '../../../events/ids.ts';
 import type { Handle, UserId } from '../../../events/ids.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import { areDetails, isPostHistory } from '../posts/events.ts';
-import type { PostDetails, PostHistory, PostId } from '../posts/events.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostDetails } from '../posts/events.ts';
+import type { PostHistory, PostRow } from '../../model/rows.ts';
+import type { PostId } from '../../model/post-id.ts';
 
 /** The whole new content. */
 export type PostEdited = {

@@ -3,7 +3,7 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { doesFollow, isHidden } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 
 /** The posts of the last edits, the oldest first. */
 export async function findLastEdited(session: Session, count: number): Promise<PostId[]> {

@@ -2,8 +2,9 @@ import type { EventLog } from '../../../events/event-log.ts';
 import { positionOf } from '../../../events/position.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
-import { timeOfPost } from '../posts/events.ts';
-import type { PostDetails, PostId } from '../posts/events.ts';
+import { timeOfPost } from '../../model/post-id.ts';
+import type { PostDetails } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 
 // Former texts stand in the log alone. So nothing is stored twice, and a copy that forgets a post forgets them all.
 

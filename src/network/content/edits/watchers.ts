@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { Metrics } from '../../../platform/metrics.ts';
-import type { PostId } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { ReadModel } from '../../read-model.ts';
 import type { PostRow } from '../../model/rows.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';

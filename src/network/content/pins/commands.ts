@@ -1,10 +1,10 @@
 import { limits } from '../../../config/limits.ts';
 import type { Changes, CommandEntry } from '../../../actors/decider.ts';
-import type { PostId } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import { accept, parsed, reject } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import type { PostsState } from '../posts/commands.ts';
-import { parsePostId } from '../posts/events.ts';
+import { parsePostId } from '../../model/post-id.ts';
 
 interface PinsState {
   pins: IdSet | undefined;

@@ -1,4 +1,4 @@
-import type { PostId } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import { eventAbout } from '../../../events/event-types.ts';
 
 export type PostPinned = { readonly type: 'PostPinned'; readonly postId: PostId };

@@ -1,7 +1,7 @@
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 
 /** For each user what is pinned, the last one first. */

@@ -2,8 +2,9 @@ import { accept, parsed, reject } from '../../../actors/decider.ts';
 import type { Changes, CommandEntry } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
-import { changeIfPostHas, parsePostId } from '../posts/events.ts';
-import type { PostId } from '../posts/events.ts';
+import { changeIfPostHas } from '../posts/events.ts';
+import { parsePostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/post-id.ts';
 
 export interface PollsState {
   openPolls: IdSet | undefined;

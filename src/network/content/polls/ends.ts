@@ -3,7 +3,7 @@ import type { GatewayServices } from '../../../gateway/context.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import { pollSecondsMin } from '../../model/poll.ts';
 
 const firstLookMs = 5_000;

@@ -1,5 +1,5 @@
 import { defineEvent, eventAbout, isId } from '../../../events/event-types.ts';
-import type { PostId } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 
 /** In the stream of the voter. `choices`: numbers of options, from 0; absent where a copy of the log has forgotten them. */
 export type PollVoted = { readonly type: 'PollVoted'; readonly postId: PostId; readonly choices?: readonly number[] };

@@ -1,6 +1,9 @@
-import { areDetails, isOpen, isPostHistory, parsePostId } from './events.ts';
+import { areDetails, isOpen, isPostHistory } from './events.ts';
+import { parsePostId } from '../../model/post-id.ts';
 import { parseUserId } from '../../../events/ids.ts';
-import type { PostDetails, PostHistory, PostId } from './events.ts';
+import type { PostDetails } from './events.ts';
+import type { PostHistory } from '../../model/rows.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Operated } from '../../model/operated.ts';
 import { limits } from '../../../config/limits.ts';

@@ -1,16 +1,17 @@
 import { defineEvent, isId, isText } from '../../../events/event-types.ts';
 import { isOperatorField, operatorField } from '../../model/operated.ts';
 import type { Operated } from '../../model/operated.ts';
-import type { Branded, UserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { isPicture } from '../../model/picture.ts';
 import type { Picture } from '../../model/picture.ts';
 import type { Poll } from '../../model/poll.ts';
 import type { EventAbout } from '../../../projections/tables/table.ts';
-import type { Clock } from '../../../platform/clock.ts';
-import type { Random } from '../../../platform/random.ts';
-import { isTimedId, newTimedId } from '../../../events/ids.ts';
 import { entitiesOf } from '../../../text/entities.ts';
+import { timeOfUndatedPosts } from '../../model/post-id.ts';
+import type { PostId } from '../../model/post-id.ts';
+import type { PostHistory } from '../../model/rows.ts';
+import { timeIn } from '../../model/post-id.ts';
 
 export type PostCreated = {
   readonly type: 'PostCreated';
@@ -21,17 +22,6 @@ export type PostCreated = {
   readonly details?: PostDetails;
   readonly history?: PostHistory;
 };
-
-/**
- * Marks a post as history: it was imported from a personal archive, and its id carries the time it was written. History appears in profiles, threads
- * and search. It is never new in a timeline and notifies nobody.
- */
-export interface PostHistory {
-  /** When it was last edited before the import, in milliseconds since the epoch. */
-  readonly editedAt?: number;
-  /** It replies to a post that is not on this server. Never set together with `inReplyTo`. */
-  readonly parentUnavailable?: true;
-}
 
 /** What a new post and an edit both say. */
 export type PostContent = Pick<PostCreated, 'postId' | 'text' | 'details' | 'history'>;
@@ -185,39 +175,7 @@ export function isPostHistory(history: unknown): history is PostHistory {
   return isTime && parentUnavailable === true && Object.keys(unknown).length === 0;
 }
 
-/** UUIDv7: carries the time it was made. */
-export type PostId = Branded<string, 'PostId'>;
-
-export function parsePostId(text: string): PostId | undefined {
-  return isTimedId(text) ? (text as PostId) : undefined;
-}
-
-export function newPostId(clock: Clock, random: Random): PostId {
-  return newTimedId(clock, random) as PostId;
-}
-
-/** In the ids of posts that were imported, and whose file did not say when they were written. */
-export const timeOfUndatedPosts = Date.UTC(2020, 0, 1);
-
-/** By how much the clock of a node may have been wrong that made an id. */
-const clockErrorMaxMs = 24 * 3_600_000;
-
-/** When a post was written: its id says so for one that was imported long after that. `recorded`: when the log got it. In milliseconds since the epoch. */
-export function timeOfPost(id: PostId, recorded: number): number {
-  const written = timeIn(id);
-  return written === timeOfUndatedPosts || recorded - written < clockErrorMaxMs ? recorded : written;
-}
-
 /** The time that read models keep for a new post: when it was recorded, or for history when it was written. */
 export function createdAtOf(postId: PostId, history: PostHistory | undefined, recorded: number): number {
   return history && timeIn(postId) !== timeOfUndatedPosts ? Math.min(timeIn(postId), recorded) : recorded;
 }
-
-/** Longer than a command usually takes, and too short for an import to bring a post and an answer. */
-const justMs = 2_000;
-
-export function isJustWritten(id: PostId, recorded: number): boolean {
-  return Math.abs(recorded - timeIn(id)) < justMs;
-}
-
-const timeIn = (id: PostId) => Number.parseInt(id.slice(0, 8) + id.slice(9, 13), 16);

@@ -1,11 +1,11 @@
-import type { PostId } from './events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import { placeText, positionOrNull } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { CountsOfPost, PostColumns, PostCountColumns, PostRow, UserColumns, UserCountColumns, UserRow } from '../../model/rows.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { isInactive, isBlocked } from '../../visibility/accounts-sql.ts';
+import { isInactive, isBlocked, isLimited } from '../../visibility/accounts-sql.ts';
 import {
   postColumns,
   postCountColumns,
@@ -17,15 +17,9 @@ import {
   userRow,
 } from '../../model/rows.ts';
 import { live } from '../../model/live-schema.ts';
-import { isLimited } from '../../moderation/cases/limited.ts';
 import { maySee } from '../../visibility/sql.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
-
-/** `viewer`: who looks, null for nobody. */
-export interface WantedPost {
-  readonly id: PostId;
-  readonly viewer: UserId | null;
-}
+import type { WantedPost } from '../../model/viewer-state.ts';
 
 function forNobody(ids: readonly PostId[]): WantedPost[] {
   return ids.map((id) => ({ id, viewer: null }));

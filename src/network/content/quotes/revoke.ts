@@ -1,12 +1,12 @@
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
 import { limits } from '../../../config/limits.ts';
-import { findPost } from '../../identity/accounts/names.ts';
-import { waitForLogTail } from '../../model/context.ts';
+import { findPost } from '../../model/lookups.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
 import type { Payload } from '../../model/payloads.ts';
-import { parsePostId } from '../posts/events.ts';
-import type { PostId } from '../posts/events.ts';
+import { parsePostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/post-id.ts';
 import { findOwnQuotedPost, listHiddenQuotes } from './queries.ts';
 
 /** Removes the viewer's post from the post `id` that quotes it, whether or not the viewer can see that post. */

@@ -1,7 +1,7 @@
 import type { UserEvent } from '../../../events/event-types.ts';
-import { parsePostId } from '../posts/events.ts';
+import { parsePostId } from '../../model/post-id.ts';
 import { parseUserId } from '../../../events/ids.ts';
-import type { PostId } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { accept, parsed } from '../../../actors/decider.ts';
 import type { CommandEntry } from '../../../actors/decider.ts';

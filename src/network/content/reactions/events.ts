@@ -1,5 +1,5 @@
 import { defineEvent, eventAbout, isId } from '../../../events/event-types.ts';
-import type { PostId } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 
 // What users do with posts, of others or their own. One that changes nothing, such as a second like, may stand here too: the read models ignore it.

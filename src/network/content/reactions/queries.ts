@@ -1,18 +1,12 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
-import type { PostId } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { Position } from '../../../events/position.ts';
 import { placeText, positionOrNull } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
-
-/** What a user did with a post. */
-export interface Marks {
-  readonly liked: boolean;
-  readonly reposted: boolean;
-  readonly bookmarked: boolean;
-}
+import type { Marks } from '../../model/viewer-state.ts';
 
 /** For each of the posts, in their order: has the user liked, reposted, bookmarked it? */
 export function findMarks(session: Session, user: UserId, posts: readonly PostId[]): Promise<Marks[]> {

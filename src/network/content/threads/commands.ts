@@ -1,8 +1,8 @@
 import { accept, parsed, reject } from '../../../actors/decider.ts';
 import type { CommandEntry } from '../../../actors/decider.ts';
 import type { PostsState } from '../posts/commands.ts';
-import { parsePostId } from '../posts/events.ts';
-import type { PostId } from '../posts/events.ts';
+import { parsePostId } from '../../model/post-id.ts';
+import type { PostId } from '../../model/post-id.ts';
 import { parseAnswerRule } from './events.ts';
 import type { AnswerRule } from './events.ts';
 

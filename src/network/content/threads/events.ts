@@ -1,5 +1,5 @@
 import { defineEvent, eventAbout, isId } from '../../../events/event-types.ts';
-import type { PostId } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 
 // A thread is named by its first post.
 

@@ -4,7 +4,7 @@ import type { Connection } from '../../../gateway/connections.ts';
 import { hiddenFrom, showsNobodyHidden } from '../../visibility/accounts-sql.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import { isMeantFor } from '../../visibility/sql.ts';
 import { postColumns, postRow } from '../../model/rows.ts';
 import type { PostColumns, PostRow } from '../../model/rows.ts';

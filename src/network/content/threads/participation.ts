@@ -1,7 +1,7 @@
 import { limits } from '../../../config/limits.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import { isInAudience } from '../../visibility/sql.ts';
 import { loadStanding, loaderOfPosts } from './standing.ts';
 

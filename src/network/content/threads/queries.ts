@@ -1,5 +1,5 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
-import type { PostId } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { PostRow } from '../../model/rows.ts';
 import { findPosts as readPosts } from '../posts/queries.ts';

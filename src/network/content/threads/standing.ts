@@ -5,7 +5,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import { isHidden } from '../../visibility/accounts-sql.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import { isInAudience } from '../../visibility/sql.ts';
 import type { AnswerRule } from './events.ts';
 import { isHiddenAnswer, mayHide, ruleAdmits, starterOf, threadOf } from './rules.ts';

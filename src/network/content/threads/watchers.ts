@@ -3,11 +3,11 @@ import type { Position } from '../../../events/position.ts';
 import type { Clock } from '../../../platform/clock.ts';
 import { TimeSlice } from '../../../gateway/live/live-stream.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
-import type { PostId } from '../posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { ReadModel } from '../../read-model.ts';
-import type { FeedItem } from '../../feeds/timelines/entry.ts';
+import type { FeedItem } from '../../model/live/feed-item.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
-import { changesAccount, otherUserOf } from '../../feeds/timelines/pushes/who-gets-a-push.ts';
+import { changesAccount, otherUserOf } from '../../model/live/account-events.ts';
 import type { FeedEvent } from '../../feeds/timelines/pushes/who-gets-a-push.ts';
 
 // A push names a post, and its line is read for each viewer when it is sent. So it is never out of date, and does no harm when it comes twice.

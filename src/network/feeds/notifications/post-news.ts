@@ -6,7 +6,7 @@ import { table } from '../../../projections/tables/table.ts';
 import type { EventAbout } from '../../../projections/tables/table.ts';
 import { live } from '../../model/live-schema.ts';
 import { rewordingsOf } from '../../content/polls/versions.ts';
-import type { PostId } from '../../content/posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 
 /** An event does not name whom it tells. So it gives one row, of which `completedBy` makes one for each of them. */
 const toAll =

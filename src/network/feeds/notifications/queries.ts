@@ -1,12 +1,12 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../content/posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import { placeText, positionOf, positionOrNull } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { readPage } from '../../../projections/pages.ts';
 import type { List, Page, PageRange, Rows } from '../../../projections/pages.ts';
 import { plainArray, textArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { doesFollow, hiddenFrom, isInHidden, isInactive, isHidden } from '../../visibility/accounts-sql.ts';
+import { doesFollow, hiddenFrom, isInHidden, isInactive, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow } from '../../model/rows.ts';
 import type { UserColumns, UserRow } from '../../model/rows.ts';
@@ -16,7 +16,6 @@ import { Edge } from '../../../gateway/connections.ts';
 import { hasMutedWord } from '../../graph/filters/queries.ts';
 import { hasRequested } from '../../graph/follow-requests/queries.ts';
 import { isInAudience, isMeantFor } from '../../visibility/sql.ts';
-import { isLimited } from '../../moderation/cases/limited.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
 import { isRenewedRequest } from './repeated-requests.ts';
 

@@ -7,11 +7,10 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import type { PostColumns, PostRow } from '../../model/rows.ts';
 import { spanBits, spansOfPost, termsOfPost } from './tables.ts';
 import { authorWord } from './terms.ts';
-import { hiddenFrom, showsNobodyHidden } from '../../visibility/accounts-sql.ts';
+import { hiddenFrom, showsNobodyHidden, isLimited } from '../../visibility/accounts-sql.ts';
 import { entryRows, postColumns, postRow } from '../../model/rows.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Position } from '../../../events/position.ts';
-import { isLimited } from '../../moderation/cases/limited.ts';
 import { readPagesWithHistory } from '../timelines/history-pages.ts';
 import type { HistoryRange } from '../timelines/history-pages.ts';
 

@@ -2,9 +2,8 @@ import type { LogId } from '../../../events/ids.ts';
 import { plainArray, textArray } from '../../../projections/postgres/database.ts';
 import type { Session, Statement } from '../../../projections/postgres/database.ts';
 import { entitiesOf } from '../../../text/entities.ts';
-import { isInactive } from '../../visibility/accounts-sql.ts';
+import { isInactive, isLimited } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
-import { isLimited } from '../../moderation/cases/limited.ts';
 import { bestMax, bestOf, readAt } from './queries.ts';
 import type { Best, HashtagRow } from './queries.ts';
 

@@ -5,11 +5,10 @@ import type { Popular } from './popular.ts';
 import type { Best } from './queries.ts';
 import type { UserColumns, UserRow } from '../../model/rows.ts';
 import { initialsOfUser, wordsOfUser } from './tables.ts';
-import { isInactive, isHidden } from '../../visibility/accounts-sql.ts';
+import { isInactive, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow } from '../../model/rows.ts';
 import { bestMax, bestOf, readAt } from './queries.ts';
 import { live } from '../../model/live-schema.ts';
-import { isLimited } from '../../moderation/cases/limited.ts';
 
 interface UserSearch {
   readonly words: readonly string[];

@@ -1,6 +1,7 @@
 import { table } from '../../../projections/tables/table.ts';
 import type { EventAbout } from '../../../projections/tables/table.ts';
-import { createdAtOf, isPublic, timeOfPost } from '../../content/posts/events.ts';
+import { createdAtOf, isPublic } from '../../content/posts/events.ts';
+import { timeOfPost } from '../../model/post-id.ts';
 import type { PostContent, PostCreated } from '../../content/posts/events.ts';
 import { wordsOf } from '../../../text/search-words.ts';
 import { authorWord, dateTerms, propertyTerms } from './terms.ts';

@@ -1,10 +1,9 @@
 import type { Handle, UserId } from '../../../events/ids.ts';
 import { textArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { doesFollow, isHidden } from '../../visibility/accounts-sql.ts';
+import { doesFollow, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { hasRequested } from '../../graph/follow-requests/queries.ts';
-import { isLimited } from '../../moderation/cases/limited.ts';
 import { record } from '../../moderation/cases/record.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
 import { userColumns, userRow } from '../../model/rows.ts';

@@ -1,6 +1,7 @@
 import { pageRange } from '../../../gateway/connections.ts';
-import { waitForAtLeast } from '../../model/context.ts';
-import type { AtLeast, Context } from '../../model/context.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import type { AtLeast } from '../../model/read-your-writes.ts';
+import type { Context } from '../../model/context.ts';
 import { findSuggestions } from './queries.ts';
 import type { Suggestion } from './queries.ts';
 

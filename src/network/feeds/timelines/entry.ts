@@ -1,10 +1,8 @@
 import { userIdOf } from '../../../events/ids.ts';
 import type { Handle, UserId } from '../../../events/ids.ts';
-import type { PostCreated, PostId } from '../../content/posts/events.ts';
+import type { PostCreated } from '../../content/posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { Position } from '../../../events/position.ts';
-import type { Pushed } from '../../../gateway/live/live-stream.ts';
-import { Edge } from '../../../gateway/connections.ts';
-import type { CursorKind } from '../../../gateway/connections.ts';
 import { countedRow } from '../../model/rows.ts';
 import type { CountsOfPost, PostRow, UserRow } from '../../model/rows.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
@@ -13,6 +11,8 @@ import { entitiesOf, parseHashtag } from '../../../text/entities.ts';
 import type { Hashtag, TextEntities } from '../../../text/entities.ts';
 import { isOpen, isPublic } from '../../content/posts/events.ts';
 import type { ReplyPolicy } from '../lists/events.ts';
+import { postEdge, OnceEdge } from '../../model/edges.ts';
+import type { Invalidations, FeedItem } from '../../model/live/feed-item.ts';
 
 // An entry of timelines, for pages from memory and for pushes alike: its row, who sees it, and its edges.
 // `home.ts` and `queries.ts` have the same rules in SQL, and a test holds the two against each other.
@@ -181,23 +181,6 @@ export function isHidden(id: UserId, { blocked, blockedBy, muted }: Viewpoint): 
   return blocked.has(id) || blockedBy.has(id) || muted.has(id);
 }
 
-/** What events have taken back: posts, reposts, likes, and how users stand to each other. */
-export interface Invalidations {
-  /**
-   * Did that happen after `position`? A post is named by its id, a repost by the post and who reposted it, a like in the same way behind "like", a relation
-   * by the two users, an account by its user, and what an edit replaces by the post behind "text".
-   */
-  since(position: Position, ...ids: readonly string[]): boolean;
-}
-
-/** What the live feed pushes. It has a property for each field of the Subscription type that may give it. */
-export interface FeedItem extends Pushed {
-  /** The event that brings it. */
-  readonly position: Position;
-  /** Something was taken back while it waited for a slow subscriber. */
-  invalidate?(taken: Invalidations): void;
-}
-
 /** What the log says of an entry. */
 export type Posted = Pick<Entry, 'postId' | 'ownerId' | 'position' | 'repost'>;
 
@@ -261,26 +244,5 @@ export class PushedPost implements FeedItem {
   /** Each tag has cursors of its own. */
   hashtagTimeline({ tag }: { readonly tag: string }) {
     return this.entry && postEdge(`tag/${parseHashtag(tag)!.name}`, this.entry.row);
-  }
-}
-
-/** The edge of a post, the same from a query and from a push. It stands where the post does, or where it was reposted, liked or bookmarked. */
-export function postEdge(kind: CursorKind, row: PostRow): Edge<PostRow> {
-  return new Edge(kind, row.entry?.position ?? row.position, row.id, row);
-}
-
-/** Formats its cursor once: thousands of subscribers may ask for it. */
-export class OnceEdge<Node> {
-  readonly node: Node;
-  readonly #edge: Edge<Node>;
-  #cursor: string | undefined;
-
-  constructor(edge: Edge<Node>) {
-    this.node = edge.node;
-    this.#edge = edge;
-  }
-
-  get cursor(): string {
-    return (this.#cursor ??= this.#edge.cursor);
   }
 }

@@ -2,8 +2,8 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../content/posts/events.ts';
-import type { Marks } from '../../content/reactions/queries.ts';
+import type { PostId } from '../../model/post-id.ts';
+import type { Marks } from '../../model/viewer-state.ts';
 import { postColumns, postCountColumns, postCounts, postRow, userColumns, userRow } from '../../model/rows.ts';
 import type { PostColumns, PostCountColumns, PostCounts, PostRow, UserColumns, UserRow } from '../../model/rows.ts';
 

@@ -6,11 +6,11 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { entitiesOf } from '../../../text/entities.ts';
-import type { Relation } from '../../graph/follows/queries.ts';
-import { isJustWritten } from '../../content/posts/events.ts';
-import type { PostCreated, PostId } from '../../content/posts/events.ts';
+import type { Relation, Marks } from '../../model/viewer-state.ts';
+import { isJustWritten } from '../../model/post-id.ts';
+import type { PostCreated } from '../../content/posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { QuoteState } from '../../content/quotes/queries.ts';
-import type { Marks } from '../../content/reactions/queries.ts';
 import { countedRow } from '../../model/rows.ts';
 import type { PostCounts, PostRow, UserRow } from '../../model/rows.ts';
 import { sharedByRequests } from '../../model/shared-statement.ts';
@@ -19,6 +19,8 @@ import { isAnybodyLeaving, readCounts, readNewestMarks, readPeople, readPosts } 
 import type { KnownPerson, KnownPost, NewestMarks } from './facts-queries.ts';
 import { placeOf } from './memory/timeline-index.ts';
 import type { TimelineIndex } from './memory/timeline-index.ts';
+import { when } from '../../../platform/maybe-promise.ts';
+import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 
 // What a page shows around its entries: counts, marks, people, and the posts that are answered or quoted. Each fact is read from PostgreSQL once, and
 // forgotten when the follower of the log brings an event that changes it. Only a new post brings its own. None is about a viewer and a post together,
@@ -29,9 +31,6 @@ import type { TimelineIndex } from './memory/timeline-index.ts';
 const kindBytesMax = 12 * 1024 ** 2;
 
 const noCounts: PostCounts = { replyCount: 0, repostCount: 0, likeCount: 0 };
-
-/** Without a promise where it is known: a page asks for hundreds. */
-export type MaybePromise<Value> = Value | Promise<Value>;
 
 export class HydrationCache {
   readonly departures: Departures;
@@ -305,10 +304,6 @@ const changesNoFact: ReadonlySet<EventType> = new Set([
 
 function rowOf(row: PostRow, counts: PostCounts | null, author: KnownPerson | null): PostRow | null {
   return counts && author && countedRow(row, counts, author.row);
-}
-
-export function when<Value, Result>(value: MaybePromise<Value>, use: (value: Value) => MaybePromise<Result>): MaybePromise<Result> {
-  return value instanceof Promise ? value.then(use) : use(value);
 }
 
 function all<Value>(values: MaybePromise<Value>[]): MaybePromise<Value[]> {

@@ -1,5 +1,5 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../content/posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import { placeText, positionOf, positionOrNull } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';

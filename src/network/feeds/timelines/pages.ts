@@ -1,4 +1,4 @@
-import type { PostId } from '../../content/posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { comparePositions, positionOrNull } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
@@ -9,7 +9,8 @@ import type { HandOver } from './hand-over.ts';
 import type { ProfileFilter } from './queries.ts';
 import type { ReadModel } from '../../read-model.ts';
 import type { PageRange } from '../../../projections/pages.ts';
-import { comesByTag, isInAudience, postEdge, showsInHome, showsInPublic, showsOnProfile, withCounts } from './entry.ts';
+import { comesByTag, isInAudience, showsInHome, showsInPublic, showsOnProfile, withCounts } from './entry.ts';
+import { postEdge } from '../../model/edges.ts';
 import type { Entry, Viewpoint } from './entry.ts';
 import { HydrationCache } from './facts.ts';
 import type { FollowedIndex, FollowerPorts } from './follower.ts';

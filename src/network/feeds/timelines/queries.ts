@@ -1,13 +1,12 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../content/posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import { readPage, readPages } from '../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../projections/pages.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { PostColumns, PostRow } from '../../model/rows.ts';
-import { hiddenFrom, isBlocked, showsNobodyHidden } from '../../visibility/accounts-sql.ts';
+import { hiddenFrom, isBlocked, showsNobodyHidden, isLimited } from '../../visibility/accounts-sql.ts';
 import { entryRows, postColumns, postRow } from '../../model/rows.ts';
 import { live } from '../../model/live-schema.ts';
-import { isLimited } from '../../moderation/cases/limited.ts';
 import { isMeantFor, maySee } from '../../visibility/sql.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { readPagesWithHistory } from './history-pages.ts';

@@ -10,7 +10,7 @@ import { newlyMentioned } from '../../content/edits/events.ts';
 import { concernedInApps } from '../../../api/mastodon/push/concerned.ts';
 import type { AppPushPorts } from '../../../api/mastodon/push/concerned.ts';
 import { timeOfMessage } from '../../messaging/direct-messages/events.ts';
-import { timeOfPost } from '../../content/posts/events.ts';
+import { timeOfPost } from '../../model/post-id.ts';
 import { addresseesOf } from '../timelines/pushes/who-gets-a-push.ts';
 import { pushLifeSeconds } from './queue.ts';
 

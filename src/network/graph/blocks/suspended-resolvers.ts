@@ -1,10 +1,11 @@
 import { parseUserId } from '../../../events/ids.ts';
 import { pageRange } from '../../../gateway/connections.ts';
 import { viewerOf } from '../../../gateway/context.ts';
-import { waitForAtLeast } from '../../model/context.ts';
-import type { AtLeast, Context } from '../../model/context.ts';
-import type { Relation } from '../follows/queries.ts';
-import { checkStorable } from '../../model/payloads.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import type { AtLeast } from '../../model/read-your-writes.ts';
+import type { Context } from '../../model/context.ts';
+import type { Relation } from '../../model/viewer-state.ts';
+import { checkStorable } from '../../model/storable.ts';
 import { findSuspended, findSuspendedByHandle, listSuspended } from './suspended.ts';
 import type { SuspendedAccount, SuspendedRelation } from './suspended.ts';
 

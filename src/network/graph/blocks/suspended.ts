@@ -1,7 +1,7 @@
 import { userIdOf } from '../../../events/ids.ts';
 import type { Handle, UserId } from '../../../events/ids.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { findOther, readHandle } from '../../identity/accounts/names.ts';
+import { findOther, readHandle } from '../../model/lookups.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { hasRequested } from '../follow-requests/queries.ts';

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Command } from '../../../actors/decider.ts';
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
-import { waitForLogTail, waitForPosition } from '../../model/context.ts';
+import { waitForLogTail, waitForPosition } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
 import type { Payload } from '../../model/payloads.ts';

@@ -1,8 +1,8 @@
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
 import type { PostRow } from '../../model/rows.ts';
-import { when } from '../../feeds/timelines/facts.ts';
-import type { MaybePromise } from '../../feeds/timelines/facts.ts';
+import { when } from '../../../platform/maybe-promise.ts';
+import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Filter } from './filter.ts';
 import { listFilters } from './list-filters.ts';
 import type { Rules } from './rules.ts';

@@ -1,7 +1,8 @@
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
 import type { CommandResult } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
-import { checkStorable, payloadOf, refused } from '../../model/payloads.ts';
+import { checkStorable } from '../../model/storable.ts';
+import { payloadOf, refused } from '../../model/payloads.ts';
 import type { Payload } from '../../model/payloads.ts';
 import { termOf } from './ends.ts';
 import { actsAsMutedWord, isActive } from './filter.ts';

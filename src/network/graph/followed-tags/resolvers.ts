@@ -1,7 +1,8 @@
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
 import { parseHashtag } from '../../../text/entities.ts';
-import { waitForAtLeast } from '../../model/context.ts';
-import type { AtLeast, Context } from '../../model/context.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import type { AtLeast } from '../../model/read-your-writes.ts';
+import type { Context } from '../../model/context.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
 import type { Payload } from '../../model/payloads.ts';
 import { keyOfTag } from './events.ts';

@@ -1,5 +1,5 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../content/posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import { positionOf } from '../../../events/position.ts';
 import { readPages } from '../../../projections/pages.ts';
 import type { List, Page, PageRange, Rows } from '../../../projections/pages.ts';
@@ -11,6 +11,7 @@ import { live } from '../../model/live-schema.ts';
 import { hasRequested } from '../follow-requests/queries.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
 import type { Position } from '../../../events/position.ts';
+import type { Relation } from '../../model/viewer-state.ts';
 
 /** Lists of users that a user or a post has. */
 export type UserList = 'followers' | 'following' | 'requests' | 'likedBy' | 'repostedBy' | 'blocked' | 'muted';
@@ -20,19 +21,6 @@ export interface RelatedUserRow {
   readonly user: UserRow;
   readonly relatedAt: number | null;
   readonly position: Position;
-}
-
-/** How one user stands to another. */
-export interface Relation {
-  readonly follows: boolean;
-  readonly followedBy: boolean;
-  readonly blocks: boolean;
-  readonly blockedBy: boolean;
-  readonly mutes: boolean;
-  readonly requested: boolean;
-  readonly requestedBy: boolean;
-  /** The other one has to be asked, by whoever wants to follow. */
-  readonly locked: boolean;
 }
 
 /**

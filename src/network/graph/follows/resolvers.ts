@@ -3,13 +3,13 @@ import type { Position } from '../../../events/position.ts';
 import type { UserRow } from '../../model/rows.ts';
 import type { PageArguments } from '../../../gateway/connections.ts';
 import type { Context } from '../../model/context.ts';
-import { findOther } from '../../identity/accounts/names.ts';
-import { waitForAtLeast } from '../../model/context.ts';
+import { findOther } from '../../model/lookups.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
 import type { Payload } from '../../model/payloads.ts';
 import { userConnection } from '../../identity/accounts/users-resolvers.ts';
-import type { Relation } from './queries.ts';
+import type { Relation } from '../../model/viewer-state.ts';
 import { findActiveOrSuspended } from '../blocks/suspended.ts';
 
 interface FollowInput {

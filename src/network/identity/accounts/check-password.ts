@@ -4,7 +4,7 @@ import type { Credentials } from './queries.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import { findOwners } from '../email/table.ts';
-import { readHandle } from './names.ts';
+import { readHandle } from '../../model/lookups.ts';
 import type { Attempt } from '../../../gateway/attempts/attempt-limits.ts';
 
 /** Longer than any handle: it is looked up like one, and nobody has it. */

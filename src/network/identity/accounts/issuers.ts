@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import { waitForLogTail } from '../../model/context.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { admitModerator } from '../roles/roles.ts';

@@ -1,8 +1,9 @@
 import { limits } from '../../../config/limits.ts';
 import type { Context } from '../../model/context.ts';
 import { parseBio, parseName } from './names.ts';
-import { waitForAtLeast } from '../../model/context.ts';
-import { checkStorable, payloadOf, refused } from '../../model/payloads.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import { checkStorable } from '../../model/storable.ts';
+import { payloadOf, refused } from '../../model/payloads.ts';
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
 import type { Payload } from '../../model/payloads.ts';
 import { confirmPassword } from './check-password.ts';

@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { apiError } from '../../../gateway/errors.ts';
-import { waitForAtLeast } from '../../model/context.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { startOfLog } from '../../../gateway/connections.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';

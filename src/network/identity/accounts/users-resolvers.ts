@@ -1,14 +1,16 @@
 import { userIdOf } from '../../../events/ids.ts';
-import type { PostId } from '../../content/posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { UserList } from '../../graph/follows/queries.ts';
 import type { UserRow } from '../../model/rows.ts';
 import { Edge, connectionOf, pageRange } from '../../../gateway/connections.ts';
 import type { CursorKind, PageArguments } from '../../../gateway/connections.ts';
-import type { AtLeast, Context } from '../../model/context.ts';
+import type { AtLeast } from '../../model/read-your-writes.ts';
+import type { Context } from '../../model/context.ts';
 import { apiError } from '../../../gateway/errors.ts';
-import { readHandle } from './names.ts';
-import { loadViewer, waitForAtLeast } from '../../model/context.ts';
+import { readHandle } from '../../model/lookups.ts';
+import { loadViewer } from '../../model/viewer.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
 
 export const users = {
   Query: {

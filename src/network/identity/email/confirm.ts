@@ -3,7 +3,7 @@ import { placeText } from '../../../events/position.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 import { allowAttempt } from '../accounts/check-password.ts';
-import { waitForLogTail } from '../../model/context.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { countMail } from '../../instance/mail/allowance.ts';
 import { enqueue } from '../../instance/mail/queue.ts';

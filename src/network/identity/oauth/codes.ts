@@ -4,7 +4,7 @@ import { limits } from '../../../config/limits.ts';
 import { challengesOf } from '../accounts/challenges.ts';
 import { findCredentials } from '../accounts/queries.ts';
 import { signIn } from '../accounts/sessions-resolvers.ts';
-import { waitForLogTail } from '../../model/context.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { makeAppPermanent } from './idle-apps.ts';
 import { beginRedemption, finishRedemption, markReused } from './redemptions.ts';

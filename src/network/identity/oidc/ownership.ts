@@ -3,7 +3,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
 import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
-import { waitForLogTail } from '../../model/context.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { findLinkState, findOwner } from './table.ts';
 

@@ -10,7 +10,7 @@ import { demandProof, noteProof } from '../accounts/proof.ts';
 import { findCredentials } from '../accounts/queries.ts';
 import { letIn } from '../accounts/sessions-resolvers.ts';
 import type { WaysIn } from '../accounts/ways-in-resolvers.ts';
-import { waitForLogTail } from '../../model/context.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { unlinkDuplicateIdentity } from '../oidc/ownership.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';

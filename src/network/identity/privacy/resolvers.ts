@@ -1,6 +1,7 @@
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
-import { waitForAtLeast } from '../../model/context.ts';
-import type { AtLeast, Context } from '../../model/context.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import type { AtLeast } from '../../model/read-your-writes.ts';
+import type { Context } from '../../model/context.ts';
 import { payloadOf } from '../../model/payloads.ts';
 import { changePrivacyOf } from './commands.ts';
 import { privacyChoices } from './events.ts';

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
-import { readHandle } from '../accounts/names.ts';
+import { readHandle } from '../../model/lookups.ts';
 import { noPassword } from '../accounts/ways-in.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';

@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import { commandLine, hasValidIssuer } from '../accounts/issuers.ts';
 import type { Issuer } from '../accounts/issuers.ts';
-import { waitForLogTail } from '../../model/context.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { NetworkServices } from '../../model/context.ts';
 
 export interface Invitation {

@@ -7,7 +7,7 @@ import type { CommandResult } from '../../../gateway/context.ts';
 import { limits } from '../../../config/limits.ts';
 import { parseText } from '../../instance/about/typed-text.ts';
 import { allowAttempt } from '../accounts/check-password.ts';
-import { waitForLogTail } from '../../model/context.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';

@@ -1,7 +1,7 @@
 import { pageRange } from '../../../gateway/connections.ts';
 import { explainAppendFailure } from '../../instance/about/resolvers.ts';
 import type { WaysIn } from '../accounts/ways-in-resolvers.ts';
-import { waitForLogTail } from '../../model/context.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { admitModerator, admitOperator } from '../roles/roles.ts';
 import { refused } from '../../model/payloads.ts';

@@ -5,7 +5,7 @@ import { languageNames } from '../../../i18n/text.ts';
 import type { Language } from '../../../i18n/text.ts';
 import type { Context } from '../../model/context.ts';
 import { admitOperator } from '../../identity/roles/roles.ts';
-import { userError } from '../../model/payloads.ts';
+import { userError } from '../../model/user-errors.ts';
 import type { About } from './about.ts';
 import { aboutEvents } from './events.ts';
 import type { Description } from './events.ts';

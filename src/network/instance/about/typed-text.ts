@@ -1,6 +1,6 @@
 import { badUserInput } from '../../../gateway/errors.ts';
 import { isVisible } from '../../../text/visible-text.ts';
-import { checkStorable } from '../../model/payloads.ts';
+import { checkStorable } from '../../model/storable.ts';
 
 /** Controls other than tabs and line breaks, and what turns the direction of the text beside it. */
 const unfit = /(?![\t\n])[\p{Cc}\p{Zl}\p{Zp}\u202A-\u202E\u2066-\u2069]/u;

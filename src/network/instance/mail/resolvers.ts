@@ -1,4 +1,4 @@
-import { waitForLogTail } from '../../model/context.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { findLink } from './links.ts';
 

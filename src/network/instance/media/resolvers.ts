@@ -1,7 +1,7 @@
 import type { Context } from '../../model/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { viewerOf } from '../../../gateway/context.ts';
-import { checkStorable } from '../../model/payloads.ts';
+import { checkStorable } from '../../model/storable.ts';
 import { limits } from '../../../config/limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { isFocus, isPictureId } from '../../model/picture.ts';

@@ -5,8 +5,8 @@ import type { Branded, UserId } from '../../../events/ids.ts';
 import { isRecord } from '../../../platform/json.ts';
 import { isPicture } from '../../model/picture.ts';
 import type { Picture } from '../../model/picture.ts';
-import { timeOfPost } from '../../content/posts/events.ts';
-import type { PostId } from '../../content/posts/events.ts';
+import { timeOfPost } from '../../model/post-id.ts';
+import type { PostId } from '../../model/post-id.ts';
 
 // Messages have events and tables of their own, so that no timeline, search or count can show one by mistake.
 

@@ -1,8 +1,8 @@
 import { viewerOf } from '../../../gateway/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
-import { findOther } from '../../identity/accounts/names.ts';
-import { waitForLogTail } from '../../model/context.ts';
+import { findOther } from '../../model/lookups.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { conversationWith, findConversation } from './conversations.ts';
 import type { ConversationRow } from './conversations.ts';

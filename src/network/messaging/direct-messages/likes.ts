@@ -1,5 +1,5 @@
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
-import { waitForLogTail } from '../../model/context.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
 import type { Payload } from '../../model/payloads.ts';

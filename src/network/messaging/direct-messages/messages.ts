@@ -7,7 +7,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import { isBlocked } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Picture } from '../../model/picture.ts';
-import type { PostId } from '../../content/posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import { userColumns, userRow } from '../../model/rows.ts';
 import type { UserColumns, UserRow } from '../../model/rows.ts';
 import { timeOfMessage } from './events.ts';

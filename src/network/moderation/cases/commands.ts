@@ -10,7 +10,7 @@ import { hasSent } from '../../messaging/direct-messages/commands.ts';
 import type { MessagesState } from '../../messaging/direct-messages/commands.ts';
 import { parseMessageId } from '../../messaging/direct-messages/events.ts';
 import type { PostsState } from '../../content/posts/commands.ts';
-import { parsePostId } from '../../content/posts/events.ts';
+import { parsePostId } from '../../model/post-id.ts';
 import { parseReportId } from '../reports/events.ts';
 import { areMeasures, byCommandLine, isStrike, parseDecisionId, removesPictures } from './events.ts';
 import type { Decided, DecisionId } from './events.ts';

@@ -1,6 +1,4 @@
 import { table } from '../../../projections/tables/table.ts';
-import type { UserSql } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
 
 /** Whom only their followers see and hear of. */
 export const limitations = table({
@@ -13,8 +11,3 @@ export const limitations = table({
     AccountDeleted: (_, { user }) => ({ user_id: user }),
   },
 });
-
-/** SQL of a boolean. */
-export function isLimited(user: UserSql): string {
-  return `exists (select from ${live}.limitations where limitations.user_id = ${user})`;
-}

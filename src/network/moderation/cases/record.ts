@@ -5,7 +5,7 @@ import { table } from '../../../projections/tables/table.ts';
 import type { EventAbout, Row } from '../../../projections/tables/table.ts';
 import { admissionKinds } from '../../identity/registration/events.ts';
 import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../content/posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import { isDeleted } from '../reports/queries.ts';
 import { byCommandLine } from './events.ts';
 import type { DecisionId, Measure } from './events.ts';

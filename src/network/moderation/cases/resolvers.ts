@@ -5,7 +5,7 @@ import { pageRange } from '../../../gateway/connections.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import type { Context } from '../../model/context.ts';
 import type { Picture } from '../../model/picture.ts';
-import { parsePostId } from '../../content/posts/events.ts';
+import { parsePostId } from '../../model/post-id.ts';
 import { countWaiting, findPerson, lookAt, readOpenReports, readOtherReports, readQueue } from './cases.ts';
 import type { Case, Person } from './cases.ts';
 import { isStrike } from './events.ts';

@@ -3,7 +3,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
 import { apiError } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
-import { waitForLogTail } from '../../model/context.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';

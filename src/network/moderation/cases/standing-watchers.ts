@@ -6,7 +6,7 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import { live } from '../../model/live-schema.ts';
-import type { FeedItem } from '../../feeds/timelines/entry.ts';
+import type { FeedItem } from '../../model/live/feed-item.ts';
 import type { FeedEvent } from '../../feeds/timelines/pushes/who-gets-a-push.ts';
 import { isTold, record } from './record.ts';
 

@@ -1,7 +1,7 @@
-import { parsePostId } from '../../content/posts/events.ts';
+import { parsePostId } from '../../model/post-id.ts';
 import { isVersionRange, parseReportId } from './events.ts';
 import { parseUserId } from '../../../events/ids.ts';
-import type { PostId } from '../../content/posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { ReportId, VersionRange } from './events.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Operated } from '../../model/operated.ts';

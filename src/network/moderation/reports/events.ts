@@ -1,4 +1,4 @@
-import type { PostId } from '../../content/posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { Branded, UserId } from '../../../events/ids.ts';
 import { defineEvent, eventAbout, isId, isText } from '../../../events/event-types.ts';
 import type { Clock } from '../../../platform/clock.ts';

@@ -3,7 +3,7 @@ import type { DomainEvent } from '../../../events/event-types.ts';
 import { userStreamOf } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { entitiesOf } from '../../../text/entities.ts';
-import type { PostId } from '../../content/posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { VersionRange } from './events.ts';
 
 // A block, an edit or a deletion must not protect a followers-only post from a report. Nor may a report reveal text that the reporter never had access to.

@@ -1,6 +1,6 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
 import { isOpen } from '../../content/posts/events.ts';
-import type { PostId } from '../../content/posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 
 /** What became of one post, in milliseconds since the epoch. */
 export interface PostTrace {

@@ -3,9 +3,10 @@ import { limits } from '../../../config/limits.ts';
 import type { RunRow } from '../../../projections/statistics/queries.ts';
 import { Edge, connectionOf, pageRange } from '../../../gateway/connections.ts';
 import type { PageArguments } from '../../../gateway/connections.ts';
-import type { AtLeast, Context } from '../../model/context.ts';
+import type { AtLeast } from '../../model/read-your-writes.ts';
+import type { Context } from '../../model/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
-import { waitForAtLeast } from '../../model/context.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
 
 interface Measured {
   readonly amount: number;

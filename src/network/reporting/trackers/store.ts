@@ -1,4 +1,4 @@
-import type { PostId } from '../../content/posts/events.ts';
+import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Database, Session } from '../../../projections/postgres/database.ts';

@@ -1,5 +1,5 @@
 import type { Handle } from '../../../events/ids.ts';
-import { readHandle } from '../../../network/identity/accounts/names.ts';
+import { readHandle } from '../../../network/model/lookups.ts';
 import type { Reading } from '../archive/reading.ts';
 import { type LeftOut, leftOutItem } from '../left-out.ts';
 import { ImportFileError } from '../text/import-file-error.ts';

@@ -4,7 +4,7 @@ import { parseMutedWord } from '../../../network/graph/filters/parse-word.ts';
 import type { ListId } from '../../../network/feeds/lists/events.ts';
 import { findLists } from '../../../network/feeds/lists/queries.ts';
 import { live } from '../../../network/model/live-schema.ts';
-import type { PostId } from '../../../network/content/posts/events.ts';
+import type { PostId } from '../../../network/model/post-id.ts';
 import { mayHide } from '../../../network/content/threads/rules.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { createFingerprints, importedPostId } from '../authors.ts';

@@ -2,7 +2,7 @@ import { dirname } from 'node:path';
 import type { UserId } from '../../../events/ids.ts';
 import { MediaRefused } from '../../../media/picture.ts';
 import type { Picture } from '../../../network/model/picture.ts';
-import type { PostId } from '../../../network/content/posts/events.ts';
+import type { PostId } from '../../../network/model/post-id.ts';
 import { isVisible } from '../../../text/visible-text.ts';
 import type { Progress } from '../../../cli/control/protocol.ts';
 import { reasons } from '../archive/archived-post.ts';

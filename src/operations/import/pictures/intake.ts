@@ -4,7 +4,7 @@ import { createMetrics } from '../../../platform/metrics.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { Caption, Picture, Purpose } from '../../../network/model/picture.ts';
 import { type Sender, startPictures } from '../../../network/instance/media/pictures.ts';
-import type { PostId } from '../../../network/content/posts/events.ts';
+import type { PostId } from '../../../network/model/post-id.ts';
 import type { Node } from '../../../node/node.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { InputFile } from '../text/input-file.ts';

@@ -7,7 +7,7 @@ import { rowAfterEdit } from '../../../content/edits/events.ts';
 import type { PostEdited } from '../../../content/edits/events.ts';
 import { Entry, changesOfProfile } from '../entry.ts';
 import { Chains, Figures, none } from '../../../../platform/collections/large-collections.ts';
-import type { PostId } from '../../../content/posts/events.ts';
+import type { PostId } from '../../../model/post-id.ts';
 import { KeptEntries } from './kept-entries.ts';
 import { Relations } from './relations.ts';
 

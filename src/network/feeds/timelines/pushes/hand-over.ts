@@ -12,9 +12,10 @@ import type { HandOver } from '../hand-over.ts';
 import type { PostRow } from '../../../model/rows.ts';
 import type { ReadModel } from '../../../read-model.ts';
 import { Entry, PushedPost } from '../entry.ts';
-import type { FeedItem } from '../entry.ts';
+import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { NotificationEntry, Reset, removalsOf } from './items.ts';
-import { Audiences, otherUserOf, stillShows, takenBackBy } from './who-gets-a-push.ts';
+import { Audiences, stillShows, takenBackBy } from './who-gets-a-push.ts';
+import { otherUserOf } from '../../../model/live/account-events.ts';
 import type { AudienceView, FeedEvent, Timeline } from './who-gets-a-push.ts';
 
 // Brings a new subscriber from its cursor into the running feed, without a gap and without a repeat.

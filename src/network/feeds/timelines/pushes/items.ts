@@ -1,4 +1,4 @@
-import type { PostId } from '../../../content/posts/events.ts';
+import type { PostId } from '../../../model/post-id.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { placeOf, positionOf } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
@@ -6,8 +6,8 @@ import { formatCursor } from '../../../../gateway/connections.ts';
 import { notificationEdge } from '../../notifications/queries.ts';
 import type { GoneEntry } from '../hand-over.ts';
 import type { NotificationRow } from '../../notifications/queries.ts';
-import { OnceEdge } from '../entry.ts';
-import type { FeedItem, Invalidations } from '../entry.ts';
+import { OnceEdge } from '../../../model/edges.ts';
+import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
 
 // What is pushed besides posts: notifications, and what else changes a home.
 

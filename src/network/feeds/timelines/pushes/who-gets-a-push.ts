@@ -1,12 +1,14 @@
 import { userIdOf } from '../../../../events/ids.ts';
 import type { Handle, UserId } from '../../../../events/ids.ts';
-import type { PostCreated, PostId } from '../../../content/posts/events.ts';
+import type { PostCreated } from '../../../content/posts/events.ts';
+import type { PostId } from '../../../model/post-id.ts';
 import { comparePositions } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import { PushedPost, comesByTag, isHidden, isInAudience, showsInHome, showsInPublic, showsOnProfile } from '../entry.ts';
-import type { Entry, FeedItem, Invalidations, Viewpoint } from '../entry.ts';
+import type { Entry, Viewpoint } from '../entry.ts';
+import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
 import { changedHandles } from '../../../content/edits/events.ts';
 import { changesMutedWords } from '../../../graph/filters/events.ts';
 import { changesTags, keyOfTag } from '../../../graph/followed-tags/events.ts';
@@ -16,6 +18,7 @@ import type { Happened } from '../follower.ts';
 import { SetsByKey } from '../../../../platform/collections/large-collections.ts';
 import { NotificationEntry, Removal, Reset } from './items.ts';
 import { entitiesOf } from '../../../../text/entities.ts';
+import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
 
 // An event brings items (`feedEventOf`). Each goes to the subscriptions whose timeline shows it (`Audiences.pushesOf`), by the same rules as pages.
 // What is hidden or undone while it waits for a slow client is not sent (`dropHidden`, `takenBackBy`).
@@ -347,22 +350,5 @@ export function takenBackBy(events: readonly FeedEvent[]): Invalidations | undef
   };
 }
 
-/** Who is followed, blocked or muted, or is so no more. */
-export function otherUserOf(event: DomainEvent): UserId | undefined {
-  if (event.type === 'UserFollowed' || event.type === 'UserUnfollowed') return event.followeeId;
-  if (event.type === 'UserBlocked' || event.type === 'UserUnblocked') return event.blockedId;
-  return event.type === 'UserMuted' || event.type === 'UserUnmuted' ? event.mutedId : undefined;
-}
-
 /** Of words and hashtags. */
 const changesChoice = ({ type }: DomainEvent) => changesMutedWords.includes(type) || changesTags.includes(type);
-
-export function changesAccount({ type }: DomainEvent): boolean {
-  return (
-    type === 'AccountSuspended' ||
-    type === 'AccountDeleted' ||
-    type === 'AccountRestored' ||
-    type === 'AccountLimited' ||
-    type === 'AccountUnlimited'
-  );
-}

@@ -1,0 +1,19 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { DomainEvent } from '../../../events/event-types.ts';
+
+/** Who is followed, blocked or muted, or is so no more. */
+export function otherUserOf(event: DomainEvent): UserId | undefined {
+  if (event.type === 'UserFollowed' || event.type === 'UserUnfollowed') return event.followeeId;
+  if (event.type === 'UserBlocked' || event.type === 'UserUnblocked') return event.blockedId;
+  return event.type === 'UserMuted' || event.type === 'UserUnmuted' ? event.mutedId : undefined;
+}
+
+export function changesAccount({ type }: DomainEvent): boolean {
+  return (
+    type === 'AccountSuspended' ||
+    type === 'AccountDeleted' ||
+    type === 'AccountRestored' ||
+    type === 'AccountLimited' ||
+    type === 'AccountUnlimited'
+  );
+}
