@@ -42,7 +42,7 @@ export default defineConfig({
   test: {
     maxWorkers: 3,
     projects: [
-      project('unit', 'test/unit/**/*.test.ts', 30_000),
+      project('unit', ['test/unit/**/*.test.ts', 'test/network/**/commands.test.ts'], 30_000),
       project('contracts', 'test/contracts/**/*.test.ts', 30_000),
       project('simulation', 'test/simulation/**/*.test.ts', 120_000, { exclude: [] }),
       project('integration', 'test/integration/**/*.test.ts', 60_000, { globalSetup }),

@@ -23,7 +23,7 @@ import type * as networkContext from '../src/network/model/loaders.ts';
 import type * as notificationsReadMarks from '../src/network/feeds/notifications/read-marks.ts';
 import type * as postsEvents from '../src/network/model/post-id.ts';
 import type * as networkReadModel from '../src/network/read-model.ts';
-import type * as timelinesEntry from '../src/network/feeds/timelines/entry.ts';
+import type * as timelinesEntry from '../src/network/model/edges.ts';
 import type * as memoryLoad from '../src/network/feeds/timelines/memory/load.ts';
 import type * as random from '../src/platform/random.ts';
 import type * as transportNatsTransport from '../src/transport/nats-transport.ts';
@@ -52,7 +52,7 @@ interface Modules {
   'dist/network/feeds/notifications/read-marks.js': typeof notificationsReadMarks;
   'dist/network/model/post-id.js': typeof postsEvents;
   'dist/network/read-model.js': typeof networkReadModel;
-  'dist/network/feeds/timelines/entry.js': typeof timelinesEntry;
+  'dist/network/model/edges.js': typeof timelinesEntry;
   'dist/network/feeds/timelines/memory/load.js': typeof memoryLoad;
   'dist/platform/random.js': typeof random;
   'dist/transport/nats-transport.js': typeof transportNatsTransport;

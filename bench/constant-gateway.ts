@@ -34,7 +34,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
   const { Operators } = await built('dist/gateway/operators.js');
   const { createPasswords } = await built('dist/gateway/sessions/passwords.js');
   const { connectionOf } = await built('dist/gateway/connections.js');
-  const { postEdge } = await built('dist/network/feeds/timelines/entry.js');
+  const { postEdge } = await built('dist/network/model/edges.js');
 
   const { log, clock } = node;
   const readSide = node.readSide!;

@@ -35,7 +35,8 @@ import type { Api, Resolvers } from '../../gateway/graphql/schema.ts';
 import { webPush } from '../../network/feeds/web-push/resolvers.ts';
 import { trackers } from '../../network/reporting/trackers/resolvers.ts';
 import { users } from '../../network/identity/accounts/users-resolvers.ts';
-import { readSchemaText } from './schema-text.ts';
+import { messageOf } from '../../network/errors.ts';
+import { readExecutableSchemaText } from './schema-text.ts';
 import { addresses } from '../../network/identity/email/resolvers.ts';
 import { mail } from '../../network/instance/mail/resolvers.ts';
 import { reset } from '../../network/identity/password-reset/resolvers.ts';
@@ -45,6 +46,7 @@ import { pins } from '../../network/content/pins/resolvers.ts';
 
 /** One file for each concern, with all its queries, mutations, subscriptions and fields of types. A new concern is a file and a line here. */
 const resolvers: readonly Resolvers[] = [
+  { UserError: { message: messageOf } },
   about,
   accounts,
   addresses,
@@ -91,8 +93,7 @@ const resolvers: readonly Resolvers[] = [
 ];
 
 export const networkApi: Api = {
-  // Relay takes a schema only if `node` has one argument. Other clients may pass `atLeast` too, as to every query.
-  typeDefs: readSchemaText().replace('node(id: ID!)', 'node(id: ID!, atLeast: Position)'),
+  typeDefs: readExecutableSchemaText(),
   resolvers,
   typeResolvers: { Node: typeOfNode, SearchResult: typeOfFound },
 };

@@ -17,3 +17,8 @@ export function readSchemaText(): string {
     });
   return `${print({ kind: Kind.DOCUMENT, definitions })}\n`;
 }
+
+/** The schema that the gateway executes. Relay requires the published `node` to have one argument, but other clients may pass `atLeast` too. */
+export function readExecutableSchemaText(): string {
+  return readSchemaText().replace('node(id: ID!)', 'node(id: ID!, atLeast: Position)');
+}

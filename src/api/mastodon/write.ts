@@ -2,8 +2,10 @@ import { createHash } from 'node:crypto';
 import { hasCode } from '../../gateway/errors.ts';
 import { limits } from '../../config/limits.ts';
 import type { Context } from '../../network/model/context.ts';
-import type { Payload } from '../../network/model/payloads.ts';
+import type { Payload } from '../../network/model/graphql/payload.ts';
 import type { UserError, UserErrorCode } from '../../network/model/user-errors.ts';
+import { messageOf } from '../../network/errors.ts';
+import type { Failure, Success } from '../../network/model/result.ts';
 import type { Call } from './route.ts';
 import { invalid, notFound, Refusal } from './transport/refusal.ts';
 
@@ -31,6 +33,22 @@ export async function write<Input, Result extends Payload>(context: Context, mut
   return { ...payload, isLate };
 }
 
+/**
+ * Awaits a use case and then the read model, because apps cannot send `atLeast`. If `isLate` is set, the change is durable but cannot be read yet,
+ * so build the response from the request. @throws {Refusal} if the use case fails.
+ */
+export async function commit<Value extends Success>(
+  context: Context,
+  pending: Promise<Value | Failure>,
+): Promise<Value & { isLate: boolean }> {
+  const result = await validating(() => pending);
+  if (!result.ok) throw refusalFor(result.error);
+  const { position } = result;
+  const isLate = position !== undefined && !(await context.services.caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs));
+  if (position && !isLate) context.loaders.reached(position);
+  return { ...result, isLate };
+}
+
 /** What a person typed wrongly is 422 here. */
 export async function validating<Result>(run: () => Result | Promise<Result>): Promise<Result> {
   try {
@@ -40,7 +58,8 @@ export async function validating<Result>(run: () => Result | Promise<Result>): P
   }
 }
 
-function refusalFor({ code, message }: UserError): Refusal {
+function refusalFor(error: UserError): Refusal {
+  const [code, message] = [error.code, messageOf(error)];
   if (code === 'already-voted') return invalid('You have already voted on this poll');
   if (code === 'poll-ended') return invalid('The poll has already ended');
   if (code === 'not-the-author' || (code.endsWith('-not-found') && code !== 'media-not-found')) return notFound();

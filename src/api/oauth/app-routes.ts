@@ -1,3 +1,4 @@
+import { messageOf } from '../../network/errors.ts';
 import { limits } from '../../config/limits.ts';
 import type { Context } from '../../network/model/context.ts';
 import { register } from '../../network/identity/registration/register.ts';
@@ -82,8 +83,8 @@ const fieldErrors: Partial<Record<UserErrorCode, readonly [field: string, error:
   'reason-needed': ['reason', 'ERR_BLANK'],
 };
 
-function whyNotJoined({ code, message }: UserError): Refusal {
-  const about = fieldErrors[code];
+function whyNotJoined(error: UserError): Refusal {
+  const [about, message] = [fieldErrors[error.code], messageOf(error)];
   return about ? invalidField(...about, message) : new Refusal(403, message);
 }
 

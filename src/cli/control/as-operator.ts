@@ -1,6 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
-import { userError } from '../../network/model/user-errors.ts';
+import { messageOf } from '../../network/errors.ts';
 import type { Command } from '../../actors/decider.ts';
 import type { Node } from '../../node/node.ts';
 import { readProjectionStatus } from '../../projections/runner/statuses.ts';
@@ -20,7 +20,7 @@ export async function sendAsOperator(node: Node, userId: UserId, command: Comman
       await waitUntilReadable(node, context, answer.position);
       return !answer.repeated;
     case 'rejected':
-      throw new JobFailed(answer.rejection.toUpperCase().replaceAll('-', '_'), userError(answer.rejection).message);
+      throw new JobFailed(answer.rejection.toUpperCase().replaceAll('-', '_'), messageOf({ code: answer.rejection }));
     case 'overloaded':
       throw new JobFailed('OVERLOADED', 'too much is waiting for this account, and nothing was changed: try again');
     case 'unavailable':

@@ -1,15 +1,6 @@
-import type { CommandId } from '../../events/ids.ts';
-import type { Position } from '../../events/position.ts';
 import type { CommandResult } from '../../gateway/context.ts';
 import { userError } from './user-errors.ts';
-import type { UserError } from './user-errors.ts';
-
-/** What the payloads of all mutations have in common. Their other fields wait until the read model has reached `position`. */
-export interface Payload {
-  readonly commandId?: CommandId;
-  readonly position?: Position;
-  readonly userErrors: readonly UserError[];
-}
+import type { Payload } from './graphql/payload.ts';
 
 /** `field`: the field of the input that a rejection is about, unless it is about the id of the command. */
 export function payloadOf(result: CommandResult, field: string): Payload {

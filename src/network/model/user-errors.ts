@@ -87,7 +87,8 @@ export type UserErrorCode = keyof typeof userErrorMessages;
 
 export interface UserError {
   readonly code: UserErrorCode;
-  readonly message: string;
+  /** Replaces the code's usual message. */
+  readonly message?: string;
   readonly field: readonly string[] | null;
 }
 

@@ -1,6 +1,6 @@
 import { numberOf, positionOfNumber } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
-import type { Payload } from '../../../network/model/payloads.ts';
+import type { Payload } from '../../../network/model/graphql/payload.ts';
 import { fileReport, parseReason } from '../../../network/moderation/reports/file-report.ts';
 import { findTargetAt } from '../../../network/moderation/reports/target-at.ts';
 import { accountOf } from '../entities/account.ts';

@@ -13,7 +13,7 @@ import { readableVersions } from '../../moderation/cases/evidence-access.ts';
 import type { Evidence } from '../../moderation/cases/evidence.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { editPoll } from '../polls/edit.ts';
 import type { PollEditInput } from '../polls/edit.ts';
 import { detailsOf } from '../posts/resolvers.ts';

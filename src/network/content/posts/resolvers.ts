@@ -13,7 +13,7 @@ import { loadOrWait, waitForAtLeast } from '../../model/read-your-writes.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { claimForPost } from '../../instance/media/resolvers.ts';
 import type { MediaInput } from '../../instance/media/resolvers.ts';
 import { parsePoll } from '../polls/resolvers.ts';
@@ -49,6 +49,12 @@ interface DeletePostInput {
 /** `postId`: of an accepted command. */
 interface PostPayload extends Payload {
   readonly postId?: PostId;
+}
+
+declare module '../../model/graphql/sources.ts' {
+  interface Sources {
+    PostPayload: PostPayload;
+  }
 }
 
 export const posts = {

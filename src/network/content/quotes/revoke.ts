@@ -4,7 +4,7 @@ import { findPost } from '../../model/lookups.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { findOwnQuotedPost, listHiddenQuotes } from './queries.ts';

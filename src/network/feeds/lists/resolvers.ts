@@ -16,7 +16,7 @@ import { withoutMutedWords } from '../../graph/filters/muted-words.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
 import { userErrorMessages } from '../../model/user-errors.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { postEdge } from '../../model/edges.ts';
 import { parseListId, parseListTitle } from './events.ts';
 import type { ListId, ReplyPolicy } from './events.ts';

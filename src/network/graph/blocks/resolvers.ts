@@ -11,7 +11,7 @@ import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { ofRelation } from '../follows/resolvers.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { userConnection } from '../../identity/accounts/users-resolvers.ts';
 import { termOf } from '../filters/ends.ts';
 import { findMuteEnds } from './queries.ts';

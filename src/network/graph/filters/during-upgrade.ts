@@ -4,7 +4,7 @@ import type { ClusterView } from '../../../gateway/context.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Context } from '../../model/context.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { filterEvents } from './events.ts';
 import { filterContexts } from './filter.ts';
 import type { Filter } from './filter.ts';

@@ -4,7 +4,7 @@ import { sendCommand, viewerOf } from '../../../gateway/context.ts';
 import { waitForLogTail, waitForPosition } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { applyInput, hashOfInput, newId } from './apply-input.ts';
 import type { FilterInput } from './apply-input.ts';
 import { deleteUnconverted, fitsWordGroup, isUpgrading, saveAsWordGroup } from './during-upgrade.ts';

@@ -3,7 +3,7 @@ import type { CommandResult } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { termOf } from './ends.ts';
 import { actsAsMutedWord, isActive } from './filter.ts';
 import { parseMutedWord } from './parse-word.ts';

@@ -4,7 +4,7 @@ import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { keyOfTag } from './events.ts';
 import { findFollowedTags } from './queries.ts';
 

@@ -7,7 +7,7 @@ import { findOther } from '../../model/lookups.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { userConnection } from '../../identity/accounts/users-resolvers.ts';
 import type { Relation } from '../../model/viewer-state.ts';
 import { findActiveOrSuspended } from '../blocks/suspended.ts';

@@ -3,7 +3,7 @@ import { limits } from '../../../config/limits.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { Context } from '../../model/context.ts';
 import { refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { confirmPassword } from './check-password.ts';
 
 // A token alone must not be enough to take an account over. So what changes the ways in needs a fresh proof, of whatever kind.

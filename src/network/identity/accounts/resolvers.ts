@@ -5,7 +5,7 @@ import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { confirmPassword } from './check-password.ts';
 import { demandProof } from './proof.ts';
 import { sendSecurityNotice } from './security-notices.ts';

@@ -6,7 +6,7 @@ import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { startOfLog } from '../../../gateway/connections.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { checkPassword, checkPasswordByEmail } from './check-password.ts';
 import { readAddress } from '../../../config/addresses/mail-address.ts';
 import { setProvedAt } from './proof.ts';

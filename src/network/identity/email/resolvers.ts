@@ -12,7 +12,7 @@ import { countMail } from '../../instance/mail/allowance.ts';
 import { dropLinks, findLink, findOpenLinks } from '../../instance/mail/links.ts';
 import { nearestLanguage, parseRecipient } from '../../instance/mail/recipient.ts';
 import { refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { proposeAddress, replaceAddress, restoreAddress } from './confirm.ts';
 import { findAddress, storeLanguage } from './table.ts';
 

@@ -6,7 +6,7 @@ import { findApplicationState, removeApplicationsOf } from '../registration/appl
 import { join } from '../registration/join.ts';
 import type { Joined, Newcomer } from '../registration/join.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { withIdentity } from './ownership.ts';
 
 /** Opens an account for an identity, or files its application. An identity has at most one of either. */

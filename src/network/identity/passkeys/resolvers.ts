@@ -14,7 +14,7 @@ import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { unlinkDuplicateIdentity } from '../oidc/ownership.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { addPasskey } from './commands.ts';
 import type { Passkey } from './events.ts';
 import { findPasskeys } from './table.ts';

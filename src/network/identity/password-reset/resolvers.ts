@@ -20,7 +20,7 @@ import { findLink, takeLink } from '../../instance/mail/links.ts';
 import type { Link } from '../../instance/mail/links.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { mailResetLinks } from './by-mail.ts';
 
 export const reset = {

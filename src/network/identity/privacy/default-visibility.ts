@@ -4,7 +4,7 @@ import type { GatewayContext, GatewayServices } from '../../../gateway/context.t
 import { repeat } from '../../../platform/repeat.ts';
 import { live } from '../../model/live-schema.ts';
 import { payloadOf } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { privacyEvents, visibilitiesByReach } from './events.ts';
 import type { DefaultVisibility, VisibilityChoice } from './events.ts';
 

@@ -11,7 +11,7 @@ import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { apply, findApplication, removeApplication } from './applications.ts';
 import type { Applicant, Application } from './applications.ts';
 import { isInvited, takePlace } from './invitations.ts';

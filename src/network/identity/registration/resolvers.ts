@@ -5,7 +5,7 @@ import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { admitModerator, admitOperator } from '../roles/roles.ts';
 import { refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { approveApplication, invite, refuseApplications, revokeInvitation } from './admissions.ts';
 import { needsRecoveryCode } from './applicants.ts';
 import { countApplications, cursorOf, listApplications } from './applications.ts';

@@ -2,7 +2,7 @@ import { sendCommand, viewerOf } from '../../../gateway/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { parseMessageId } from './events.ts';
 import type { MessageId } from './events.ts';
 import { findMessage } from './messages.ts';

@@ -7,7 +7,7 @@ import { createPageLoader } from '../../model/page-loader.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { countUnread, findConversation, mayWrite, readConversations } from './conversations.ts';
 import type { ConversationRow } from './conversations.ts';
 import { parseMessageId } from './events.ts';

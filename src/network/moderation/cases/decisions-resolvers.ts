@@ -9,7 +9,7 @@ import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { dropLinks } from '../../instance/mail/links.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { makeResetLink } from '../../identity/password-reset/link.ts';
 import { readOpenReports } from './cases.ts';

@@ -13,7 +13,7 @@ import { findEvidence } from '../cases/evidence.ts';
 import { tellStaff } from '../cases/tell.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import type { MakeReport } from './commands.ts';
 import { newReportId, reportEvents } from './events.ts';

@@ -14,7 +14,7 @@ import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { parseChosenId, viewerOf } from '../../../gateway/context.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/payloads.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
 import { isUuid } from './find.ts';
 import { connectionOfRows, numberRange, rowEdge } from './pages.ts';
 import { readVisible, visibleTo } from './visible.ts';

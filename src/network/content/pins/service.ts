@@ -1,0 +1,45 @@
+import DataLoader from 'dataloader';
+import type { UserId } from '../../../events/ids.ts';
+import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import type { Context } from '../../model/context.ts';
+import { findPost } from '../../model/lookups.ts';
+import type { PostId } from '../../model/post-id.ts';
+import { fail, resultOf } from '../../model/result.ts';
+import type { Idempotent, Result } from '../../model/result.ts';
+import type { PostRow } from '../../model/rows.ts';
+import { findPins } from './queries.ts';
+
+export interface PinInput extends Idempotent {
+  readonly id: string;
+}
+
+type PinResult = Result<{ readonly postId: PostId }>;
+
+export function pinPost(context: Context, input: PinInput): Promise<PinResult> {
+  return changePin(context, 'PinPost', input);
+}
+
+export function unpinPost(context: Context, input: PinInput): Promise<PinResult> {
+  return changePin(context, 'UnpinPost', input);
+}
+
+/** A user's pinned posts that the viewer can see, most recently pinned first. */
+export async function listPinnedPosts(context: Context, userId: UserId): Promise<PostRow[]> {
+  const posts = await Promise.all((await loadPins(context, userId)).map((postId) => context.loaders.posts.load(postId)));
+  return posts.filter((post) => post !== null);
+}
+
+export async function isPinned(context: Context, post: PostRow): Promise<boolean> {
+  return (await loadPins(context, post.author.id)).includes(post.id);
+}
+
+async function changePin(context: Context, type: 'PinPost' | 'UnpinPost', { id, commandId }: PinInput): Promise<PinResult> {
+  viewerOf(context);
+  const post = await findPost(id, context);
+  if (post === undefined) return fail('post-not-found', 'id');
+  return resultOf(await sendCommand(context, { type, postId: post.id }, commandId), 'id', { postId: post.id });
+}
+
+function loadPins({ loaders, services }: Context, userId: UserId): Promise<PostId[]> {
+  return loaders.once('pins', () => new DataLoader((users: readonly UserId[]) => findPins(services.database, users))).load(userId);
+}

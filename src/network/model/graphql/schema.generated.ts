@@ -1,0 +1,2147 @@
+// Generated from the schema by `npm run generate`. Do not edit.
+import type { Position } from '../../../events/position.ts';
+import type { Sources } from './sources.ts';
+
+export type Source<Type extends keyof ObjectTypes> = Type extends keyof Sources ? Sources[Type] : ObjectTypes[Type];
+
+export type AccountLinkPurpose = 'RESET' | 'CONFIRM' | 'UNDO';
+
+export type AppealState = 'OPEN' | 'GRANTED' | 'DECLINED';
+
+export type FilterAction = 'WARN' | 'HIDE';
+
+export type FilterContext = 'HOME' | 'NOTIFICATIONS' | 'PUBLIC' | 'THREAD' | 'ACCOUNT';
+
+export type Joining = 'OPEN' | 'INVITED' | 'APPROVAL' | 'CLOSED';
+
+export type ListReplyPolicy = 'FOLLOWED' | 'LIST' | 'NONE';
+
+export type Measure = 'MESSAGE' | 'WARN' | 'DELETE' | 'REMOVE_AVATAR' | 'REMOVE_HEADER' | 'LIMIT' | 'SUSPEND' | 'UNLIMIT' | 'RESTORE';
+
+export type NotificationFilter = 'MENTIONS' | 'STRANGERS';
+
+export type NotificationKind = 'FOLLOW' | 'FOLLOW_REQUEST' | 'MENTION' | 'REPLY' | 'CONVERSATION' | 'REPOST' | 'LIKE' | 'QUOTE' | 'EDIT' | 'POLL';
+
+export type PostVisibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
+
+export type QuoteState = 'SHOWN' | 'REVOKED' | 'UNAVAILABLE';
+
+export type RecordKind = 'DECISION' | 'ENDED' | 'NOTE' | 'APPEAL' | 'APPEAL_GRANTED' | 'APPEAL_DECLINED' | 'ROLE_GIVEN' | 'ROLE_TAKEN' | 'RESET_LINK' | 'PASSWORD_SET' | 'ACCOUNT_DELETED' | 'REPORT_CLOSED' | 'INVITATION_CREATED' | 'INVITATION_REVOKED' | 'APPLICATION_APPROVED' | 'APPLICATIONS_REFUSED';
+
+export type ReportOutcome = 'OPEN' | 'ACTED' | 'DISMISSED' | 'CLOSED';
+
+export type Role = 'OPERATOR' | 'MODERATOR';
+
+export type SearchType = 'USERS' | 'POSTS' | 'HASHTAGS';
+
+export type SuggestionReason = 'FRIENDS' | 'CHOSEN' | 'POPULAR';
+
+export type SuspendedRelation = 'FOLLOWERS' | 'FOLLOWING' | 'REQUESTS';
+
+export type TrackerSource = 'STARLING' | 'BLUESKY_JETSTREAM' | 'MASTODON_STREAMING' | 'NDJSON_FILE';
+
+export type WhoMayAnswer = 'EVERYBODY' | 'FOLLOWED' | 'MENTIONED' | 'NOBODY';
+
+export type Node = Source<'Notification'> | Source<'Post'> | Source<'Run'> | Source<'TrackedMessage'> | Source<'Tracker'> | Source<'User'>;
+
+export type SearchResult = Source<'Hashtag'> | Source<'Post'> | Source<'User'>;
+
+export type TimelineChange = Source<'PostAdded'> | Source<'PostRemoved'> | Source<'TimelineReset'>;
+
+export interface AccountLinkInput {
+  readonly token: string;
+}
+
+export interface AddPasskeyInput {
+  readonly credential: string;
+  readonly name?: string | null;
+}
+
+export interface AllowAppInput {
+  readonly query: string;
+}
+
+export interface AnswerAppealInput {
+  readonly handle: string;
+  readonly decisionId: string;
+  readonly granted: boolean;
+  readonly words?: string | null;
+  readonly commandId?: string | null;
+}
+
+export interface AppealInput {
+  readonly decisionId: string;
+  readonly words: string;
+  readonly pass?: string | null;
+  readonly commandId?: string | null;
+}
+
+export interface BeginProviderInput {
+  readonly redirectUri?: string | null;
+}
+
+export interface BlockInput {
+  readonly handle: string;
+  readonly commandId?: string | null;
+}
+
+export interface BookmarkInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
+export interface ChangeEmailInput {
+  readonly address: string;
+  readonly language?: string | null;
+  readonly password?: string | null;
+}
+
+export interface ChangePasswordInput {
+  readonly oldPassword?: string | null;
+  readonly newPassword: string;
+  readonly commandId?: string | null;
+}
+
+export interface ChangePrivacyInput {
+  readonly strangersApart?: boolean | null;
+  readonly notSuggested?: boolean | null;
+  readonly hidesReadMarks?: boolean | null;
+  readonly commandId?: string | null;
+}
+
+export interface ConversationInput {
+  readonly id: string;
+  readonly upTo?: string | null;
+}
+
+export interface CreateFilterInput {
+  readonly title: string;
+  readonly action?: FilterAction | null;
+  readonly contexts?: ReadonlyArray<FilterContext> | null;
+  readonly seconds?: number | null;
+  readonly keywords?: ReadonlyArray<FilterKeywordInput> | null;
+  readonly commandId?: string | null;
+}
+
+export interface CreateInvitationInput {
+  readonly uses: number;
+  readonly days: number;
+  readonly note: string;
+}
+
+export interface CreateListInput {
+  readonly title: string;
+  readonly replyPolicy?: ListReplyPolicy | null;
+  readonly commandId?: string | null;
+}
+
+export interface CreatePostInput {
+  readonly text: string;
+  readonly inReplyTo?: string | null;
+  readonly without?: ReadonlyArray<string> | null;
+  readonly whoMayAnswer?: WhoMayAnswer | null;
+  readonly contentWarning?: string | null;
+  readonly sensitive?: boolean | null;
+  readonly language?: string | null;
+  readonly visibility?: PostVisibility | null;
+  readonly commandId?: string | null;
+  readonly media?: ReadonlyArray<MediaInput> | null;
+  readonly quote?: string | null;
+  readonly poll?: PollInput | null;
+}
+
+export interface DecideInput {
+  readonly handle: string;
+  readonly postId?: string | null;
+  readonly measures: ReadonlyArray<Measure>;
+  readonly rule?: string | null;
+  readonly words?: string | null;
+  readonly hours?: number | null;
+  readonly seen?: string | null;
+  readonly commandId?: string | null;
+}
+
+export interface DeleteAccountInput {
+  readonly password?: string | null;
+  readonly commandId?: string | null;
+}
+
+export interface DeleteFilterInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
+export interface DeleteListInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
+export interface DeleteMessageInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
+export interface DeletePostInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
+export interface DeleteSuspendedAccountInput {
+  readonly pass: string;
+  readonly commandId?: string | null;
+}
+
+export interface DescribeSiteInput {
+  readonly name: string;
+  readonly description: string;
+  readonly rules: ReadonlyArray<string>;
+  readonly contact: string;
+  readonly privacy: string;
+  readonly language: string;
+  readonly version: number;
+}
+
+export interface EditPostInput {
+  readonly id: string;
+  readonly text?: string | null;
+  readonly contentWarning?: string | null;
+  readonly sensitive?: boolean | null;
+  readonly language?: string | null;
+  readonly media?: ReadonlyArray<MediaInput> | null;
+  readonly poll?: PollEditInput | null;
+  readonly commandId?: string | null;
+}
+
+export interface EmailLanguageInput {
+  readonly language: string;
+}
+
+export interface FilterKeywordInput {
+  readonly id?: string | null;
+  readonly keyword: string;
+  readonly wholeWord?: boolean | null;
+}
+
+export interface FocusInput {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface FollowInput {
+  readonly handle: string;
+  readonly commandId?: string | null;
+}
+
+export interface FollowTagInput {
+  readonly tag: string;
+  readonly commandId?: string | null;
+}
+
+export interface GiveResetLinkInput {
+  readonly handle: string;
+  readonly password?: string | null;
+}
+
+export interface JoinByProviderInput {
+  readonly ticket: string;
+  readonly handle: string;
+  readonly name?: string | null;
+  readonly invitation?: string | null;
+  readonly reason?: string | null;
+}
+
+export interface LaunchTrackerInput {
+  readonly track: ReadonlyArray<string>;
+  readonly source: TrackerSource;
+  readonly endpoint?: string | null;
+  readonly commandId?: string | null;
+}
+
+export interface LikeInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
+export interface LikeMessageInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
+export interface ListMemberInput {
+  readonly id: string;
+  readonly handle: string;
+  readonly commandId?: string | null;
+}
+
+export interface LockInput {
+  readonly commandId?: string | null;
+}
+
+export interface LoginByLinkInput {
+  readonly handle: string;
+  readonly secret: string;
+}
+
+export interface LoginInput {
+  readonly handle: string;
+  readonly password: string;
+}
+
+export interface MakeNoteInput {
+  readonly handle: string;
+  readonly words: string;
+  readonly commandId?: string | null;
+}
+
+export interface MediaInput {
+  readonly id: string;
+  readonly description?: string | null;
+  readonly focus?: FocusInput | null;
+}
+
+export interface MuteInput {
+  readonly handle: string;
+  readonly seconds?: number | null;
+  readonly commandId?: string | null;
+}
+
+export interface MuteWordInput {
+  readonly word: string;
+  readonly seconds?: number | null;
+  readonly commandId?: string | null;
+}
+
+export interface PasskeyInput {
+  readonly credential: string;
+}
+
+export interface PinInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
+export interface PollEditInput {
+  readonly options?: ReadonlyArray<string> | null;
+  readonly seconds?: number | null;
+}
+
+export interface PollInput {
+  readonly options: ReadonlyArray<string>;
+  readonly seconds: number;
+  readonly multiple?: boolean | null;
+  readonly hidesTotals?: boolean | null;
+}
+
+export interface ProveByPasswordInput {
+  readonly password: string;
+}
+
+export interface ProviderAnswerInput {
+  readonly ticket: string;
+  readonly answer: string;
+}
+
+export interface RecoverAccountInput {
+  readonly handle: string;
+  readonly code: string;
+  readonly newPassword: string;
+}
+
+export interface RegisterInput {
+  readonly handle: string;
+  readonly password: string;
+  readonly name?: string | null;
+  readonly invitation?: string | null;
+  readonly reason?: string | null;
+  readonly email?: string | null;
+  readonly language?: string | null;
+  readonly commandId?: string | null;
+}
+
+export interface RemoveEmailInput {
+  readonly password?: string | null;
+}
+
+export interface RemovePasskeyInput {
+  readonly id: string;
+}
+
+export interface RenameListInput {
+  readonly id: string;
+  readonly title: string;
+  readonly commandId?: string | null;
+}
+
+export interface ReportInput {
+  readonly postId?: string | null;
+  readonly author?: string | null;
+  readonly messageId?: string | null;
+  readonly handle?: string | null;
+  readonly reason: string;
+  readonly commandId?: string | null;
+}
+
+export interface RepostInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
+export interface RequestPasswordResetInput {
+  readonly account: string;
+}
+
+export interface ResetPasswordInput {
+  readonly token: string;
+  readonly password: string;
+}
+
+export interface RevokeQuoteInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
+export interface SendMessageInput {
+  readonly to?: ReadonlyArray<string> | null;
+  readonly conversationId?: string | null;
+  readonly text: string;
+  readonly media?: ReadonlyArray<MediaInput> | null;
+  readonly contentWarning?: string | null;
+  readonly sensitive?: boolean | null;
+  readonly commandId?: string | null;
+}
+
+export interface SetListReplyPolicyInput {
+  readonly id: string;
+  readonly replyPolicy: ListReplyPolicy;
+  readonly commandId?: string | null;
+}
+
+export interface SetModeratorInput {
+  readonly handle: string;
+  readonly moderator: boolean;
+  readonly commandId?: string | null;
+}
+
+export interface StopTrackerInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
+export interface ThreadInput {
+  readonly id: string;
+  readonly commandId?: string | null;
+}
+
+export interface UnmuteWordInput {
+  readonly word: string;
+  readonly commandId?: string | null;
+}
+
+export interface UpdateFilterInput {
+  readonly id: string;
+  readonly title?: string | null;
+  readonly action?: FilterAction | null;
+  readonly contexts?: ReadonlyArray<FilterContext> | null;
+  readonly seconds?: number | null;
+  readonly keywords?: ReadonlyArray<FilterKeywordInput> | null;
+  readonly removeKeywordIds?: ReadonlyArray<string> | null;
+  readonly commandId?: string | null;
+}
+
+export interface UpdateProfileInput {
+  readonly name?: string | null;
+  readonly bio?: string | null;
+  readonly commandId?: string | null;
+  readonly avatar?: string | null;
+  readonly header?: string | null;
+}
+
+export interface VoteInput {
+  readonly id: string;
+  readonly choices: ReadonlyArray<number>;
+  readonly commandId?: string | null;
+}
+
+export interface WebPushInput {
+  readonly endpoint: string;
+  readonly p256dh: string;
+  readonly auth: string;
+  readonly mentions: boolean;
+  readonly answers: boolean;
+  readonly messages: boolean;
+  readonly language?: string | null;
+}
+
+export interface WhoMayAnswerInput {
+  readonly id: string;
+  readonly whoMayAnswer: WhoMayAnswer;
+  readonly commandId?: string | null;
+}
+
+export interface ObjectTypes {
+  About: {
+    readonly contact: string;
+    readonly description: string;
+    readonly joining: Joining;
+    readonly language: string;
+    readonly name: string;
+    readonly privacy: string;
+    readonly rules: ReadonlyArray<string>;
+    readonly version: number;
+  };
+  AboutPayload: {
+    readonly about: Source<'About'>;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  AccountLink: {
+    readonly address?: string | null;
+    readonly handle: string;
+    readonly purpose: AccountLinkPurpose;
+  };
+  ActivityRate: {
+    readonly kind: string;
+    readonly perSecond: number;
+    readonly type: string;
+  };
+  AllowAppPayload: {
+    readonly code?: string | null;
+    readonly url?: string | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  App: {
+    readonly name: string;
+    readonly scopes: ReadonlyArray<string>;
+  };
+  AppRequest: {
+    readonly app: Source<'App'>;
+    readonly refusalUrl?: string | null;
+  };
+  Appeal: {
+    readonly at: number;
+    readonly decision: Source<'RecordEntry'>;
+    readonly viewerMayDecide: boolean;
+    readonly words: string;
+  };
+  Application: {
+    readonly createdAt: number;
+    readonly cursor: string;
+    readonly handle: string;
+    readonly id: string;
+    readonly name: string;
+    readonly reason: string;
+    readonly refusedAt?: number | null;
+  };
+  BeginProviderPayload: {
+    readonly ticket?: string | null;
+    readonly url?: string | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  BlockPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly user?: Source<'User'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+    readonly viewer?: Source<'User'> | null;
+  };
+  BookmarkPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly post?: Source<'Post'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  Case: {
+    readonly above: ReadonlyArray<Source<'Evidence'>>;
+    readonly otherReports: ReadonlyArray<Source<'Report'>>;
+    readonly person: Source<'ModeratedPerson'>;
+    readonly post?: Source<'Evidence'> | null;
+    readonly profile?: Source<'ReportedProfile'> | null;
+    readonly profiles: ReadonlyArray<Source<'ReportedProfile'>>;
+    readonly quoted?: Source<'Evidence'> | null;
+    readonly reports: ReadonlyArray<Source<'Report'>>;
+  };
+  ChangePrivacyPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  Cluster: {
+    readonly eventLog: string;
+    readonly nodes: ReadonlyArray<Source<'ClusterNode'>>;
+    readonly projections: ReadonlyArray<Source<'ProjectionStatus'>>;
+    readonly shardCount: number;
+    readonly transport: string;
+  };
+  ClusterNode: {
+    readonly activeActors: number;
+    readonly commandsPerSecond: number;
+    readonly id: string;
+    readonly lastSeenAt: number;
+    readonly roles: ReadonlyArray<string>;
+    readonly shards: ReadonlyArray<number>;
+    readonly startedAt: number;
+  };
+  Conversation: {
+    readonly id: string;
+    readonly isRequest: boolean;
+    readonly lastMessage?: Source<'Message'> | null;
+    readonly messages: Source<'MessageConnection'>;
+    readonly muted: boolean;
+    readonly others: ReadonlyArray<Source<'User'>>;
+    readonly readMarks: ReadonlyArray<Source<'ReadMark'>>;
+    readonly unavailableCount: number;
+    readonly unread: number;
+    readonly viewerMayWrite: boolean;
+  };
+  ConversationConnection: {
+    readonly edges: ReadonlyArray<Source<'ConversationEdge'>>;
+    readonly pageInfo: Source<'PageInfo'>;
+  };
+  ConversationEdge: {
+    readonly cursor: string;
+    readonly node: Source<'Conversation'>;
+  };
+  ConversationPayload: {
+    readonly conversation?: Source<'Conversation'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  DeleteAccountPayload: {
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  DeleteMessagePayload: {
+    readonly commandId?: string | null;
+    readonly deletedId?: string | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  DeletePostPayload: {
+    readonly commandId?: string | null;
+    readonly deletedId?: string | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  Email: {
+    readonly address: string;
+    readonly language: string;
+    readonly refused: boolean;
+  };
+  EmailUndoLink: {
+    readonly address: string;
+    readonly expiresAt: number;
+  };
+  EventRate: {
+    readonly amount: number;
+    readonly peakPerSecond: number;
+    readonly perSecond: number;
+    readonly type: string;
+  };
+  Evidence: {
+    readonly contentWarning?: string | null;
+    readonly createdAt: number;
+    readonly deleted: boolean;
+    readonly edits: ReadonlyArray<Source<'PostVersion'>>;
+    readonly handle: string;
+    readonly isMessage: boolean;
+    readonly isQuote: boolean;
+    readonly pictures: ReadonlyArray<Source<'EvidencePicture'>>;
+    readonly postId: string;
+    readonly text: string;
+    readonly url?: string | null;
+  };
+  EvidencePicture: {
+    readonly description?: string | null;
+    readonly url: string;
+  };
+  Filter: {
+    readonly action: FilterAction;
+    readonly contexts: ReadonlyArray<FilterContext>;
+    readonly expiresAt?: number | null;
+    readonly id: string;
+    readonly isMutedWord: boolean;
+    readonly keywords: ReadonlyArray<Source<'FilterKeyword'>>;
+    readonly title: string;
+  };
+  FilterKeyword: {
+    readonly id: string;
+    readonly keyword: string;
+    readonly wholeWord: boolean;
+  };
+  FilterMatch: {
+    readonly action: FilterAction;
+    readonly contexts: ReadonlyArray<FilterContext>;
+    readonly filterId: string;
+    readonly keywords: ReadonlyArray<string>;
+    readonly title: string;
+  };
+  FilterPayload: {
+    readonly commandId?: string | null;
+    readonly filter?: Source<'Filter'> | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  Focus: {
+    readonly x: number;
+    readonly y: number;
+  };
+  FollowPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly user?: Source<'User'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+    readonly viewer?: Source<'User'> | null;
+  };
+  FollowTagPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  GiveResetLinkPayload: {
+    readonly expiresAt?: number | null;
+    readonly url?: string | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  GroupedPost: {
+    readonly edge?: Source<'PostEdge'> | null;
+    readonly foldedIds: ReadonlyArray<string>;
+    readonly node: Source<'Post'>;
+    readonly startsGroup: boolean;
+  };
+  Happening: {
+    readonly at: number;
+    readonly text: string;
+  };
+  Hashtag: {
+    readonly postCount: number;
+    readonly tag: string;
+  };
+  HideAnswersPayload: {
+    readonly count: number;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  Invitation: {
+    readonly code: string;
+    readonly createdBy?: string | null;
+    readonly expiresAt: number;
+    readonly note: string;
+    readonly url: string;
+    readonly used: number;
+    readonly uses: number;
+  };
+  InvitationPayload: {
+    readonly invitation: Source<'Invitation'>;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  JoiningPayload: {
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  LikePayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly post?: Source<'Post'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+    readonly viewer?: Source<'User'> | null;
+  };
+  List: {
+    readonly id: string;
+    readonly memberCount: number;
+    readonly members: Source<'UserConnection'>;
+    readonly replyPolicy: ListReplyPolicy;
+    readonly title: string;
+  };
+  ListPayload: {
+    readonly commandId?: string | null;
+    readonly list?: Source<'List'> | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  LockPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+    readonly viewer?: Source<'User'> | null;
+  };
+  LoginLinkPayload: {
+    readonly url?: string | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  LogoutPayload: {
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  MachineNode: {
+    readonly activeActors: number;
+    readonly commandsPerSecond: number;
+    readonly id: string;
+    readonly lastSeenAt: number;
+    readonly name: string;
+    readonly phase: string;
+    readonly pid?: number | null;
+    readonly roles: ReadonlyArray<string>;
+    readonly shards: ReadonlyArray<number>;
+    readonly startedAt: number;
+  };
+  MachineRoom: {
+    readonly at: number;
+    readonly happenings: ReadonlyArray<Source<'Happening'>>;
+    readonly nodes: ReadonlyArray<Source<'MachineNode'>>;
+    readonly pictures: Source<'PictureStatus'>;
+    readonly posts: ReadonlyArray<Source<'PostTrace'>>;
+    readonly projections?: ReadonlyArray<Source<'ProjectionStatus'>> | null;
+    readonly rates: ReadonlyArray<Source<'ActivityRate'>>;
+    readonly replay?: Source<'ReplayProgress'> | null;
+    readonly stages: ReadonlyArray<Source<'StageTime'>>;
+  };
+  MailPayload: {
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  Media: {
+    readonly animated: boolean;
+    readonly blurhash: string;
+    readonly description?: string | null;
+    readonly focus?: Source<'Focus'> | null;
+    readonly height: number;
+    readonly id: string;
+    readonly previewUrl: string;
+    readonly url: string;
+    readonly width: number;
+  };
+  Message: {
+    readonly contentWarning?: string | null;
+    readonly conversation: Source<'Conversation'>;
+    readonly createdAt: number;
+    readonly id: string;
+    readonly likeCount: number;
+    readonly media: ReadonlyArray<Source<'Media'>>;
+    readonly number: string;
+    readonly sender: Source<'User'>;
+    readonly sensitive: boolean;
+    readonly text: string;
+    readonly viewerLikes: boolean;
+  };
+  MessageChange: {
+    readonly conversation?: Source<'Conversation'> | null;
+    readonly deletedId?: string | null;
+    readonly message?: Source<'Message'> | null;
+    readonly updated?: Source<'Message'> | null;
+  };
+  MessageConnection: {
+    readonly edges: ReadonlyArray<Source<'MessageEdge'>>;
+    readonly pageInfo: Source<'PageInfo'>;
+  };
+  MessageEdge: {
+    readonly cursor: string;
+    readonly node: Source<'Message'>;
+  };
+  MessagePayload: {
+    readonly commandId?: string | null;
+    readonly message?: Source<'Message'> | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  ModeratedPerson: {
+    readonly avatar?: Source<'EvidencePicture'> | null;
+    readonly createdAt: number;
+    readonly deleted: boolean;
+    readonly handle: string;
+    readonly header?: Source<'EvidencePicture'> | null;
+    readonly history: ReadonlyArray<Source<'RecordEntry'>>;
+    readonly lastDecision?: string | null;
+    readonly limited: boolean;
+    readonly name: string;
+    readonly role?: Role | null;
+    readonly suspended: boolean;
+    readonly viewerMayChangeSuspension: boolean;
+  };
+  Moderation: {
+    readonly appeals: ReadonlyArray<Source<'Appeal'>>;
+    readonly case?: Source<'Case'> | null;
+    readonly cases: ReadonlyArray<Source<'Case'>>;
+    readonly record: ReadonlyArray<Source<'RecordEntry'>>;
+    readonly staff: ReadonlyArray<Source<'ModeratedPerson'>>;
+    readonly waiting: number;
+  };
+  ModerationPayload: {
+    readonly commandId?: string | null;
+    readonly earlier?: Source<'RecordEntry'> | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  Mutation: {
+    readonly acceptFollower: Source<'FollowPayload'>;
+    readonly addPasskey: Source<'WaysInPayload'>;
+    readonly addToList: Source<'ListPayload'>;
+    readonly allowApp: Source<'AllowAppPayload'>;
+    readonly answerAppeal: Source<'ModerationPayload'>;
+    readonly appeal: Source<'ModerationPayload'>;
+    readonly approveApplication: Source<'JoiningPayload'>;
+    readonly archiveConversation: Source<'ConversationPayload'>;
+    readonly beginPasskey: Source<'PasskeyOptionsPayload'>;
+    readonly beginPasskeyLogin: Source<'PasskeyOptionsPayload'>;
+    readonly beginPasskeyProof: Source<'PasskeyOptionsPayload'>;
+    readonly beginProviderLink: Source<'BeginProviderPayload'>;
+    readonly beginProviderLogin: Source<'BeginProviderPayload'>;
+    readonly beginProviderProof: Source<'BeginProviderPayload'>;
+    readonly block: Source<'BlockPayload'>;
+    readonly bookmark: Source<'BookmarkPayload'>;
+    readonly cancelEmailChange: Source<'MailPayload'>;
+    readonly changeEmail: Source<'MailPayload'>;
+    readonly changePassword: Source<'SessionPayload'>;
+    readonly changePrivacy: Source<'ChangePrivacyPayload'>;
+    readonly confirmEmail: Source<'MailPayload'>;
+    readonly createFilter: Source<'FilterPayload'>;
+    readonly createInvitation: Source<'InvitationPayload'>;
+    readonly createList: Source<'ListPayload'>;
+    readonly createPost: Source<'PostPayload'>;
+    readonly decide: Source<'ModerationPayload'>;
+    readonly deleteAccount: Source<'DeleteAccountPayload'>;
+    readonly deleteFilter: Source<'FilterPayload'>;
+    readonly deleteList: Source<'ListPayload'>;
+    readonly deleteMessage: Source<'DeleteMessagePayload'>;
+    readonly deletePost: Source<'DeletePostPayload'>;
+    readonly deleteSuspendedAccount: Source<'ModerationPayload'>;
+    readonly describeSite: Source<'AboutPayload'>;
+    readonly editPost: Source<'PostPayload'>;
+    readonly endInvitation: Source<'JoiningPayload'>;
+    readonly endSession: Source<'LogoutPayload'>;
+    readonly follow: Source<'FollowPayload'>;
+    readonly followTag: Source<'FollowTagPayload'>;
+    readonly giveResetLink: Source<'GiveResetLinkPayload'>;
+    readonly hideAnswer: Source<'PostPayload'>;
+    readonly hideAnswersOf: Source<'HideAnswersPayload'>;
+    readonly joinByProvider: Source<'SessionPayload'>;
+    readonly launchTracker: Source<'TrackerPayload'>;
+    readonly leaveThread: Source<'PostPayload'>;
+    readonly like: Source<'LikePayload'>;
+    readonly likeMessage: Source<'MessagePayload'>;
+    readonly linkProvider: Source<'WaysInPayload'>;
+    readonly lockAccount: Source<'LockPayload'>;
+    readonly login: Source<'SessionPayload'>;
+    readonly loginByLink: Source<'SessionPayload'>;
+    readonly loginByPasskey: Source<'SessionPayload'>;
+    readonly loginByProvider: Source<'SessionPayload'>;
+    readonly logout: Source<'LogoutPayload'>;
+    readonly logoutEverywhere: Source<'LogoutPayload'>;
+    readonly lookAtCase: ReadonlyArray<string>;
+    readonly makeLoginLink: Source<'LoginLinkPayload'>;
+    readonly makeNote: Source<'ModerationPayload'>;
+    readonly makeRecoveryCode: Source<'RecoveryCodePayload'>;
+    readonly markConversationRead: Source<'ConversationPayload'>;
+    readonly markNotificationsRead: Source<'LogoutPayload'>;
+    readonly markStandingRead: Source<'ModerationPayload'>;
+    readonly mute: Source<'MutePayload'>;
+    readonly muteConversation: Source<'ConversationPayload'>;
+    readonly muteWord: Source<'MuteWordPayload'>;
+    readonly pin: Source<'PostPayload'>;
+    readonly proveByPasskey: Source<'WaysInPayload'>;
+    readonly proveByPassword: Source<'WaysInPayload'>;
+    readonly proveByProvider: Source<'WaysInPayload'>;
+    readonly recoverAccount: Source<'SessionPayload'>;
+    readonly refuseApplication: Source<'JoiningPayload'>;
+    readonly refuseApplications: Source<'RefuseApplicationsPayload'>;
+    readonly refuseFollower: Source<'FollowPayload'>;
+    readonly register: Source<'SessionPayload'>;
+    readonly rejoinThread: Source<'PostPayload'>;
+    readonly removeBookmark: Source<'BookmarkPayload'>;
+    readonly removeEmail: Source<'MailPayload'>;
+    readonly removeFollower: Source<'FollowPayload'>;
+    readonly removeFromList: Source<'ListPayload'>;
+    readonly removePasskey: Source<'WaysInPayload'>;
+    readonly removePassword: Source<'WaysInPayload'>;
+    readonly renameList: Source<'ListPayload'>;
+    readonly report: Source<'ReportPayload'>;
+    readonly repost: Source<'RepostPayload'>;
+    readonly requestPasswordReset: Source<'MailPayload'>;
+    readonly resetPassword: Source<'SessionPayload'>;
+    readonly revokeHiddenQuotes: Source<'RevokeHiddenQuotesPayload'>;
+    readonly revokeQuote: Source<'PostPayload'>;
+    readonly sendMessage: Source<'MessagePayload'>;
+    readonly setEmailLanguage: Source<'MailPayload'>;
+    readonly setJoining: Source<'JoiningPayload'>;
+    readonly setListReplyPolicy: Source<'ListPayload'>;
+    readonly setModerator: Source<'ModerationPayload'>;
+    readonly setWhoMayAnswer: Source<'PostPayload'>;
+    readonly stopTracker: Source<'TrackerPayload'>;
+    readonly subscribeWebPush: Source<'LogoutPayload'>;
+    readonly unblock: Source<'BlockPayload'>;
+    readonly undoEmailChange: Source<'UndoEmailChangePayload'>;
+    readonly undoRepost: Source<'RepostPayload'>;
+    readonly unfollow: Source<'FollowPayload'>;
+    readonly unfollowTag: Source<'FollowTagPayload'>;
+    readonly unhideAnswer: Source<'PostPayload'>;
+    readonly unlike: Source<'LikePayload'>;
+    readonly unlikeMessage: Source<'MessagePayload'>;
+    readonly unlinkProvider: Source<'WaysInPayload'>;
+    readonly unlockAccount: Source<'LockPayload'>;
+    readonly unmute: Source<'MutePayload'>;
+    readonly unmuteWord: Source<'MuteWordPayload'>;
+    readonly unpin: Source<'PostPayload'>;
+    readonly unsubscribeWebPush: Source<'LogoutPayload'>;
+    readonly updateFilter: Source<'FilterPayload'>;
+    readonly updateProfile: Source<'UserPayload'>;
+    readonly vote: Source<'PostPayload'>;
+  };
+  MutePayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly user?: Source<'User'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+    readonly viewer?: Source<'User'> | null;
+  };
+  MuteWordPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  MutedWord: {
+    readonly until?: number | null;
+    readonly word: string;
+  };
+  Newcomer: {
+    readonly admitted: boolean;
+    readonly application?: string | null;
+    readonly handle?: string | null;
+    readonly name?: string | null;
+    readonly ticket: string;
+  };
+  Notification: {
+    readonly actor: Source<'User'>;
+    readonly createdAt: number;
+    readonly group?: string | null;
+    readonly id: string;
+    readonly isNew: boolean;
+    readonly kind: NotificationKind;
+    readonly post?: Source<'Post'> | null;
+  };
+  NotificationConnection: {
+    readonly edges: ReadonlyArray<Source<'NotificationEdge'>>;
+    readonly pageInfo: Source<'PageInfo'>;
+  };
+  NotificationEdge: {
+    readonly cursor: string;
+    readonly node: Source<'Notification'>;
+  };
+  OwnReport: {
+    readonly at: number;
+    readonly handle: string;
+    readonly id: string;
+    readonly outcome: ReportOutcome;
+    readonly reason: string;
+  };
+  PageInfo: {
+    readonly endCursor?: string | null;
+    readonly hasNextPage: boolean;
+    readonly hasPreviousPage: boolean;
+    readonly position: Position;
+    readonly startCursor?: string | null;
+  };
+  Passkey: {
+    readonly createdAt: number;
+    readonly domain: string;
+    readonly id: string;
+    readonly name: string;
+  };
+  PasskeyOptionsPayload: {
+    readonly options?: string | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  PictureStatus: {
+    readonly away?: string | null;
+    readonly store?: string | null;
+    readonly stored?: Source<'StoredPictures'> | null;
+  };
+  Poll: {
+    readonly changedAfterVoting: boolean;
+    readonly ended: boolean;
+    readonly endsAt: number;
+    readonly multiple: boolean;
+    readonly options: ReadonlyArray<Source<'PollOption'>>;
+    readonly viewerChoices: ReadonlyArray<number>;
+    readonly voterCount: number;
+  };
+  PollOption: {
+    readonly text: string;
+    readonly voteCount?: number | null;
+  };
+  Post: {
+    readonly ancestors: ReadonlyArray<Source<'Post'>>;
+    readonly author: Source<'User'>;
+    readonly contentWarning?: string | null;
+    readonly createdAt: number;
+    readonly editedAt?: number | null;
+    readonly edits: ReadonlyArray<Source<'PostVersion'>>;
+    readonly hashtags: ReadonlyArray<string>;
+    readonly id: string;
+    readonly inReplyTo?: Source<'Post'> | null;
+    readonly isReply: boolean;
+    readonly language?: string | null;
+    readonly likeCount: number;
+    readonly likedBy: Source<'UserConnection'>;
+    readonly line: Source<'ThreadLine'>;
+    readonly linesAbove: ReadonlyArray<Source<'ThreadLine'>>;
+    readonly linesBelow: ReadonlyArray<Source<'ThreadLine'>>;
+    readonly media: ReadonlyArray<Source<'Media'>>;
+    readonly mentions: ReadonlyArray<Source<'User'>>;
+    readonly othersInTalk: ReadonlyArray<Source<'User'>>;
+    readonly pinned: boolean;
+    readonly poll?: Source<'Poll'> | null;
+    readonly quote?: Source<'Quote'> | null;
+    readonly quoteCount: number;
+    readonly quotes: Source<'PostConnection'>;
+    readonly replies: Source<'PostConnection'>;
+    readonly replyCount: number;
+    readonly repostCount: number;
+    readonly repostedBy: Source<'UserConnection'>;
+    readonly sensitive: boolean;
+    readonly text: string;
+    readonly thread: ReadonlyArray<Source<'Post'>>;
+    readonly threadId: string;
+    readonly to: ReadonlyArray<Source<'User'>>;
+    readonly url: string;
+    readonly viewerBeganThread: boolean;
+    readonly viewerBookmarked: boolean;
+    readonly viewerFilters: ReadonlyArray<Source<'FilterMatch'>>;
+    readonly viewerInThread: boolean;
+    readonly viewerLeftThread: boolean;
+    readonly viewerLikes: boolean;
+    readonly viewerMayAnswer: boolean;
+    readonly viewerMutedWords: ReadonlyArray<string>;
+    readonly viewerReposted: boolean;
+    readonly visibility: PostVisibility;
+    readonly whoMayAnswer: WhoMayAnswer;
+  };
+  PostAdded: {
+    readonly edge: Source<'PostEdge'>;
+    readonly position: Position;
+  };
+  PostConnection: {
+    readonly edges: ReadonlyArray<Source<'PostEdge'>>;
+    readonly grouped: ReadonlyArray<Source<'GroupedPost'>>;
+    readonly pageInfo: Source<'PageInfo'>;
+  };
+  PostEdge: {
+    readonly cursor: string;
+    readonly node: Source<'Post'>;
+    readonly repostedBy?: Source<'User'> | null;
+  };
+  PostPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly post?: Source<'Post'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  PostRemoved: {
+    readonly cursor: string;
+    readonly id: string;
+    readonly position: Position;
+  };
+  PostTrace: {
+    readonly committedAt: number;
+    readonly createdAt: number;
+    readonly post?: Source<'Post'> | null;
+    readonly projectedAt: number;
+    readonly pushedAt: number;
+  };
+  PostVersion: {
+    readonly contentWarning?: string | null;
+    readonly createdAt: number;
+    readonly language?: string | null;
+    readonly media: ReadonlyArray<Source<'Media'>>;
+    readonly pollOptions: ReadonlyArray<string>;
+    readonly removedMediaCount: number;
+    readonly sensitive: boolean;
+    readonly text: string;
+  };
+  Privacy: {
+    readonly hidesReadMarks: boolean;
+    readonly notSuggested: boolean;
+    readonly strangersApart: boolean;
+  };
+  ProjectionStatus: {
+    readonly eventsPerSecond: number;
+    readonly lagEvents: number;
+    readonly name: string;
+    readonly position?: Position | null;
+    readonly rebuilding: boolean;
+    readonly stoppedBy?: string | null;
+  };
+  Query: {
+    readonly about: Source<'About'>;
+    readonly accountLink?: Source<'AccountLink'> | null;
+    readonly appRequest: Source<'AppRequest'>;
+    readonly applicationCount: number;
+    readonly applications: ReadonlyArray<Source<'Application'>>;
+    readonly blockedUsers: Source<'UserConnection'>;
+    readonly bookmarkedPosts: Source<'PostConnection'>;
+    readonly cluster: Source<'Cluster'>;
+    readonly conversation?: Source<'Conversation'> | null;
+    readonly conversations: Source<'ConversationConnection'>;
+    readonly email?: Source<'Email'> | null;
+    readonly filters: ReadonlyArray<Source<'Filter'>>;
+    readonly followRequests: Source<'UserConnection'>;
+    readonly followedTags: ReadonlyArray<string>;
+    readonly followsTag: boolean;
+    readonly hashtagTimeline: Source<'PostConnection'>;
+    readonly homeTimeline: Source<'PostConnection'>;
+    readonly identityProvider?: string | null;
+    readonly invitationValid: boolean;
+    readonly invitations: ReadonlyArray<Source<'Invitation'>>;
+    readonly likedPosts: Source<'PostConnection'>;
+    readonly list?: Source<'List'> | null;
+    readonly listTimeline: Source<'PostConnection'>;
+    readonly lists: ReadonlyArray<Source<'List'>>;
+    readonly machineRoom: Source<'MachineRoom'>;
+    readonly message?: Source<'Message'> | null;
+    readonly moderation: Source<'Moderation'>;
+    readonly mutedUsers: Source<'UserConnection'>;
+    readonly mutedWords: ReadonlyArray<Source<'MutedWord'>>;
+    readonly node?: Node | null;
+    readonly notifications: Source<'NotificationConnection'>;
+    readonly notificationsReadUpTo: Position;
+    readonly post?: Source<'Post'> | null;
+    readonly postByUrl?: Source<'Post'> | null;
+    readonly privacy: Source<'Privacy'>;
+    readonly publicTimeline: Source<'PostConnection'>;
+    readonly registrationOpen: boolean;
+    readonly search: Source<'SearchConnection'>;
+    readonly sendsMail: boolean;
+    readonly sessions: ReadonlyArray<Source<'Session'>>;
+    readonly standing: Source<'Standing'>;
+    readonly statistics: Source<'Statistics'>;
+    readonly suggestions: ReadonlyArray<Source<'Suggestion'>>;
+    readonly suspendedAccount?: Source<'SuspendedAccount'> | null;
+    readonly suspendedAccounts: ReadonlyArray<Source<'SuspendedAccount'>>;
+    readonly tracker?: Source<'Tracker'> | null;
+    readonly trackers: Source<'TrackerConnection'>;
+    readonly unconfirmedEmail?: Source<'Email'> | null;
+    readonly unreadConversations: number;
+    readonly unreadNotifications: number;
+    readonly unreadStanding: number;
+    readonly user?: Source<'User'> | null;
+    readonly viewer?: Source<'User'> | null;
+    readonly viewerRole?: Role | null;
+    readonly waysIn: Source<'WaysIn'>;
+    readonly webPushKey: string;
+  };
+  Quote: {
+    readonly post?: Source<'Post'> | null;
+    readonly state: QuoteState;
+  };
+  ReadMark: {
+    readonly upTo: string;
+    readonly user: Source<'User'>;
+  };
+  RecordEntry: {
+    readonly appeal?: AppealState | null;
+    readonly appealable: boolean;
+    readonly at: number;
+    readonly by?: string | null;
+    readonly decisionId?: string | null;
+    readonly handle: string;
+    readonly id: string;
+    readonly kind: RecordKind;
+    readonly measures: ReadonlyArray<Measure>;
+    readonly people?: number | null;
+    readonly post?: Source<'Evidence'> | null;
+    readonly rule: string;
+    readonly until?: number | null;
+    readonly words: string;
+  };
+  RecoveryCodePayload: {
+    readonly code?: string | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  RefuseApplicationsPayload: {
+    readonly count: number;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  ReplayProgress: {
+    readonly done: number;
+    readonly total: number;
+  };
+  Report: {
+    readonly at: number;
+    readonly by?: string | null;
+    readonly id: string;
+    readonly reason: string;
+  };
+  ReportPayload: {
+    readonly commandId?: string | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  ReportedProfile: {
+    readonly avatar?: Source<'EvidencePicture'> | null;
+    readonly bio: string;
+    readonly header?: Source<'EvidencePicture'> | null;
+    readonly name: string;
+  };
+  RepostPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly post?: Source<'Post'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+    readonly viewer?: Source<'User'> | null;
+  };
+  RevokeHiddenQuotesPayload: {
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  Run: {
+    readonly amount: number;
+    readonly byType: ReadonlyArray<Source<'EventRate'>>;
+    readonly elapsedSeconds: number;
+    readonly endedAt?: number | null;
+    readonly id: string;
+    readonly label?: string | null;
+    readonly speed: number;
+    readonly startedAt: number;
+  };
+  RunConnection: {
+    readonly edges: ReadonlyArray<Source<'RunEdge'>>;
+    readonly pageInfo: Source<'PageInfo'>;
+  };
+  RunEdge: {
+    readonly cursor: string;
+    readonly node: Source<'Run'>;
+  };
+  SearchConnection: {
+    readonly edges: ReadonlyArray<Source<'SearchEdge'>>;
+    readonly pageInfo: Source<'PageInfo'>;
+  };
+  SearchEdge: {
+    readonly cursor: string;
+    readonly node: SearchResult;
+  };
+  Session: {
+    readonly app?: Source<'App'> | null;
+    readonly createdAt: number;
+    readonly current: boolean;
+    readonly device?: string | null;
+    readonly id: string;
+    readonly lastUsedAt: number;
+  };
+  SessionPayload: {
+    readonly expiresAt?: number | null;
+    readonly logoutUrl?: string | null;
+    readonly newcomer?: Source<'Newcomer'> | null;
+    readonly pass?: string | null;
+    readonly position?: Position | null;
+    readonly token?: string | null;
+    readonly user?: Source<'User'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  StageTime: {
+    readonly medianMs?: number | null;
+    readonly slowMs?: number | null;
+    readonly stage: string;
+  };
+  Standing: {
+    readonly handle: string;
+    readonly history: ReadonlyArray<Source<'RecordEntry'>>;
+    readonly limited: boolean;
+    readonly reports: ReadonlyArray<Source<'OwnReport'>>;
+    readonly suspended: boolean;
+    readonly unread: ReadonlyArray<Source<'RecordEntry'>>;
+  };
+  StandingChange: {
+    readonly unread: number;
+  };
+  Statistics: {
+    readonly amount: number;
+    readonly elapsedSeconds: number;
+    readonly runs: Source<'RunConnection'>;
+    readonly speed: number;
+  };
+  StoredPictures: {
+    readonly bytes: number;
+    readonly count: number;
+  };
+  Subscription: {
+    readonly hashtagTimeline: Source<'PostEdge'>;
+    readonly homeTimeline: Source<'PostEdge'>;
+    readonly homeTimelineChanges: TimelineChange;
+    readonly listTimeline: Source<'PostEdge'>;
+    readonly messageChanges: Source<'MessageChange'>;
+    readonly notifications: Source<'NotificationEdge'>;
+    readonly postChanges: Source<'Post'>;
+    readonly publicTimeline: Source<'PostEdge'>;
+    readonly standingChanges: Source<'StandingChange'>;
+    readonly threadChanges: Source<'ThreadChange'>;
+    readonly throughput: Source<'ThroughputSample'>;
+    readonly trackedMessages: Source<'TrackedMessageEdge'>;
+    readonly userTimeline: Source<'PostEdge'>;
+  };
+  Suggestion: {
+    readonly followedBy: ReadonlyArray<Source<'User'>>;
+    readonly reason: SuggestionReason;
+    readonly user: Source<'User'>;
+  };
+  SuspendedAccount: {
+    readonly followsViewer: boolean;
+    readonly handle: string;
+    readonly id: string;
+    readonly requestedViewer: boolean;
+    readonly viewerBlocks: boolean;
+    readonly viewerFollows: boolean;
+    readonly viewerMutes: boolean;
+    readonly viewerRequested: boolean;
+  };
+  ThreadChange: {
+    readonly line?: Source<'ThreadLine'> | null;
+    readonly position: Position;
+  };
+  ThreadLine: {
+    readonly deleted: boolean;
+    readonly hidden: boolean;
+    readonly id: string;
+    readonly parentId?: string | null;
+    readonly post?: Source<'Post'> | null;
+    readonly viewerMayHide: boolean;
+    readonly viewerMayUnhide: boolean;
+  };
+  ThroughputSample: {
+    readonly at: number;
+    readonly byType: ReadonlyArray<Source<'EventRate'>>;
+    readonly commandsPerSecond: number;
+    readonly eventsPerSecond: number;
+    readonly projectedPerSecond: number;
+    readonly pushedPerSecond: number;
+    readonly windowMs: number;
+  };
+  TimelineReset: {
+    readonly position: Position;
+  };
+  TrackedMessage: {
+    readonly authorId: string;
+    readonly authorName: string;
+    readonly createdAt: number;
+    readonly id: string;
+    readonly post?: Source<'Post'> | null;
+    readonly text: string;
+  };
+  TrackedMessageConnection: {
+    readonly edges: ReadonlyArray<Source<'TrackedMessageEdge'>>;
+    readonly pageInfo: Source<'PageInfo'>;
+  };
+  TrackedMessageEdge: {
+    readonly cursor: string;
+    readonly node: Source<'TrackedMessage'>;
+  };
+  Tracker: {
+    readonly amount: number;
+    readonly dropped: number;
+    readonly elapsedSeconds: number;
+    readonly endpoint?: string | null;
+    readonly id: string;
+    readonly launchedAt: number;
+    readonly messages: Source<'TrackedMessageConnection'>;
+    readonly seen: number;
+    readonly source: TrackerSource;
+    readonly speed: number;
+    readonly stoppedAt?: number | null;
+    readonly track: ReadonlyArray<string>;
+  };
+  TrackerConnection: {
+    readonly edges: ReadonlyArray<Source<'TrackerEdge'>>;
+    readonly pageInfo: Source<'PageInfo'>;
+  };
+  TrackerEdge: {
+    readonly cursor: string;
+    readonly node: Source<'Tracker'>;
+  };
+  TrackerPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly tracker?: Source<'Tracker'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  UndoEmailChangePayload: {
+    readonly resetToken?: string | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  User: {
+    readonly avatar?: Source<'Media'> | null;
+    readonly bio: string;
+    readonly createdAt: number;
+    readonly followerCount: number;
+    readonly followers: Source<'UserConnection'>;
+    readonly following: Source<'UserConnection'>;
+    readonly followingCount: number;
+    readonly followsViewer: boolean;
+    readonly handle: string;
+    readonly header?: Source<'Media'> | null;
+    readonly id: string;
+    readonly locked: boolean;
+    readonly name: string;
+    readonly pinnedPosts: ReadonlyArray<Source<'Post'>>;
+    readonly postCount: number;
+    readonly posts: Source<'PostConnection'>;
+    readonly requestedViewer: boolean;
+    readonly url: string;
+    readonly viewerBlocks: boolean;
+    readonly viewerFollows: boolean;
+    readonly viewerMutes: boolean;
+    readonly viewerMutesUntil?: number | null;
+    readonly viewerRequested: boolean;
+  };
+  UserConnection: {
+    readonly edges: ReadonlyArray<Source<'UserEdge'>>;
+    readonly pageInfo: Source<'PageInfo'>;
+  };
+  UserEdge: {
+    readonly cursor: string;
+    readonly followedAt?: number | null;
+    readonly node: Source<'User'>;
+  };
+  UserError: {
+    readonly code: string;
+    readonly field?: ReadonlyArray<string> | null;
+    readonly message: string;
+  };
+  UserPayload: {
+    readonly commandId?: string | null;
+    readonly position?: Position | null;
+    readonly user?: Source<'User'> | null;
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+  WaysIn: {
+    readonly emailUndoLinks: ReadonlyArray<Source<'EmailUndoLink'>>;
+    readonly needsRecoveryCode: boolean;
+    readonly passkeys: ReadonlyArray<Source<'Passkey'>>;
+    readonly password: boolean;
+    readonly provider: boolean;
+    readonly recoveryCodeMadeAt?: number | null;
+  };
+  WaysInPayload: {
+    readonly userErrors: ReadonlyArray<Source<'UserError'>>;
+  };
+}
+
+export interface FieldArguments {
+  'Conversation.messages': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+  };
+  'Conversation.others': {
+    readonly first?: number | null;
+  };
+  'List.members': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+  };
+  'Moderation.appeals': {
+    readonly first: number | null;
+  };
+  'Moderation.case': {
+    readonly handle: string;
+    readonly postId?: string | null;
+  };
+  'Moderation.cases': {
+    readonly first: number | null;
+  };
+  'Moderation.record': {
+    readonly first: number | null;
+    readonly after?: string | null;
+  };
+  'Mutation.acceptFollower': {
+    readonly input: FollowInput;
+  };
+  'Mutation.addPasskey': {
+    readonly input: AddPasskeyInput;
+  };
+  'Mutation.addToList': {
+    readonly input: ListMemberInput;
+  };
+  'Mutation.allowApp': {
+    readonly input: AllowAppInput;
+  };
+  'Mutation.answerAppeal': {
+    readonly input: AnswerAppealInput;
+  };
+  'Mutation.appeal': {
+    readonly input: AppealInput;
+  };
+  'Mutation.approveApplication': {
+    readonly id: string;
+  };
+  'Mutation.archiveConversation': {
+    readonly input: ConversationInput;
+  };
+  'Mutation.beginProviderLink': {
+    readonly input: BeginProviderInput;
+  };
+  'Mutation.beginProviderLogin': {
+    readonly input: BeginProviderInput;
+  };
+  'Mutation.beginProviderProof': {
+    readonly input: BeginProviderInput;
+  };
+  'Mutation.block': {
+    readonly input: BlockInput;
+  };
+  'Mutation.bookmark': {
+    readonly input: BookmarkInput;
+  };
+  'Mutation.changeEmail': {
+    readonly input: ChangeEmailInput;
+  };
+  'Mutation.changePassword': {
+    readonly input: ChangePasswordInput;
+  };
+  'Mutation.changePrivacy': {
+    readonly input: ChangePrivacyInput;
+  };
+  'Mutation.confirmEmail': {
+    readonly input: AccountLinkInput;
+  };
+  'Mutation.createFilter': {
+    readonly input: CreateFilterInput;
+  };
+  'Mutation.createInvitation': {
+    readonly input: CreateInvitationInput;
+  };
+  'Mutation.createList': {
+    readonly input: CreateListInput;
+  };
+  'Mutation.createPost': {
+    readonly input: CreatePostInput;
+  };
+  'Mutation.decide': {
+    readonly input: DecideInput;
+  };
+  'Mutation.deleteAccount': {
+    readonly input: DeleteAccountInput;
+  };
+  'Mutation.deleteFilter': {
+    readonly input: DeleteFilterInput;
+  };
+  'Mutation.deleteList': {
+    readonly input: DeleteListInput;
+  };
+  'Mutation.deleteMessage': {
+    readonly input: DeleteMessageInput;
+  };
+  'Mutation.deletePost': {
+    readonly input: DeletePostInput;
+  };
+  'Mutation.deleteSuspendedAccount': {
+    readonly input: DeleteSuspendedAccountInput;
+  };
+  'Mutation.describeSite': {
+    readonly input: DescribeSiteInput;
+  };
+  'Mutation.editPost': {
+    readonly input: EditPostInput;
+  };
+  'Mutation.endInvitation': {
+    readonly code: string;
+  };
+  'Mutation.endSession': {
+    readonly id: string;
+  };
+  'Mutation.follow': {
+    readonly input: FollowInput;
+  };
+  'Mutation.followTag': {
+    readonly input: FollowTagInput;
+  };
+  'Mutation.giveResetLink': {
+    readonly input: GiveResetLinkInput;
+  };
+  'Mutation.hideAnswer': {
+    readonly input: ThreadInput;
+  };
+  'Mutation.hideAnswersOf': {
+    readonly handle: string;
+  };
+  'Mutation.joinByProvider': {
+    readonly input: JoinByProviderInput;
+  };
+  'Mutation.launchTracker': {
+    readonly input: LaunchTrackerInput;
+  };
+  'Mutation.leaveThread': {
+    readonly input: ThreadInput;
+  };
+  'Mutation.like': {
+    readonly input: LikeInput;
+  };
+  'Mutation.likeMessage': {
+    readonly input: LikeMessageInput;
+  };
+  'Mutation.linkProvider': {
+    readonly input: ProviderAnswerInput;
+  };
+  'Mutation.lockAccount': {
+    readonly input?: LockInput | null;
+  };
+  'Mutation.login': {
+    readonly input: LoginInput;
+  };
+  'Mutation.loginByLink': {
+    readonly input: LoginByLinkInput;
+  };
+  'Mutation.loginByPasskey': {
+    readonly input: PasskeyInput;
+  };
+  'Mutation.loginByProvider': {
+    readonly input: ProviderAnswerInput;
+  };
+  'Mutation.lookAtCase': {
+    readonly handle: string;
+    readonly postId?: string | null;
+  };
+  'Mutation.makeNote': {
+    readonly input: MakeNoteInput;
+  };
+  'Mutation.markConversationRead': {
+    readonly input: ConversationInput;
+  };
+  'Mutation.markNotificationsRead': {
+    readonly upTo: string;
+  };
+  'Mutation.mute': {
+    readonly input: MuteInput;
+  };
+  'Mutation.muteConversation': {
+    readonly id: string;
+    readonly muted: boolean;
+  };
+  'Mutation.muteWord': {
+    readonly input: MuteWordInput;
+  };
+  'Mutation.pin': {
+    readonly input: PinInput;
+  };
+  'Mutation.proveByPasskey': {
+    readonly input: PasskeyInput;
+  };
+  'Mutation.proveByPassword': {
+    readonly input: ProveByPasswordInput;
+  };
+  'Mutation.proveByProvider': {
+    readonly input: ProviderAnswerInput;
+  };
+  'Mutation.recoverAccount': {
+    readonly input: RecoverAccountInput;
+  };
+  'Mutation.refuseApplication': {
+    readonly id: string;
+  };
+  'Mutation.refuseApplications': {
+    readonly ids: ReadonlyArray<string>;
+  };
+  'Mutation.refuseFollower': {
+    readonly input: FollowInput;
+  };
+  'Mutation.register': {
+    readonly input: RegisterInput;
+  };
+  'Mutation.rejoinThread': {
+    readonly input: ThreadInput;
+  };
+  'Mutation.removeBookmark': {
+    readonly input: BookmarkInput;
+  };
+  'Mutation.removeEmail': {
+    readonly input: RemoveEmailInput;
+  };
+  'Mutation.removeFollower': {
+    readonly input: FollowInput;
+  };
+  'Mutation.removeFromList': {
+    readonly input: ListMemberInput;
+  };
+  'Mutation.removePasskey': {
+    readonly input: RemovePasskeyInput;
+  };
+  'Mutation.renameList': {
+    readonly input: RenameListInput;
+  };
+  'Mutation.report': {
+    readonly input: ReportInput;
+  };
+  'Mutation.repost': {
+    readonly input: RepostInput;
+  };
+  'Mutation.requestPasswordReset': {
+    readonly input: RequestPasswordResetInput;
+  };
+  'Mutation.resetPassword': {
+    readonly input: ResetPasswordInput;
+  };
+  'Mutation.revokeHiddenQuotes': {
+    readonly id: string;
+  };
+  'Mutation.revokeQuote': {
+    readonly input: RevokeQuoteInput;
+  };
+  'Mutation.sendMessage': {
+    readonly input: SendMessageInput;
+  };
+  'Mutation.setEmailLanguage': {
+    readonly input: EmailLanguageInput;
+  };
+  'Mutation.setJoining': {
+    readonly way: Joining;
+  };
+  'Mutation.setListReplyPolicy': {
+    readonly input: SetListReplyPolicyInput;
+  };
+  'Mutation.setModerator': {
+    readonly input: SetModeratorInput;
+  };
+  'Mutation.setWhoMayAnswer': {
+    readonly input: WhoMayAnswerInput;
+  };
+  'Mutation.stopTracker': {
+    readonly input: StopTrackerInput;
+  };
+  'Mutation.subscribeWebPush': {
+    readonly input: WebPushInput;
+  };
+  'Mutation.unblock': {
+    readonly input: BlockInput;
+  };
+  'Mutation.undoEmailChange': {
+    readonly input: AccountLinkInput;
+  };
+  'Mutation.undoRepost': {
+    readonly input: RepostInput;
+  };
+  'Mutation.unfollow': {
+    readonly input: FollowInput;
+  };
+  'Mutation.unfollowTag': {
+    readonly input: FollowTagInput;
+  };
+  'Mutation.unhideAnswer': {
+    readonly input: ThreadInput;
+  };
+  'Mutation.unlike': {
+    readonly input: LikeInput;
+  };
+  'Mutation.unlikeMessage': {
+    readonly input: LikeMessageInput;
+  };
+  'Mutation.unlockAccount': {
+    readonly input?: LockInput | null;
+  };
+  'Mutation.unmute': {
+    readonly input: MuteInput;
+  };
+  'Mutation.unmuteWord': {
+    readonly input: UnmuteWordInput;
+  };
+  'Mutation.unpin': {
+    readonly input: PinInput;
+  };
+  'Mutation.updateFilter': {
+    readonly input: UpdateFilterInput;
+  };
+  'Mutation.updateProfile': {
+    readonly input: UpdateProfileInput;
+  };
+  'Mutation.vote': {
+    readonly input: VoteInput;
+  };
+  'Notification.isNew': {
+    readonly since?: Position | null;
+  };
+  'Post.edits': {
+    readonly first: number | null;
+  };
+  'Post.likedBy': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+  };
+  'Post.linesBelow': {
+    readonly first: number;
+    readonly after?: string | null;
+  };
+  'Post.quotes': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+  };
+  'Post.replies': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+  };
+  'Post.repostedBy': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+  };
+  'Post.thread': {
+    readonly first: number | null;
+    readonly skip: number | null;
+  };
+  'PostConnection.grouped': {
+    readonly publicOnly: boolean | null;
+  };
+  'Query.accountLink': {
+    readonly token: string;
+  };
+  'Query.appRequest': {
+    readonly query: string;
+  };
+  'Query.applications': {
+    readonly first: number | null;
+    readonly after?: string | null;
+  };
+  'Query.blockedUsers': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.bookmarkedPosts': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.conversation': {
+    readonly id?: string | null;
+    readonly with?: ReadonlyArray<string> | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.conversations': {
+    readonly requests: boolean | null;
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.filters': {
+    readonly atLeast?: Position | null;
+  };
+  'Query.followRequests': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.followedTags': {
+    readonly atLeast?: Position | null;
+  };
+  'Query.followsTag': {
+    readonly tag: string;
+    readonly atLeast?: Position | null;
+  };
+  'Query.hashtagTimeline': {
+    readonly tag: string;
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.homeTimeline': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+    readonly atLeast?: Position | null;
+    readonly own: boolean | null;
+  };
+  'Query.invitationValid': {
+    readonly code: string;
+  };
+  'Query.likedPosts': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.list': {
+    readonly id: string;
+    readonly atLeast?: Position | null;
+  };
+  'Query.listTimeline': {
+    readonly id: string;
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.lists': {
+    readonly with?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.message': {
+    readonly id: string;
+    readonly atLeast?: Position | null;
+  };
+  'Query.mutedUsers': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.mutedWords': {
+    readonly atLeast?: Position | null;
+  };
+  'Query.node': {
+    readonly id: string;
+    readonly atLeast?: Position | null;
+  };
+  'Query.notifications': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+    readonly atLeast?: Position | null;
+    readonly only?: NotificationFilter | null;
+    readonly exceptGroups?: ReadonlyArray<string> | null;
+  };
+  'Query.post': {
+    readonly id: string;
+    readonly atLeast?: Position | null;
+  };
+  'Query.postByUrl': {
+    readonly url: string;
+    readonly atLeast?: Position | null;
+  };
+  'Query.privacy': {
+    readonly atLeast?: Position | null;
+  };
+  'Query.publicTimeline': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.search': {
+    readonly text: string;
+    readonly type: SearchType;
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.standing': {
+    readonly pass?: string | null;
+  };
+  'Query.statistics': {
+    readonly atLeast?: Position | null;
+  };
+  'Query.suggestions': {
+    readonly first: number | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.suspendedAccount': {
+    readonly idOrHandle: string;
+    readonly atLeast?: Position | null;
+  };
+  'Query.suspendedAccounts': {
+    readonly among: SuspendedRelation;
+    readonly first: number | null;
+    readonly after?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.tracker': {
+    readonly id: string;
+    readonly atLeast?: Position | null;
+  };
+  'Query.trackers': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.unreadConversations': {
+    readonly requests: boolean | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.unreadNotifications': {
+    readonly only?: NotificationFilter | null;
+    readonly atLeast?: Position | null;
+  };
+  'Query.user': {
+    readonly handle: string;
+    readonly atLeast?: Position | null;
+  };
+  'Query.viewer': {
+    readonly atLeast?: Position | null;
+  };
+  'Statistics.runs': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+  };
+  'Subscription.hashtagTimeline': {
+    readonly tag: string;
+    readonly after?: string | null;
+    readonly since?: Position | null;
+  };
+  'Subscription.homeTimeline': {
+    readonly after?: string | null;
+    readonly since?: Position | null;
+  };
+  'Subscription.homeTimelineChanges': {
+    readonly since?: Position | null;
+  };
+  'Subscription.listTimeline': {
+    readonly id: string;
+    readonly after?: string | null;
+    readonly since?: Position | null;
+  };
+  'Subscription.notifications': {
+    readonly after?: string | null;
+    readonly since?: Position | null;
+  };
+  'Subscription.postChanges': {
+    readonly ids?: ReadonlyArray<string> | null;
+  };
+  'Subscription.publicTimeline': {
+    readonly after?: string | null;
+    readonly since?: Position | null;
+  };
+  'Subscription.threadChanges': {
+    readonly id: string;
+  };
+  'Subscription.throughput': {
+    readonly everyMs: number;
+  };
+  'Subscription.trackedMessages': {
+    readonly trackerId: string;
+    readonly after?: string | null;
+    readonly since?: Position | null;
+  };
+  'Subscription.userTimeline': {
+    readonly handle: string;
+    readonly after?: string | null;
+    readonly since?: Position | null;
+  };
+  'Suggestion.followedBy': {
+    readonly first: number | null;
+  };
+  'Tracker.messages': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+  };
+  'User.followers': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+  };
+  'User.following': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+  };
+  'User.pinnedPosts': {
+    readonly first: number | null;
+  };
+  'User.posts': {
+    readonly first?: number | null;
+    readonly after?: string | null;
+    readonly last?: number | null;
+    readonly before?: string | null;
+    readonly replies: boolean | null;
+    readonly reposts: boolean | null;
+  };
+}
