@@ -17,7 +17,7 @@ import { commandSubject, shardOf } from '../../../src/transport/transport.ts';
 import type { Message } from '../../../src/transport/transport.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 import { fixedMembership } from '../../support/fixed-membership.ts';
-import { deadlineIn } from './given.ts';
+import { deadlineIn } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 

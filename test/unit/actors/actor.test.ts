@@ -5,7 +5,7 @@ import { newPostId } from '../../../src/network/model/post-id.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import { lastPositionOf } from '../../../src/events/position.ts';
 import { createGate, startNode } from './actor-node.ts';
-import { bob, deadlineIn } from './given.ts';
+import { bob, deadlineIn } from '../../support/given.ts';
 
 const followBob = { type: 'FollowUser', followeeId: bob } as const;
 const unfollowBob = { type: 'UnfollowUser', followeeId: bob } as const;

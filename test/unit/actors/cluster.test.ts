@@ -22,7 +22,7 @@ import { RequestTimeout, commandSubject, shardCount, shardOf } from '../../../sr
 import type { Transport } from '../../../src/transport/transport.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 import { createGate } from './actor-node.ts';
-import { bob } from './given.ts';
+import { bob } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 

@@ -6,7 +6,7 @@ import type { EventLog } from '../../../src/events/event-log.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import type { CommandId, UserId } from '../../../src/events/ids.ts';
 import { createGate, startNode } from './actor-node.ts';
-import { bob, deadlineIn, post1, post2 } from './given.ts';
+import { bob, deadlineIn, post1, post2 } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 
 type AppendAll = NonNullable<EventLog['appendAll']>;

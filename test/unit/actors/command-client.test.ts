@@ -19,7 +19,7 @@ import { MessageTooLarge, NoResponders, RequestTimeout, TransportClosed } from '
 import type { Message, Transport } from '../../../src/transport/transport.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 import { fixedMembership } from '../../support/fixed-membership.ts';
-import { ann, bob, post1 } from './given.ts';
+import { ann, bob, post1 } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 
 const followBob = { type: 'FollowUser', followeeId: bob } as const;

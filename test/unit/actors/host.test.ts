@@ -7,7 +7,7 @@ import { newPostId } from '../../../src/network/model/post-id.ts';
 import { parseHandle } from '../../../src/events/ids.ts';
 import { NoResponders } from '../../../src/transport/transport.ts';
 import { createGate, startNode } from './actor-node.ts';
-import { bob, deadlineIn } from './given.ts';
+import { bob, deadlineIn } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 
 const followBob = { type: 'FollowUser', followeeId: bob } as const;

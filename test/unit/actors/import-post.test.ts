@@ -7,7 +7,7 @@ import { eventTypes } from '../../../src/network/events.ts';
 import type { ImportPost } from '../../../src/network/content/posts/commands.ts';
 import { postEvents } from '../../../src/network/content/posts/events.ts';
 import type { PostCreated } from '../../../src/network/content/posts/events.ts';
-import { annRegistered, bob, given, post1, post2 } from './given.ts';
+import { annRegistered, bob, given, post1, post2 } from '../../support/given.ts';
 
 const command: ImportPost = { type: 'ImportPost', postId: post1, text: 'old', history: { editedAt: 5, parentUnavailable: true } };
 const event: PostCreated = { type: 'PostCreated', postId: post1, text: 'old', history: command.history };

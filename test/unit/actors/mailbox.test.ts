@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Answer } from '../../../src/actors/messages.ts';
 import { Mailbox, pendingCommands } from '../../../src/actors/runtime/decide.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
-import { ann, bob, registerAnn } from './given.ts';
+import { ann, bob, registerAnn } from '../../support/given.ts';
 
 test('a mailbox is a bounded queue', () => {
   fc.assert(

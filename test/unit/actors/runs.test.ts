@@ -10,7 +10,7 @@ import { silentLogger } from '../../../src/platform/logger.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 import { fixedMembership } from '../../support/fixed-membership.ts';
-import { ann, annRegistered } from './given.ts';
+import { ann, annRegistered } from '../../support/given.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 
 function setUp() {

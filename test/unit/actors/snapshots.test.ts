@@ -18,7 +18,7 @@ import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { startNode } from './actor-node.ts';
-import { ann, annRegistered, bob } from './given.ts';
+import { ann, annRegistered, bob } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import type { UserState } from '../../../src/network/commands.ts';

@@ -9,7 +9,7 @@ import { NoResponders, shardOf } from '../../../src/transport/transport.ts';
 import type { Message, Transport } from '../../../src/transport/transport.ts';
 import { createSimulatedClock } from '../../simulation/simulated-clock.ts';
 import { fixedMembership } from '../../support/fixed-membership.ts';
-import { ann, bob } from './given.ts';
+import { ann, bob } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 
 const wanted = { commandId: 'c1' as CommandId, clientChose: true, command: { type: 'FollowUser', followeeId: bob } } as const;

@@ -6,7 +6,7 @@ import type { UserState } from '../../../src/network/commands.ts';
 import type { UserEvent } from '../../../src/events/event-types.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
-import { ann, annRegistered, bob, given, post1, post2, registerAnn } from './given.ts';
+import { ann, annRegistered, bob, given, post1, post2, registerAnn } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 
 const bobFollowed: UserEvent = { type: 'UserFollowed', followeeId: bob };

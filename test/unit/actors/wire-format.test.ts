@@ -6,7 +6,7 @@ import type { Answer, CommandEnvelope } from '../../../src/actors/messages.ts';
 import { fingerprintOf, isStorable } from '../../../src/actors/decider.ts';
 import type { CommandId } from '../../../src/events/ids.ts';
 import { limits } from '../../../src/config/limits.ts';
-import { ann, bob, post1, post2, registerAnn } from './given.ts';
+import { ann, bob, post1, post2, registerAnn } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 
 const inReplyTo = { postId: post2, authorId: bob };

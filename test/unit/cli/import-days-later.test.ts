@@ -9,7 +9,7 @@ import { newPostId } from '../../../src/network/model/post-id.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { startNode } from '../actors/actor-node.ts';
-import { deadlineIn } from '../actors/given.ts';
+import { deadlineIn } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 
 const users = limits.rememberedCommandsMin + 50;

@@ -7,7 +7,7 @@ import type { Answer } from '../../../src/actors/messages.ts';
 import { importNetwork } from '../../../src/operations/import/import-network.ts';
 import { tempDir } from '../../support/temp-dir.ts';
 import { startNode } from '../actors/actor-node.ts';
-import { deadlineIn } from '../actors/given.ts';
+import { deadlineIn } from '../../support/given.ts';
 import { decider } from '../../../src/network/commands.ts';
 
 test('an import does what it should, whatever ids users whose handles it takes have given to their commands', async () => {

@@ -1,12 +1,12 @@
 import { expect } from 'vitest';
-import type { Command, Rejection } from '../../../src/actors/decider.ts';
-import type { Deadline } from '../../../src/actors/messages.ts';
-import { clocksOf } from '../../../src/actors/messages.ts';
-import type { Clock } from '../../../src/platform/clock.ts';
-import type { UserEvent } from '../../../src/events/event-types.ts';
-import type { Handle, UserId } from '../../../src/events/ids.ts';
-import type { PostId } from '../../../src/network/model/post-id.ts';
-import { decider } from '../../../src/network/commands.ts';
+import type { Command, Rejection } from '../../src/actors/decider.ts';
+import type { Deadline } from '../../src/actors/messages.ts';
+import { clocksOf } from '../../src/actors/messages.ts';
+import type { Clock } from '../../src/platform/clock.ts';
+import type { UserEvent } from '../../src/events/event-types.ts';
+import type { Handle, UserId } from '../../src/events/ids.ts';
+import type { PostId } from '../../src/network/model/post-id.ts';
+import { decider } from '../../src/network/commands.ts';
 
 // People and things of which the tests tell.
 export const ann = '0a0a0a0a-0000-5000-8000-000000000001' as UserId;
