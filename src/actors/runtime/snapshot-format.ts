@@ -8,9 +8,9 @@ import type { ActorState, Decider } from '../decider.ts';
 // A SNAPSHOT: a checksum, a line of JSON, and packed sets. It is disposable: one that is not understood is ignored, and the stream is read.
 //
 // It holds every field of a user's state. A field that is undefined at first is a set of ids, and gets a part of its own. Any other stands in the JSON.
-// A snapshot of a version with other fields is ignored.
+// A snapshot that lacks a field is ignored.
 
-const formatNow = 2;
+const formatNow = 3;
 
 interface Header {
   readonly format: number;
@@ -20,15 +20,14 @@ interface Header {
   readonly version: number;
   readonly commit: number;
   readonly index: number;
-  /** Bytes of the parts that follow. */
+  /** The names of the sets. Features can be added in any order, so a set's position says nothing. */
+  readonly sets: readonly string[];
+  /** The length in bytes of each part that follows: the remembered commands, then the sets. */
   readonly parts: readonly number[];
 }
 
 const checksumBytes = 4;
 const lengthBytes = 4;
-
-/** The remembered commands stand behind so many sets, where released versions look for them. */
-const rememberedPart = 3;
 
 function fieldsOf(initial: ActorState) {
   const fields = Object.entries(initial).filter(([name]) => name !== 'userId');
@@ -44,9 +43,10 @@ export function encodeSnapshot(memory: ActorMemory, decider: Decider): Uint8Arra
   const { plainFields, setFields } = fieldsOf(decider.initial(memory.state.userId));
   const state = memory.state as unknown as Readonly<Record<string, IdSet | undefined>>;
   const remembered = memory.remembered.packed();
-  const parts = setFields
-    .map((name) => state[name]?.packed() ?? new Uint8Array())
-    .toSpliced(rememberedPart, 0, new Uint8Array(remembered.buffer, 0, remembered.byteLength));
+  const parts = [
+    new Uint8Array(remembered.buffer, 0, remembered.byteLength),
+    ...setFields.map((name) => state[name]?.packed() ?? new Uint8Array()),
+  ];
   const { version, position } = memory.head;
   const header: Header = {
     format: formatNow,
@@ -57,6 +57,7 @@ export function encodeSnapshot(memory: ActorMemory, decider: Decider): Uint8Arra
     version,
     commit: position.commit,
     index: position.index,
+    sets: setFields,
     parts: parts.map(({ length }) => length),
   };
   const text = Buffer.from(JSON.stringify(header));
@@ -76,14 +77,16 @@ export function decodeSnapshot(bytes: Uint8Array, userId: UserId, log: LogIdenti
   if (header.format !== formatNow || header.logId !== log.id || header.userId !== userId) return undefined;
   const initial = decider.initial(userId);
   const { plainFields, setFields } = fieldsOf(initial);
-  if (header.parts.length !== setFields.length + 1 || plainFields.some((name) => header[name] === undefined)) return undefined;
+  if (setFields.some((name) => !header.sets.includes(name)) || plainFields.some((name) => header[name] === undefined)) return undefined;
 
   let at = partsAt;
   // Copied, so that a set neither keeps the whole snapshot in memory nor stands at an odd address.
-  const parts = header.parts.map((length) => Uint8Array.from(buffer.subarray(at, (at += length))));
-  const [remembered] = parts.splice(Math.min(rememberedPart, setFields.length), 1);
+  const [remembered, ...parts] = header.parts.map((length) => Uint8Array.from(buffer.subarray(at, (at += length))));
   const plain = plainFields.map((name) => [name, header[name]]);
-  const sets = setFields.map((name, index) => [name, parts[index]!.length === 0 ? undefined : new IdSet(parts[index])]);
+  const sets = setFields.map((name) => {
+    const part = parts[header.sets.indexOf(name)]!;
+    return [name, part.length === 0 ? undefined : new IdSet(part)];
+  });
   return {
     state: Object.assign(initial, Object.fromEntries([...plain, ...sets])),
     remembered: new RememberedCommands(new Uint32Array(remembered!.buffer)),

@@ -147,6 +147,16 @@ describe('a snapshot is ignored', () => {
   });
 });
 
+test('a snapshot is read by the names of its sets, and ignored if it lacks one', async () => {
+  const log = await logOf([{ events: [annRegistered, { type: 'UserFollowed', followeeId: bob }] }]);
+  const bytes = encodeSnapshot(await recover(log, ann, decider), decider);
+  const fields = Object.entries(decider.initial(ann));
+  const readWith = (others: typeof fields) =>
+    decodeSnapshot(bytes, ann, log, { ...decider, initial: () => ({ ...Object.fromEntries(others), userId: ann }) });
+  expect(readWith(fields.toReversed())!.state).toEqual(readWith(fields)!.state);
+  expect(readWith([...fields, ['added', undefined]])).toBeUndefined();
+});
+
 test('an actor keeps one every so many events, and recovers from it', async () => {
   const node = await startNode({ limits: { snapshotEveryEvents: 10, activeActorsMax: 1 } });
   const user = await node.register('ann');
