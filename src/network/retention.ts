@@ -2,8 +2,9 @@ import type { GatewayServices } from '../gateway/context.ts';
 import { repeat } from '../platform/repeat.ts';
 import { live } from './model/live-schema.ts';
 import { deleteIdleApps } from './identity/oauth/idle-apps.ts';
-import { mailsState, allStateTables } from './state-tables.ts';
-import type { StateTable } from './state-tables.ts';
+import { mailsState } from './instance/mail/feature.ts';
+import { allStateTables } from './state-tables.ts';
+import type { StateTable } from './model/state-table.ts';
 
 // No event reaches the tables that are kept beside the log. So what has expired in them, or belongs to a deleted account, is deleted here.
 

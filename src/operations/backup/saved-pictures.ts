@@ -7,7 +7,7 @@ import { isMediaKey } from '../../media/store/media-store.ts';
 import type { MediaKey, MediaStore } from '../../media/store/media-store.ts';
 import { readFiles } from '../../media/store/read-files.ts';
 import { readUploads } from '../../network/instance/media/uploads.ts';
-import { uploadsState } from '../../network/state-tables.ts';
+import { uploadsState } from '../../network/instance/media/feature.ts';
 import type { Database } from '../../projections/postgres/database.ts';
 import type { JobContext } from '../../cli/control/server.ts';
 import { entryOf } from './archive.ts';

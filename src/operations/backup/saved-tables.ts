@@ -2,7 +2,8 @@ import { createReadStream } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { restSweeper } from '../../network/instance/media/uploads.ts';
 import { markStateRestored } from '../../network/state-loss.ts';
-import { sessionsState, allStateTables, uploadsState } from '../../network/state-tables.ts';
+import { sessionsState, allStateTables } from '../../network/state-tables.ts';
+import { uploadsState } from '../../network/instance/media/feature.ts';
 import type { Session } from '../../projections/postgres/database.ts';
 
 // Backups and copies keep the rows of the state tables in a file, one on each line with the name of its table. A line without a name is a session.

@@ -7,7 +7,7 @@ import { nameOfStore } from '../../media/store/address.ts';
 import type { StoreAddress } from '../../media/store/address.ts';
 import { variants } from '../../media/picture.ts';
 import { readFiles } from '../../media/store/read-files.ts';
-import { uploadsState } from '../../network/state-tables.ts';
+import { uploadsState } from '../../network/instance/media/feature.ts';
 import { readRows } from '../backup/saved-tables.ts';
 import { counted } from '../../cli/terminal/counted.ts';
 import type { CopyPlan, PartResult } from './plan.ts';

@@ -1,5 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
-import { allStateTables, uploadsState } from '../../network/state-tables.ts';
+import { allStateTables } from '../../network/state-tables.ts';
+import { uploadsState } from '../../network/instance/media/feature.ts';
 import type { SavedRow } from '../backup/saved-tables.ts';
 import type { Forgotten } from './forget.ts';
 

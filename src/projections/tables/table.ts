@@ -51,7 +51,7 @@ export interface Table<Columns extends ColumnTypes = ColumnTypes, Whole = Row, P
   readonly appendedByReplay?: boolean;
 }
 
-type ColumnTypes = Readonly<Record<string, string>>;
+export type ColumnTypes = Readonly<Record<string, string>>;
 type Value = string | number | boolean | null;
 export type Row = Readonly<Record<string, Value>>;
 
@@ -72,8 +72,10 @@ export interface EventAbout {
   readonly place: number;
 }
 
+export type TableDeclaration<Columns extends ColumnTypes> = Table<Columns, Filled<Columns>, Partial<Filled<Columns>>>;
+
 /** Gives the columns of a declaration their types. */
-export function table<const Columns extends ColumnTypes>(declared: Table<Columns, Filled<Columns>, Partial<Filled<Columns>>>): Table {
+export function table<const Columns extends ColumnTypes>(declared: TableDeclaration<Columns>): Table {
   return declared as unknown as Table;
 }
 

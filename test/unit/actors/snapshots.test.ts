@@ -148,8 +148,8 @@ describe('a snapshot is ignored', () => {
 });
 
 test('a snapshot is read by the names of its sets, and ignored if it lacks one', async () => {
-  const log = await logOf([{ events: [annRegistered, { type: 'UserFollowed', followeeId: bob }] }]);
-  const bytes = encodeSnapshot(await recover(log, ann, decider), decider);
+  const log = await logOf([{ events: [annRegistered, { type: 'UserFollowed', followeeId: bob }], pauseMs: 0 }]);
+  const bytes = await bytesOf(log);
   const fields = Object.entries(decider.initial(ann));
   const readWith = (others: typeof fields) =>
     decodeSnapshot(bytes, ann, log, { ...decider, initial: () => ({ ...Object.fromEntries(others), userId: ann }) });

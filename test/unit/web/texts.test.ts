@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { parseAst } from 'vite';
 import { expect, test } from 'vitest';
 import { apiError } from '../../../src/gateway/errors.ts';
-import { userErrorMessages } from '../../../src/network/model/user-errors.ts';
+import { userErrorMessages } from '../../../src/network/errors.ts';
 import { catalogue, translationsOf, translatorOf } from '../../../src/i18n/catalogue.ts';
 import { recognise } from '../../../src/i18n/recognise.ts';
 import type { Texts } from '../../../src/i18n/text.ts';

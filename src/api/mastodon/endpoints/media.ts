@@ -12,7 +12,7 @@ import type { Picture, Purpose } from '../../../network/model/picture.ts';
 import { wasUsed } from '../../../network/instance/media/uploads.ts';
 import { takeUpload } from '../../../network/instance/media/take-upload.ts';
 import { live } from '../../../network/model/live-schema.ts';
-import { userErrorMessages } from '../../../network/model/user-errors.ts';
+import { userErrorMessages } from '../../../network/errors.ts';
 import { attachmentOf, redraftAttachmentOf } from '../entities/attachment.ts';
 import { hexOfNumber, numberOfHex } from '../ids.ts';
 import { route } from '../route.ts';

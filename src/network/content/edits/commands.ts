@@ -75,4 +75,4 @@ const changes: Changes<EditsState> = {
   PostDeleted: (state, { postId }) => void delete state.editCounts?.[postId],
 };
 
-export const edits = { initial: { editCounts: null } as EditsState, rejections, commands: [editPost], changes } as const;
+export const editCommands = { initial: { editCounts: null } as EditsState, rejections, commands: [editPost], changes } as const;

@@ -48,4 +48,4 @@ const changes: Changes<PinsState> = {
   PostDeleted: (state, { postId }) => state.pins?.delete(postId),
 };
 
-export const pins = { initial: { pins: undefined } as PinsState, rejections, commands: [pinPost, unpinPost], changes } as const;
+export const pinCommands = { initial: { pins: undefined } as PinsState, rejections, commands: [pinPost, unpinPost], changes } as const;

@@ -1,7 +1,7 @@
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 
 /** The posts that people show at the top of their profiles. */
-export const pins = table({
+export const pins = readModelTable({
   name: 'pins',
   columns: { user_id: 'uuid not null', post_id: 'uuid not null', place: 'bigint not null' },
   key: ['user_id', 'post_id'],
@@ -10,4 +10,5 @@ export const pins = table({
     PostUnpinned: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
     PostDeleted: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
   },
+  onAccountDeletion: 'in-batches',
 });

@@ -53,7 +53,7 @@ const changes: Changes<PollsState> = {
   PollVoted: (state, { postId }) => (state.votedIn ??= new IdSet()).add(postId),
 };
 
-export const polls = {
+export const pollCommands = {
   initial: { openPolls: undefined, votedIn: undefined } as PollsState,
   rejections,
   commands: [vote, endPoll],

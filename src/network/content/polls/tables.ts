@@ -1,10 +1,10 @@
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { rowsIfPostHas } from '../posts/events.ts';
 import { wasDeleted } from '../../identity/accounts/absences.ts';
 import { pollBefore, pollVersions } from './versions.ts';
 
 /** When polls end. What they ask stands in the row of their post. */
-const polls = table({
+const polls = readModelTable({
   name: 'polls',
   columns: {
     post_id: 'uuid not null',
@@ -31,10 +31,11 @@ const polls = table({
     PostEdited: ({ postId, details }) => (details?.poll ? { post_id: postId, ends_at: details.poll.endsAt } : []),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  onAccountDeletion: 'in-batches',
 });
 
 /** Those that count: by their time in the log, and by their place, so that a result which was told stands whatever clocks say. */
-const votes = table({
+const votes = readModelTable({
   name: 'votes',
   columns: {
     post_id: 'uuid not null',
@@ -57,7 +58,8 @@ const votes = table({
   unless: `not exists (select from schema.polls where polls.post_id = new.post_id
     and new.voted_at < (${pollBefore('schema', 'new')} -> 'endsAt')::bigint
     and (ended is null or new.place < ended) and not ${wasDeleted('polls.author_id')})`,
-  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }), AccountDeleted: (_, { user }) => ({ user_id: user }) },
+  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
 export const pollTables = [polls, pollVersions, votes];

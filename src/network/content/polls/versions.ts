@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { rowsIfPostHas } from '../posts/events.ts';
 import type { PostContent } from '../posts/events.ts';
 
@@ -10,7 +10,7 @@ const versionOf = ({ postId, text, details }: PostContent) => ({
 });
 
 /** Every version of each post with a poll. Votes are judged by the version at their place in the log, so batch boundaries do not matter. */
-export const pollVersions = table({
+export const pollVersions = readModelTable({
   name: 'poll_versions',
   columns: {
     post_id: 'uuid not null',
@@ -24,6 +24,7 @@ export const pollVersions = table({
   addedBy: { PostCreated: rowsIfPostHas(['poll'], versionOf), PostEdited: versionOf },
   unless: 'not exists (select from schema.polls where polls.post_id = new.post_id)',
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  onAccountDeletion: 'in-batches',
 });
 
 /** SQL of the poll, as jsonb, just before `row`, which has the columns `post_id` and `place`. */

@@ -194,7 +194,7 @@ const changes: Changes<PostsState> = {
   },
 };
 
-export const posts = {
+export const postCommands = {
   initial: { posts: undefined, deletedPosts: undefined } as PostsState,
   rejections,
   commands: [createPost, importPost, deletePost],

@@ -1,4 +1,4 @@
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { faces } from '../../identity/accounts/events.ts';
 import { createdAtOf, isOpen, isPublic } from './events.ts';
 import type { PostContent } from './events.ts';
@@ -7,7 +7,7 @@ import { changedHandles } from '../edits/events.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 
 /** What people have written and not deleted. */
-export const posts = table({
+export const posts = readModelTable({
   name: 'posts',
   columns: {
     id: 'uuid not null',
@@ -89,22 +89,24 @@ export const posts = table({
   },
   countedIn: { 'users.post_count': 'author_id' },
   appendedByReplay: true,
+  onAccountDeletion: 'in-batches',
 });
 
 /** When the history post at a place was written. A row outlives its post, so that a cursor stays valid. */
-export const historyDates = table({
+export const historyDates = readModelTable({
   name: 'history_dates',
   columns: { place: 'bigint not null', created_at: 'bigint not null' },
   key: ['place'],
   addedBy: { PostCreated: ({ postId, history }, { time }) => (history ? { created_at: createdAtOf(postId, history, time) } : []) },
   appendedByReplay: true,
+  onAccountDeletion: { keepBecause: 'it names no user' },
 });
 
 const picturesOf = ({ postId, details }: PostContent, { user }: EventAbout) =>
   details?.media?.map(({ id }) => ({ id, ended: null, owner: user, shown_by: postId, purpose: 'post', open: isOpen(details) })) ?? [];
 
 /** Which post or profile shows a picture, or once did. It decides who gets the files, and when they go. */
-export const pictureUses = table({
+export const pictureUses = readModelTable({
   name: 'picture_uses',
   columns: {
     id: 'text collate "C" not null',
@@ -136,13 +138,14 @@ export const pictureUses = table({
     AccountDeleted: (_, { user }) => [{ shown_by: user }, { owner: user, purpose: 'message' }],
   },
   keepsRemovedIn: 'ended',
+  onAccountDeletion: 'by-feature',
 });
 
 const hashtagsOf = ({ postId, text, details }: PostContent) =>
   isPublic(details) ? entitiesOf(text).hashtags.map(({ key }) => ({ tag: key, post_id: postId })) : [];
 
 /** Hashtags of public posts. Unlisted posts and history appear in no hashtag timeline. */
-export const hashtags = table({
+export const hashtags = readModelTable({
   name: 'hashtags',
   columns: {
     tag: 'text collate "C" not null',
@@ -157,6 +160,7 @@ export const hashtags = table({
   completedAfterLoad: 'place in (select place from schema.post_edits)',
   removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
+  onAccountDeletion: 'in-batches',
 });
 
 const mentionsOf = ({ postId, text }: PostContent) =>
@@ -165,7 +169,7 @@ const mentionsOf = ({ postId, text }: PostContent) =>
 const newMentionsOf = (post: PostContent) => mentionsOf(post).map((mention) => ({ silent: post.history !== undefined, ...mention }));
 
 /** Who is mentioned in which post, by handle, if the user existed by then. */
-export const mentions = table({
+export const mentions = readModelTable({
   name: 'mentions',
   columns: {
     post_id: 'uuid not null',
@@ -190,4 +194,5 @@ export const mentions = table({
     PostDeleted: ({ postId }) => ({ post_id: postId }),
   },
   appendedByReplay: true,
+  onAccountDeletion: 'in-batches',
 });

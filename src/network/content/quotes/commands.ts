@@ -29,7 +29,7 @@ const revokeQuote: CommandEntry<RevokeQuote, QuotesState & PostsState, 'not-quot
 
 const changes: Changes<QuotesState> = { QuoteRevoked: (state, { postId }) => (state.revokedQuotes ??= new IdSet()).add(postId) };
 
-export const quotes = {
+export const quoteCommands = {
   initial: { revokedQuotes: undefined } as QuotesState,
   rejections: ['not-quoted'],
   commands: [revokeQuote],

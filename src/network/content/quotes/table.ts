@@ -1,8 +1,8 @@
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { rowsIfPostHas } from '../posts/events.ts';
 
 /** Quotes that are not revoked, also of posts that are gone. */
-export const quotes = table({
+export const quotes = readModelTable({
   name: 'quotes',
   columns: {
     post_id: 'uuid not null',
@@ -22,4 +22,5 @@ export const quotes = table({
     })),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }), QuoteRevoked: ({ postId }) => ({ post_id: postId }) },
+  onAccountDeletion: 'in-batches',
 });

@@ -34,7 +34,7 @@ function reaction<const Type extends ReactionType>(
   };
 }
 
-export const reactions = {
+export const reactionCommands = {
   initial: {},
   rejections: [],
   commands: [

@@ -1,4 +1,4 @@
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { wasDeleted } from '../../identity/accounts/absences.ts';
 
 // What users did with posts that are still there. What comes after the end of a post adds nothing.
@@ -11,7 +11,7 @@ const columns = {
 } as const;
 const thePostIsGone = `not exists (select from schema.posts where posts.id = new.post_id and not ${wasDeleted('posts.author_id')})`;
 
-export const likes = table({
+export const likes = readModelTable({
   name: 'likes',
   columns,
   key: ['user_id', 'post_id'],
@@ -23,10 +23,11 @@ export const likes = table({
     PostDeleted: ({ postId }) => ({ post_id: postId }),
   },
   countedIn: { 'posts.like_count': 'post_id' },
+  onAccountDeletion: 'in-batches',
 });
 
 /** Each stands in timelines as an entry of its own. */
-export const reposts = table({
+export const reposts = readModelTable({
   name: 'reposts',
   columns,
   key: ['user_id', 'post_id'],
@@ -40,9 +41,10 @@ export const reposts = table({
     PostDeleted: ({ postId }) => ({ post_id: postId }),
   },
   countedIn: { 'posts.repost_count': 'post_id' },
+  onAccountDeletion: 'in-batches',
 });
 
-export const bookmarks = table({
+export const bookmarks = readModelTable({
   name: 'bookmarks',
   columns,
   key: ['user_id', 'post_id'],
@@ -53,4 +55,5 @@ export const bookmarks = table({
     BookmarkRemoved: ({ postId }, { user }) => ({ user_id: user, post_id: postId }),
     PostDeleted: ({ postId }) => ({ post_id: postId }),
   },
+  onAccountDeletion: 'in-batches',
 });

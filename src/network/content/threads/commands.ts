@@ -45,7 +45,7 @@ function recording<const Type extends string>(
   };
 }
 
-export const threads = {
+export const threadCommands = {
   initial: {},
   rejections,
   commands: [

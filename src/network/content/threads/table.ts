@@ -1,8 +1,8 @@
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { isOpen, rowsIfPostHas } from '../posts/events.ts';
 
 /** Which post answers which; the parent may be gone. */
-export const replies = table({
+export const replies = readModelTable({
   name: 'replies',
   columns: {
     post_id: 'uuid not null',
@@ -17,10 +17,11 @@ export const replies = table({
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
   countedIn: { 'posts.reply_count': 'parent_id' },
+  onAccountDeletion: 'in-batches',
 });
 
 /** The shape of threads. It names no person and has no text, and stays when posts go: so what hangs below them keeps its place. */
-const threadLinks = table({
+const threadLinks = readModelTable({
   name: 'thread_links',
   columns: {
     post_id: 'uuid not null',
@@ -54,10 +55,11 @@ const threadLinks = table({
         from linked, jsonb_to_recordset((select by_parent from answers) -> linked.post_id::text) as answer (post_id uuid, place bigint, closed boolean)
         where answer.place > linked.place)
     select * from linked`,
+  onAccountDeletion: { keepBecause: 'it names no user' },
 });
 
 /** Who may answer in a thread from a place of the log on. Without a row: everybody. */
-const answerRules = table({
+const answerRules = readModelTable({
   name: 'answer_rules',
   columns: { thread_id: 'uuid not null', place: 'bigint not null', starter: 'uuid not null', rule: 'text not null' },
   key: ['thread_id', 'place'],
@@ -66,10 +68,11 @@ const answerRules = table({
     AnswerRuleChanged: ({ postId, rule }, { user }) => ({ thread_id: postId, starter: user, rule }),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ thread_id: postId }) },
+  onAccountDeletion: 'in-batches',
 });
 
 /** What somebody said last of an answer below their post. */
-const hiddenAnswers = table({
+const hiddenAnswers = readModelTable({
   name: 'hidden_answers',
   columns: { post_id: 'uuid not null', user_id: 'uuid not null', place: 'bigint not null', hides: 'boolean not null' },
   key: ['post_id', 'user_id'],
@@ -82,19 +85,19 @@ const hiddenAnswers = table({
     AnswerHidden: ({ postId }, { user }) => ({ post_id: postId, user_id: user }),
     AnswerUnhidden: ({ postId }, { user }) => ({ post_id: postId, user_id: user }),
     PostDeleted: ({ postId }) => ({ post_id: postId }),
-    AccountDeleted: (_, { user }) => ({ user_id: user }),
   },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-const leftThreads = table({
+const leftThreads = readModelTable({
   name: 'left_threads',
   columns: { user_id: 'uuid not null', thread_id: 'uuid not null', place: 'bigint not null' },
   key: ['user_id', 'thread_id'],
   addedBy: { ThreadLeft: ({ postId }, { user }) => ({ user_id: user, thread_id: postId }) },
   removedBy: {
     ThreadRejoined: ({ postId }, { user }) => ({ user_id: user, thread_id: postId }),
-    AccountDeleted: (_, { user }) => ({ user_id: user }),
   },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
 export const threadTables = [threadLinks, answerRules, hiddenAnswers, leftThreads];

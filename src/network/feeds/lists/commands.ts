@@ -117,7 +117,7 @@ const changes: Changes<ListsState> = {
   UserBlocked: (state, { blockedId }) => takeOut(blockedId, Object.values(state.lists ?? {})),
 };
 
-export const lists = {
+export const listCommands = {
   initial: { lists: null } as ListsState,
   rejections,
   commands: [createList, renameList, setReplyPolicy, deleteList, addToList, removeFromList],

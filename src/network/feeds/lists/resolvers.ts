@@ -15,7 +15,7 @@ import type { Context } from '../../model/context.ts';
 import { withoutMutedWords } from '../../graph/filters/muted-words.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
-import { userErrorMessages } from '../../model/user-errors.ts';
+import { userErrorMessages } from '../../errors.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
 import { postEdge } from '../../model/edges.ts';
 import { parseListId, parseListTitle } from './events.ts';

@@ -1,8 +1,8 @@
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { wasDeleted } from '../../identity/accounts/absences.ts';
 import { defaultReplyPolicy } from './events.ts';
 
-const lists = table({
+const lists = readModelTable({
   name: 'lists',
   columns: {
     owner_id: 'uuid not null',
@@ -19,12 +19,12 @@ const lists = table({
   },
   removedBy: {
     ListDeleted: ({ listId }, { user }) => ({ owner_id: user, id: listId }),
-    AccountDeleted: (_, { user }) => ({ owner_id: user }),
   },
+  onAccountDeletion: { deleteBy: ['owner_id'] },
 });
 
 /** Where the member has ended the follow, the row stays as the owner's actor has it, and counts no more: see `membersOf`. */
-const listMembers = table({
+const listMembers = readModelTable({
   name: 'list_members',
   columns: { owner_id: 'uuid not null', list_id: 'uuid not null', member_id: 'uuid not null', place: 'bigint not null' },
   key: ['owner_id', 'list_id', 'member_id'],
@@ -36,8 +36,8 @@ const listMembers = table({
     ListDeleted: ({ listId }, { user }) => ({ owner_id: user, list_id: listId }),
     UserUnfollowed: ({ followeeId }, { user }) => ({ owner_id: user, member_id: followeeId }),
     UserBlocked: ({ blockedId }, { user }) => ({ owner_id: user, member_id: blockedId }),
-    AccountDeleted: (_, { user }) => [{ owner_id: user }, { member_id: user }],
   },
+  onAccountDeletion: { deleteBy: ['owner_id', 'member_id'] },
 });
 
 export const listTables = [lists, listMembers];

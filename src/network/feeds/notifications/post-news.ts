@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { placeText } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import type { EventAbout } from '../../../projections/tables/table.ts';
 import { live } from '../../model/live-schema.ts';
 import { rewordingsOf } from '../../content/polls/versions.ts';
@@ -21,7 +21,7 @@ const toAll =
   });
 
 /** Who reposted or quoted a post is told of its next edit; who voted in a poll, and its author, of its end. */
-export const postNews = table({
+export const postNews = readModelTable({
   name: 'post_news',
   columns: {
     post_id: 'uuid not null',
@@ -52,10 +52,10 @@ export const postNews = table({
     PostDeleted: ({ postId }) => [{ post_id: postId }, { cause: postId }],
     QuoteRevoked: ({ postId }) => ({ cause: postId }),
     RepostUndone: ({ postId }, { user }) => ({ post_id: postId, recipient: user, cause: 'repost' }),
-    AccountDeleted: (_, { user }) => ({ recipient: user }),
   },
   appendedByReplay: true,
   completedAfterLoad: 'true',
+  onAccountDeletion: { deleteBy: ['recipient'] },
 });
 
 /** Whom the event at a position may tell of a post. */

@@ -1,11 +1,11 @@
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { live } from '../../model/live-schema.ts';
 
 // Following someone again reuses the first notification, so that nobody can pester a user by following and unfollowing. A request needs a decision, though.
 // It is therefore a new notification if an earlier request was accepted, or if the account has become private since the first follow.
 
 /** Where users ended their own follows or requests. One of these events precedes every repeated follow, even after the follower was removed. */
-export const unfollows = table({
+export const unfollows = readModelTable({
   name: 'unfollows',
   columns: { follower: 'uuid not null', followee: 'uuid not null', place: 'bigint not null' },
   key: ['follower', 'followee', 'place'],
@@ -13,8 +13,8 @@ export const unfollows = table({
     UserUnfollowed: ({ followeeId }, { user }) => ({ follower: user, followee: followeeId }),
     UserBlocked: ({ blockedId }, { user }) => ({ follower: user, followee: blockedId }),
   },
-  removedBy: { AccountDeleted: (_, { user }) => ({ follower: user }) },
   appendedByReplay: true,
+  onAccountDeletion: { deleteBy: ['follower'] },
 });
 
 /** SQL over a row `request` of `follow_requests`: does it replace the first notification? After a second unfollow it no longer does. */

@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { othersToldOf, rowsIfPostHas } from '../../content/posts/events.ts';
 import { wasDeleted } from '../../identity/accounts/absences.ts';
 
@@ -9,7 +9,7 @@ const notified = (recipient: UserId, kind: string, actor: UserId, about: string)
  * What users are told that others did. Nobody is told twice of the same like, repost or follow: when it is undone its row stays, marked as
  * undone, and when it is done again the row counts again, at its old place. Mentions stand in a table of their own, by handle.
  */
-export const notifications = table({
+export const notifications = readModelTable({
   name: 'notifications',
   columns: {
     recipient: 'uuid not null',
@@ -60,6 +60,7 @@ export const notifications = table({
     RepostUndone: ({ postId, authorId }, { user }) => ({ undone: true, ...notified(authorId, 'REPOST', user, postId) }),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ about: postId }) },
+  onAccountDeletion: 'in-batches',
 });
 
 function followsBetween(one: UserId, other: UserId) {

@@ -1,4 +1,4 @@
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import type { EventAbout } from '../../../projections/tables/table.ts';
 import { createdAtOf, isPublic } from '../../content/posts/events.ts';
 import { timeOfPost } from '../../model/post-id.ts';
@@ -29,7 +29,7 @@ const termColumns = {
 export const termsOfPost = '(words || poll_words || fixed_terms)';
 
 /** Public posts. An unlisted one is not found. */
-export const postWords = table({
+export const postWords = readModelTable({
   name: 'post_words',
   columns: {
     post_id: 'uuid not null',
@@ -42,10 +42,11 @@ export const postWords = table({
   changedBy: { PostEdited: editableWords },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
+  onAccountDeletion: 'in-batches',
 });
 
 /** The same for imported history, which is found after all other posts and ordered by the time it was written. */
-export const historyWords = table({
+export const historyWords = readModelTable({
   name: 'history_words',
   columns: { post_id: 'uuid not null', place: 'bigint not null', created_at: 'bigint not null', ...termColumns },
   key: ['post_id'],
@@ -59,6 +60,7 @@ export const historyWords = table({
   changedBy: { PostEdited: editableWords },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
+  onAccountDeletion: 'in-batches',
 });
 
 /** SQL of what to match with the beginnings of words. PostgreSQL adds nothing of a language to it. */
@@ -67,7 +69,7 @@ export const wordsOfUser = 'array_to_tsvector(handle_words || name_words)';
 /** SQL of the first one and two letters of each word. Too many words begin so to read them all. */
 export const initialsOfUser = '((handle_words || name_words)::varchar(1)[]::text[] || (handle_words || name_words)::varchar(2)[]::text[])';
 
-export const userWords = table({
+export const userWords = readModelTable({
   name: 'user_words',
   columns: {
     user_id: 'uuid not null',
@@ -89,6 +91,7 @@ export const userWords = table({
     AccountDeleted: (_, { user }) => ({ user_id: user, name_words: '' }),
     ProfileChanged: ({ name }, { user }) => (name === undefined ? [] : { user_id: user, name_words: partsOfName(name).join(' ') }),
   },
+  onAccountDeletion: 'by-feature',
 });
 
 /** The columns that an edit changes. It has the poll only if that has changed. */

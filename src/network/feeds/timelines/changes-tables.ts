@@ -1,9 +1,9 @@
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 
 // What clients that resume have missed besides new entries. The other tables forget what has ended.
 
 /** Every entry that has ever stood in timelines: a post, or a repost. It has no text, and stays when it has ended. */
-export const entries = table({
+export const entries = readModelTable({
   name: 'entries',
   columns: {
     post_id: 'uuid not null',
@@ -29,10 +29,11 @@ export const entries = table({
   },
   keepsRemovedIn: 'ended',
   appendedByReplay: true,
+  onAccountDeletion: 'in-batches',
 });
 
 /** Where a user has ended a follow, block or mute, was unblocked, accepted or removed, or has changed muted words. The beginnings stand in the tables of each. */
-export const endedRelations = table({
+export const endedRelations = readModelTable({
   name: 'ended_relations',
   columns: {
     user_id: 'uuid not null',
@@ -54,10 +55,11 @@ export const endedRelations = table({
     UserUnmuted: (_, { user }) => ({ user_id: user }),
   },
   appendedByReplay: true,
+  onAccountDeletion: { keepBecause: 'it holds only log positions' },
 });
 
 /** Where accounts went, came back or were limited. Then what everybody sees may be another. */
-export const accountChanges = table({
+export const accountChanges = readModelTable({
   name: 'account_changes',
   columns: {
     user_id: 'uuid not null',
@@ -72,4 +74,5 @@ export const accountChanges = table({
     AccountRestored: (_, { user }) => ({ user_id: user }),
   },
   appendedByReplay: true,
+  onAccountDeletion: { keepBecause: 'resumed subscriptions must learn of the deletion' },
 });

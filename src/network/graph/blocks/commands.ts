@@ -91,7 +91,7 @@ const changes: Changes<BlocksState & FollowState> = {
   },
 };
 
-export const blocks = {
+export const blockCommands = {
   initial: { blocked: undefined, muteEnds: null } as BlocksState,
   rejections,
   commands: [blockUser, unblockUser, muteUser, unmuteUser],

@@ -1,8 +1,8 @@
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { wasDeleted } from '../../identity/accounts/absences.ts';
 
 /** Who blocks whom, while it lasts. */
-export const blocks = table({
+export const blocks = readModelTable({
   name: 'blocks',
   columns: {
     blocker: 'uuid not null',
@@ -18,10 +18,11 @@ export const blocks = table({
   removedBy: {
     UserUnblocked: ({ blockedId }, { user }) => ({ blocker: user, blocked: blockedId }),
   },
+  onAccountDeletion: 'in-batches',
 });
 
 /** Who mutes whom, while it lasts. */
-export const mutes = table({
+export const mutes = readModelTable({
   name: 'mutes',
   columns: {
     muter: 'uuid not null',
@@ -37,10 +38,11 @@ export const mutes = table({
   removedBy: {
     UserUnmuted: ({ mutedId }, { user }) => ({ muter: user, muted: mutedId }),
   },
+  onAccountDeletion: 'in-batches',
 });
 
 /** Of mutes for a time. */
-export const muteEnds = table({
+export const muteEnds = readModelTable({
   name: 'mute_ends',
   columns: {
     muter: 'uuid not null',
@@ -57,4 +59,5 @@ export const muteEnds = table({
     UserMuted: ({ mutedId }, { user }) => ({ muter: user, muted: mutedId }),
     UserUnmuted: ({ mutedId }, { user }) => ({ muter: user, muted: mutedId }),
   },
+  onAccountDeletion: 'in-batches',
 });

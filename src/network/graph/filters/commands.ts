@@ -50,7 +50,7 @@ const changes: Changes<MutedWordsState> = {
   WordUnmuted: (state, { word }) => delete state.mutedWords?.[keyOf(word)],
 };
 
-export const wordMutes = {
+export const wordMuteCommands = {
   initial: { mutedWords: null } as MutedWordsState,
   rejections,
   commands: [muteWord, unmuteWord],

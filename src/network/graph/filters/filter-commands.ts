@@ -104,7 +104,7 @@ const changes: Changes<FiltersState> = {
   FilterKeywordRemoved: (state, { filterId, id }) => (state.filters![filterId] = state.filters![filterId]!.filter((each) => each !== id)),
 };
 
-export const filters = {
+export const filterCommands = {
   initial: { filters: null } as FiltersState,
   rejections,
   commands: [createFilter, updateFilter, deleteFilter],

@@ -1,11 +1,11 @@
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import type { EventAbout } from '../../../projections/tables/table.ts';
 import { rowsIfPostHas } from '../../content/posts/events.ts';
 import type { PostContent } from '../../content/posts/events.ts';
 import type { FilterKeywordSaved, FilterSaved } from './events.ts';
 import { patternOf, patternOfKeyword, patternOfPost } from './patterns.ts';
 
-const mutedWords = table({
+const mutedWords = readModelTable({
   name: 'muted_words',
   columns: {
     user_id: 'uuid not null',
@@ -21,11 +21,11 @@ const mutedWords = table({
   removedBy: {
     WordMuted: ({ word }, { user }) => ({ user_id: user, pattern: patternOf(word) }),
     WordUnmuted: ({ word }, { user }) => ({ user_id: user, pattern: patternOf(word) }),
-    AccountDeleted: (_, { user }) => ({ user_id: user }),
   },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-const filters = table({
+const filters = readModelTable({
   name: 'filters',
   columns: {
     user_id: 'uuid not null',
@@ -42,15 +42,15 @@ const filters = table({
   changedBy: { FilterSaved: filterRow },
   removedBy: {
     FilterDeleted: ({ filterId }, { user }) => ({ user_id: user, id: filterId }),
-    AccountDeleted: (_, { user }) => ({ user_id: user }),
   },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
 function filterRow({ filterId, title, action, contexts, expiresAt }: FilterSaved, { user }: EventAbout) {
   return { user_id: user, id: filterId, title, action, contexts: contexts.join(' '), expires_at: expiresAt };
 }
 
-const filterKeywords = table({
+const filterKeywords = readModelTable({
   name: 'filter_keywords',
   columns: {
     user_id: 'uuid not null',
@@ -67,8 +67,8 @@ const filterKeywords = table({
   removedBy: {
     FilterKeywordRemoved: ({ filterId, id }, { user }) => ({ user_id: user, filter_id: filterId, id }),
     FilterDeleted: ({ filterId }, { user }) => ({ user_id: user, filter_id: filterId }),
-    AccountDeleted: (_, { user }) => ({ user_id: user }),
   },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
 function keywordRow({ filterId, id, keyword, wholeWord }: FilterKeywordSaved, { user }: EventAbout) {
@@ -76,7 +76,7 @@ function keywordRow({ filterId, id, keyword, wholeWord }: FilterKeywordSaved, { 
 }
 
 /** Of posts that tell somebody, so that SQL leaves muted ones out of notifications and their count. A plain post has no row. */
-const postPatterns = table({
+const postPatterns = readModelTable({
   name: 'post_patterns',
   columns: { post_id: 'uuid not null', place: 'bigint not null', pattern: 'text collate "C" not null' },
   key: ['post_id'],
@@ -89,19 +89,21 @@ const postPatterns = table({
   },
   removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
   appendedByReplay: true,
+  onAccountDeletion: 'in-batches',
 });
 
 const pollPatternOf = ({ postId, details }: PostContent) =>
   details?.poll ? { post_id: postId, pattern: patternOfPost({ text: '', poll: details.poll }) } : [];
 
 /** Poll options have their own row, because an edit repeats them only if it changes them. */
-const pollPatterns = table({
+const pollPatterns = readModelTable({
   name: 'poll_patterns',
   columns: { post_id: 'uuid not null', place: 'bigint not null', pattern: 'text collate "C" not null' },
   key: ['post_id'],
   addedBy: { PostCreated: pollPatternOf },
   changedBy: { PostEdited: pollPatternOf },
   removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  onAccountDeletion: 'in-batches',
 });
 
 export const filterTables = [mutedWords, filters, filterKeywords, postPatterns, pollPatterns];

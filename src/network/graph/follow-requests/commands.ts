@@ -39,7 +39,7 @@ const changes: Changes<LockState> = {
   AccountUnlocked: (state) => (state.locked = false),
 };
 
-export const locks = {
+export const lockCommands = {
   initial: { locked: false } as LockState,
   rejections: [],
   commands: [changeLock, aboutFollower('AcceptFollower', 'FollowerAccepted'), aboutFollower('RemoveFollower', 'FollowerRemoved')],

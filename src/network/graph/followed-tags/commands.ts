@@ -46,7 +46,7 @@ const changes: Changes<TagsState> = {
   TagUnfollowed: (state, { tag }) => delete state.followedTags?.[hashOf(tag)],
 };
 
-export const followedTags = {
+export const followedTagCommands = {
   initial: { followedTags: null } as TagsState,
   rejections,
   commands: [followTag, unfollowTag],

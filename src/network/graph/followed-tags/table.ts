@@ -1,14 +1,14 @@
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { keyOfTag } from './events.ts';
 
 /** `tag` is the key, as in `hashtags`. How their posts come home stands in `timelines/home.ts`. */
-export const followedTags = table({
+export const followedTags = readModelTable({
   name: 'followed_tags',
   columns: { user_id: 'uuid not null', tag: 'text collate "C" not null', place: 'bigint not null', name: 'text not null' },
   key: ['user_id', 'tag'],
   addedBy: { TagFollowed: ({ tag }, { user }) => ({ user_id: user, tag: keyOfTag(tag), name: tag }) },
   removedBy: {
     TagUnfollowed: ({ tag }, { user }) => ({ user_id: user, tag: keyOfTag(tag) }),
-    AccountDeleted: (_, { user }) => ({ user_id: user }),
   },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });

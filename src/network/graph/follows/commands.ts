@@ -68,7 +68,7 @@ const changes: Changes<FollowState> = {
   },
 };
 
-export const follows = {
+export const followCommands = {
   initial: { followees: undefined } as FollowState,
   rejections,
   commands: [followUser, unfollowUser],

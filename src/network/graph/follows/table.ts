@@ -1,9 +1,9 @@
 import type { UserId } from '../../../events/ids.ts';
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { wasDeleted } from '../../identity/accounts/absences.ts';
 
 /** Who follows whom. A block ends the follows between the two, and while it lasts no other begins. What has to wait stands in `locks/tables.ts`. */
-export const follows = table({
+export const follows = readModelTable({
   name: 'follows',
   columns: {
     follower: 'uuid not null',
@@ -34,6 +34,7 @@ export const follows = table({
   },
   countedIn: { 'users.follower_count': 'followee', 'users.following_count': 'follower' },
   appendedByReplay: true,
+  onAccountDeletion: 'in-batches',
 });
 
 function between(one: UserId, other: UserId) {

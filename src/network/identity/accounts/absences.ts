@@ -1,7 +1,7 @@
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 
 /** Whom nobody sees: users who are suspended, or whose account is deleted. */
-export const absences = table({
+export const absences = readModelTable({
   name: 'absences',
   columns: {
     user_id: 'uuid not null',
@@ -20,6 +20,7 @@ export const absences = table({
     // Of one that was suspended before.
     AccountDeleted: (_, { user }) => ({ user_id: user }),
   },
+  onAccountDeletion: 'by-feature',
 });
 
 /** SQL for the `unless` of a table: was the account deleted before the row came? `user`: SQL of its id, with its table. */

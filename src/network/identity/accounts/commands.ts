@@ -189,7 +189,7 @@ const changes: Changes<AccountState> = {
   },
 };
 
-export const account = {
+export const accountCommands = {
   initial: { registered: false, standing: 'active' } as AccountState,
   rejections,
   commands: [registerUser, updateProfile, changeFaces, changePassword, endSessions, deleteAccount, suspendAccount, restoreAccount],

@@ -1,9 +1,9 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import type { EventAbout } from '../../../projections/tables/table.ts';
 
 /** Everybody who has registered. */
-export const users = table({
+export const users = readModelTable({
   name: 'users',
   columns: {
     id: 'uuid not null',
@@ -61,6 +61,7 @@ export const users = table({
       ...(header !== undefined && { header: header && JSON.stringify(header) }),
     }),
   },
+  onAccountDeletion: 'by-feature',
 });
 
 function withoutSessions({ user, place }: EventAbout) {
@@ -70,12 +71,13 @@ function withoutSessions({ user, place }: EventAbout) {
 /** For tables whose rows go by their user. */
 export const rowsOfUser = (_: unknown, { user }: EventAbout) => ({ user_id: user });
 
-export const recoveryCodes = table({
+export const recoveryCodes = readModelTable({
   name: 'recovery_codes',
   columns: { user_id: 'uuid not null', place: 'bigint not null', made_at: 'bigint not null', code_hash: 'text not null' },
   key: ['user_id'],
   addedBy: { RecoveryCodeMade: ({ codeHash }, { user, time }) => ({ user_id: user, made_at: time, code_hash: codeHash }) },
-  removedBy: { RecoveryCodeMade: rowsOfUser, RecoveryCodeUsed: rowsOfUser, AccountDeleted: rowsOfUser },
+  removedBy: { RecoveryCodeMade: rowsOfUser, RecoveryCodeUsed: rowsOfUser },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
 export const proofsOfSessions: StateTableSql = {

@@ -110,7 +110,7 @@ const changes: Changes<WaysState> = {
   RecoveryCodeUsed: (state) => void (state.recoveryCode = null),
 };
 
-export const waysIn = {
+export const waysInCommands = {
   initial: { hasPassword: false, passkeys: [], hasIdentity: false, recoveryCode: null } as WaysState,
   rejections,
   commands: [removePassword, makeRecoveryCode, recoverAccount, resetWaysIn],

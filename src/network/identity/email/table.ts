@@ -78,3 +78,11 @@ export async function setEstablished(session: Session, userId: UserId, isEstabli
 export async function storeLanguage(session: Session, userId: UserId, language: Language): Promise<void> {
   await session.query({ text: 'update starling.addresses set language = $2 where user_id = $1', values: [userId, language] });
 }
+
+/** Rows from earlier releases and their backups have null here, and stay valid. */
+export const addressTrustColumn: StateTableSql = {
+  name: 'trust in email addresses',
+  schema: 'starling',
+  sql: `
+    alter table starling.addresses add column if not exists trusted_since timestamptz`,
+};

@@ -31,7 +31,7 @@ const changes: Changes<WaysState> = {
   IdentityUnlinked: (state) => void (state.hasIdentity = false),
 };
 
-export const identities = {
+export const identityCommands = {
   initial: { hasIdentity: false } as Pick<WaysState, 'hasIdentity'>,
   rejections: [],
   commands: [linkIdentity, unlinkIdentity],

@@ -1,17 +1,18 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { rowsOfUser } from '../accounts/table.ts';
 import { live } from '../../model/live-schema.ts';
 
 /** Who people are at the identity provider. */
-export const identities = table({
+export const identities = readModelTable({
   name: 'identities',
   columns: { user_id: 'uuid not null', place: 'bigint not null', identity: 'text collate "C" not null' },
   key: ['user_id'],
   indexes: { identities_by_identity: '(identity)' },
   addedBy: { IdentityLinked: ({ identity }, { user }) => ({ user_id: user, identity }) },
-  removedBy: { IdentityLinked: rowsOfUser, IdentityUnlinked: rowsOfUser, AccountDeleted: rowsOfUser },
+  removedBy: { IdentityLinked: rowsOfUser, IdentityUnlinked: rowsOfUser },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
 /** Earlier releases could link one identity to several accounts. The first in the log owns it. */

@@ -45,7 +45,7 @@ const changes: Changes<WaysState> = {
   PasskeyRemoved: (state, { keyId }) => void (state.passkeys = state.passkeys.filter((id) => id !== keyId)),
 };
 
-export const passkeys = {
+export const passkeyCommands = {
   initial: { passkeys: [] } as Pick<WaysState, 'passkeys'>,
   rejections: ['too-many-passkeys'],
   commands: [addPasskey, removePasskey],

@@ -1,11 +1,10 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { table } from '../../../projections/tables/table.ts';
-import { rowsOfUser } from '../accounts/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Passkey } from './events.ts';
 
-export const passkeys = table({
+export const passkeys = readModelTable({
   name: 'passkeys',
   columns: {
     user_id: 'uuid not null',
@@ -30,7 +29,8 @@ export const passkeys = table({
       name,
     }),
   },
-  removedBy: { PasskeyRemoved: ({ keyId }, { user }) => ({ user_id: user, key_id: keyId }), AccountDeleted: rowsOfUser },
+  removedBy: { PasskeyRemoved: ({ keyId }, { user }) => ({ user_id: user, key_id: keyId }) },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
 /** The oldest first. */

@@ -41,4 +41,4 @@ const chooseDefaultVisibility: CommandEntry<ChooseDefaultVisibility, object, nev
   decide: ({ visibility, whileLocked }) => accept({ type: 'DefaultVisibilityChosen', visibility, whileLocked }),
 };
 
-export const privacy = { initial: {}, rejections: [], commands: [changePrivacy, chooseDefaultVisibility], changes: {} } as const;
+export const privacyCommands = { initial: {}, rejections: [], commands: [changePrivacy, chooseDefaultVisibility], changes: {} } as const;

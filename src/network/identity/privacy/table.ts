@@ -1,21 +1,21 @@
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PrivacyChoice } from './events.ts';
 
 /** The choices that are on. */
-export const privacy = table({
+export const privacy = readModelTable({
   name: 'privacy',
   columns: { user_id: 'uuid not null', choice: 'text collate "C" not null', place: 'bigint not null' },
   key: ['user_id', 'choice'],
   addedBy: { PrivacyChosen: ({ choice, on }, { user }) => (on ? { user_id: user, choice } : []) },
   removedBy: {
     PrivacyChosen: ({ choice }, { user }) => ({ user_id: user, choice }),
-    AccountDeleted: (_, { user }) => ({ user_id: user }),
   },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-export const defaultVisibilities = table({
+export const defaultVisibilities = readModelTable({
   name: 'default_visibilities',
   columns: { user_id: 'uuid not null', while_locked: 'boolean not null', visibility: 'text not null', place: 'bigint not null' },
   key: ['user_id', 'while_locked'],
@@ -24,8 +24,8 @@ export const defaultVisibilities = table({
   },
   removedBy: {
     DefaultVisibilityChosen: ({ whileLocked }, { user }) => ({ user_id: user, while_locked: whileLocked }),
-    AccountDeleted: (_, { user }) => ({ user_id: user }),
   },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
 /** SQL of a boolean. */

@@ -10,7 +10,7 @@ import { withIdentity } from '../oidc/ownership.ts';
 import { admitModerator } from '../roles/roles.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { refused } from '../../model/payloads.ts';
-import { userErrorMessages } from '../../model/user-errors.ts';
+import { userErrorMessages } from '../../errors.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
 import { markApproved, markRefused, removeApplication } from './applications.ts';
 import type { Application } from './applications.ts';

@@ -31,3 +31,17 @@ export const joiningTables: StateTableSql = {
       expires_at bigint not null
     )`,
 };
+
+/** Rows from earlier releases and their backups have null here, and stay valid. */
+export const originColumns: StateTableSql = {
+  name: 'origins of invitations and applications',
+  schema: 'starling',
+  sql: `
+    alter table starling.invitations
+      add column if not exists issuer_id uuid,
+      add column if not exists issuer_role text,
+      add column if not exists issuer_term integer;
+    -- A hash of the applicant's network, until the application is decided.
+    alter table starling.applications add column if not exists network text;
+    create index if not exists applications_by_network on starling.applications (network)`,
+};

@@ -37,3 +37,16 @@ create table if not exists starling.mail_counts (
 
 /** SQL of the moment that lies so many milliseconds ahead, by the one clock that all gateways share. */
 export const inMs = (parameter: `$${number}`): string => `now() + ${parameter}::float8 * interval '1 millisecond'`;
+
+/** Rows from earlier releases and their backups have null here, and stay valid. */
+export const linkIssuerColumns: StateTableSql = {
+  name: 'issuers of links',
+  schema: 'starling',
+  sql: `
+    alter table starling.links
+      add column if not exists issuer_id uuid,
+      add column if not exists issuer_role text,
+      add column if not exists issuer_term integer,
+      -- True if the link must stop working when --operators names its user.
+      add column if not exists ends_on_promotion boolean`,
+};

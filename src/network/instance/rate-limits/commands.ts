@@ -20,7 +20,7 @@ const setExemption: CommandEntry<SetRateLimitExemption, object, never> = {
   decide: ({ exempt }) => accept({ type: 'RateLimitExemptionSet', exempt }),
 };
 
-export const rates = { initial: {}, rejections: ['too-fast'], commands: [setExemption], changes: {} } as const;
+export const rateCommands = { initial: {}, rejections: ['too-fast'], commands: [setExemption], changes: {} } as const;
 
 /** The same concern, whose commands heed the mark. */
 export function heedingRates<Concern extends { readonly commands: readonly Entry[] }>(concern: Concern): Concern {

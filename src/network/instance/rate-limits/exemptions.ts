@@ -1,16 +1,17 @@
 import type { Handle, UserId } from '../../../events/ids.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { rowsOfUser } from '../../identity/accounts/table.ts';
 import { live } from '../../model/live-schema.ts';
 
 /** The operators' latest choice for an account. It overrides the exemption from an upgrade. */
-export const rateLimitExemptions = table({
+export const rateLimitExemptions = readModelTable({
   name: 'rate_limit_exemptions',
   columns: { user_id: 'uuid not null', place: 'bigint not null', exempt: 'boolean not null' },
   key: ['user_id'],
   addedBy: { RateLimitExemptionSet: ({ exempt }, { user }) => ({ user_id: user, exempt }) },
-  removedBy: { RateLimitExemptionSet: rowsOfUser, AccountDeleted: rowsOfUser },
+  removedBy: { RateLimitExemptionSet: rowsOfUser },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
 export interface Exemptions {

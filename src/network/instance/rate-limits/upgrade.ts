@@ -4,7 +4,6 @@ import { LogUnavailable } from '../../../events/event-log.ts';
 import type { EventLog } from '../../../events/event-log.ts';
 import { userOfStream } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
-import type { StateTableSql } from '../../../projections/migrate.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { eventTypes } from '../../events.ts';
 
@@ -12,16 +11,6 @@ import { eventTypes } from '../../events.ts';
 // the operator sets --rates. Data does not record which release wrote it, so the first start looks for traces of a later one and stores the result.
 
 const firstGenerationWithRateLimits = 4;
-
-export const rateLimitUpgradeTable: StateTableSql = {
-  name: 'rate limits after an upgrade',
-  schema: 'starling',
-  sql: `
-    -- exempt_before is in milliseconds since the epoch, and null if the upgrade exempts nobody.
-    create table if not exists starling.rate_limit_upgrade (single boolean primary key default true check (single), exempt_before bigint);
-    -- The read models of the first release with rate limits are dropped later in this start.
-    insert into starling.rate_limit_upgrade select true, null where to_regnamespace('network4') is not null on conflict do nothing`,
-};
 
 interface Ports {
   readonly database: Session;

@@ -32,13 +32,8 @@ type DeleteMessage = { readonly type: 'DeleteMessage'; readonly messageId: Messa
 type LikeMessage = { readonly type: 'LikeMessage'; readonly messageId: MessageId; readonly senderId: UserId };
 type UnlikeMessage = { readonly type: 'UnlikeMessage'; readonly messageId: MessageId };
 
-export const messageRefusals = {
-  'message-empty': 'A message needs some text or a picture.',
-  'message-too-long': `A message has at most ${limits.messageGraphemesMax} characters, and ${limits.postBytesMax} bytes.`,
-  'message-not-found': 'You have no such message.',
-  'conversation-closed': 'You cannot write here, because of a block or because the others are gone.',
-};
-type Refusal = keyof typeof messageRefusals;
+const rejections = ['message-empty', 'message-too-long', 'message-not-found', 'conversation-closed'] as const;
+type Refusal = (typeof rejections)[number];
 
 const sendMessage: CommandEntry<SendMessage, MessagesState, Refusal> = {
   type: 'SendMessage',
@@ -135,9 +130,9 @@ const changes: Changes<MessagesState> = {
   MessageUnliked: (state, { messageId }) => state.likedMessages?.delete(messageId),
 };
 
-export const messages = {
+export const messageCommands = {
   initial: { messages: undefined, deletedMessages: undefined, likedMessages: undefined } as MessagesState,
-  rejections: Object.keys(messageRefusals) as Refusal[],
+  rejections,
   commands: [sendMessage, deleteMessage, likeMessage, unlikeMessage],
   changes,
 } as const;

@@ -1,27 +1,29 @@
 import type { UserId } from '../../../events/ids.ts';
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { wasDeleted } from '../../identity/accounts/absences.ts';
 import { conversationIdOf } from './events.ts';
 import type { ConversationId } from './events.ts';
 
 /** From where to where each block has lasted. So what crossed one is the same, however the log is cut into batches. */
-const blockSpans = table({
+const blockSpans = readModelTable({
   name: 'block_spans',
   columns: { blocker: 'uuid not null', blocked: 'uuid not null', place: 'bigint not null', ended: 'bigint' },
   key: ['blocker', 'blocked', 'place'],
   addedBy: { UserBlocked: ({ blockedId }, { user }) => ({ blocker: user, blocked: blockedId, ended: null }) },
   removedBy: { UserUnblocked: ({ blockedId }, { user }) => ({ blocker: user, blocked: blockedId }) },
   keepsRemovedIn: 'ended',
+  onAccountDeletion: { keepBecause: 'a replay must deliver the same messages' },
 });
 
 /** When each account was suspended. The other members of a conversation cannot see it during that time, so it receives no messages. */
-const suspensionSpans = table({
+const suspensionSpans = readModelTable({
   name: 'suspension_spans',
   columns: { user_id: 'uuid not null', place: 'bigint not null', ended: 'bigint' },
   key: ['user_id', 'place'],
   addedBy: { AccountSuspended: (_, { user }) => ({ user_id: user, ended: null }) },
   removedBy: { AccountRestored: (_, { user }) => ({ user_id: user }) },
   keepsRemovedIn: 'ended',
+  onAccountDeletion: { keepBecause: 'a replay must deliver the same messages' },
 });
 
 /** SQL of a boolean: whether a user was suspended at a place in the log. */
@@ -29,18 +31,18 @@ export const wasSuspended = (schema: string, user: string, place: string): strin
   where span.user_id = ${user} and span.place < ${place} and (span.ended is null or span.ended > ${place}))`;
 
 /** A row for each person in each. */
-const conversations = table({
+const conversations = readModelTable({
   name: 'conversations',
   columns: { user_id: 'uuid not null', id: 'uuid not null', place: 'bigint not null', people: 'text[] not null' },
   key: ['user_id', 'id'],
   indexes: { conversations_by_id: '(id)' },
   addedBy: { MessageSent: ({ to }, { user }) => forEach([user, ...to], (id) => ({ id, people: [user, ...to].join(' ') })) },
   unless: wasDeleted('new.user_id'),
-  removedBy: { AccountDeleted: (_, { user }) => ({ user_id: user }) },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
 /** What was written and not deleted. It is read through `deliveries`. */
-const messages = table({
+const messages = readModelTable({
   name: 'messages',
   columns: {
     id: 'uuid not null',
@@ -73,13 +75,13 @@ const messages = table({
   },
   removedBy: {
     MessageDeleted: ({ messageId }) => ({ id: messageId }),
-    AccountDeleted: (_, { user }) => ({ sender: user }),
   },
   appendedByReplay: true,
+  onAccountDeletion: { deleteBy: ['sender'] },
 });
 
 /** The readers of each message: its sender, and the members who were neither suspended nor separated from the sender by a block when it was sent. */
-const deliveries = table({
+const deliveries = readModelTable({
   name: 'deliveries',
   columns: {
     message_id: 'uuid not null',
@@ -104,22 +106,23 @@ const deliveries = table({
   ],
   removedBy: {
     MessageDeleted: ({ messageId }) => ({ message_id: messageId }),
-    AccountDeleted: (_, { user }) => [{ user_id: user }, { sender: user }],
   },
   appendedByReplay: true,
+  onAccountDeletion: { deleteBy: ['user_id', 'sender'] },
 });
 
 /** Where the log has each message, so that deleting one destroys no evidence. It holds no text. */
-const sentMessages = table({
+const sentMessages = readModelTable({
   name: 'sent_messages',
   columns: { id: 'uuid not null', place: 'bigint not null', conversation: 'uuid not null', sender: 'uuid not null' },
   key: ['id'],
   indexes: { sent_messages_by: '(sender)' },
   addedBy: { MessageSent: ({ messageId: id, to }, { user }) => ({ id, conversation: conversationIdOf([user, ...to]), sender: user }) },
   appendedByReplay: true,
+  onAccountDeletion: { keepBecause: 'a report may need a deleted message' },
 });
 
-const messageLikes = table({
+const messageLikes = readModelTable({
   name: 'message_likes',
   columns: { message_id: 'uuid not null', user_id: 'uuid not null', place: 'bigint not null', sender: 'uuid not null' },
   key: ['message_id', 'user_id'],
@@ -129,8 +132,8 @@ const messageLikes = table({
   removedBy: {
     MessageUnliked: ({ messageId }, { user }) => ({ message_id: messageId, user_id: user }),
     MessageDeleted: ({ messageId }) => ({ message_id: messageId }),
-    AccountDeleted: (_, { user }) => [{ user_id: user }, { sender: user }],
   },
+  onAccountDeletion: { deleteBy: ['user_id', 'sender'] },
 });
 
 export const messageTables = [blockSpans, suspensionSpans, conversations, messages, deliveries, sentMessages, messageLikes];

@@ -193,7 +193,7 @@ const changes: Changes<ModerationState> = {
   RoleTaken: (state) => change(state, () => ({ isModerator: false })),
 };
 
-export const moderation = {
+export const moderationCommands = {
   initial: { moderated: {} } as ModerationState,
   rejections,
   commands: [decide, endMeasures, appeal, answerAppeal, makeNote, setRole, recordResetLink, deleteSuspendedAccount],

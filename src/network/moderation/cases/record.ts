@@ -1,7 +1,7 @@
 import type { Handle, UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import type { EventAbout, Row } from '../../../projections/tables/table.ts';
 import { admissionKinds } from '../../identity/registration/events.ts';
 import { live } from '../../model/live-schema.ts';
@@ -11,7 +11,7 @@ import { byCommandLine } from './events.ts';
 import type { DecisionId, Measure } from './events.ts';
 
 /** All that was done about people, in the browser and on the command line. */
-export const record = table({
+export const record = readModelTable({
   name: 'mod_record',
   columns: {
     place: 'bigint not null',
@@ -55,6 +55,7 @@ export const record = table({
   },
   // What moderators did stays, as reports do: nobody empties the record by leaving.
   removedBy: { AccountDeleted: (_, { user }) => ['NOTE', 'APPEAL'].map((kind) => ({ user_id: user, kind })) },
+  onAccountDeletion: 'by-feature',
 });
 
 function entry(kind: string, { user, time }: EventAbout, said?: Row) {

@@ -1,22 +1,22 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { byCommandLine } from './events.ts';
 import { limitations } from './limited.ts';
 import { record } from './record.ts';
 
-const moderators = table({
+const moderators = readModelTable({
   name: 'moderators',
   columns: { user_id: 'uuid not null', place: 'bigint not null' },
   key: ['user_id'],
   addedBy: { RoleGiven: (_, { user }) => ({ user_id: user }) },
   removedBy: {
     RoleTaken: (_, { user }) => ({ user_id: user }),
-    AccountDeleted: (_, { user }) => ({ user_id: user }),
   },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
 /** Limits and suspensions that have an end, until it has come. */
-const terms = table({
+const terms = readModelTable({
   name: 'terms',
   columns: {
     user_id: 'uuid not null',
@@ -37,12 +37,12 @@ const terms = table({
     ModerationDecided: ({ measures }, { user }) => measures.map((measure) => ({ user_id: user, measure })),
     AccountUnlimited: (_, { user }) => ({ user_id: user, measure: 'LIMIT' }),
     AccountRestored: (_, { user }) => ({ user_id: user, measure: 'SUSPEND' }),
-    AccountDeleted: (_, { user }) => ({ user_id: user }),
   },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
 /** Appeals that wait for an answer. Their words stand in the record, at the same place. */
-const openAppeals = table({
+const openAppeals = readModelTable({
   name: 'open_appeals',
   columns: { user_id: 'uuid not null', decision_id: 'text not null', place: 'bigint not null' },
   key: ['user_id', 'decision_id'],
@@ -50,12 +50,12 @@ const openAppeals = table({
   removedBy: {
     AppealAnswered: ({ decisionId }, { user }) => ({ user_id: user, decision_id: decisionId }),
     AccountRestored: (_, { user }) => ({ user_id: user, decision_id: byCommandLine }),
-    AccountDeleted: (_, { user }) => ({ user_id: user }),
   },
+  onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
 /** Where the log has each name, bio and profile picture, so that a profile can be shown as it was reported. It holds no text. */
-const profileChanges = table({
+const profileChanges = readModelTable({
   name: 'profile_changes',
   columns: { user_id: 'uuid not null', field: 'text not null', place: 'bigint not null' },
   key: ['user_id', 'field', 'place'],
@@ -66,6 +66,7 @@ const profileChanges = table({
         .map((field) => ({ user_id: user, field })),
   },
   appendedByReplay: true,
+  onAccountDeletion: { keepBecause: 'a report may need the profile as it was' },
 });
 
 export const moderationTables = [moderators, limitations, terms, openAppeals, profileChanges, record];

@@ -55,7 +55,7 @@ const closeReport: CommandEntry<CloseReport, object, never> = {
   decide: ({ reportId }) => accept({ type: 'ReportClosed', reportId }),
 };
 
-export const reports = {
+export const reportCommands = {
   initial: {},
   rejections: [],
   commands: [makeReport, closeReport],

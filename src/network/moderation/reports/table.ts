@@ -1,8 +1,8 @@
-import { table } from '../../../projections/tables/table.ts';
+import { readModelTable } from '../../model/table.ts';
 import { outcomeOf } from '../cases/events.ts';
 
 /** What users told the moderators of others. Nobody can empty it by leaving. */
-export const reports = table({
+export const reports = readModelTable({
   name: 'reports',
   columns: {
     id: 'uuid not null',
@@ -48,4 +48,5 @@ export const reports = table({
     ModerationDecided: ({ reportIds, measures }, { time, place }) =>
       reportIds.map((id) => ({ id, closed_at: time, closed_place: place, outcome: outcomeOf(measures) })),
   },
+  onAccountDeletion: { keepBecause: 'deleting an account must not remove reports' },
 });

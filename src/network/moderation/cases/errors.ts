@@ -1,4 +1,4 @@
-export const moderationRefusals = {
+export const caseErrors = {
   'already-decided': 'Somebody else has decided meanwhile. Read that first.',
   'cannot-appeal': 'Each decision against you can be appealed once.',
   'account-deleted': 'This account is deleted.',
@@ -8,4 +8,4 @@ export const moderationRefusals = {
   'suspended-by-operator': 'An operator suspended this account, so only an operator can change that.',
   'last-operator': 'The last operator cannot be suspended.',
   'no-link-for-staff': 'Moderators and operators get such a link by e-mail or from the command line.',
-} as const;
+};

@@ -1,11 +1,11 @@
-import type { UserEvent } from '../../../events/event-types.ts';
-import type { PostId } from '../../model/post-id.ts';
-import type { UserId } from '../../../events/ids.ts';
-import { runAll } from '../../../projections/postgres/database.ts';
-import { inSchema } from '../../../projections/tables/table-sql.ts';
-import type { CleanUp } from '../../../projections/projection.ts';
-import { takeAway } from '../../../projections/tables/projection-of.ts';
-import type { Table } from '../../../projections/tables/table.ts';
+import type { UserEvent } from '../events/event-types.ts';
+import type { PostId } from './model/post-id.ts';
+import type { UserId } from '../events/ids.ts';
+import { runAll } from '../projections/postgres/database.ts';
+import { inSchema } from '../projections/tables/table-sql.ts';
+import type { CleanUp } from '../projections/projection.ts';
+import { takeAway } from '../projections/tables/projection-of.ts';
+import type { Table } from '../projections/tables/table.ts';
 
 // Everybody stops seeing a deleted account at once (absences.ts). Its rows, which may be many, go in steps between the batches of the log: each step
 // does what events would that take back a part of what the user did, and of what others did to the user.

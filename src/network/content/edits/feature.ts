@@ -1,0 +1,18 @@
+import type { Feature } from '../../model/feature.ts';
+import { editCommands } from './commands.ts';
+import { editErrors } from './errors.ts';
+import { editEvents } from './events.ts';
+import { postEdits } from './table.ts';
+
+export const editsFeature: Feature<'edits'> = {
+  events: editEvents,
+  commands: [editCommands],
+  errors: editErrors,
+  tables: [postEdits],
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    edits: { events: typeof editEvents; commands: [typeof editCommands]; errors: typeof editErrors };
+  }
+}

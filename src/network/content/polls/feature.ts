@@ -1,0 +1,18 @@
+import type { Feature } from '../../model/feature.ts';
+import { pollCommands } from './commands.ts';
+import { pollErrors } from './errors.ts';
+import { pollEvents } from './events.ts';
+import { pollTables } from './tables.ts';
+
+export const pollsFeature: Feature<'polls'> = {
+  events: pollEvents,
+  commands: [pollCommands],
+  errors: pollErrors,
+  tables: pollTables,
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    polls: { events: typeof pollEvents; commands: [typeof pollCommands]; errors: typeof pollErrors };
+  }
+}

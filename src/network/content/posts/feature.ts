@@ -1,0 +1,22 @@
+import type { Feature } from '../../model/feature.ts';
+import type { PostId } from '../../model/post-id.ts';
+import { postCommands } from './commands.ts';
+import { postErrors } from './errors.ts';
+import { postEvents } from './events.ts';
+import { posts, historyDates, pictureUses, hashtags, mentions } from './tables.ts';
+
+export const postsFeature: Feature<'posts'> = {
+  events: postEvents,
+  commands: [postCommands],
+  errors: postErrors,
+  tables: [posts, historyDates, pictureUses, hashtags, mentions],
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    posts: { events: typeof postEvents; commands: [typeof postCommands]; errors: typeof postErrors };
+  }
+  interface CreatedIds {
+    readonly postId?: PostId;
+  }
+}

@@ -1,0 +1,3 @@
+export const quoteErrors = {
+  'not-quoted': 'This post quotes none of yours.',
+};

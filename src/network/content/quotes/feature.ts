@@ -1,0 +1,18 @@
+import type { Feature } from '../../model/feature.ts';
+import { quoteCommands } from './commands.ts';
+import { quoteErrors } from './errors.ts';
+import { quoteEvents } from './events.ts';
+import { quotes } from './table.ts';
+
+export const quotesFeature: Feature<'quotes'> = {
+  events: quoteEvents,
+  commands: [quoteCommands],
+  errors: quoteErrors,
+  tables: [quotes],
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    quotes: { events: typeof quoteEvents; commands: [typeof quoteCommands]; errors: typeof quoteErrors };
+  }
+}

@@ -1,0 +1,16 @@
+import type { Feature } from '../../model/feature.ts';
+import { reactionCommands } from './commands.ts';
+import { reactionEvents } from './events.ts';
+import { likes, reposts, bookmarks } from './tables.ts';
+
+export const reactionsFeature: Feature<'reactions'> = {
+  events: reactionEvents,
+  commands: [reactionCommands],
+  tables: [likes, reposts, bookmarks],
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    reactions: { events: typeof reactionEvents; commands: [typeof reactionCommands] };
+  }
+}

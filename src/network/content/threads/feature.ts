@@ -1,0 +1,18 @@
+import type { Feature } from '../../model/feature.ts';
+import { threadCommands } from './commands.ts';
+import { threadErrors } from './errors.ts';
+import { threadEvents } from './events.ts';
+import { replies, threadTables } from './table.ts';
+
+export const threadsFeature: Feature<'threads'> = {
+  events: threadEvents,
+  commands: [threadCommands],
+  errors: threadErrors,
+  tables: [replies, ...threadTables],
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    threads: { events: typeof threadEvents; commands: [typeof threadCommands]; errors: typeof threadErrors };
+  }
+}

@@ -1,0 +1,48 @@
+// One line registers a feature. The order does not matter.
+
+export { aboutFeature } from './instance/about/feature.ts';
+export { deliveryFeature } from './instance/delivery/feature.ts';
+export { healthFeature } from './instance/health/feature.ts';
+export { mailFeature } from './instance/mail/feature.ts';
+export { mediaFeature } from './instance/media/feature.ts';
+export { rateLimitsFeature } from './instance/rate-limits/feature.ts';
+
+export { accountsFeature } from './identity/accounts/feature.ts';
+export { emailFeature } from './identity/email/feature.ts';
+export { oauthFeature } from './identity/oauth/feature.ts';
+export { oidcFeature } from './identity/oidc/feature.ts';
+export { passkeysFeature } from './identity/passkeys/feature.ts';
+export { passwordResetFeature } from './identity/password-reset/feature.ts';
+export { privacyFeature } from './identity/privacy/feature.ts';
+export { registrationFeature } from './identity/registration/feature.ts';
+
+export { blocksFeature } from './graph/blocks/feature.ts';
+export { filtersFeature } from './graph/filters/feature.ts';
+export { followRequestsFeature } from './graph/follow-requests/feature.ts';
+export { followedTagsFeature } from './graph/followed-tags/feature.ts';
+export { followsFeature } from './graph/follows/feature.ts';
+
+export { editsFeature } from './content/edits/feature.ts';
+export { pinsFeature } from './content/pins/feature.ts';
+export { pollsFeature } from './content/polls/feature.ts';
+export { postsFeature } from './content/posts/feature.ts';
+export { quotesFeature } from './content/quotes/feature.ts';
+export { reactionsFeature } from './content/reactions/feature.ts';
+export { threadsFeature } from './content/threads/feature.ts';
+
+export { directMessagesFeature } from './messaging/direct-messages/feature.ts';
+
+export { casesFeature } from './moderation/cases/feature.ts';
+export { reportsFeature } from './moderation/reports/feature.ts';
+
+export { listsFeature } from './feeds/lists/feature.ts';
+export { notificationsFeature } from './feeds/notifications/feature.ts';
+export { searchFeature } from './feeds/search/feature.ts';
+export { suggestionsFeature } from './feeds/suggestions/feature.ts';
+export { timelinesFeature } from './feeds/timelines/feature.ts';
+export { webPushFeature } from './feeds/web-push/feature.ts';
+
+export { dashboardFeature } from './reporting/dashboard/feature.ts';
+export { exportFeature } from './reporting/export/feature.ts';
+export { statisticsFeature } from './reporting/statistics/feature.ts';
+export { trackersFeature } from './reporting/trackers/feature.ts';

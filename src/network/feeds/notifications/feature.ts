@@ -1,0 +1,29 @@
+import type { Feature } from '../../model/feature.ts';
+import { postNews } from './post-news.ts';
+import { readMarksTable } from './read-marks.ts';
+import type { ReadMarks } from './read-marks.ts';
+import { unfollows } from './repeated-requests.ts';
+import { notifications } from './table.ts';
+
+export const notificationsFeature: Feature = {
+  tables: [postNews, notifications, unfollows],
+  state: {
+    migrations: [readMarksTable],
+    tables: [
+      {
+        name: 'starling.read_marks',
+        description: 'read markers of notifications',
+        backup: 'all',
+        onAccountDeletion: { deleteBy: 'user_id' },
+        expiry: 'never',
+        dependsOnPositions: true,
+      },
+    ],
+  },
+};
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    readonly readMarks: ReadMarks;
+  }
+}

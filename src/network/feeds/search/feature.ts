@@ -1,0 +1,13 @@
+import type { Feature } from '../../model/feature.ts';
+import type { Popular } from './popular.ts';
+import { postWords, historyWords, userWords } from './tables.ts';
+
+export const searchFeature: Feature = {
+  tables: [postWords, historyWords, userWords],
+};
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    readonly popular: Popular;
+  }
+}

@@ -1,0 +1,11 @@
+import type { Handle } from '../../../events/ids.ts';
+import type { Feature } from '../../model/feature.ts';
+
+export const suggestionsFeature: Feature = {};
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    /** Whom the operators suggest to follow. */
+    readonly suggested?: readonly Handle[] | undefined;
+  }
+}

@@ -1,0 +1,15 @@
+import type { Feature } from '../../model/feature.ts';
+import { entries, endedRelations, accountChanges } from './changes-tables.ts';
+import type { TimelinePages } from './pages.ts';
+import type { LiveFeed } from './pushes/live-feed.ts';
+
+export const timelinesFeature: Feature = {
+  tables: [entries, endedRelations, accountChanges],
+};
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    readonly timelinePages: Pick<TimelinePages, 'home' | 'public' | 'profiles' | 'giveFacts'>;
+    readonly liveFeed: LiveFeed;
+  }
+}

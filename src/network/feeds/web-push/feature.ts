@@ -1,0 +1,50 @@
+import type { Feature } from '../../model/feature.ts';
+import { webPushTables } from './tables.ts';
+import type { WebPush } from './web-push.ts';
+
+export const webPushFeature: Feature = {
+  state: {
+    migrations: [webPushTables],
+    tables: [
+      {
+        name: 'starling.push_keys',
+        description: 'Web Push keys',
+        backup: 'all',
+        onAccountDeletion: 'keep',
+        expiry: 'never',
+      },
+      {
+        name: 'starling.push_subscriptions',
+        description: 'Web Push subscriptions',
+        backup: { where: `subscription ? 'app'`, description: 'only those of apps; browsers renew theirs' },
+        onAccountDeletion: 'by-feature',
+        parent: { table: 'starling.sessions', key: 'token_hash', by: 'token_hash' },
+        expiry: 'by-feature',
+        dependsOnPositions: true,
+      },
+      {
+        name: 'starling.pushes',
+        description: 'queued Web Push notifications',
+        backup: 'none',
+        onAccountDeletion: 'by-feature',
+        parent: { table: 'starling.push_subscriptions', key: 'token_hash', by: 'token_hash' },
+        expiry: 'by-feature',
+        dependsOnPositions: true,
+      },
+      {
+        name: 'starling.push_checkpoints',
+        description: 'the log position up to which Web Push notifications were queued',
+        backup: 'none',
+        onAccountDeletion: 'keep',
+        expiry: 'never',
+        dependsOnPositions: true,
+      },
+    ],
+  },
+};
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    readonly webPush: WebPush;
+  }
+}

@@ -1,0 +1,18 @@
+import type { Feature } from '../../model/feature.ts';
+import { blockCommands } from './commands.ts';
+import { blockErrors } from './errors.ts';
+import { blockEvents } from './events.ts';
+import { blocks, mutes, muteEnds } from './tables.ts';
+
+export const blocksFeature: Feature<'blocks'> = {
+  events: blockEvents,
+  commands: [blockCommands],
+  errors: blockErrors,
+  tables: [blocks, mutes, muteEnds],
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    blocks: { events: typeof blockEvents; commands: [typeof blockCommands]; errors: typeof blockErrors };
+  }
+}

@@ -1,0 +1,29 @@
+import type { Feature } from '../../model/feature.ts';
+import { wordMuteCommands } from './commands.ts';
+import { filterErrors } from './errors.ts';
+import { filterEvents } from './events.ts';
+import { filterCommands } from './filter-commands.ts';
+import type { MutedWords } from './muted-words.ts';
+import { filterTables } from './tables.ts';
+
+export const filtersFeature: Feature<'filters'> = {
+  events: filterEvents,
+  commands: [wordMuteCommands, filterCommands],
+  errors: filterErrors,
+  tables: filterTables,
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    filters: { events: typeof filterEvents; commands: [typeof wordMuteCommands, typeof filterCommands]; errors: typeof filterErrors };
+  }
+  interface CreatedIds {
+    readonly filterId?: string;
+  }
+}
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    readonly mutedWords: MutedWords;
+  }
+}

@@ -1,0 +1,17 @@
+import type { Feature } from '../../model/feature.ts';
+import { lockCommands } from './commands.ts';
+import { lockEvents } from './events.ts';
+import { lockTables, movingOfFollows } from './tables.ts';
+
+export const followRequestsFeature: Feature<'followRequests'> = {
+  events: lockEvents,
+  commands: [lockCommands],
+  tables: lockTables,
+  afterBatch: [movingOfFollows],
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    followRequests: { events: typeof lockEvents; commands: [typeof lockCommands] };
+  }
+}

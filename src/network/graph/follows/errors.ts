@@ -1,0 +1,3 @@
+export const followErrors = {
+  'cannot-follow-self': 'Nobody can follow themselves.',
+};

@@ -1,0 +1,3 @@
+export const emailErrors = {
+  'link-invalid': 'This link is used, too old or incomplete.',
+};

@@ -1,0 +1,25 @@
+import type { Feature } from '../../model/feature.ts';
+import { emailErrors } from './errors.ts';
+import { addressesTable, addressTrustColumn } from './table.ts';
+
+export const emailFeature: Feature<'email'> = {
+  errors: emailErrors,
+  state: {
+    migrations: [addressesTable, addressTrustColumn],
+    tables: [
+      {
+        name: 'starling.addresses',
+        description: 'confirmed email addresses',
+        backup: 'all',
+        onAccountDeletion: { deleteBy: 'user_id' },
+        expiry: 'never',
+      },
+    ],
+  },
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    email: { errors: typeof emailErrors };
+  }
+}

@@ -1,0 +1,39 @@
+import type { Feature } from '../../model/feature.ts';
+import { appNotesTable } from './app-state-table.ts';
+import { oauthTables, idleAppColumns, codeRedemptionsTable } from './tables.ts';
+
+export const oauthFeature: Feature = {
+  state: {
+    migrations: [oauthTables, idleAppColumns, codeRedemptionsTable, appNotesTable],
+    tables: [
+      {
+        name: 'starling.apps',
+        description: 'registered apps',
+        backup: 'all',
+        onAccountDeletion: 'keep',
+        expiry: 'by-feature',
+      },
+      {
+        name: 'starling.app_tokens',
+        description: 'client credentials tokens',
+        backup: 'all',
+        onAccountDeletion: 'keep',
+        expiry: 'by-feature',
+      },
+      {
+        name: 'starling.code_redemptions',
+        description: 'recently used OAuth codes',
+        backup: 'none',
+        onAccountDeletion: 'keep',
+        expiry: { timestamp: 'expires_at' },
+      },
+      {
+        name: 'starling.app_notes',
+        description: 'settings and markers of Mastodon apps',
+        backup: 'all',
+        onAccountDeletion: { deleteBy: 'user_id' },
+        expiry: 'never',
+      },
+    ],
+  },
+};

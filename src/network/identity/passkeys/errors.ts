@@ -1,0 +1,3 @@
+export const passkeyErrors = {
+  'too-many-passkeys': 'You have too many passkeys. Remove one first.',
+};

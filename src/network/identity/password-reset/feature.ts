@@ -1,0 +1,3 @@
+import type { Feature } from '../../model/feature.ts';
+
+export const passwordResetFeature: Feature = {};

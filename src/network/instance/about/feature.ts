@@ -1,0 +1,21 @@
+import type { Feature } from '../../model/feature.ts';
+import type { AboutSite } from './about.ts';
+import { aboutErrors } from './errors.ts';
+import { aboutEvents } from './events.ts';
+
+export const aboutFeature: Feature<'about'> = {
+  events: aboutEvents,
+  errors: aboutErrors,
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    about: { events: typeof aboutEvents; errors: typeof aboutErrors };
+  }
+}
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    readonly about: AboutSite;
+  }
+}

@@ -1,0 +1,17 @@
+import type { Feature } from '../../model/feature.ts';
+import { deliveryDestinationsTable } from './table.ts';
+
+export const deliveryFeature: Feature = {
+  state: {
+    migrations: [deliveryDestinationsTable],
+    tables: [
+      {
+        name: 'starling.delivery_destinations',
+        description: 'paused destinations of email and Web Push',
+        backup: 'none',
+        onAccountDeletion: 'keep',
+        expiry: { timestamp: 'expires_at' },
+      },
+    ],
+  },
+};

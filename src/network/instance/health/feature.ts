@@ -1,0 +1,17 @@
+import type { Feature } from '../../model/feature.ts';
+import { dependencyHealthTable } from './table.ts';
+
+export const healthFeature: Feature = {
+  state: {
+    migrations: [dependencyHealthTable],
+    tables: [
+      {
+        name: 'starling.dependency_health',
+        description: 'recent failures of external systems',
+        backup: 'none',
+        onAccountDeletion: 'keep',
+        expiry: { timestamp: 'expires_at' },
+      },
+    ],
+  },
+};

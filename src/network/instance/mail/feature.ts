@@ -1,0 +1,50 @@
+import type { Feature } from '../../model/feature.ts';
+import type { StateTable } from '../../model/state-table.ts';
+import { mailErrors } from './errors.ts';
+import type { Mail } from './mail.ts';
+import { mailTables, linkIssuerColumns } from './tables.ts';
+
+export const mailsState: StateTable = {
+  name: 'starling.mails',
+  description: 'queued email',
+  backup: 'none',
+  onAccountDeletion: { deleteBy: 'user_id' },
+  expiry: { timestamp: 'expires_at' },
+};
+
+export const mailFeature: Feature<'mail'> = {
+  errors: mailErrors,
+  state: {
+    migrations: [mailTables, linkIssuerColumns],
+    tables: [
+      {
+        name: 'starling.links',
+        description: 'links that reset a password, or confirm or restore an email address',
+        backup: 'none',
+        onAccountDeletion: { deleteBy: 'user_id' },
+        expiry: { timestamp: 'expires_at' },
+        dependsOnPositions: true,
+      },
+      {
+        name: 'starling.mail_counts',
+        description: 'counters of sent email',
+        backup: 'none',
+        onAccountDeletion: 'keep',
+        expiry: { timestamp: 'expires_at' },
+      },
+      mailsState,
+    ],
+  },
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    mail: { errors: typeof mailErrors };
+  }
+}
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    readonly mail: Mail;
+  }
+}

@@ -1,0 +1,42 @@
+import type { Feature } from '../../model/feature.ts';
+import type { StateTable } from '../../model/state-table.ts';
+import { mediaErrors } from './errors.ts';
+import type { Pictures } from './pictures.ts';
+import { uploadsTable } from './uploads.ts';
+
+export const uploadsState: StateTable = {
+  name: 'starling.uploads',
+  description: 'unposted uploads and the checksums of pictures',
+  backup: 'all',
+  onAccountDeletion: 'by-feature',
+  expiry: 'by-feature',
+};
+
+export const mediaFeature: Feature<'media'> = {
+  errors: mediaErrors,
+  state: {
+    migrations: [uploadsTable],
+    tables: [
+      {
+        name: 'starling.sweeper_rests',
+        description: 'the pause in deleting unused pictures after a restore',
+        backup: 'none',
+        onAccountDeletion: 'keep',
+        expiry: { timestamp: 'until' },
+      },
+      uploadsState,
+    ],
+  },
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    media: { errors: typeof mediaErrors };
+  }
+}
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    readonly pictures: Pictures;
+  }
+}

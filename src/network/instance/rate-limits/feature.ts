@@ -1,0 +1,39 @@
+import type { Context } from '../../model/context.ts';
+import type { Feature } from '../../model/feature.ts';
+import { rateCommands } from './commands.ts';
+import { rateLimitErrors } from './errors.ts';
+import { rateEvents } from './events.ts';
+import { rateLimitExemptions } from './exemptions.ts';
+import { rateLimitUpgradeTable } from './upgrade-table.ts';
+
+export const rateLimitsFeature: Feature<'rateLimits'> = {
+  events: rateEvents,
+  commands: [rateCommands],
+  errors: rateLimitErrors,
+  tables: [rateLimitExemptions],
+  state: {
+    migrations: [rateLimitUpgradeTable],
+    tables: [
+      {
+        name: 'starling.rate_limit_upgrade',
+        description: 'the rate limit exemption of accounts that predate rate limits',
+        backup: 'all',
+        onAccountDeletion: 'keep',
+        expiry: 'never',
+      },
+    ],
+  },
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    rateLimits: { events: typeof rateEvents; commands: [typeof rateCommands]; errors: typeof rateLimitErrors };
+  }
+}
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    /** Runs an upload by the viewer, and counts it if it succeeds. @throws RATE_LIMITED */
+    readonly limitUpload: <Result>(context: Context, upload: () => Promise<Result>) => Promise<Result>;
+  }
+}

@@ -1,0 +1,43 @@
+import type { Feature } from '../../model/feature.ts';
+import { messageCommands } from './commands.ts';
+import { directMessageErrors } from './errors.ts';
+import { messageEvents } from './events.ts';
+import type { MessageId } from './events.ts';
+import { conversationMarksTable } from './marks.ts';
+import { messageTables } from './tables.ts';
+import type { MessageWatchers } from './watchers.ts';
+
+export const directMessagesFeature: Feature<'directMessages'> = {
+  events: messageEvents,
+  commands: [messageCommands],
+  errors: directMessageErrors,
+  tables: messageTables,
+  state: {
+    migrations: [conversationMarksTable],
+    tables: [
+      {
+        name: 'starling.conversation_marks',
+        description: 'read, muted and archived states of conversations',
+        backup: 'all',
+        onAccountDeletion: { deleteBy: 'user_id' },
+        expiry: 'never',
+        dependsOnPositions: true,
+      },
+    ],
+  },
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    directMessages: { events: typeof messageEvents; commands: [typeof messageCommands]; errors: typeof directMessageErrors };
+  }
+  interface CreatedIds {
+    readonly messageId?: MessageId;
+  }
+}
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    readonly messageWatchers: MessageWatchers;
+  }
+}

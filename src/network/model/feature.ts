@@ -1,0 +1,43 @@
+import type { EventOf } from '../../events/event-types.ts';
+import type { StateTableSql } from '../../projections/migrate.ts';
+import type { AfterBatchHook } from '../../projections/tables/projection-of.ts';
+import type { StateTable } from './state-table.ts';
+import type { ReadModelTable } from './table.ts';
+
+/**
+ * The types of each feature's `events`, `commands` and `errors`, which the feature adds with `declare module`. They cannot be inferred from its
+ * declaration, because its tables and deciders are themselves typed by the events of all features.
+ */
+export interface FeatureTypes {}
+
+/** Everything that the rest of the system needs to know about a feature. Register it in `features.ts`. */
+export type Feature<Name extends keyof FeatureTypes = never> = FeatureParts & ([Name] extends [never] ? unknown : FeatureTypes[Name]);
+
+export interface FeatureParts {
+  /** Tables that are built from the log. */
+  readonly tables?: readonly ReadModelTable[];
+  readonly afterBatch?: readonly AfterBatchHook[];
+  /** Tables outside the log, for secrets and for state that is not worth an event. List a table after the tables that it references. */
+  readonly state?: { readonly migrations: readonly StateTableSql[]; readonly tables: readonly StateTable[] };
+}
+
+/** The union of one part of all features. */
+export type Declared<Part extends string> = {
+  [Name in keyof FeatureTypes]: Part extends keyof FeatureTypes[Name] ? FeatureTypes[Name][Part] : never;
+}[keyof FeatureTypes];
+
+export type DeclaredConcern = Declared<'commands'>[number];
+
+type EventsOf<Definitions> = Definitions extends unknown ? EventOf<Definitions> : never;
+
+/** The ids that the reply to an accepted command can carry. Features add theirs with `declare module`. */
+export interface CreatedIds {}
+
+declare module '../../platform/registered.ts' {
+  interface Registered {
+    event: EventsOf<Declared<'events'>>;
+    command: NonNullable<ReturnType<DeclaredConcern['commands'][number]['parse']>>;
+    rejection: DeclaredConcern['rejections'][number];
+    made: CreatedIds;
+  }
+}

@@ -1,0 +1,16 @@
+import type { Feature } from '../../model/feature.ts';
+import { reportCommands } from './commands.ts';
+import { reportEvents } from './events.ts';
+import { reports } from './table.ts';
+
+export const reportsFeature: Feature<'reports'> = {
+  events: reportEvents,
+  commands: [reportCommands],
+  tables: [reports],
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    reports: { events: typeof reportEvents; commands: [typeof reportCommands] };
+  }
+}

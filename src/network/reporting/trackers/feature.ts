@@ -1,0 +1,51 @@
+import type { Feature } from '../../model/feature.ts';
+import { trackerErrors } from './errors.ts';
+import type { Source, SourceName } from './message.ts';
+import type { TrackerStore } from './store.ts';
+import { trackerTables } from './tables.ts';
+
+export const trackersFeature: Feature<'trackers'> = {
+  errors: trackerErrors,
+  state: {
+    migrations: [trackerTables],
+    tables: [
+      {
+        name: 'trackers.sources',
+        description: 'cursors of tracker sources',
+        backup: 'all',
+        onAccountDeletion: 'keep',
+        expiry: 'never',
+      },
+      {
+        name: 'trackers.trackers',
+        description: 'trackers',
+        backup: 'all',
+        onAccountDeletion: 'by-feature',
+        owner: 'owner',
+        expiry: 'never',
+      },
+      {
+        name: 'trackers.messages',
+        description: 'messages collected by trackers',
+        backup: 'all',
+        onAccountDeletion: 'by-feature',
+        parent: { table: 'trackers.trackers', key: 'id', by: 'tracker' },
+        expiry: 'by-feature',
+      },
+    ],
+  },
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    trackers: { errors: typeof trackerErrors };
+  }
+}
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    readonly trackers: TrackerStore;
+    /** Undefined for a source that the operator has not allowed. */
+    readonly trackerSources: (name: SourceName) => Source | undefined;
+  }
+}
