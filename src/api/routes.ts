@@ -19,7 +19,7 @@ export function networkRoutes(services: NetworkServices, site?: string, mediaUrl
   return async (app, { answerOperation, admit, ready, clientInfoOf }) => {
     app.get('/graphql/schema.graphql', (_, reply) => reply.type('text/plain; charset=utf-8').send(readSchemaText()));
     addGraphiqlRoutes(app);
-    await app.register(exportRoutes(services));
+    await app.register(exportRoutes(services, clientInfoOf));
     addManifestRoute(app, services.about);
     await addRestRoutes(app, { services, answerOperation, admit, ready });
     await app.register(mediaRoutes(services, clientInfoOf));

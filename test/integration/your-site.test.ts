@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { JobName } from '../../src/cli/control/protocol.ts';
 import { limits } from '../../src/config/limits.ts';
-import { batchSize } from '../../src/network/model/export/part.ts';
+import { batchSize } from '../../src/network/model/export/batches.ts';
 import { gql, gqlAnswer, register } from '../support/graphql-client.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { download, postPictures, upload } from '../support/pictures.ts';

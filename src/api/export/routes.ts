@@ -1,53 +1,34 @@
 import { finished } from 'node:stream';
 import type { FastifyPluginAsync } from 'fastify';
 import { apiError, statusOf } from '../../gateway/errors.ts';
-import { publicUrlOf } from '../../gateway/http/client-info.ts';
 import { findSession } from '../../gateway/sessions/sessions-postgres.ts';
-import { createSlots } from '../../gateway/siblings.ts';
-import { limits } from '../../config/limits.ts';
 import { MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { languageOfTag } from '../../i18n/text.ts';
-import { waitForLogTail } from '../../network/model/read-your-writes.ts';
-import type { NetworkServices } from '../../network/model/context.ts';
-import { findOwner } from '../../network/reporting/export/owner.ts';
+import type { Context, NetworkServices } from '../../network/model/context.ts';
+import { createContext } from '../../gateway/context.ts';
+import type { IncomingMessage } from 'node:http';
+import type { ClientInfo } from '../../gateway/context.ts';
+import { features } from '../../network/registry.ts';
+import { createOwnExport } from '../../network/reporting/export/service.ts';
 
 /** `GET /export`, with a token: the viewer's data as a ZIP. `?language=de` says the language of its pages. */
-export function exportRoutes(services: NetworkServices): FastifyPluginAsync {
-  const { sessions, database, logId, maskError } = services;
-  const running = createSlots('exports', { all: limits.exportsAtOnceMax, each: 1 }, services.siblings);
+export function exportRoutes(services: NetworkServices, clientInfoOf: (request: IncomingMessage) => ClientInfo): FastifyPluginAsync {
+  const { sessions, maskError } = services;
+  const exportOwnAccount = createOwnExport(services, features);
   return async (app) => {
     app.get<{ Querystring: { language?: string | string[] } }>(
       '/export',
       { exposeHeadRoute: false },
       async ({ raw, headers, query }, reply) => {
         const session = await findSession(sessions, headers.authorization);
-        if (session === null) throw apiError('UNAUTHENTICATED');
-        if ((await running.take(session.userId)) !== 'taken')
-          throw apiError('RATE_LIMITED', 'Another export is under way. Try again when it is done.');
-        finished(reply.raw, () => void running.free(session.userId));
-
-        await waitForLogTail(services);
-        const [user, about, { archiveOf }] = await Promise.all([
-          findOwner(database, session.userId),
-          services.about.read(),
-          import('../../network/reporting/export/archive.ts'),
-        ]);
-        if (user === undefined) throw apiError('UNAUTHENTICATED');
-        const language = languageOfTag(String(query.language)) ?? about.language;
-        const publicUrl = publicUrlOf(raw, services.publicUrl);
-        const archive = archiveOf({
-          user,
-          database,
-          logId,
-          store: services.pictures.storage?.store,
-          publicUrl,
-          siteName: about.name,
-          language,
-        });
-        // Once the answer has begun, the client only sees it break off.
+        const context = createContext(services, session, clientInfoOf(raw)) as Context;
+        const ended = new Promise((resolve) => finished(reply.raw, resolve));
+        const { fileName, open } = await exportOwnAccount(context, { language: languageOfTag(String(query.language)), ended });
+        const archive = open();
+        // Once the response has begun, the client only sees it break off.
         archive.once('error', (error) => services.logger.warn({ err: error }, 'an export broke off'));
         return reply
-          .headers({ 'content-disposition': `attachment; filename="${user.handle}.zip"`, 'cache-control': 'no-store' })
+          .headers({ 'content-disposition': `attachment; filename="${fileName}"`, 'cache-control': 'no-store' })
           .type('application/zip')
           .send(archive);
       },

@@ -4,7 +4,8 @@ import { pipeline } from 'node:stream/promises';
 import { userIdOf } from '../../events/ids.ts';
 import { storeAt } from '../../media/storage.ts';
 import { createAbout } from '../../network/instance/about/about.ts';
-import { findOwner } from '../../network/reporting/export/owner.ts';
+import { features } from '../../network/registry.ts';
+import { exportAccount } from '../../network/reporting/export/service.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandModule } from '../command.ts';
 import { waitUntilReadable } from '../control/as-operator.ts';
@@ -38,18 +39,17 @@ export const exportJob = job(
   async (node, { handle, file, publicUrl = node.publicUrl ?? node.url ?? 'http://localhost:8080' }, context) => {
     await waitUntilReadable(node, context);
     const { database } = readSideOf(node);
-    const user = await findOwner(database, userIdOf(handle, node.log.namespace));
-    if (user === undefined) throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": "starling user list" shows who is there`);
-    const { name: siteName, language } = await createAbout(node).read();
-    const { archiveOf } = await import('../../network/reporting/export/archive.ts');
     const store = node.media && storeAt(node.media, node.clock, context);
+    const ports = { database, logId: node.log.id, about: createAbout(node), features, store, publicUrl };
+    const archive = await exportAccount(ports, userIdOf(handle, node.log.namespace));
+    if (archive === undefined)
+      throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": "starling user list" shows who is there`);
     const opened = await open(file, 'wx', 0o600).catch((cause: NodeJS.ErrnoException) => {
       const why = cause.code === 'EEXIST' ? 'exists already' : `cannot be written by Starling (${cause.code})`;
       throw new JobFailed('EXPORT_FILE', `${file} ${why}: name another file`, { cause });
     });
     try {
-      const archive = archiveOf({ user, database, logId: node.log.id, store, publicUrl, siteName, language });
-      await pipeline(archive, opened.createWriteStream(), { signal: context.signal });
+      await pipeline(archive.open(), opened.createWriteStream(), { signal: context.signal });
     } catch (error) {
       await rm(file, { force: true });
       throw error;

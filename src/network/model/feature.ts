@@ -1,6 +1,7 @@
 import type { EventOf } from '../../events/event-types.ts';
 import type { StateTableSql } from '../../projections/migrate.ts';
 import type { AfterBatchHook } from '../../projections/tables/projection-of.ts';
+import type { Exporter } from './export/exporter.ts';
 import type { StateTable } from './state-table.ts';
 import type { ReadModelTable } from './table.ts';
 
@@ -19,6 +20,8 @@ export interface FeatureParts {
   readonly afterBatch?: readonly AfterBatchHook[];
   /** Tables outside the log, for secrets and for state that is not worth an event. List a table after the tables that it references. */
   readonly state?: { readonly migrations: readonly StateTableSql[]; readonly tables: readonly StateTable[] };
+  /** What a user's archive gets from this feature. */
+  readonly export: (() => Promise<Exporter>) | { readonly noneBecause: string };
 }
 
 /** The union of one part of all features. */

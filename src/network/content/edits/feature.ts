@@ -9,6 +9,7 @@ export const editsFeature: Feature<'edits'> = {
   commands: [editCommands],
   errors: editErrors,
   tables: [postEdits],
+  export: { noneBecause: 'posts are exported in their latest version' },
 };
 
 declare module '../../model/feature.ts' {

@@ -9,6 +9,7 @@ export const pinsFeature: Feature<'pins'> = {
   commands: [pinCommands],
   errors: pinErrors,
   tables: [pins],
+  export: () => import('./export.ts'),
 };
 
 declare module '../../model/feature.ts' {

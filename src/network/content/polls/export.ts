@@ -1,6 +1,7 @@
-import { batchesOf, collectionOf } from '../../model/export/part.ts';
-import type { ExportedFile, Source } from '../../model/export/part.ts';
-import { urlOf } from '../../reporting/export/posts.ts';
+import { batchesOf } from '../../model/export/batches.ts';
+import { collectionOf } from '../../model/export/activity-streams.ts';
+import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
+import { urlOf } from '../posts/export-links.ts';
 import { live } from '../../model/live-schema.ts';
 import { maySee } from '../../visibility/sql.ts';
 import type { Poll } from '../../model/poll.ts';
@@ -12,7 +13,7 @@ const ownVotes = `select votes.place, choices, posts.poll::json, author.handle, 
   join ${live}.posts on posts.id = votes.post_id join ${live}.users author on author.id = posts.author_id
   where votes.user_id = $1 and ${maySee('$1')}`;
 
-export async function* votes(source: Source): AsyncGenerator<ExportedFile> {
+export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   yield collectionOf('votes.json', batchesOf<Vote>(source, ownVotes), ({ choices, poll, handle, post_place }) => ({
     inReplyTo: urlOf(source, handle, post_place),
     choices: poll.options.filter((_, at) => isChosen(choices, at)),

@@ -9,6 +9,7 @@ export const pollsFeature: Feature<'polls'> = {
   commands: [pollCommands],
   errors: pollErrors,
   tables: pollTables,
+  export: () => import('./export.ts'),
 };
 
 declare module '../../model/feature.ts' {

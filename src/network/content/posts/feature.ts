@@ -10,6 +10,7 @@ export const postsFeature: Feature<'posts'> = {
   commands: [postCommands],
   errors: postErrors,
   tables: [posts, historyDates, pictureUses, hashtags, mentions],
+  export: () => import('./export.ts'),
 };
 
 declare module '../../model/feature.ts' {

@@ -7,6 +7,7 @@ export const reactionsFeature: Feature<'reactions'> = {
   events: reactionEvents,
   commands: [reactionCommands],
   tables: [likes, reposts, bookmarks],
+  export: () => import('./export.ts'),
 };
 
 declare module '../../model/feature.ts' {

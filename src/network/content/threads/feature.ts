@@ -9,6 +9,7 @@ export const threadsFeature: Feature<'threads'> = {
   commands: [threadCommands],
   errors: threadErrors,
   tables: [replies, ...threadTables],
+  export: () => import('./export.ts'),
 };
 
 declare module '../../model/feature.ts' {

@@ -1,11 +1,11 @@
 import { csvCell } from '../../model/export/csv.ts';
-import { batchesOf, linesOf } from '../../model/export/part.ts';
-import type { ExportedFile, Source } from '../../model/export/part.ts';
+import { batchesOf, linesOf } from '../../model/export/batches.ts';
+import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { live } from '../../model/live-schema.ts';
-import { presentMembersOf } from './queries.ts';
+import { findLists, presentMembersOf } from './queries.ts';
 
 /** A line for each member, as Mastodon's import knows it. */
-export function* lists(source: Source): Generator<ExportedFile> {
+export function* files(source: ExportSource): Generator<ExportedFile> {
   const { host } = new URL(source.publicUrl);
   const members = batchesOf<{ title: string; handle: string }>(
     source,
@@ -14,4 +14,12 @@ export function* lists(source: Source): Generator<ExportedFile> {
       join ${live}.users on users.id = member_id where lists.owner_id = $1`,
   );
   yield { name: 'lists.csv', content: linesOf(members, ({ title, handle }) => `${csvCell(title)},${handle}@${host}`) };
+}
+
+export async function privateData({ database, user }: ExportSource): Promise<object> {
+  const lists = await findLists(database, user.id);
+  return {
+    lists: lists.map(({ title }) => title),
+    listReplyPolicies: Object.fromEntries(lists.map(({ title, replyPolicy }) => [title, replyPolicy])),
+  };
 }

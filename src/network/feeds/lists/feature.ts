@@ -10,6 +10,7 @@ export const listsFeature: Feature<'lists'> = {
   commands: [listCommands],
   errors: listErrors,
   tables: listTables,
+  export: () => import('./export.ts'),
 };
 
 declare module '../../model/feature.ts' {

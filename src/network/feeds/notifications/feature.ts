@@ -20,6 +20,7 @@ export const notificationsFeature: Feature = {
       },
     ],
   },
+  export: { noneBecause: 'it is derived from other features' },
 };
 
 declare module '../../model/context.ts' {

@@ -1,7 +1,9 @@
 import type { Handle } from '../../../events/ids.ts';
 import type { Feature } from '../../model/feature.ts';
 
-export const suggestionsFeature: Feature = {};
+export const suggestionsFeature: Feature = {
+  export: { noneBecause: 'it is derived from other features' },
+};
 
 declare module '../../model/context.ts' {
   interface NetworkServices {

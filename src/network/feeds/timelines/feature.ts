@@ -5,6 +5,7 @@ import type { LiveFeed } from './pushes/live-feed.ts';
 
 export const timelinesFeature: Feature = {
   tables: [entries, endedRelations, accountChanges],
+  export: { noneBecause: 'it is derived from other features' },
 };
 
 declare module '../../model/context.ts' {

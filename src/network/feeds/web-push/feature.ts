@@ -41,6 +41,7 @@ export const webPushFeature: Feature = {
       },
     ],
   },
+  export: { noneBecause: 'it stores credentials' },
 };
 
 declare module '../../model/context.ts' {

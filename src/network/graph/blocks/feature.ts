@@ -9,6 +9,7 @@ export const blocksFeature: Feature<'blocks'> = {
   commands: [blockCommands],
   errors: blockErrors,
   tables: [blocks, mutes, muteEnds],
+  export: () => import('./export.ts'),
 };
 
 declare module '../../model/feature.ts' {

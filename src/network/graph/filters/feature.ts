@@ -11,6 +11,7 @@ export const filtersFeature: Feature<'filters'> = {
   commands: [wordMuteCommands, filterCommands],
   errors: filterErrors,
   tables: filterTables,
+  export: () => import('./export.ts'),
 };
 
 declare module '../../model/feature.ts' {

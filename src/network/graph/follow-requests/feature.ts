@@ -8,6 +8,7 @@ export const followRequestsFeature: Feature<'followRequests'> = {
   commands: [lockCommands],
   tables: lockTables,
   afterBatch: [movingOfFollows],
+  export: { noneBecause: 'actor.json says whether the account is private, and approved requests are follows' },
 };
 
 declare module '../../model/feature.ts' {

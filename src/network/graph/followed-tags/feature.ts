@@ -9,6 +9,7 @@ export const followedTagsFeature: Feature<'followedTags'> = {
   commands: [followedTagCommands],
   errors: followedTagErrors,
   tables: [followedTags],
+  export: () => import('./export.ts'),
 };
 
 declare module '../../model/feature.ts' {

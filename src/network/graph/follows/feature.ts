@@ -9,6 +9,7 @@ export const followsFeature: Feature<'follows'> = {
   commands: [followCommands],
   errors: followErrors,
   tables: [follows],
+  export: () => import('./export.ts'),
 };
 
 declare module '../../model/feature.ts' {

@@ -25,6 +25,7 @@ export const accountsFeature: Feature<'accounts'> = {
       },
     ],
   },
+  export: { noneBecause: 'the profile is in every archive, and the rest are credentials' },
 };
 
 declare module '../../model/feature.ts' {

@@ -16,6 +16,7 @@ export const emailFeature: Feature<'email'> = {
       },
     ],
   },
+  export: () => import('./export.ts'),
 };
 
 declare module '../../model/feature.ts' {

@@ -36,4 +36,5 @@ export const oauthFeature: Feature = {
       },
     ],
   },
+  export: { noneBecause: 'it stores credentials' },
 };

@@ -10,6 +10,7 @@ export const oidcFeature: Feature<'oidc'> = {
   commands: [identityCommands],
   errors: oidcErrors,
   tables: [identities],
+  export: { noneBecause: 'it stores credentials' },
 };
 
 declare module '../../model/feature.ts' {

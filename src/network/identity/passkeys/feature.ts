@@ -9,6 +9,7 @@ export const passkeysFeature: Feature<'passkeys'> = {
   commands: [passkeyCommands],
   errors: passkeyErrors,
   tables: [passkeys],
+  export: { noneBecause: 'it stores credentials' },
 };
 
 declare module '../../model/feature.ts' {

@@ -7,6 +7,7 @@ export const privacyFeature: Feature<'privacy'> = {
   events: privacyEvents,
   commands: [privacyCommands],
   tables: [privacy, defaultVisibilities],
+  export: { noneBecause: 'these settings have no meaning on other networks' },
 };
 
 declare module '../../model/feature.ts' {

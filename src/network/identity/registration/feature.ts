@@ -28,6 +28,7 @@ export const registrationFeature: Feature<'registration'> = {
       },
     ],
   },
+  export: { noneBecause: "it is the staff's record" },
 };
 
 declare module '../../model/feature.ts' {

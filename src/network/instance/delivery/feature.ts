@@ -14,4 +14,5 @@ export const deliveryFeature: Feature = {
       },
     ],
   },
+  export: { noneBecause: 'it stores nothing about users' },
 };

@@ -14,4 +14,5 @@ export const healthFeature: Feature = {
       },
     ],
   },
+  export: { noneBecause: 'it stores nothing about users' },
 };

@@ -35,6 +35,7 @@ export const mailFeature: Feature<'mail'> = {
       mailsState,
     ],
   },
+  export: { noneBecause: 'it stores only queued mail and single-use links' },
 };
 
 declare module '../../model/feature.ts' {

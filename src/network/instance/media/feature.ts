@@ -27,6 +27,7 @@ export const mediaFeature: Feature<'media'> = {
       uploadsState,
     ],
   },
+  export: { noneBecause: 'pictures are exported with the posts, messages and profiles that show them' },
 };
 
 declare module '../../model/feature.ts' {

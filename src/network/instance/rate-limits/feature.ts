@@ -23,6 +23,7 @@ export const rateLimitsFeature: Feature<'rateLimits'> = {
       },
     ],
   },
+  export: { noneBecause: "it is the staff's record" },
 };
 
 declare module '../../model/feature.ts' {

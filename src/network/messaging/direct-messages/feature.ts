@@ -25,6 +25,7 @@ export const directMessagesFeature: Feature<'directMessages'> = {
       },
     ],
   },
+  export: () => import('./export.ts'),
 };
 
 declare module '../../model/feature.ts' {

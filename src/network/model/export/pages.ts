@@ -1,10 +1,10 @@
 import { directionOf } from '../../../i18n/text.ts';
 import { html } from '../../../platform/html.ts';
 import type { Content } from '../../../platform/html.ts';
-import type { ExportedFile, Source } from './part.ts';
+import type { ExportedFile, ExportSource } from './exporter.ts';
 
 /** It needs neither the site nor scripts. */
-export function pageOf({ language, user, siteName }: Source, title: string, body: Content): string {
+export function pageOf({ language, user, siteName }: ExportSource, title: string, body: Content): string {
   return html`<!doctype html>
     <html lang="${language}" dir="${directionOf(language)}">
       <head>
@@ -27,7 +27,7 @@ export function pageOf({ language, user, siteName }: Source, title: string, body
 
 /** A page for each batch, so that a browser opens any number of rows: `posts.html`, `posts-2.html` and so on. None for an empty list. */
 export async function* pagesOf<Row>(
-  source: Source,
+  source: ExportSource,
   stem: string,
   title: string,
   batches: AsyncIterator<Row[]>,
@@ -56,3 +56,6 @@ img { display: block; max-width: 100%; height: auto; margin: 0.5rem 0; border-ra
 .face img { width: 6rem; border-radius: 36%; }
 `,
 };
+
+export const datesOf = ({ language }: ExportSource) =>
+  new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'long', timeZone: 'UTC' });

@@ -38,6 +38,7 @@ export const casesFeature: Feature<'cases'> = {
       },
     ],
   },
+  export: { noneBecause: "it is the staff's record" },
 };
 
 declare module '../../model/feature.ts' {

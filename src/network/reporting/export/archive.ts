@@ -1,42 +1,33 @@
 import type { Readable } from 'node:stream';
 import { translatorOf } from '../../../i18n/catalogue.ts';
-import { votes } from '../../content/polls/export.ts';
-import { lists } from '../../feeds/lists/export.ts';
-import { account, firstPage } from './account.ts';
-import { messages } from './messages.ts';
+import type { ExportedFile, Exporter, ExportSource } from '../../model/export/exporter.ts';
 import { style } from '../../model/export/pages.ts';
-import type { ExportedFile, Part, Source } from '../../model/export/part.ts';
-import { people } from './people.ts';
-import { pictures } from './pictures.ts';
-import { marks, posts } from './posts.ts';
+import { actorOf } from './actor.ts';
+import { indexPage } from './index-page.ts';
+import { pictureFiles } from './pictures.ts';
 import { zipOf } from './zip.ts';
 
-/** What an export holds. A subject that keeps something of a person adds its part here. */
-const parts: readonly Part[] = [
-  // The others name their files.
-  pictures,
-  posts,
-  votes,
-  lists,
-  marks,
-  messages,
-  people,
-  account,
-];
-
-/** All of one person as a ZIP, laid out as Mastodon's archives are. */
-export function archiveOf(wanted: Omit<Source, 't' | 'pictures'>): Readable {
-  return zipOf(filesOf({ ...wanted, t: translatorOf(wanted.language), pictures: new Map() }));
+/** One user's data as a ZIP, laid out like a Mastodon archive. */
+export function archiveOf(wanted: Omit<ExportSource, 't' | 'pictures'>, exporters: readonly Exporter[]): Readable {
+  return zipOf(filesOf({ ...wanted, t: translatorOf(wanted.language), pictures: new Map() }, exporters));
 }
 
-async function* filesOf(source: Source): AsyncGenerator<ExportedFile> {
+async function* filesOf(source: ExportSource, exporters: readonly Exporter[]): AsyncGenerator<ExportedFile> {
+  // Pictures come first, because the other files link only to those that were found.
+  yield* pictureFiles(source, exporters);
   const titles = new Map<string, string>();
-  for (const part of parts) {
-    for await (const file of part(source)) {
+  const privateData = {};
+  for (const exporter of exporters) {
+    for await (const file of exporter.files?.(source) ?? []) {
       if (file.title !== undefined) titles.set(file.name, file.title);
       yield file;
     }
+    Object.assign(privateData, await exporter.privateData?.(source));
   }
-  yield firstPage(source, titles);
+  yield jsonFile('actor.json', await actorOf(source));
+  yield jsonFile('private.json', privateData);
+  yield indexPage(source, titles);
   yield style;
 }
+
+const jsonFile = (name: string, value: object): ExportedFile => ({ name, content: `${JSON.stringify(value, null, 2)}\n` });

@@ -1,3 +1,5 @@
 import type { Feature } from '../../model/feature.ts';
 
-export const exportFeature: Feature = {};
+export const exportFeature: Feature = {
+  export: { noneBecause: 'it stores nothing about users' },
+};

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
-import type { ExportedFile } from '../../model/export/part.ts';
+import type { ExportedFile } from '../../model/export/exporter.ts';
 
 /** Files are made only as fast as the result is read. A failure destroys it, so that no half passes for a whole. */
 export function zipOf(files: AsyncIterable<ExportedFile>): Readable {

@@ -34,6 +34,7 @@ export const trackersFeature: Feature<'trackers'> = {
       },
     ],
   },
+  export: { noneBecause: "trackers collect other people's messages" },
 };
 
 declare module '../../model/feature.ts' {

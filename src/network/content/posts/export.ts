@@ -1,32 +1,24 @@
-import { numberOf, positionOf } from '../../../events/position.ts';
 import { textParts } from '../../../text/text-parts.ts';
-import { isInactive } from '../../visibility/accounts-sql.ts';
-import { maySee } from '../../visibility/sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Picture } from '../../model/picture.ts';
 import { timeOfPost } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Poll } from '../../model/poll.ts';
-import { resultOf, tallyOf } from '../../content/polls/queries.ts';
-import type { Tally } from '../../content/polls/queries.ts';
-import { questionOf } from '../../content/polls/question.ts';
+import { resultOf, tallyOf } from '../polls/queries.ts';
+import type { Tally } from '../polls/queries.ts';
+import { questionOf } from '../polls/question.ts';
 import { html } from '../../../platform/html.ts';
 import type { Content } from '../../../platform/html.ts';
 import { hrefOf, linkedText } from '../../model/linked-text.ts';
-import { pagesOf } from '../../model/export/pages.ts';
-import { batchesOf, collectionOf, linesOf } from '../../model/export/part.ts';
-import type { ExportedFile, Source } from '../../model/export/part.ts';
-import { imageOf, imageTagOf } from './pictures.ts';
+import { pagesOf, datesOf } from '../../model/export/pages.ts';
+import { batchesOf } from '../../model/export/batches.ts';
+import { collectionOf } from '../../model/export/activity-streams.ts';
+import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
+import { imageOf, imageTagOf } from '../../model/export/images.ts';
+import { visiblePosts, otherColumns, actionsIn, urlOf, otherUrlOf } from './export-links.ts';
+import type { ExportedAction } from './export-links.ts';
 
-/** Something that the user did. `other_…`: the post that it answers or marks, if the user may see that. */
-interface Entry {
-  readonly place: string;
-  readonly time: number;
-  readonly other_handle: string | null;
-  readonly other_place: string | null;
-}
-
-interface Post extends Entry {
+interface Post extends ExportedAction {
   readonly id: PostId;
   readonly text: string;
   readonly content_warning: string | null;
@@ -43,64 +35,38 @@ interface Post extends Entry {
   readonly quoted: [handle: string, place: string] | null;
 }
 
-const other = `(${live}.posts other join ${live}.users author on author.id = other.author_id and ${maySee('$1', 'other')})`;
-const otherColumns = 'author.handle as other_handle, other.place as other_place';
-
 const ownPosts = `select post.id, post.place, post.created_at::float8 as time, ${otherColumns},
     post.text, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media::json,
     post.edited_at::float8, post.poll::json, case when post.poll is not null then ${tallyOf('post.id', '$1')} end as tally,
     post.in_reply_to is not null or post.parent_unavailable as is_reply,
     (select rule from ${live}.answer_rules rules where thread_id = post.id order by rules.place desc limit 1) as reply_rule,
-    (select array[author.handle, other.place::text] from ${live}.quotes join ${other} on other.id = quotes.quoted_id
+    (select array[author.handle, other.place::text] from ${live}.quotes join ${visiblePosts} on other.id = quotes.quoted_id
       where post.quoted_id is not null and quotes.post_id = post.id) as quoted
-  from ${live}.posts post left join ${other} on other.id = post.in_reply_to where post.author_id = $1`;
-
-const marked = (table: string, time = 'mark.reacted_at') => `select mark.place, ${time}::float8 as time, ${otherColumns}
-  from ${live}.${table} mark join ${other} on other.id = mark.post_id where mark.user_id = $1`;
+  from ${live}.posts post left join ${visiblePosts} on other.id = post.in_reply_to where post.author_id = $1`;
 
 const everybody = 'https://www.w3.org/ns/activitystreams#Public';
 
-export async function* posts(source: Source): AsyncGenerator<ExportedFile> {
+export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   const dates = datesOf(source);
   yield* pagesOf(source, 'posts', source.t('Posts'), postsOf(source), (post) => shown(source, post, dates));
-  async function* activities(): AsyncGenerator<(Post | Entry)[]> {
+  async function* activities(): AsyncGenerator<(Post | ExportedAction)[]> {
     yield* postsOf(source);
-    yield* batchesOf<Entry>(source, marked('reposts'));
+    yield* batchesOf<ExportedAction>(source, actionsIn('reposts'));
   }
   yield collectionOf('outbox.json', activities(), (entry) => activityOf(source, entry));
 }
 
-/** Only the addresses: what others wrote is theirs to delete. */
-export async function* marks(source: Source): AsyncGenerator<ExportedFile> {
-  const { t } = source;
-  const dates = datesOf(source);
-  const read = (...list: Parameters<typeof marked>) => batchesOf<Entry>(source, marked(...list));
-  const link = (entry: Entry) => otherUrlOf(source, entry)!;
-  const show = (entry: Entry) => html`<a href="${link(entry)}"><bdi>@${entry.other_handle}</bdi> · ${dates.format(entry.time)}</a>`;
-  for (const [table, title] of Object.entries({ reposts: t('Reposts'), likes: t('Likes'), bookmarks: t('Bookmarks') }))
-    yield* pagesOf(source, table, title, read(table), show);
-  yield collectionOf('likes.json', read('likes'), link);
-  yield collectionOf('bookmarks.json', read('bookmarks'), link);
-  yield collectionOf('featured.json', read('pins', 'other.created_at'), link);
-  yield { name: 'bookmarks.csv', content: linesOf(read('bookmarks'), link) };
-}
-
-/** The URLs of the replies that the user has hidden, so that they stay hidden when both people's exports are imported. */
-export async function findHiddenReplies(source: Source): Promise<string[]> {
-  const rows = await source.database.query<{ handle: string; place: string }>({
-    text: `select handle, posts.place from ${live}.hidden_answers join ${live}.posts on posts.id = post_id
-      join ${live}.users on users.id = author_id where user_id = $1 and hides and not ${isInactive('users.id')} order by posts.place`,
-    values: [source.user.id],
-  });
-  return rows.map(({ handle, place }) => urlOf(source, handle, place));
+export async function* pictures(source: ExportSource): AsyncGenerator<Picture> {
+  const withMedia = `select place, media::json from ${live}.posts where author_id = $1 and media is not null`;
+  for await (const rows of batchesOf<{ media: Picture[] }>(source, withMedia)) yield* rows.flatMap(({ media }) => media);
 }
 
 /** Those that were imported keep the time when they were written. */
-async function* postsOf(source: Source): AsyncGenerator<Post[]> {
+async function* postsOf(source: ExportSource): AsyncGenerator<Post[]> {
   for await (const rows of batchesOf<Post>(source, ownPosts)) yield rows.map((post) => ({ ...post, time: timeOfPost(post.id, post.time) }));
 }
 
-function shown(source: Source, post: Post, dates: Intl.DateTimeFormat): Content {
+function shown(source: ExportSource, post: Post, dates: Intl.DateTimeFormat): Content {
   const answered = otherUrlOf(source, post);
   return [
     html`<a href="${urlOf(source, source.user.handle, post.place)}">${dates.format(post.time)}</a>`,
@@ -118,7 +84,7 @@ function shown(source: Source, post: Post, dates: Intl.DateTimeFormat): Content 
   ];
 }
 
-function activityOf(source: Source, entry: Post | Entry): object {
+function activityOf(source: ExportSource, entry: Post | ExportedAction): object {
   const { publicUrl, user } = source;
   const actor = `${publicUrl}/@${user.handle}`;
   const id = urlOf(source, user.handle, entry.place);
@@ -155,8 +121,3 @@ function activityOf(source: Source, entry: Post | Entry): object {
   };
   return { type: 'Create', ...activity, object };
 }
-
-export const urlOf = ({ publicUrl, logId }: Source, handle: string, place: string) =>
-  `${publicUrl}/@${handle}/${numberOf(positionOf(logId, place))}`;
-const otherUrlOf = (source: Source, entry: Entry) => entry.other_place && urlOf(source, entry.other_handle!, entry.other_place);
-const datesOf = ({ language }: Source) => new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'long', timeZone: 'UTC' });

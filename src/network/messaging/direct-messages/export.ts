@@ -1,16 +1,16 @@
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Picture } from '../../model/picture.ts';
-import { timeOfMessage } from '../../messaging/direct-messages/events.ts';
-import type { MessageId } from '../../messaging/direct-messages/events.ts';
-import { isReadable } from '../../messaging/direct-messages/rules.ts';
-import { wasSuspended } from '../../messaging/direct-messages/tables.ts';
+import { timeOfMessage } from './events.ts';
+import type { MessageId } from './events.ts';
+import { isReadable } from './rules.ts';
+import { wasSuspended } from './tables.ts';
 import { html } from '../../../platform/html.ts';
 import { linkedText } from '../../model/linked-text.ts';
-import { pagesOf } from '../../model/export/pages.ts';
-import { batchesOf, linesOf } from '../../model/export/part.ts';
-import type { ExportedFile, Source } from '../../model/export/part.ts';
-import { imageOf, imageTagOf } from './pictures.ts';
+import { datesOf, pagesOf } from '../../model/export/pages.ts';
+import { batchesOf, linesOf } from '../../model/export/batches.ts';
+import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
+import { imageOf, imageTagOf } from '../../model/export/images.ts';
 
 interface Message {
   readonly id: MessageId;
@@ -38,12 +38,12 @@ const select = `
   where got.user_id = $1 and (got.sender = $1 or ${isReadable})`;
 
 /** Sent and received, with one's own pictures. Not in the outbox, from which an import would publish them. */
-export async function* messages(source: Source): AsyncGenerator<ExportedFile> {
+export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   async function* all(): AsyncGenerator<Message[]> {
     for await (const rows of batchesOf<Message>(source, select)) yield rows.map((row) => ({ ...row, at: timeOfMessage(row.id, row.at) }));
   }
   if ((await all().next()).done) return;
-  const times = new Intl.DateTimeFormat(source.language, { dateStyle: 'medium', timeStyle: 'long', timeZone: 'UTC' });
+  const times = datesOf(source);
   const show = ({ from, to, at, text, media, contentWarning }: Message) =>
     html`<p><bdi dir="ltr">@${from} → ${to.map((handle) => `@${handle}`).join(', ')}</bdi> · ${times.format(at)}</p>
       ${contentWarning ? html`<p dir="auto"><b>${contentWarning}</b></p>` : []}
@@ -63,4 +63,9 @@ export async function* messages(source: Source): AsyncGenerator<ExportedFile> {
       pictures: media.flatMap((picture) => imageOf(source, picture) ?? []),
     });
   yield { name: 'messages.ndjson', content: linesOf(all(), lineOf) };
+}
+
+export async function* pictures(source: ExportSource): AsyncGenerator<Picture> {
+  const withMedia = `select place, media::json from ${live}.messages where sender = $1 and media <> '[]'`;
+  for await (const rows of batchesOf<{ media: Picture[] }>(source, withMedia)) yield* rows.flatMap(({ media }) => media);
 }

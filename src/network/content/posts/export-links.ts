@@ -1,0 +1,23 @@
+import { numberOf, positionOf } from '../../../events/position.ts';
+import { maySee } from '../../visibility/sql.ts';
+import { live } from '../../model/live-schema.ts';
+import type { ExportSource } from '../../model/export/exporter.ts';
+
+/** Something that the user did. `other_…`: the post that it replies or reacts to, if the user may see that. */
+export interface ExportedAction {
+  readonly place: string;
+  readonly time: number;
+  readonly other_handle: string | null;
+  readonly other_place: string | null;
+}
+
+export const visiblePosts = `(${live}.posts other join ${live}.users author on author.id = other.author_id and ${maySee('$1', 'other')})`;
+export const otherColumns = 'author.handle as other_handle, other.place as other_place';
+
+export const actionsIn = (table: string, time = 'mark.reacted_at') => `select mark.place, ${time}::float8 as time, ${otherColumns}
+  from ${live}.${table} mark join ${visiblePosts} on other.id = mark.post_id where mark.user_id = $1`;
+
+export const urlOf = ({ publicUrl, logId }: ExportSource, handle: string, place: string) =>
+  `${publicUrl}/@${handle}/${numberOf(positionOf(logId, place))}`;
+export const otherUrlOf = (source: ExportSource, entry: ExportedAction) =>
+  entry.other_place && urlOf(source, entry.other_handle!, entry.other_place);

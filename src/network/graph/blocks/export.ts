@@ -1,0 +1,24 @@
+import { linesOf } from '../../model/export/batches.ts';
+import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
+import { pagesOf } from '../../model/export/pages.ts';
+import { live } from '../../model/live-schema.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
+import { addressLine, peopleIn, personLink } from '../export-people.ts';
+
+export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
+  const { t } = source;
+  const blocked = () => peopleIn(source, 'blocks', 'blocker', 'blocked');
+  const muted = () => peopleIn(source, 'mutes', 'muter', 'muted');
+  yield* pagesOf(source, 'blocked', t('Blocked'), blocked(), personLink(source));
+  yield* pagesOf(source, 'muted', t('Muted'), muted(), personLink(source));
+  yield { name: 'blocked_accounts.csv', content: linesOf(blocked(), addressLine(source)) };
+  yield { name: 'muted_accounts.csv', content: linesOf(muted(), addressLine(source, ',true'), 'Account address,Hide notifications') };
+}
+
+export async function privateData({ database, user }: ExportSource): Promise<object> {
+  const timedMutes = await database.query<{ handle: string; until: number }>({
+    text: `select handle, until::float8 from ${live}.mute_ends join ${live}.users on users.id = muted where muter = $1 and not ${isInactive('users.id')}`,
+    values: [user.id],
+  });
+  return { mutedAccountsUntil: Object.fromEntries(timedMutes.map(({ handle, until }) => [handle, new Date(until)])) };
+}

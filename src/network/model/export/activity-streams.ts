@@ -1,0 +1,24 @@
+import type { ExportedFile } from './exporter.ts';
+
+export const activityStreams = [
+  'https://www.w3.org/ns/activitystreams',
+  {
+    sensitive: 'as:sensitive',
+    Hashtag: 'as:Hashtag',
+    toot: 'http://joinmastodon.org/ns#',
+    blurhash: 'toot:blurhash',
+    focalPoint: { '@container': '@list', '@id': 'toot:focalPoint' },
+    featured: { '@id': 'toot:featured', '@type': '@id' },
+  },
+];
+
+/** An `OrderedCollection` of ActivityStreams. */
+export function collectionOf<Row>(name: string, batches: AsyncIterable<Row[]>, itemOf: (row: Row) => unknown): ExportedFile {
+  async function* write() {
+    yield `{"@context":${JSON.stringify(activityStreams)},"id":"${name}","type":"OrderedCollection","orderedItems":[`;
+    let count = 0;
+    for await (const rows of batches) yield rows.map((row) => `${count++ === 0 ? '' : ','}\n${JSON.stringify(itemOf(row))}`).join('');
+    yield `\n],"totalItems":${count}}\n`;
+  }
+  return { name, content: write() };
+}

@@ -1,0 +1,23 @@
+import type { ExportSource } from './exporter.ts';
+
+export const batchSize = 500;
+
+/**
+ * The rows of `select`, the newest first. It has a unique column `place`, and `$1` is the user.
+ * No transaction stays open, since a download may take an hour.
+ */
+export async function* batchesOf<Row extends object>({ database, user }: ExportSource, select: string): AsyncGenerator<Row[]> {
+  const text = `select * from (${select}) found where place < $2 order by place desc limit ${batchSize}`;
+  for (let before = String(2n ** 63n - 1n); ;) {
+    const rows = await database.query<Row & { place: string }>({ text, values: [user.id, before] });
+    if (rows.length > 0) yield rows;
+    if (rows.length < batchSize) return;
+    before = rows.at(-1)!.place;
+  }
+}
+
+/** A line for each row. */
+export async function* linesOf<Row>(batches: AsyncIterable<Row[]>, lineOf: (row: Row) => string, header?: string): AsyncGenerator<string> {
+  if (header !== undefined) yield `${header}\n`;
+  for await (const rows of batches) yield rows.map((row) => `${lineOf(row)}\n`).join('');
+}

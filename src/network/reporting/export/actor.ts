@@ -1,0 +1,31 @@
+import { findRelations } from '../../graph/follows/queries.ts';
+import { html } from '../../../platform/html.ts';
+import { linkedText } from '../../model/linked-text.ts';
+import { activityStreams } from '../../model/export/activity-streams.ts';
+import type { ExportSource } from '../../model/export/exporter.ts';
+import { imageOf } from '../../model/export/images.ts';
+
+/** The profile in ActivityStreams. Users hand it to other networks, so it contains nothing private. */
+export async function actorOf(source: ExportSource): Promise<object> {
+  const { user, publicUrl, database } = source;
+  const id = `${publicUrl}/@${user.handle}`;
+  return {
+    '@context': activityStreams,
+    type: 'Person',
+    id,
+    url: id,
+    preferredUsername: user.handle,
+    name: user.name,
+    summary: html`<p>${linkedText(user.bio, publicUrl)}</p>`.markup,
+    published: new Date(user.createdAt).toISOString(),
+    icon: imageOf(source, user.avatar),
+    image: imageOf(source, user.header),
+    manuallyApprovesFollowers: (await findRelations(database, null, [user.id]))[0]!.locked,
+    followers: `${id}/followers`,
+    following: `${id}/following`,
+    outbox: 'outbox.json',
+    likes: 'likes.json',
+    bookmarks: 'bookmarks.json',
+    featured: 'featured.json',
+  };
+}

@@ -1,0 +1,22 @@
+import { html } from '../../../platform/html.ts';
+import { linkedText } from '../../model/linked-text.ts';
+import { pageOf } from '../../model/export/pages.ts';
+import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
+import { imageTagOf } from '../../model/export/images.ts';
+
+/** These pages are listed first, and all others after them. */
+const mainPages = ['posts', 'reposts', 'likes', 'bookmarks', 'messages', 'following', 'followers'].map((stem) => `${stem}.html`);
+
+/** `titles` maps file names to titles. */
+export function indexPage(source: ExportSource, titles: ReadonlyMap<string, string>): ExportedFile {
+  const { user, publicUrl, t } = source;
+  const names = new Set([...mainPages.filter((name) => titles.has(name)), ...titles.keys()]);
+  const body = html`${imageTagOf(source, user.header)}
+    <div class="face">${imageTagOf(source, user.avatar)}</div>
+    <p dir="auto">${linkedText(user.bio, publicUrl)}</p>
+    <ul>
+      ${[...names].map((name) => html`<li><a href="${name}">${titles.get(name)}</a></li>`)}
+    </ul>
+    <p>${t('The JSON and CSV files in this folder are for other networks.')}</p>`;
+  return { name: 'index.html', content: pageOf(source, user.name, body) };
+}
