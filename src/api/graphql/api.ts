@@ -1,4 +1,4 @@
-import { cluster, machineRoom } from '../../network/reporting/dashboard/resolvers.ts';
+import { resolvers as machineRoom } from '../../network/reporting/dashboard/resolvers.ts';
 import { about } from '../../network/instance/about/resolvers.ts';
 import { joining } from '../../network/identity/registration/resolvers.ts';
 import { accounts } from '../../network/identity/accounts/resolvers.ts';
@@ -28,12 +28,12 @@ import { suspendedAccounts } from '../../network/graph/blocks/suspended-resolver
 import { reports } from '../../network/moderation/reports/resolvers.ts';
 import { search, typeOfFound } from '../../network/feeds/search/resolvers.ts';
 import { sessions } from '../../network/identity/accounts/sessions-resolvers.ts';
-import { statistics } from '../../network/reporting/statistics/resolvers.ts';
+import { resolvers as statistics } from '../../network/reporting/statistics/resolvers.ts';
 import { threads } from '../../network/content/threads/resolvers.ts';
 import { timelines } from '../../network/feeds/timelines/resolvers.ts';
 import type { Api, Resolvers } from '../../gateway/graphql/schema.ts';
 import { webPush } from '../../network/feeds/web-push/resolvers.ts';
-import { trackers } from '../../network/reporting/trackers/resolvers.ts';
+import { resolvers as trackers } from '../../network/reporting/trackers/resolvers.ts';
 import { users } from '../../network/identity/accounts/users-resolvers.ts';
 import { messageOf } from '../../network/errors.ts';
 import { readExecutableSchemaText } from './schema-text.ts';
@@ -52,7 +52,6 @@ const resolvers: readonly Resolvers[] = [
   addresses,
   blocks,
   suspendedAccounts,
-  cluster,
   filters,
   followedTags,
   lists,

@@ -7,9 +7,9 @@ import type { PostRow, UserRow } from '../../network/model/rows.ts';
 import type { ProjectionName } from '../../projections/projection.ts';
 import type { RunRow } from '../../projections/statistics/queries.ts';
 import type { KeptMessage, TrackerRow } from '../../network/reporting/trackers/store.ts';
-import type { AtLeast } from '../../network/model/read-your-writes.ts';
-import type { Context } from '../../network/model/context.ts';
-import { findTracked } from '../../network/reporting/trackers/find.ts';
+import type { Resolvers } from '../../network/model/graphql/resolvers.ts';
+import { getRun } from '../../network/reporting/statistics/service.ts';
+import { findTracked } from '../../network/reporting/trackers/service.ts';
 import { findNotification } from '../../network/feeds/notifications/resolvers.ts';
 import { waitForAtLeast } from '../../network/model/read-your-writes.ts';
 
@@ -19,24 +19,23 @@ type Fragments = Readonly<Record<string, FragmentDefinitionNode>>;
 export const node = {
   Query: {
     /** Most ids are plain UUIDs: version 5 names a user, version 7 a post or a run. A notification has its number and its recipient. */
-    async node(_: unknown, { id, atLeast }: { id: string } & AtLeast, context: Context, info: GraphQLResolveInfo): Promise<Node | null> {
+    async node(_, { id, atLeast }, context, info): Promise<Node | null> {
       const postId = parsePostId(id);
       if (postId === undefined) {
         const userId = parseUserId(id);
         await waitForAtLeast(context, ['network'], atLeast);
-        if (userId === undefined) return (await findNotification(id, context)) ?? findTracked(id, context);
-        return (await context.loaders.users.load(userId)) ?? findTracked(id, context);
+        if (userId === undefined) return (await findNotification(id, context)) ?? findTracked(context, id);
+        return (await context.loaders.users.load(userId)) ?? findTracked(context, id);
       }
       const read = projectionsRead(info);
       await waitForAtLeast(context, read, atLeast);
       const post = read.includes('network') ? await context.loaders.posts.load(postId) : null;
       if (post !== null || !read.includes('statistics')) return post;
       const runId = parseRunId(id);
-      const [run] = runId === undefined ? [] : await context.services.readModel.runsById([runId]);
-      return run ?? null;
+      return runId === undefined ? null : getRun(context, runId);
     },
   },
-};
+} satisfies Resolvers;
 
 /** Nodes are rows of the read model. Each kind has a property that no other has. */
 export function typeOfNode(row: Node): string {

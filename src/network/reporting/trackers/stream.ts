@@ -9,7 +9,7 @@ const lookEveryMs = 300;
 const messagesAtOnce = 100;
 
 /** One that has waited for a slow subscriber is looked at again: its post may be gone or hidden by now. */
-class PushedMessage implements Pushed {
+export class PushedMessage implements Pushed {
   readonly message: KeptMessage;
   readonly trackedMessages: Edge<KeptMessage>;
   readonly #clock: Clock;

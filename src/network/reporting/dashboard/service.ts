@@ -1,0 +1,57 @@
+import type { Member } from '../../../actors/cluster/members.ts';
+import type { Context } from '../../model/context.ts';
+import type { PostTrace } from './post-traces.ts';
+import { shardCount } from '../../../transport/transport.ts';
+import { readPictureStatus } from './picture-status.ts';
+import type { ProjectionStatus } from '../../../projections/runner/statuses.ts';
+import type { Activities, ActivityRate, StageTime } from './activities.ts';
+import type { Happening } from './happenings.ts';
+import type { PictureStatus } from './picture-status.ts';
+
+export interface DashboardView {
+  readonly at: number;
+  readonly nodes: readonly Member[];
+  readonly rates: readonly ActivityRate[];
+  readonly stages: readonly StageTime[];
+  readonly replay: ReturnType<Activities['replay']>;
+  readonly happenings: readonly Happening[];
+  readonly posts: readonly PostTrace[];
+}
+
+export interface ClusterSummary {
+  readonly nodes: readonly Member[];
+  readonly shardCount: number;
+  readonly transport: string;
+  readonly eventLog: string;
+}
+
+/** It reads only the gateway's memory, because operators need it most while a dependency is down. @throws FORBIDDEN */
+export function getDashboard(context: Context): DashboardView {
+  const { machineRoom, operators, clock, cluster } = context.services;
+  operators.admit(context.viewerId);
+  const { activities, happenings, posts } = machineRoom;
+  return {
+    at: clock.now(),
+    nodes: cluster.nodes(),
+    rates: activities.rates(),
+    stages: activities.times(),
+    replay: activities.replay(),
+    happenings: happenings.latest,
+    posts: posts.latest,
+  };
+}
+
+/** @throws FORBIDDEN */
+export async function getPictureStatus({ services, viewerId }: Context): Promise<PictureStatus> {
+  services.operators.admit(viewerId);
+  return readPictureStatus(services.database, services.pictures.storage?.address, services.clock);
+}
+
+export function getCluster({ services }: Context): ClusterSummary {
+  const { transport, eventLog } = services.cluster;
+  return { nodes: services.cluster.nodes(), shardCount, transport, eventLog };
+}
+
+export function listProjections({ services }: Context): Promise<readonly ProjectionStatus[]> {
+  return services.cluster.projections();
+}

@@ -1,0 +1,44 @@
+import { limits } from '../../../config/limits.ts';
+import type { RunRow } from '../../../projections/statistics/queries.ts';
+import { Edge, connectionOf, pageRange } from '../../../gateway/connections.ts';
+import type { Connection, PageArguments } from '../../../gateway/connections.ts';
+import type { AtLeast } from '../../model/read-your-writes.ts';
+import type { Context } from '../../model/context.ts';
+import { badUserInput } from '../../../gateway/errors.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import { findRunsById, readRuns, readTotals } from '../../../projections/statistics/queries.ts';
+import type { RunId } from '../../../events/ids.ts';
+import type { ThroughputStream } from '../../../gateway/live/throughput.ts';
+import { mergePrivateRates } from './private-rates.ts';
+import type { Rate } from './private-rates.ts';
+
+export interface Totals {
+  readonly amount: number;
+  readonly elapsedSeconds: number;
+}
+
+export async function getStatistics(context: Context, { atLeast }: AtLeast): Promise<Totals> {
+  await waitForAtLeast(context, ['statistics'], atLeast);
+  return readTotals(context.services.database, context.services.logId);
+}
+
+export async function listRuns({ services: { database, logId } }: Context, args: PageArguments): Promise<Connection<RunRow>> {
+  const page = await readRuns(database, logId, pageRange(args, 'runs', logId));
+  return connectionOf(page, logId, (run) => new Edge('runs', run.position, run.id, run));
+}
+
+export async function getRun({ services: { database, logId } }: Context, id: RunId): Promise<RunRow | null> {
+  return (await findRunsById(database, logId, [id]))[0] ?? null;
+}
+
+export function watchThroughput({ services }: Context, everyMs: number): ThroughputStream {
+  const { throughputEveryMsMin, throughputEveryMsMax } = limits;
+  if (everyMs < throughputEveryMsMin || everyMs > throughputEveryMsMax)
+    throw badUserInput(`"everyMs" is ${throughputEveryMsMin} to ${throughputEveryMsMax}, not ${everyMs}.`);
+  return services.throughput.open(everyMs);
+}
+
+/** Only operators see the rate of each private event type. */
+export function visibleRates({ services, viewerId }: Context, rates: readonly Rate[]): readonly Rate[] {
+  return services.operators.has(viewerId) ? rates : mergePrivateRates(rates);
+}

@@ -1,0 +1,122 @@
+import { newCommandId } from '../../../events/ids.ts';
+import type { CommandId } from '../../../events/ids.ts';
+import type { Position } from '../../../events/position.ts';
+import type { SourceType } from './message.ts';
+import { parseKeywords } from './matcher.ts';
+import type { KeptMessage, TrackerRow } from './store.ts';
+import type { AtLeast } from '../../model/read-your-writes.ts';
+import type { Context } from '../../model/context.ts';
+import { pageRange, parseCursor, startOfLog } from '../../../gateway/connections.ts';
+import type { Connection, CursorKind, PageArguments, Since } from '../../../gateway/connections.ts';
+import { badUserInput } from '../../../gateway/errors.ts';
+import { Loaders } from '../../model/loaders.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import { parseChosenId, viewerOf } from '../../../gateway/context.ts';
+import { checkStorable } from '../../model/storable.ts';
+import { connectionOfRows, numberRange, rowEdge } from './pages.ts';
+import { readVisible, visibleTo } from './visible.ts';
+import { followTracker } from './stream.ts';
+import { fail } from '../../model/result.ts';
+import type { Idempotent, Result } from '../../model/result.ts';
+import type { LiveStream } from '../../../gateway/live/live-stream.ts';
+import type { PushedMessage } from './stream.ts';
+
+export interface LaunchInput extends Idempotent {
+  readonly track: readonly string[];
+  readonly source: SourceType;
+  readonly endpoint?: string | null;
+}
+
+type TrackerResult = Result<{ readonly tracker: TrackerRow }>;
+
+export async function launchTracker(context: Context, input: LaunchInput): Promise<TrackerResult> {
+  const { services } = context;
+  const owner = viewerOf(context);
+  for (const keyword of input.track) checkStorable(keyword, 'track');
+  const track = parseKeywords(input.track);
+  if (track === undefined) return fail('track-invalid', 'track');
+  const name = { type: input.source, name: input.endpoint ?? null };
+  const source = services.trackerSources(name);
+  if (source === undefined) return fail('source-not-allowed', 'endpoint');
+  const commandId = readCommandId(input.commandId, context);
+  const tracker = await services.trackers.launch(owner, { commandId, track, source: name, now: () => source.now() });
+  if (tracker === null) return fail('too-many-trackers');
+  const isAnother = tracker.source !== name.type || tracker.endpoint !== name.name || tracker.track.join('\n') !== track.join('\n');
+  if (isAnother) return fail('command-id-reused', 'commandId');
+  return { ok: true, tracker, commandId, position: await positionNow(context) };
+}
+
+export async function stopTracker(context: Context, input: { readonly id: string } & Idempotent): Promise<TrackerResult> {
+  const owner = viewerOf(context);
+  const commandId = readCommandId(input.commandId, context);
+  const tracker = isUuid(input.id) ? await context.services.trackers.stop(owner, input.id) : null;
+  if (tracker === null) return fail('tracker-not-found', 'id');
+  return { ok: true, tracker, commandId, position: await positionNow(context) };
+}
+
+export async function listTrackers(context: Context, args: PageArguments & AtLeast): Promise<Connection<TrackerRow>> {
+  const { services } = context;
+  const range = pageRange(args, 'trackers', services.logId);
+  await waitForAtLeast(context, ['network'], args.atLeast);
+  const rows = await services.trackers.list(viewerOf(context), numberRange(range));
+  return connectionOfRows(rows, range, 'trackers', await positionNow(context));
+}
+
+/** Users can only see their own trackers. */
+export async function getTracker(context: Context, id: string): Promise<TrackerRow | null> {
+  const owner = viewerOf(context);
+  return isUuid(id) ? context.services.trackers.find(owner, id) : null;
+}
+
+/** A tracker of the viewer, or a message that one of them has kept, by its id; null for any other id. */
+export async function findTracked(context: Context, id: string): Promise<TrackerRow | KeptMessage | null> {
+  const { services, viewerId } = context;
+  if (viewerId === null) return null;
+  if (isUuid(id)) return services.trackers.find(viewerId, id);
+  const [, number] = /^tracked-(\d{1,18})$/.exec(id) ?? [];
+  const message = number === undefined ? null : await services.trackers.message(viewerId, number);
+  return message && ((await visibleTo(context, [message]))[0] ?? null);
+}
+
+export async function listTrackedMessages(context: Context, { id }: TrackerRow, args: PageArguments): Promise<Connection<KeptMessage>> {
+  const kind = kindOf(id);
+  const range = pageRange(args, kind, context.services.logId);
+  const rows = await readVisible(context, id, numberRange(range));
+  return connectionOfRows(rows, range, kind, await positionNow(context));
+}
+
+export async function watchTracker(context: Context, args: { readonly trackerId: string } & Since): Promise<LiveStream<PushedMessage>> {
+  const { trackers: store, clock, logId } = context.services;
+  if (typeof args.after === 'string' && args.since) throw badUserInput('Resume "after" a cursor or "since" a position, not both.');
+  const tracker = await getTracker(context, args.trackerId);
+  if (tracker === null) throw badUserInput('You have no such tracker.');
+  const kind = kindOf(tracker.id);
+  const after = typeof args.after === 'string' ? String(parseCursor(kind, args.after, logId).commit) : undefined;
+  const newest = await store.messages(tracker.id, { take: 'first', count: 1 });
+  // A log position says nothing about messages from other networks, so resuming from one delivers them all.
+  const from = after ?? (args.since ? '0' : (newest[0]?.number ?? '0'));
+  return followTracker({
+    store,
+    tracker: tracker.id,
+    after: from,
+    clock,
+    // Loaders cache what they read, so a long subscription needs new ones each time.
+    visible: (messages) => visibleTo({ loaders: new Loaders(context.services, context.viewerId) }, messages),
+    edgeOf: (message) => rowEdge(kind, message, logId),
+  });
+}
+
+const kindOf = (tracker: string): CursorKind => `tracked/${tracker}`;
+
+function isUuid(text: string): boolean {
+  return /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i.test(text);
+}
+
+function readCommandId(typed: string | null | undefined, { services }: Context): CommandId {
+  return parseChosenId(typed).commandId ?? newCommandId(services.random);
+}
+
+/** Trackers are not in the log: their position is that of everything else. */
+async function positionNow({ services }: Context): Promise<Position> {
+  return (await services.logTail()) ?? startOfLog(services.logId);
+}
