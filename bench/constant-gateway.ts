@@ -1,6 +1,6 @@
 import type { NetworkServices } from '../src/network/model/context.ts';
 import type { LiveFeed } from '../src/network/feeds/timelines/pushes/live-feed.ts';
-import type { MachineRoom } from '../src/network/reporting/dashboard/machine-room.ts';
+import type { Dashboard } from '../src/network/reporting/dashboard/dashboard.ts';
 import type { Page } from '../src/projections/pages.ts';
 import type { PostRow } from '../src/network/model/rows.ts';
 import type { ReadModel } from '../src/network/read-model.ts';
@@ -59,7 +59,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     liveFeed: {} as LiveFeed,
     throughput: {} as Throughput,
     pushCounts: {} as PushCounts,
-    machineRoom: {} as MachineRoom,
+    dashboard: {} as Dashboard,
     evidenceLog: log,
     operators: new Operators([], log.namespace),
     sessions,

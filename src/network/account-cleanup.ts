@@ -64,7 +64,7 @@ function eventOf({ type, about, author_id: authorId }: Found): UserEvent {
 }
 
 /** One account after the other, in the order of the log: so a replay ends with the same rows. */
-export function departuresOf(tables: readonly Table[]): CleanUp {
+export function accountCleanup(tables: readonly Table[]): CleanUp {
   const leaving = `from schema.absences where state = 'leaving'`;
   return {
     after: 'AccountDeleted',

@@ -1,6 +1,6 @@
 import { projectionOf } from '../projections/tables/projection-of.ts';
 import { stateOriginTable } from './state-loss.ts';
-import { departuresOf } from './account-cleanup.ts';
+import { accountCleanup } from './account-cleanup.ts';
 import type { Projection } from '../projections/projection.ts';
 import { live, tablesVersion } from './model/live-schema.ts';
 import type { NonEmpty } from '../events/event-log.ts';
@@ -19,7 +19,7 @@ export const networkProjection = projectionOf({
   version: tablesVersion,
   tables,
   afterBatch: features.flatMap(({ afterBatch = [] }) => afterBatch),
-  cleanUp: departuresOf(tables),
+  cleanUp: accountCleanup(tables),
 });
 
 /** All read models that a node of the network has. */

@@ -9,7 +9,7 @@ import { createAbout } from '../network/instance/about/about.ts';
 import { createRegistrationMode, startRegistrationSync } from '../network/identity/registration/registration-mode.ts';
 import { startRebuildingUploads } from '../network/instance/media/rebuild-uploads.ts';
 import { startVisibilityMigration } from '../network/identity/privacy/default-visibility.ts';
-import { MachineRoom } from '../network/reporting/dashboard/machine-room.ts';
+import { Dashboard } from '../network/reporting/dashboard/dashboard.ts';
 import { startEndingPolls } from '../network/content/polls/ends.ts';
 import { StandingWatchers } from '../network/moderation/cases/standing-watchers.ts';
 import { startEnds } from '../network/moderation/cases/ends.ts';
@@ -52,7 +52,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   const siteKey = siteKeyHex === undefined ? undefined : createSiteKey(siteKeyHex, ports.random);
   const health = startDependencyHealth(ports);
   stack.push('dependency health', () => health.close());
-  const machineRoom = startMachineRoom(ports, stack);
+  const dashboard = startDashboard(ports, stack);
   const mutedWords = new MutedWords(database, ports.clock);
   const rates = startRates(ports, config);
   stack.push('rates', () => rates.stop());
@@ -67,7 +67,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     mutedWords,
     throughput,
     sessions,
-    posts: machineRoom.posts,
+    posts: dashboard.posts,
   });
   stack.push('timelines', close);
   const mail = startMail({ ...ports, about, health }, config);
@@ -94,7 +94,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     limitUpload: rates.limitUpload,
     suggested: config.suggested,
     popular: new Popular(database, ports.clock),
-    machineRoom,
+    dashboard,
     evidenceLog: ports.log,
     readMarks,
     siteKey,
@@ -134,8 +134,8 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   };
 }
 
-function startMachineRoom(ports: GatewayPorts, stack: ShutdownStack): MachineRoom {
-  const room = new MachineRoom(ports);
+function startDashboard(ports: GatewayPorts, stack: ShutdownStack): Dashboard {
+  const room = new Dashboard(ports);
   const stopping = new AbortController();
   const watching = room.happenings.watch(stopping.signal);
   const reports = subscribeActivity(ports, (activity) => room.activities.hear(activity));

@@ -6,14 +6,14 @@ import type { NotificationRow } from '../../network/feeds/notifications/queries.
 import type { PostRow, UserRow } from '../../network/model/rows.ts';
 import type { ProjectionName } from '../../projections/projection.ts';
 import type { RunRow } from '../../projections/statistics/queries.ts';
-import type { KeptMessage, TrackerRow } from '../../network/reporting/trackers/store.ts';
+import type { TrackedMessage, TrackerRow } from '../../network/reporting/trackers/store.ts';
 import type { Resolvers } from '../../network/model/graphql/resolvers.ts';
 import { getRun } from '../../network/reporting/statistics/service.ts';
 import { findTracked } from '../../network/reporting/trackers/service.ts';
 import { findNotification } from '../../network/feeds/notifications/resolvers.ts';
 import { waitForAtLeast } from '../../network/model/read-your-writes.ts';
 
-type Node = UserRow | PostRow | RunRow | NotificationRow | TrackerRow | KeptMessage;
+type Node = UserRow | PostRow | RunRow | NotificationRow | TrackerRow | TrackedMessage;
 type Fragments = Readonly<Record<string, FragmentDefinitionNode>>;
 
 export const node = {

@@ -1,4 +1,4 @@
-import { Happenings } from '../../network/reporting/dashboard/happenings.ts';
+import { NodeEvents } from '../../network/reporting/dashboard/node-events.ts';
 import type { CommandContext } from '../command.ts';
 import { section } from './arguments.ts';
 import type { Terminal } from './terminal.ts';
@@ -16,7 +16,7 @@ export async function watchStatus(
   show: (terminal: Terminal, onNodes: (nodes: readonly NodeStatus[]) => void) => Promise<number>,
 ): Promise<number> {
   let nodes: readonly NodeStatus[] | undefined;
-  let happenings: Happenings | undefined;
+  let happenings: NodeEvents | undefined;
   let exitCode = 0;
   while (!signal.aborted) {
     const lines: string[] = [];
@@ -28,7 +28,7 @@ export async function watchStatus(
       lines.push(error instanceof Error ? error.message : String(error));
       exitCode = 1;
     }
-    if (happenings === undefined && nodes !== undefined) happenings = new Happenings(clock, () => (nodes ?? []).map(watched));
+    if (happenings === undefined && nodes !== undefined) happenings = new NodeEvents(clock, () => (nodes ?? []).map(watched));
     happenings?.look();
     const latest = happenings?.latest.slice(0, happeningsShown) ?? [];
     if (latest.length > 0)

@@ -12,7 +12,7 @@ import type { NetworkServices } from '../../../src/network/model/context.ts';
 import { createErrorMask } from '../../../src/gateway/error-mask.ts';
 import type { LiveFeed } from '../../../src/network/feeds/timelines/pushes/live-feed.ts';
 import { createGateway } from '../../../src/gateway/http/server.ts';
-import { MachineRoom } from '../../../src/network/reporting/dashboard/machine-room.ts';
+import { Dashboard } from '../../../src/network/reporting/dashboard/dashboard.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
 import { createRegistrationMode } from '../../../src/network/identity/registration/registration-mode.ts';
 import { createAbout } from '../../../src/network/instance/about/about.ts';
@@ -135,7 +135,7 @@ export async function startSystem(
     trackerSources: sources,
     passwords: createPasswords(),
     cluster,
-    machineRoom: new MachineRoom({ ...ports, cluster }),
+    dashboard: new Dashboard({ ...ports, cluster }),
     evidenceLog: log,
     operators: new Operators([operator], log.namespace),
     attempts: createPostgresAttemptLimits({ clock: systemClock, database: counted, namespace: log.namespace }),

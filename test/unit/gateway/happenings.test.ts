@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Happenings } from '../../../src/network/reporting/dashboard/happenings.ts';
-import type { WatchedNode } from '../../../src/network/reporting/dashboard/happenings.ts';
+import { NodeEvents } from '../../../src/network/reporting/dashboard/node-events.ts';
+import type { WatchedNode } from '../../../src/network/reporting/dashboard/node-events.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
 test('tells who came, who stopped, and who does not answer any more', async () => {
@@ -13,7 +13,7 @@ test('tells who came, who stopped, and who does not answer any more', async () =
     shards: { length: shards },
   });
   let nodes = [node('actors-1', 1, 128), node('actors-2', 2, 128), node('gateway-1', 3, 0)];
-  const happenings = new Happenings(clock, () => nodes);
+  const happenings = new NodeEvents(clock, () => nodes);
   const told = () => {
     happenings.look();
     return happenings.latest.splice(0).map(({ text }) => text);

@@ -1,5 +1,5 @@
 import type { Feature } from '../../model/feature.ts';
-import type { MachineRoom } from './machine-room.ts';
+import type { Dashboard } from './dashboard.ts';
 
 export const dashboardFeature: Feature = {
   export: { noneBecause: 'it stores nothing about users' },
@@ -7,6 +7,6 @@ export const dashboardFeature: Feature = {
 
 declare module '../../model/context.ts' {
   interface NetworkServices {
-    readonly machineRoom: MachineRoom;
+    readonly dashboard: Dashboard;
   }
 }

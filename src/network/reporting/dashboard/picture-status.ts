@@ -5,7 +5,7 @@ import type { StoreAddress } from '../../../media/store/address.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 
 /** Somebody waits for the answer. */
-const answerWithinMs = 5_000;
+const timeoutMs = 5_000;
 
 export interface PictureStatus {
   /** Null while the database does not say. */
@@ -21,14 +21,14 @@ export async function readPictureStatus(database: Database, address: StoreAddres
   const text = `select count(*)::float8, coalesce(sum(bytes), 0)::float8 as bytes from starling.uploads where state <> 'going'`;
   const [[stored = null], away] = await Promise.all([
     database.query<{ count: number; bytes: number }>({ text }).catch(() => []),
-    address ? whyAway(address, clock) : null,
+    address ? whyUnavailable(address, clock) : null,
   ]);
   return { stored, store: address ? nameOfStore(address) : null, away };
 }
 
-function whyAway(address: StoreAddress, clock: Clock): Promise<string | null> {
+function whyUnavailable(address: StoreAddress, clock: Clock): Promise<string | null> {
   return new Promise((resolve) => {
-    const cancel = clock.after(answerWithinMs, () => resolve('no answer in time'));
+    const cancel = clock.after(timeoutMs, () => resolve('no answer in time'));
     // Only a store that is there says that it has no such file.
     void storeAt(address, clock)
       .get('none.small')

@@ -1,5 +1,5 @@
 import type { Member } from '../../../actors/cluster/members.ts';
-import { nameOf } from './happenings.ts';
+import { nameOf } from './node-events.ts';
 import type { PostTrace } from './post-traces.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { getCluster, getDashboard, getPictureStatus, listProjections } from './service.ts';

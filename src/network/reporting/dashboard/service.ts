@@ -5,7 +5,7 @@ import { shardCount } from '../../../transport/transport.ts';
 import { readPictureStatus } from './picture-status.ts';
 import type { ProjectionStatus } from '../../../projections/runner/statuses.ts';
 import type { Activities, ActivityRate, StageTime } from './activities.ts';
-import type { Happening } from './happenings.ts';
+import type { NodeEvent } from './node-events.ts';
 import type { PictureStatus } from './picture-status.ts';
 
 export interface DashboardView {
@@ -14,7 +14,7 @@ export interface DashboardView {
   readonly rates: readonly ActivityRate[];
   readonly stages: readonly StageTime[];
   readonly replay: ReturnType<Activities['replay']>;
-  readonly happenings: readonly Happening[];
+  readonly happenings: readonly NodeEvent[];
   readonly posts: readonly PostTrace[];
 }
 
@@ -27,9 +27,9 @@ export interface ClusterSummary {
 
 /** It reads only the gateway's memory, because operators need it most while a dependency is down. @throws FORBIDDEN */
 export function getDashboard(context: Context): DashboardView {
-  const { machineRoom, operators, clock, cluster } = context.services;
+  const { dashboard, operators, clock, cluster } = context.services;
   operators.admit(context.viewerId);
-  const { activities, happenings, posts } = machineRoom;
+  const { activities, happenings, posts } = dashboard;
   return {
     at: clock.now(),
     nodes: cluster.nodes(),

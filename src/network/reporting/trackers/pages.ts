@@ -1,7 +1,7 @@
 import type { LogId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import type { PageRange } from '../../../projections/pages.ts';
-import type { KeptMessage, NumberRange, TrackerRow } from './store.ts';
+import type { TrackedMessage, NumberRange, TrackerRow } from './store.ts';
 import type { Connection, CursorKind } from '../../../gateway/connections.ts';
 import { Edge } from '../../../gateway/connections.ts';
 
@@ -20,12 +20,12 @@ export function numberRange({ take, count, after, before }: PageRange, more = 1)
   };
 }
 
-export function rowEdge<Row extends TrackerRow | KeptMessage>(kind: CursorKind, row: Row, logId: LogId): Edge<Row> {
+export function rowEdge<Row extends TrackerRow | TrackedMessage>(kind: CursorKind, row: Row, logId: LogId): Edge<Row> {
   return new Edge(kind, positionOfRow(row.number, logId), idOf(row), row);
 }
 
 /** `rows`: one more than asked for, where there are more. */
-export function connectionOfRows<Row extends TrackerRow | KeptMessage>(
+export function connectionOfRows<Row extends TrackerRow | TrackedMessage>(
   rows: readonly Row[],
   range: PageRange,
   kind: CursorKind,
@@ -46,6 +46,6 @@ export function connectionOfRows<Row extends TrackerRow | KeptMessage>(
 }
 
 /** Cursors hold a UUID. */
-function idOf(row: TrackerRow | KeptMessage): string {
+function idOf(row: TrackerRow | TrackedMessage): string {
   return 'track' in row ? row.id : (row.postId ?? '00000000-0000-0000-0000-000000000000');
 }

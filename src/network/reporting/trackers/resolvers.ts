@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { KeptMessage, TrackerRow } from './store.ts';
+import type { TrackedMessage, TrackerRow } from './store.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { toPayload } from '../../model/graphql/payload.ts';
 import { getTracker, launchTracker, listTrackedMessages, listTrackers, stopTracker, watchTracker } from './service.ts';
@@ -7,7 +7,7 @@ import { getTracker, launchTracker, listTrackedMessages, listTrackers, stopTrack
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
     Tracker: TrackerRow;
-    TrackedMessage: KeptMessage;
+    TrackedMessage: TrackedMessage;
   }
 }
 

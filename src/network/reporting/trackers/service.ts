@@ -3,7 +3,7 @@ import type { CommandId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
 import type { SourceType } from './message.ts';
 import { parseKeywords } from './matcher.ts';
-import type { KeptMessage, TrackerRow } from './store.ts';
+import type { TrackedMessage, TrackerRow } from './store.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { pageRange, parseCursor, startOfLog } from '../../../gateway/connections.ts';
@@ -69,7 +69,7 @@ export async function getTracker(context: Context, id: string): Promise<TrackerR
 }
 
 /** A tracker of the viewer, or a message that one of them has kept, by its id; null for any other id. */
-export async function findTracked(context: Context, id: string): Promise<TrackerRow | KeptMessage | null> {
+export async function findTracked(context: Context, id: string): Promise<TrackerRow | TrackedMessage | null> {
   const { services, viewerId } = context;
   if (viewerId === null) return null;
   if (isUuid(id)) return services.trackers.find(viewerId, id);
@@ -78,7 +78,7 @@ export async function findTracked(context: Context, id: string): Promise<Tracker
   return message && ((await visibleTo(context, [message]))[0] ?? null);
 }
 
-export async function listTrackedMessages(context: Context, { id }: TrackerRow, args: PageArguments): Promise<Connection<KeptMessage>> {
+export async function listTrackedMessages(context: Context, { id }: TrackerRow, args: PageArguments): Promise<Connection<TrackedMessage>> {
   const kind = kindOf(id);
   const range = pageRange(args, kind, context.services.logId);
   const rows = await readVisible(context, id, numberRange(range));

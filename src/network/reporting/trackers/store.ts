@@ -20,7 +20,7 @@ export interface TrackerRow {
   readonly elapsedSeconds: number;
 }
 
-export interface KeptMessage {
+export interface TrackedMessage {
   readonly number: string;
   readonly messageId: string;
   readonly authorId: string;
@@ -49,8 +49,8 @@ export interface TrackerStore {
   stop(owner: UserId, id: string): Promise<TrackerRow | null>;
   find(owner: UserId, id: string): Promise<TrackerRow | null>;
   list(owner: UserId, range: NumberRange): Promise<readonly TrackerRow[]>;
-  messages(tracker: string, range: NumberRange): Promise<readonly KeptMessage[]>;
-  message(owner: UserId, number: string): Promise<KeptMessage | null>;
+  messages(tracker: string, range: NumberRange): Promise<readonly TrackedMessage[]>;
+  message(owner: UserId, number: string): Promise<TrackedMessage | null>;
 }
 
 const milliseconds = (time: string) => `(extract(epoch from ${time}) * 1000)::float8`;
@@ -114,7 +114,7 @@ export function createTrackerStore(database: Database): TrackerStore {
         }),
       ),
     messages: (tracker, range) =>
-      page<KeptMessage>(range, 'messages.number', (condition, order) =>
+      page<TrackedMessage>(range, 'messages.number', (condition, order) =>
         database.query({
           text: `select ${messageColumns} from trackers.messages where tracker = $1 and ${condition} ${order}`,
           values: [tracker],
@@ -123,7 +123,7 @@ export function createTrackerStore(database: Database): TrackerStore {
     async message(owner, number) {
       const owned = 'select from trackers.trackers where id = tracker and owner = $1';
       const text = `select ${messageColumns} from trackers.messages where number = $2 and exists (${owned})`;
-      return (await database.query<KeptMessage>({ text, values: [owner, number] }))[0] ?? null;
+      return (await database.query<TrackedMessage>({ text, values: [owner, number] }))[0] ?? null;
     },
   };
 }

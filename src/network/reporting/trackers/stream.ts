@@ -1,5 +1,5 @@
 import type { Clock } from '../../../platform/clock.ts';
-import type { KeptMessage, TrackerStore } from './store.ts';
+import type { TrackedMessage, TrackerStore } from './store.ts';
 import { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { Pushed } from '../../../gateway/live/live-stream.ts';
 import type { Edge } from '../../../gateway/connections.ts';
@@ -10,13 +10,13 @@ const messagesAtOnce = 100;
 
 /** One that has waited for a slow subscriber is looked at again: its post may be gone or hidden by now. */
 export class PushedMessage implements Pushed {
-  readonly message: KeptMessage;
-  readonly trackedMessages: Edge<KeptMessage>;
+  readonly message: TrackedMessage;
+  readonly trackedMessages: Edge<TrackedMessage>;
   readonly #clock: Clock;
   #seenAt: number;
   gone = false;
 
-  constructor(message: KeptMessage, edge: Edge<KeptMessage>, clock: Clock) {
+  constructor(message: TrackedMessage, edge: Edge<TrackedMessage>, clock: Clock) {
     this.message = message;
     this.trackedMessages = edge;
     this.#clock = clock;
@@ -40,8 +40,8 @@ export function followTracker(options: {
   readonly after: string;
   readonly clock: Clock;
   /** Leaves out what the viewer may not see. */
-  readonly visible: (messages: readonly KeptMessage[]) => Promise<readonly KeptMessage[]>;
-  readonly edgeOf: (message: KeptMessage) => Edge<KeptMessage>;
+  readonly visible: (messages: readonly TrackedMessage[]) => Promise<readonly TrackedMessage[]>;
+  readonly edgeOf: (message: TrackedMessage) => Edge<TrackedMessage>;
 }): LiveStream<PushedMessage> {
   const { store, tracker, clock } = options;
   const ending = new AbortController();

@@ -1,16 +1,19 @@
-import type { KeptMessage, NumberRange } from './store.ts';
+import type { TrackedMessage, NumberRange } from './store.ts';
 import type { Context } from '../../model/context.ts';
 
 /** Without posts that are gone, or hidden from the viewer. */
-export async function visibleTo({ loaders }: Pick<Context, 'loaders'>, messages: readonly KeptMessage[]): Promise<readonly KeptMessage[]> {
+export async function visibleTo(
+  { loaders }: Pick<Context, 'loaders'>,
+  messages: readonly TrackedMessage[],
+): Promise<readonly TrackedMessage[]> {
   const posts = await Promise.all(messages.map(async ({ postId }) => (postId === null ? null : loaders.posts.load(postId))));
   return messages.filter(({ postId }, index) => postId === null || posts[index] !== null);
 }
 
 /** Reads on until there are as many as asked for, or no more. */
-export async function readVisible(context: Context, tracker: string, range: NumberRange): Promise<readonly KeptMessage[]> {
+export async function readVisible(context: Context, tracker: string, range: NumberRange): Promise<readonly TrackedMessage[]> {
   const { trackers: store } = context.services;
-  let found: readonly KeptMessage[] = [];
+  let found: readonly TrackedMessage[] = [];
   for (let rest = range; ;) {
     const messages = await store.messages(tracker, rest);
     const shown = await visibleTo(context, messages);

@@ -2,7 +2,7 @@ import type { Clock } from '../../../platform/clock.ts';
 import { limits } from '../../../config/limits.ts';
 
 /** Something that people should hear of, and when, in milliseconds since the epoch. */
-export interface Happening {
+export interface NodeEvent {
   readonly at: number;
   readonly text: string;
 }
@@ -24,8 +24,8 @@ const lookEveryMs = 250;
 export const nameOf = ({ id, name }: Pick<WatchedNode, 'id' | 'name'>): string => name ?? id;
 
 /** Which nodes came, went, or vanished while somebody looked. */
-export class Happenings {
-  readonly latest: Happening[] = [];
+export class NodeEvents {
+  readonly latest: NodeEvent[] = [];
   readonly #clock: Clock;
   readonly #members: () => readonly WatchedNode[];
   /** Undefined before the first look. */
