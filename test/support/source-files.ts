@@ -37,3 +37,8 @@ export function importsOf({ path, text }: SourceFile): Import[] {
 export function lineAt(text: string, index: number): number {
   return text.slice(0, index).split('\n').length;
 }
+
+/** Keeps the lines where they are. `//` inside of a string stays, for it follows a colon there. */
+export function withoutComments(text: string): string {
+  return text.replace(/\/\*[\s\S]*?\*\//g, (comment) => comment.replace(/[^\n]/g, ' ')).replace(/(^|\s)\/\/.*$/gm, '$1');
+}

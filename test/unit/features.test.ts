@@ -1,0 +1,88 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import type { Feature } from '../../src/network/model/feature.ts';
+import type { StateTable } from '../../src/network/model/state-table.ts';
+import { readModelTable } from '../../src/network/model/table.ts';
+import { commonErrors } from '../../src/network/model/user-errors.ts';
+import { features } from '../../src/network/registry.ts';
+import type { Table } from '../../src/projections/tables/table.ts';
+import { inWriteOrder } from '../../src/projections/tables/write-order.ts';
+
+const network = new URL('../../src/network/', import.meta.url);
+const read = (path: string) => readFileSync(new URL(path, network), 'utf8');
+const concerns = features.flatMap(({ commands = [] }) => commands);
+const tables = features.flatMap((feature) => feature.tables ?? []);
+
+describe('features', () => {
+  const folders = readdirSync(network, { recursive: true, encoding: 'utf8' }).filter((path) =>
+    /^(?!model|visibility)[\w-]+\/[\w-]+$/.test(path),
+  );
+
+  it.for(folders)('%s is registered, with its resolvers and its export', (folder) => {
+    expect(read('features.ts')).toContain(`./${folder}/feature.ts`);
+    for (const file of ['resolvers.ts', 'export.ts'].filter((name) => existsSync(new URL(`${folder}/${name}`, network))))
+      expect(read(`${folder}/feature.ts`)).toContain(`import('./${file}')`);
+  });
+
+  it.for(
+    Object.entries({
+      events: features.flatMap(({ events = {} }) => Object.keys(events)),
+      commands: concerns.flatMap(({ commands }) => commands.map(({ type }): string => type)),
+      'state fields': concerns.flatMap(({ initial }) => Object.keys(initial)),
+      errors: [commonErrors, ...features.map(({ errors = {} }) => errors)].flatMap((errors) => Object.keys(errors)),
+      tables: tables.map(({ name }) => name),
+      migrations: features.flatMap(({ state }) => state?.migrations ?? []).map(({ name }) => name),
+    }),
+  )('give their %s unique names', ([, names]) => {
+    expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
+  });
+});
+
+describe('the account deletion policy', () => {
+  it.for(tables.filter(({ onAccountDeletion: policy }) => typeof policy === 'string'))('of $name has events that carry it out', (table) => {
+    const expected = table.onAccountDeletion === 'in-batches' ? /^(?:PostDeleted|UserUn\w+)$/ : /^AccountDeleted$/;
+    expect(Object.keys({ ...table.removedBy, ...table.changedBy })).toContainEqual(expect.stringMatching(expected));
+  });
+
+  it('finds its rows by an index', () => {
+    const unindexed = tables.flatMap(({ name, key, indexes, uniqueIndexes, onAccountDeletion: policy }) => {
+      const leading = [key[0], ...Object.values({ ...indexes, ...uniqueIndexes }).map((on) => /\w+/.exec(on)![0])];
+      const columns = typeof policy === 'object' && 'deleteBy' in policy ? policy.deleteBy : [];
+      return columns.filter((column) => !leading.includes(column)).map((column) => `${name}.${column}`);
+    });
+    expect(unindexed).toEqual([]);
+  });
+});
+
+describe('the order in which tables are written', () => {
+  const named = (name: string, rest: Partial<Table> = {}): Table => ({ name, columns: {}, key: [], addedBy: {}, ...rest });
+
+  it('follows conditions, completions and counts', () => {
+    const declared = [
+      named('d', { unless: ['exists (select from schema.c)'] }),
+      named('c', { completedBy: 'select from batch, schema.c, schema.b' }),
+      named('b', { countedIn: { 'a.b_count': 'id' } }),
+      named('a'),
+    ];
+    expect(inWriteOrder(declared).map(({ name }) => name)).toEqual(['a', 'b', 'c', 'd']);
+  });
+
+  it('names a cycle and a missing table', () => {
+    expect(() => inWriteOrder([named('a', { unless: 'schema.b' }), named('b', { unless: 'schema.a' })])).toThrow('a -> b -> a');
+    expect(() => inWriteOrder([named('a', { unless: 'schema.b' })])).toThrow('a depends on b');
+  });
+});
+
+/** The type checker runs these cases: it fails if leaving out one of the policies stops being an error. */
+export function withoutPolicies(): [Feature, StateTable, StateTable, Table] {
+  return [
+    // @ts-expect-error: no `export`
+    {},
+    // @ts-expect-error: no `backup`
+    { name: 'a', description: '', onAccountDeletion: 'keep', expiry: 'never' },
+    // @ts-expect-error: no `onAccountDeletion`
+    { name: 'a', description: '', backup: 'all', expiry: 'never' },
+    // @ts-expect-error: no `onAccountDeletion`
+    readModelTable({ name: 'a', columns: { id: 'uuid' }, key: ['id'], addedBy: {} }),
+  ];
+}
