@@ -5,6 +5,8 @@ const areas = ['model', 'visibility', 'instance', 'identity', 'graph', 'content'
 
 /** A folder may import itself and the folders in earlier rows. A name that ends in `/*` means only the files directly in that folder. */
 const order: readonly (readonly string[])[] = [
+  // The package's public type declarations.
+  ['bin'],
   ['src/text', 'src/i18n'],
   ['src/platform'],
   ['src/config'],
