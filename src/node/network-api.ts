@@ -11,13 +11,13 @@ import { startRebuildingUploads } from '../network/instance/media/rebuild-upload
 import { startVisibilityMigration } from '../network/identity/privacy/default-visibility.ts';
 import { Dashboard } from '../network/reporting/dashboard/dashboard.ts';
 import { startEndingPolls } from '../network/content/polls/ends.ts';
-import { StandingWatchers } from '../network/moderation/cases/standing-watchers.ts';
-import { startEnds } from '../network/moderation/cases/ends.ts';
+import { StandingWatchers } from '../network/moderation/account-status/watchers.ts';
+import { startEnds } from '../network/moderation/decisions/expiry.ts';
 import { createReadMarks } from '../network/feeds/notifications/read-marks.ts';
 import { startEndingMutes } from '../network/graph/filters/ends.ts';
 import { Popular } from '../network/feeds/search/popular.ts';
 import { MutedWords } from '../network/graph/filters/muted-words.ts';
-import { startRates } from '../network/instance/rate-limits/rates.ts';
+import { startRates } from '../network/instance/rate-limits/limiter.ts';
 import { Loaders } from '../network/model/loaders.ts';
 import { shareReads, createReadModel } from '../network/read-model.ts';
 import { subscribeActivity } from '../meters/activity-reports.ts';

@@ -8,7 +8,7 @@ import { openLmdbImport, openLmdbLog } from '../../src/events/lmdb/log.ts';
 import type { EventLog, RecordedCommit } from '../../src/events/event-log.ts';
 import type { CommandId, UserId } from '../../src/events/ids.ts';
 import type { PostId } from '../../src/network/model/post-id.ts';
-import type { ReportId } from '../../src/network/moderation/reports/events.ts';
+import type { ReportId } from '../../src/network/model/report-id.ts';
 import { userStreamOf } from '../../src/events/ids.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { networkProjection } from '../../src/network/tables.ts';

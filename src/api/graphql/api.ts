@@ -22,7 +22,7 @@ import { posts } from '../../network/content/posts/resolvers.ts';
 import { notifications } from '../../network/feeds/notifications/resolvers.ts';
 import { reactions } from '../../network/content/reactions/resolvers.ts';
 import { decisions } from '../../network/moderation/cases/decisions-resolvers.ts';
-import { standing } from '../../network/moderation/cases/standing-resolvers.ts';
+import { standing } from '../../network/moderation/account-status/resolvers.ts';
 import { moderation } from '../../network/moderation/cases/resolvers.ts';
 import { suspendedAccounts } from '../../network/graph/blocks/suspended-resolvers.ts';
 import { reports } from '../../network/moderation/reports/resolvers.ts';

@@ -13,7 +13,7 @@ import { receiveForm } from '../../media/receive.ts';
 import { createFileServer } from '../../media/serve.ts';
 import { isMediaKey, MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { createRarely } from '../../platform/rarely.ts';
-import { asEvidence } from '../../network/moderation/cases/evidence.ts';
+import { asEvidence } from '../../network/moderation/evidence/posts.ts';
 import { forRedraft, parseCaption } from '../../network/instance/media/resolvers.ts';
 import { crops, isPictureId } from '../../network/model/picture.ts';
 import type { Purpose } from '../../network/model/picture.ts';

@@ -1,5 +1,5 @@
 import { parsePostId } from '../../network/model/post-id.ts';
-import { findAuthor } from '../../network/identity/accounts/operator-queries.ts';
+import { findAuthor } from '../../network/moderation/administration/queries.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';
 import { sendAsOperator, waitUntilReadable } from '../control/as-operator.ts';

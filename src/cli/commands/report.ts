@@ -1,4 +1,4 @@
-import { parseReportId } from '../../network/moderation/reports/events.ts';
+import { parseReportId } from '../../network/model/report-id.ts';
 import { positionOf } from '../../events/position.ts';
 import { findReport, listReports } from '../../network/moderation/reports/queries.ts';
 import type { ReportRow } from '../../network/moderation/reports/queries.ts';

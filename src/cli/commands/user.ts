@@ -1,7 +1,7 @@
 import { userIdOf } from '../../events/ids.ts';
 import type { Handle } from '../../events/ids.ts';
 import { hashPassword } from '../../gateway/sessions/passwords.ts';
-import { isDeletedAccount, listAccounts, similarHandles } from '../../network/identity/accounts/operator-queries.ts';
+import { isDeletedAccount, listAccounts, similarHandles } from '../../network/moderation/administration/queries.ts';
 import type { Command } from '../../actors/decider.ts';
 import { parseName } from '../../network/identity/accounts/names.ts';
 import { createAbout } from '../../network/instance/about/about.ts';

@@ -1,8 +1,9 @@
 import type { EventLog, NonEmpty, RecordedCommit } from '../../events/event-log.ts';
 import { eventTypes } from '../../network/events.ts';
 import type { DomainEvent } from '../../events/event-types.ts';
-import type { ReportId, ReportMade } from '../../network/moderation/reports/events.ts';
-import type { DecisionId } from '../../network/moderation/cases/events.ts';
+import type { ReportId } from '../../network/model/report-id.ts';
+import type { ReportMade } from '../../network/moderation/reports/events.ts';
+import type { DecisionId } from '../../network/moderation/decisions/events.ts';
 import { asReported } from '../../network/messaging/direct-messages/events.ts';
 import { userStreamOf } from '../../events/ids.ts';
 import { isOpen } from '../../network/content/posts/events.ts';

@@ -7,7 +7,7 @@ import { forgetDeleted } from '../../../src/operations/log-copy/forget.ts';
 import { readCommits } from '../../../src/operations/log-copy/read-commits.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
-import { startEnds } from '../../../src/network/moderation/cases/ends.ts';
+import { startEnds } from '../../../src/network/moderation/decisions/expiry.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { password } from '../../support/lived-in/people.ts';

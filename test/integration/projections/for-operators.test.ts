@@ -3,7 +3,7 @@ import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import { usePostgres } from './setup.ts';
 import { createWriter } from './writer.ts';
-import { listAccounts, similarHandles } from '../../../src/network/identity/accounts/operator-queries.ts';
+import { listAccounts, similarHandles } from '../../../src/network/moderation/administration/queries.ts';
 
 const postgres = usePostgres();
 

@@ -1,7 +1,7 @@
 import type { Command } from '../../../src/actors/decider.ts';
 import type { Clock } from '../../../src/platform/clock.ts';
 import { newPostId } from '../../../src/network/model/post-id.ts';
-import { newReportId } from '../../../src/network/moderation/reports/events.ts';
+import { newReportId } from '../../../src/network/model/report-id.ts';
 import { parseHandle, userIdOf } from '../../../src/events/ids.ts';
 import type { Handle, UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';

@@ -1,5 +1,6 @@
 import type { PostId } from '../../../src/network/model/post-id.ts';
-import type { ReportClosed, ReportId, ReportMade } from '../../../src/network/moderation/reports/events.ts';
+import type { ReportClosed, ReportMade } from '../../../src/network/moderation/reports/events.ts';
+import type { ReportId } from '../../../src/network/model/report-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { Session } from '../../../src/projections/postgres/database.ts';
 import type { Findings } from '../../../src/operations/verify/findings.ts';

@@ -9,8 +9,8 @@ import { eventTypes } from '../../../src/network/events.ts';
 import type { DomainEvent, EventType } from '../../../src/events/event-types.ts';
 import type { CommandId, Handle, RunId, StreamName, UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
-import type { DecisionId } from '../../../src/network/moderation/cases/events.ts';
-import type { ReportId } from '../../../src/network/moderation/reports/events.ts';
+import type { DecisionId } from '../../../src/network/moderation/decisions/events.ts';
+import type { ReportId } from '../../../src/network/model/report-id.ts';
 import { limits } from '../../../src/config/limits.ts';
 
 const userId = '5f0e1a52-9f5e-5c31-8f43-2d7c3a8d2b10' as UserId;

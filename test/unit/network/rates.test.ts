@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readConfig } from '../../../src/config/config.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
-import { startRates } from '../../../src/network/instance/rate-limits/rates.ts';
+import { startRates } from '../../../src/network/instance/rate-limits/limiter.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 

@@ -5,7 +5,7 @@ import type { Context } from '../../../network/model/context.ts';
 import { findNotification, notifications } from '../../../network/feeds/notifications/resolvers.ts';
 import type { NotificationRow } from '../../../network/feeds/notifications/queries.ts';
 import { privacy } from '../../../network/identity/privacy/resolvers.ts';
-import type { MessageRow } from '../../../network/messaging/direct-messages/messages.ts';
+import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
 import { directNotificationOf } from '../entities/direct.ts';
 import { notifyingMessageAt, notifyingMessages } from '../messages.ts';
 import { typeOfKind } from '../entities/notification-types.ts';

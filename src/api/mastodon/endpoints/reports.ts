@@ -1,7 +1,7 @@
 import { numberOf, positionOfNumber } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { Payload } from '../../../network/model/graphql/payload.ts';
-import { fileReport, parseReason } from '../../../network/moderation/reports/file-report.ts';
+import { fileReport, parseReason } from '../../../network/moderation/reports/service/file.ts';
 import { findTargetAt } from '../../../network/moderation/reports/target-at.ts';
 import { accountOf } from '../entities/account.ts';
 import { timeOf } from '../entities/time.ts';

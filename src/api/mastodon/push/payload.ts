@@ -3,7 +3,7 @@ import { numberOf } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
-import { findMessage } from '../../../network/messaging/direct-messages/messages.ts';
+import { findMessage } from '../../../network/messaging/direct-messages/queries/messages.ts';
 import { pushOfMessage } from '../../../network/messaging/direct-messages/push.ts';
 import type { ReadModel } from '../../../network/read-model.ts';
 import { bodyOf, fitted } from '../../../network/feeds/web-push/message.ts';

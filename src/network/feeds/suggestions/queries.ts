@@ -4,7 +4,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import { doesFollow, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { hasRequested } from '../../graph/follow-requests/queries.ts';
-import { record } from '../../moderation/cases/record.ts';
+import { record } from '../../moderation/record/table.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
 import { userColumns, userRow } from '../../model/rows.ts';
 import type { UserColumns, UserRow } from '../../model/rows.ts';

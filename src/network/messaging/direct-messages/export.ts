@@ -3,7 +3,7 @@ import { live } from '../../model/live-schema.ts';
 import type { Picture } from '../../model/picture.ts';
 import { timeOfMessage } from './events.ts';
 import type { MessageId } from './events.ts';
-import { isReadable } from './rules.ts';
+import { isReadable } from './queries/rules.ts';
 import { wasSuspended } from './tables.ts';
 import { html } from '../../../platform/html.ts';
 import { linkedText } from '../../model/linked-text.ts';

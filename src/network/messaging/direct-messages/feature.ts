@@ -3,7 +3,7 @@ import { messageCommands } from './commands.ts';
 import { directMessageErrors } from './errors.ts';
 import { messageEvents } from './events.ts';
 import type { MessageId } from './events.ts';
-import { conversationMarksTable } from './marks.ts';
+import { conversationMarksTable } from './state-tables.ts';
 import { messageTables } from './tables.ts';
 import type { MessageWatchers } from './watchers.ts';
 

@@ -4,8 +4,8 @@ import { limits } from '../../../config/limits.ts';
 import { findOther } from '../../model/lookups.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
-import { conversationWith, findConversation } from './conversations.ts';
-import type { ConversationRow } from './conversations.ts';
+import { conversationWith, findConversation } from './queries/conversations.ts';
+import type { ConversationRow } from './queries/conversations.ts';
 import { parseConversationId } from './events.ts';
 
 /** One of the viewer's; it may be a moment old. */

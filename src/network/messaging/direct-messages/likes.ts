@@ -5,7 +5,7 @@ import { payloadOf, refused } from '../../model/payloads.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
 import { parseMessageId } from './events.ts';
 import type { MessageId } from './events.ts';
-import { findMessage } from './messages.ts';
+import { findMessage } from './queries/messages.ts';
 
 export interface LikeMessageInput {
   readonly id: string;

@@ -11,13 +11,13 @@ import type { MediaInput } from '../../instance/media/resolvers.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
 import { detailsOf } from '../../content/posts/resolvers.ts';
-import { mayWrite } from './conversations.ts';
-import type { ConversationRow } from './conversations.ts';
+import { mayWrite } from './queries/conversations.ts';
+import type { ConversationRow } from './queries/conversations.ts';
 import { messageEvents, parseMessageId } from './events.ts';
 import type { MessageDetails, MessageId } from './events.ts';
 import { findById, findNamed } from './find.ts';
 import { setMessageLiked } from './likes.ts';
-import { archive, markRead, setMuted } from './marks.ts';
+import { archive, markRead, setMuted } from './queries/marks.ts';
 import { normalizeText } from '../../content/posts/typed-text.ts';
 
 type Input<Fields> = { readonly input: Readonly<Fields> & { readonly commandId?: string | null } };

@@ -3,8 +3,8 @@ import type { Position } from '../../../events/position.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import type { PushMessage } from '../../feeds/web-push/message.ts';
-import { findConversation } from './conversations.ts';
-import { findMessage } from './messages.ts';
+import { findConversation } from './queries/conversations.ts';
+import { findMessage } from './queries/messages.ts';
 
 /** Undefined unless a message stands at that position which should call for the recipient now. */
 export async function pushOfMessage(

@@ -8,14 +8,14 @@ import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
-import { countUnread, findConversation, mayWrite, readConversations } from './conversations.ts';
-import type { ConversationRow } from './conversations.ts';
+import { countUnread, findConversation, mayWrite, readConversations } from './queries/conversations.ts';
+import type { ConversationRow } from './queries/conversations.ts';
 import { parseMessageId } from './events.ts';
 import type { ConversationId } from './events.ts';
 import { findNamed } from './find.ts';
 import { loadMembers } from './members.ts';
-import { findMessage, readMessages } from './messages.ts';
-import type { MessageRow } from './messages.ts';
+import { findMessage, readMessages } from './queries/messages.ts';
+import type { MessageRow } from './queries/messages.ts';
 import { messageMutations } from './mutations.ts';
 import type { MessageChange } from './watchers.ts';
 

@@ -4,18 +4,15 @@ import type { Position } from '../../../events/position.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import { isRecord } from '../../../platform/json.ts';
 import type { Logger } from '../../../platform/logger.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { Stop, Transport } from '../../../transport/transport.ts';
-import { isBlocked } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import { changesAccount, otherUserOf } from '../../model/live/account-events.ts';
 import type { FeedEvent } from '../../feeds/timelines/pushes/who-gets-a-push.ts';
 import { parseConversationId } from './events.ts';
 import type { ConversationId, MessageId } from './events.ts';
-import { hears, voices } from './rules.ts';
+import { findReaders, findPartners } from './queries/recipients.ts';
 
 // A push holds ids alone, and the rest is read for its viewer when it is sent. So a slow client gets nothing that was deleted or blocked meanwhile.
 // Messages come from the log. Marks are not in it, so gateways tell each other of them; one that is lost shows with the next change.
@@ -103,38 +100,4 @@ export class MessageWatchers {
   #itemOf(messageChanges: MessageChange): FeedItem & { readonly messageChanges: MessageChange } {
     return { loaded: true, gone: false, position: this.#position!, messageChanges };
   }
-}
-
-interface Readers {
-  readonly id: MessageId;
-  readonly conversation: ConversationId;
-  readonly users: readonly UserId[];
-}
-
-/** What somebody says who is not heard is pushed only into a conversation that one has anyway. */
-async function findReaders(database: Session, ids: readonly MessageId[]): Promise<Map<MessageId, Readers>> {
-  if (ids.length === 0) return new Map();
-  const found = await database.query<Readers>({
-    name: 'readers of messages',
-    text: `select sent.id, sent.conversation, array(
-        select mine.user_id::text from ${live}.conversations mine
-        where mine.id = sent.conversation and not ${isBlocked('mine.user_id', 'sent.sender')}
-          and (${hears('mine.user_id', 'sent.sender')} or exists (select from ${voices}))) as users
-      from ${live}.sent_messages sent where sent.id = any($1::uuid[])`,
-    values: [plainArray(ids)],
-  });
-  return new Map(found.map((row) => [row.id, row]));
-}
-
-/** Everyone who shares a conversation with these users, even if they never wrote in it. */
-async function findPartners(database: Session, users: readonly UserId[]): Promise<UserId[]> {
-  if (users.length === 0) return [];
-  const found = await database.query<{ user_id: UserId }>({
-    // A deleted account has no rows in `conversations`.
-    text: `select user_id from ${live}.conversations where id in (
-      select id from ${live}.conversations where user_id = any($1::uuid[])
-      union select conversation from ${live}.sent_messages where sender = any($1::uuid[]))`,
-    values: [plainArray(users)],
-  });
-  return found.map((row) => row.user_id);
 }

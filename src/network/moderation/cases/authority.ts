@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
-import type { DecisionId } from './events.ts';
+import type { DecisionId } from '../decisions/events.ts';
 import { staffOf } from '../../identity/roles/roles.ts';
 
 // These rules say which staff members may review or overturn an earlier decision.

@@ -1,9 +1,10 @@
 import type { Feature } from '../../model/feature.ts';
-import { moderationCommands } from './commands.ts';
+import { moderationCommands } from '../decisions/commands.ts';
 import { caseErrors } from './errors.ts';
-import { moderationEvents } from './events.ts';
-import type { StandingWatchers } from './standing-watchers.ts';
-import { moderationTables, keptModerationTables } from './tables.ts';
+import { moderationEvents } from '../decisions/events.ts';
+import type { StandingWatchers } from '../account-status/watchers.ts';
+import { moderationTables } from '../decisions/tables.ts';
+import { keptModerationTables } from '../account-status/state-tables.ts';
 
 export const casesFeature: Feature<'cases'> = {
   events: moderationEvents,

@@ -1,8 +1,10 @@
 import { parsePostId } from '../../model/post-id.ts';
-import { isVersionRange, parseReportId } from './events.ts';
+import { isVersionRange } from './events.ts';
+import { parseReportId } from '../../model/report-id.ts';
 import { parseUserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
-import type { ReportId, VersionRange } from './events.ts';
+import type { ReportId } from '../../model/report-id.ts';
+import type { VersionRange } from './events.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Operated } from '../../model/operated.ts';
 import { limits } from '../../../config/limits.ts';

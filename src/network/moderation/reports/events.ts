@@ -1,10 +1,8 @@
 import type { PostId } from '../../model/post-id.ts';
-import type { Branded, UserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
 import { defineEvent, eventAbout, isId, isText } from '../../../events/event-types.ts';
-import type { Clock } from '../../../platform/clock.ts';
-import type { Random } from '../../../platform/random.ts';
-import { isTimedId, newTimedId } from '../../../events/ids.ts';
 import { isRecord } from '../../../platform/json.ts';
+import type { ReportId } from '../../model/report-id.ts';
 
 // What users tell the operators of others. Both stand in the stream of who reported.
 
@@ -54,17 +52,6 @@ export const reportEvents = {
 
   ReportClosed: eventAbout<ReportClosed>('ReportClosed', 'reportId', 3),
 };
-
-/** UUIDv7: operators name a report by it. */
-export type ReportId = Branded<string, 'ReportId'>;
-
-export function parseReportId(text: string): ReportId | undefined {
-  return isTimedId(text) ? (text as ReportId) : undefined;
-}
-
-export function newReportId(clock: Clock, random: Random): ReportId {
-  return newTimedId(clock, random) as ReportId;
-}
 
 export function isVersionRange(value: unknown): value is VersionRange {
   return isRecord(value) && isVersionNumber(value['first']) && isVersionNumber(value['last']);

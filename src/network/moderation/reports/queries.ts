@@ -1,8 +1,9 @@
 import type { Handle, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
-import type { ReportId } from './events.ts';
+import type { ReportId } from '../../model/report-id.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
+import { reportCutoff } from '../evidence/report-cutoff.ts';
 
 // Reports one by one, as the command line shows them.
 
@@ -31,10 +32,6 @@ export interface ReportRow {
 /** SQL of a boolean. */
 export const isDeleted = (user: string) =>
   `exists (select from ${live}.absences where absences.user_id = ${user} and state <> 'suspended')`;
-
-/** SQL over a row of `reports`: the reporter could read the versions of the post before this place in the log. */
-export const reportCutoff = `least(reports.place, (select edit.place from ${live}.post_edits edit
-  where edit.post_id = reports.post_id and reports.last_version is not null order by edit.place offset reports.last_version limit 1))`;
 
 /** SQL over a row of `picture_uses`: was it the avatar or header image when a still open report about the profile was filed? */
 export const isReportedProfilePicture = `exists (select from ${live}.reports

@@ -2,8 +2,8 @@ import { viewerOf } from '../../../gateway/context.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import type { Context } from '../../model/context.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
-import { fileReport, parseReason } from './file-report.ts';
-import type { ReportTarget } from './file-report.ts';
+import { fileReport, parseReason } from './service/file.ts';
+import type { ReportTarget } from './service/file.ts';
 
 interface ReportInput {
   readonly postId?: string | null;

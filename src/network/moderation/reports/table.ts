@@ -1,5 +1,5 @@
 import { readModelTable } from '../../model/table.ts';
-import { outcomeOf } from '../cases/events.ts';
+import { outcomeOf } from '../decisions/events.ts';
 
 /** What users told the moderators of others. Nobody can empty it by leaving. */
 export const reports = readModelTable({

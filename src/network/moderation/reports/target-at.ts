@@ -1,6 +1,6 @@
 import type { EventLog } from '../../../events/event-log.ts';
 import type { Position } from '../../../events/position.ts';
-import type { ReportTarget } from './file-report.ts';
+import type { ReportTarget } from './service/file.ts';
 
 /** The post or message at a position in the log, even if it was deleted since. `fileReport` checks the reporter's access. */
 export async function findTargetAt(log: Pick<EventLog, 'commitAt'>, position: Position, author: string): Promise<ReportTarget | undefined> {

@@ -3,7 +3,7 @@ import { MediaRefused } from '../../../media/picture.ts';
 import { isInactive } from '../../../network/visibility/accounts-sql.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { Picture } from '../../../network/model/picture.ts';
-import { conversationWith, mayWrite } from '../../../network/messaging/direct-messages/conversations.ts';
+import { conversationWith, mayWrite } from '../../../network/messaging/direct-messages/queries/conversations.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { ImportContext } from '../context.ts';

@@ -2,8 +2,8 @@ import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Picture } from '../../model/picture.ts';
-import { eventAt } from './evidence.ts';
-import type { Sources } from './evidence.ts';
+import { eventAt } from './posts.ts';
+import type { Sources } from './posts.ts';
 
 export interface ReportedProfile {
   name: string;

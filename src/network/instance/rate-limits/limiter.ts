@@ -10,8 +10,8 @@ import type { Context, NetworkServices } from '../../model/context.ts';
 import { chargeOf, chargesOf, isRateLimited, withoutBystanders } from './charges.ts';
 import type { Charge } from './charges.ts';
 import { isExempt } from './exemptions.ts';
-import { startReports } from './reports.ts';
-import type { ReportPorts } from './reports.ts';
+import { startReports } from './replication.ts';
+import type { ReportPorts } from './replication.ts';
 import { Tally } from './tally.ts';
 
 // How much one account may do within an hour. Gateways count in memory, and read nothing before an account is over the rate of new ones. Imports and the

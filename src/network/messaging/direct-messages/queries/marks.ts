@@ -1,25 +1,9 @@
-import type { UserId } from '../../../events/ids.ts';
-import type { StateTableSql } from '../../../projections/migrate.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
-import { hasChosen } from '../../identity/privacy/table.ts';
+import type { UserId } from '../../../../events/ids.ts';
+import type { Session } from '../../../../projections/postgres/database.ts';
+import { live } from '../../../model/live-schema.ts';
+import { hasChosen } from '../../../identity/privacy/table.ts';
 import type { ConversationRow } from './conversations.ts';
-import type { ConversationId } from './events.ts';
-
-/** What each has done with a conversation. The log, which is for ever, should not know when people read. */
-export const conversationMarksTable: StateTableSql = {
-  name: 'conversation marks',
-  schema: 'starling',
-  sql: `create table if not exists starling.conversation_marks (
-    user_id uuid not null,
-    conversation uuid not null,
-    -- Places of messages: up to where it is read, how much of that the others know, and up to where it is out of the list.
-    read bigint,
-    shown bigint,
-    archived bigint,
-    muted boolean not null default false,
-    primary key (user_id, conversation))`,
-};
+import type { ConversationId } from '../events.ts';
 
 /** The last message that `$1` has in `$2`, up to the place `$3`: so nobody marks what is still to come. */
 const last = `(select max(place) as place from ${live}.deliveries where user_id = $1 and conversation = $2 and ($3::bigint is null or place <= $3)) last`;

@@ -1,23 +1,24 @@
-import { sendCommand, viewerOf } from '../../../gateway/context.ts';
-import { badUserInput } from '../../../gateway/errors.ts';
-import { limits } from '../../../config/limits.ts';
-import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
-import { allowAttempt } from '../../identity/accounts/check-password.ts';
-import { findPost, readHandle } from '../../model/lookups.ts';
-import { findActiveOrSuspended } from '../../graph/blocks/suspended.ts';
-import type { Context } from '../../model/context.ts';
-import { asReported, parseMessageId } from '../../messaging/direct-messages/events.ts';
-import { findSender } from '../../messaging/direct-messages/messages.ts';
-import { readOpenReports } from '../cases/cases.ts';
-import { findEvidence } from '../cases/evidence.ts';
-import { tellStaff } from '../cases/tell.ts';
-import { checkStorable } from '../../model/storable.ts';
-import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
-import { parsePostId } from '../../model/post-id.ts';
-import type { MakeReport } from './commands.ts';
-import { newReportId, reportEvents } from './events.ts';
-import { findPastAccess } from './past-access.ts';
+import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import { limits } from '../../../../config/limits.ts';
+import { hasMoreGraphemes, isVisible } from '../../../../text/visible-text.ts';
+import { allowAttempt } from '../../../identity/accounts/check-password.ts';
+import { findPost, readHandle } from '../../../model/lookups.ts';
+import { findActiveOrSuspended } from '../../../graph/blocks/suspended.ts';
+import type { Context } from '../../../model/context.ts';
+import { asReported, parseMessageId } from '../../../messaging/direct-messages/events.ts';
+import { findSender } from '../../../messaging/direct-messages/queries/messages.ts';
+import { readOpenReports } from '../open-reports.ts';
+import { findEvidence } from '../../evidence/posts.ts';
+import { tellStaff } from '../../decisions/notify.ts';
+import { checkStorable } from '../../../model/storable.ts';
+import { payloadOf, refused } from '../../../model/payloads.ts';
+import type { Payload } from '../../../model/graphql/payload.ts';
+import { parsePostId } from '../../../model/post-id.ts';
+import type { MakeReport } from '../commands.ts';
+import { newReportId } from '../../../model/report-id.ts';
+import { reportEvents } from '../events.ts';
+import { findPastAccess } from '../past-access.ts';
 
 /** With the handle of its `author`, a post can be reported even if the reporter can no longer see it. */
 export type ReportTarget =

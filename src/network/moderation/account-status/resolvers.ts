@@ -7,12 +7,12 @@ import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
-import { findPerson } from './cases.ts';
-import type { Person } from './cases.ts';
-import { parseDecisionId } from './events.ts';
-import { requireWords } from './input.ts';
-import { isTold, readTold, readUnread } from './record.ts';
-import { tellStaff } from './tell.ts';
+import { findPerson } from '../decisions/accounts.ts';
+import type { Person } from '../decisions/accounts.ts';
+import { parseDecisionId } from '../decisions/events.ts';
+import { requireWords } from '../decisions/input.ts';
+import { isTold, readTold, readUnread } from '../record/queries.ts';
+import { tellStaff } from '../decisions/notify.ts';
 
 // What people read of moderation, and answer. The suspended have no session, so nothing else needs to keep them out: a log-in gives them a *pass*,
 // which only this file takes.

@@ -1,17 +1,17 @@
-import type { LogId, UserId } from '../../../events/ids.ts';
-import { placeText, positionOf } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
-import { readPages } from '../../../projections/pages.ts';
-import type { List, Page, PageRange, Rows } from '../../../projections/pages.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
-import { isBlocked } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
-import type { Picture } from '../../model/picture.ts';
-import type { PostId } from '../../model/post-id.ts';
-import { userColumns, userRow } from '../../model/rows.ts';
-import type { UserColumns, UserRow } from '../../model/rows.ts';
-import { timeOfMessage } from './events.ts';
-import type { ConversationId, MessageId } from './events.ts';
+import type { LogId, UserId } from '../../../../events/ids.ts';
+import { placeText, positionOf } from '../../../../events/position.ts';
+import type { Position } from '../../../../events/position.ts';
+import { readPages } from '../../../../projections/pages.ts';
+import type { List, Page, PageRange, Rows } from '../../../../projections/pages.ts';
+import type { Session } from '../../../../projections/postgres/database.ts';
+import { isBlocked } from '../../../visibility/accounts-sql.ts';
+import { live } from '../../../model/live-schema.ts';
+import type { Picture } from '../../../model/picture.ts';
+import type { PostId } from '../../../model/post-id.ts';
+import { userColumns, userRow } from '../../../model/rows.ts';
+import type { UserColumns, UserRow } from '../../../model/rows.ts';
+import { timeOfMessage } from '../events.ts';
+import type { ConversationId, MessageId } from '../events.ts';
 import { isReadable } from './rules.ts';
 
 export interface Reads {

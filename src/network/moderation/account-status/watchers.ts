@@ -8,7 +8,8 @@ import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import { live } from '../../model/live-schema.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import type { FeedEvent } from '../../feeds/timelines/pushes/who-gets-a-push.ts';
-import { isTold, record } from './record.ts';
+import { isTold } from '../record/queries.ts';
+import { record } from '../record/table.ts';
 
 /** The `standingChanges` subscriptions of one gateway. */
 export class StandingWatchers {

@@ -2,7 +2,7 @@ import { bareEvent, defineEvent, eventAbout, isId, isText } from '../../../event
 import { isTimedId } from '../../../events/ids.ts';
 import type { Branded, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
-import type { ReportId } from '../reports/events.ts';
+import type { ReportId } from '../../model/report-id.ts';
 
 // All stand in the stream of whom they concern. What a decision, an answer or an end brings about follows it in the same commit.
 

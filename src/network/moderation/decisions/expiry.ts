@@ -3,8 +3,8 @@ import { repeat } from '../../../platform/repeat.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import type { DecisionId } from './events.ts';
-import { tellPerson } from './tell.ts';
-import type { Tellers } from './tell.ts';
+import { tellPerson } from './notify.ts';
+import type { Tellers } from './notify.ts';
 
 type Services = Tellers & Pick<NetworkServices, 'database' | 'commands' | 'clock'>;
 

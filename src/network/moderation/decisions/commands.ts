@@ -11,7 +11,7 @@ import type { MessagesState } from '../../messaging/direct-messages/commands.ts'
 import { parseMessageId } from '../../messaging/direct-messages/events.ts';
 import type { PostsState } from '../../content/posts/commands.ts';
 import { parsePostId } from '../../model/post-id.ts';
-import { parseReportId } from '../reports/events.ts';
+import { parseReportId } from '../../model/report-id.ts';
 import { areMeasures, byCommandLine, isStrike, parseDecisionId, removesPictures } from './events.ts';
 import type { Decided, DecisionId } from './events.ts';
 

@@ -1,11 +1,9 @@
-import type { Session } from '../../../projections/postgres/database.ts';
 import type { Context } from '../../model/context.ts';
-import { live } from '../../model/live-schema.ts';
-import { reportCutoff } from '../reports/queries.ts';
-import type { Case } from './cases.ts';
-import { cutoffAt, findEvidence, isPubliclyReadable } from './evidence.ts';
-import type { Cutoff, Evidence } from './evidence.ts';
-import type { RecordEntry } from './record.ts';
+import type { Case } from '../reports/open-reports.ts';
+import { cutoffAt, findEvidence, isPubliclyReadable } from './posts.ts';
+import type { Evidence } from './posts.ts';
+import type { RecordEntry } from '../record/queries.ts';
+import { findReportCutoff } from './report-cutoff.ts';
 
 // Moderators may read the version of a post that was reported, or that action was taken against. Beyond that, their role gives them no access to
 // followers-only or deleted text.
@@ -47,17 +45,4 @@ export async function isHiddenFromModerator(about: Case, context: Context): Prom
 /** Blocking a moderator does not put public posts out of their reach. */
 async function isReadableNow(post: Evidence, { loaders }: Context): Promise<boolean> {
   return isPubliclyReadable(post) || (!post.deleted && (await loaders.posts.load(post.postId)) !== null);
-}
-
-/** What the reports cover that were open at a place in the log, or are open now. Undefined if there are none. */
-async function findReportCutoff(session: Session, { userId, postId }: Case, place: string | null): Promise<Cutoff | undefined> {
-  const [found] = await session.query<Cutoff>({
-    name: 'report-cutoff',
-    text: `select min(cutoff) as shown, max(cutoff) as history, min(coalesce(first_version, 0)) as "firstVersion" from (
-        select ${reportCutoff} as cutoff, first_version from ${live}.reports
-        where user_id = $1 and post_id = $2 and (place < $3) is not false and (closed_place is null or closed_place >= $3)) open
-      having count(*) > 0`,
-    values: [userId, postId, place],
-  });
-  return found;
 }

@@ -1,11 +1,11 @@
 import DataLoader from 'dataloader';
-import type { UserId } from '../../../events/ids.ts';
-import { placeText } from '../../../events/position.ts';
-import { viewerOf } from '../../../gateway/context.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Context } from '../../model/context.ts';
-import { live } from '../../model/live-schema.ts';
-import { maySee } from '../../visibility/sql.ts';
+import type { UserId } from '../../../../events/ids.ts';
+import { placeText } from '../../../../events/position.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
+import { plainArray } from '../../../../projections/postgres/database.ts';
+import type { Context } from '../../../model/context.ts';
+import { live } from '../../../model/live-schema.ts';
+import { maySee } from '../../../visibility/sql.ts';
 import type { MessageRow } from './messages.ts';
 import { isReadable } from './rules.ts';
 

@@ -1,13 +1,13 @@
-import type { UserId } from '../../../events/ids.ts';
-import { readPage } from '../../../projections/pages.ts';
-import type { List, Page, PageRange } from '../../../projections/pages.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
-import { doesFollow, isBlocked } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
-import { hasChosen } from '../../identity/privacy/table.ts';
-import { conversationIdOf } from './events.ts';
-import type { ConversationId } from './events.ts';
+import type { UserId } from '../../../../events/ids.ts';
+import { readPage } from '../../../../projections/pages.ts';
+import type { List, Page, PageRange } from '../../../../projections/pages.ts';
+import { plainArray } from '../../../../projections/postgres/database.ts';
+import type { Session } from '../../../../projections/postgres/database.ts';
+import { doesFollow, isBlocked } from '../../../visibility/accounts-sql.ts';
+import { live } from '../../../model/live-schema.ts';
+import { hasChosen } from '../../../identity/privacy/table.ts';
+import { conversationIdOf } from '../events.ts';
+import type { ConversationId } from '../events.ts';
 import type { Reads } from './messages.ts';
 import { deliveriesOfMine, voices } from './rules.ts';
 

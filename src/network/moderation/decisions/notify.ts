@@ -3,7 +3,7 @@ import type { Translate } from '../../../i18n/catalogue.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { outcomeOf } from './events.ts';
 import type { Measure } from './events.ts';
-import type { Evidence } from './evidence.ts';
+import type { Evidence } from '../evidence/posts.ts';
 import { staffOf } from '../../identity/roles/roles.ts';
 import { headlineOf, outcomeSentences } from '../../../i18n/moderation.ts';
 import type { Happened } from '../../../i18n/moderation.ts';

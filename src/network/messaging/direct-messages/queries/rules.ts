@@ -1,6 +1,6 @@
-import { doesFollow, isInactive, isLimited } from '../../visibility/accounts-sql.ts';
-import type { UserSql } from '../../visibility/accounts-sql.ts';
-import { live } from '../../model/live-schema.ts';
+import { doesFollow, isInactive, isLimited } from '../../../visibility/accounts-sql.ts';
+import type { UserSql } from '../../../visibility/accounts-sql.ts';
+import { live } from '../../../model/live-schema.ts';
 
 // Who gets what, as SQL. `got` is a row of `deliveries`, and `mine` one of `conversations`.
 //

@@ -1,0 +1,41 @@
+import type { UserId } from '../../../../events/ids.ts';
+import { plainArray } from '../../../../projections/postgres/database.ts';
+import type { Session } from '../../../../projections/postgres/database.ts';
+import { isBlocked } from '../../../visibility/accounts-sql.ts';
+import { live } from '../../../model/live-schema.ts';
+import type { ConversationId, MessageId } from '../events.ts';
+import { hears, voices } from './rules.ts';
+
+interface Readers {
+  readonly id: MessageId;
+  readonly conversation: ConversationId;
+  readonly users: readonly UserId[];
+}
+
+/** What somebody says who is not heard is pushed only into a conversation that one has anyway. */
+export async function findReaders(database: Session, ids: readonly MessageId[]): Promise<Map<MessageId, Readers>> {
+  if (ids.length === 0) return new Map();
+  const found = await database.query<Readers>({
+    name: 'readers of messages',
+    text: `select sent.id, sent.conversation, array(
+        select mine.user_id::text from ${live}.conversations mine
+        where mine.id = sent.conversation and not ${isBlocked('mine.user_id', 'sent.sender')}
+          and (${hears('mine.user_id', 'sent.sender')} or exists (select from ${voices}))) as users
+      from ${live}.sent_messages sent where sent.id = any($1::uuid[])`,
+    values: [plainArray(ids)],
+  });
+  return new Map(found.map((row) => [row.id, row]));
+}
+
+/** Everyone who shares a conversation with these users, even if they never wrote in it. */
+export async function findPartners(database: Session, users: readonly UserId[]): Promise<UserId[]> {
+  if (users.length === 0) return [];
+  const found = await database.query<{ user_id: UserId }>({
+    // A deleted account has no rows in `conversations`.
+    text: `select user_id from ${live}.conversations where id in (
+      select id from ${live}.conversations where user_id = any($1::uuid[])
+      union select conversation from ${live}.sent_messages where sender = any($1::uuid[]))`,
+    values: [plainArray(users)],
+  });
+  return found.map((row) => row.user_id);
+}

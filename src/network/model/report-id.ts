@@ -1,0 +1,15 @@
+import type { Branded } from '../../events/ids.ts';
+import type { Clock } from '../../platform/clock.ts';
+import type { Random } from '../../platform/random.ts';
+import { isTimedId, newTimedId } from '../../events/ids.ts';
+
+/** UUIDv7: operators name a report by it. */
+export type ReportId = Branded<string, 'ReportId'>;
+
+export function parseReportId(text: string): ReportId | undefined {
+  return isTimedId(text) ? (text as ReportId) : undefined;
+}
+
+export function newReportId(clock: Clock, random: Random): ReportId {
+  return newTimedId(clock, random) as ReportId;
+}

@@ -1,0 +1,11 @@
+import type { StateTableSql } from '../../../projections/migrate.ts';
+
+/** Up to where people have read what they are told; passes of the suspended; who looks at which case. Backups have the first alone. */
+export const keptModerationTables: StateTableSql = {
+  name: 'moderation',
+  schema: 'starling',
+  sql: `
+    create table if not exists starling.standing_marks (user_id uuid primary key, place bigint not null);
+    create table if not exists starling.passes (user_id uuid primary key, hash text not null unique, place bigint not null, until timestamptz not null);
+    create table if not exists starling.case_looks (user_id uuid primary key, about uuid not null, until timestamptz not null)`,
+};

@@ -1,0 +1,31 @@
+import type { Handle, UserId } from '../../../events/ids.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { live } from '../../model/live-schema.ts';
+import { isDeleted } from '../reports/queries.ts';
+import { isLimited } from '../../visibility/accounts-sql.ts';
+import type { Picture } from '../../model/picture.ts';
+
+/** Somebody as moderators see them: also who is away, or blocks them. */
+export interface Person {
+  readonly id: UserId;
+  readonly handle: Handle;
+  readonly name: string;
+  readonly avatar: Picture | null;
+  readonly header: Picture | null;
+  readonly createdAt: number;
+  readonly limited: boolean;
+  readonly suspended: boolean;
+  readonly deleted: boolean;
+}
+
+export async function findPerson(session: Session, id: UserId): Promise<Person | undefined> {
+  const [found] = await session.query<Person>({
+    name: 'moderated-person',
+    text: `select id, handle, name, avatar::json, header::json,
+        created_at::float8 as "createdAt", ${isLimited('users.id')} as limited, ${isDeleted('users.id')} as deleted,
+        exists (select from ${live}.absences where user_id = id and state = 'suspended') as suspended
+      from ${live}.users where id = $1`,
+    values: [id],
+  });
+  return found;
+}

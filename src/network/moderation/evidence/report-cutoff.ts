@@ -1,0 +1,21 @@
+import type { Session } from '../../../projections/postgres/database.ts';
+import type { Case } from '../reports/open-reports.ts';
+import type { Cutoff } from './posts.ts';
+import { live } from '../../model/live-schema.ts';
+
+/** SQL over a row of `reports`: the reporter could read the versions of the post before this place in the log. */
+export const reportCutoff = `least(reports.place, (select edit.place from ${live}.post_edits edit
+  where edit.post_id = reports.post_id and reports.last_version is not null order by edit.place offset reports.last_version limit 1))`;
+
+/** What the reports cover that were open at a place in the log, or are open now. Undefined if there are none. */
+export async function findReportCutoff(session: Session, { userId, postId }: Case, place: string | null): Promise<Cutoff | undefined> {
+  const [found] = await session.query<Cutoff>({
+    name: 'report-cutoff',
+    text: `select min(cutoff) as shown, max(cutoff) as history, min(coalesce(first_version, 0)) as "firstVersion" from (
+        select ${reportCutoff} as cutoff, first_version from ${live}.reports
+        where user_id = $1 and post_id = $2 and (place < $3) is not false and (closed_place is null or closed_place >= $3)) open
+      having count(*) > 0`,
+    values: [userId, postId, place],
+  });
+  return found;
+}
