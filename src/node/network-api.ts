@@ -11,13 +11,13 @@ import { startRebuildingUploads } from '../network/instance/media/rebuild-upload
 import { startVisibilityMigration } from '../network/identity/privacy/default-visibility.ts';
 import { Dashboard } from '../network/reporting/dashboard/dashboard.ts';
 import { startEndingPolls } from '../network/content/polls/ends.ts';
-import { StandingWatchers } from '../network/moderation/account-status/watchers.ts';
-import { startEnds } from '../network/moderation/decisions/expiry.ts';
+import { AccountStatusWatchers } from '../network/moderation/account-status/watchers.ts';
+import { startMeasureExpiry } from '../network/moderation/decisions/expiry.ts';
 import { createReadMarks } from '../network/feeds/notifications/read-marks.ts';
 import { startEndingMutes } from '../network/graph/filters/ends.ts';
 import { Popular } from '../network/feeds/search/popular.ts';
 import { MutedWords } from '../network/graph/filters/muted-words.ts';
-import { startRates } from '../network/instance/rate-limits/limiter.ts';
+import { startRateLimiter } from '../network/instance/rate-limits/limiter.ts';
 import { Loaders } from '../network/model/loaders.ts';
 import { shareReads, createReadModel } from '../network/read-model.ts';
 import { subscribeActivity } from '../meters/activity-reports.ts';
@@ -54,7 +54,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   stack.push('dependency health', () => health.close());
   const dashboard = startDashboard(ports, stack);
   const mutedWords = new MutedWords(database, ports.clock);
-  const rates = startRates(ports, config);
+  const rates = startRateLimiter(ports, config);
   stack.push('rates', () => rates.stop());
   const messageWatchers = new MessageWatchers(ports);
   stack.push('watchers of messages', () => messageWatchers.close());
@@ -86,7 +86,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     liveFeed,
     mail,
     messageWatchers,
-    standingWatchers: new StandingWatchers(database),
+    accountStatusWatchers: new AccountStatusWatchers(database),
     pictures,
     timelinePages,
     mutedWords,
@@ -114,7 +114,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     stack.push('migration of default visibilities', startVisibilityMigration(services));
     stack.push('ends of mutes', startEndingMutes(services));
     stack.push('ends of polls', startEndingPolls(services));
-    stack.push('ends of measures', startEnds(services));
+    stack.push('ends of measures', startMeasureExpiry(services));
   }
   // A rate would miss the first event of a series that does not begin with 0.
   for (const field of ['homeTimeline', 'userTimeline', 'publicTimeline', 'hashtagTimeline', 'throughput']) {

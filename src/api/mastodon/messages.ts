@@ -5,10 +5,10 @@ import type { List } from '../../projections/pages.ts';
 import type { Context } from '../../network/model/context.ts';
 import { live } from '../../network/model/live-schema.ts';
 import { messages } from '../../network/messaging/direct-messages/resolvers.ts';
-import { states } from '../../network/messaging/direct-messages/queries/conversations.ts';
+import { conversationStates } from '../../network/messaging/direct-messages/queries/conversations.ts';
 import { findMessage, rows } from '../../network/messaging/direct-messages/queries/messages.ts';
 import type { MessageRow } from '../../network/messaging/direct-messages/queries/messages.ts';
-import { deliveriesOfMine } from '../../network/messaging/direct-messages/queries/rules.ts';
+import { ownDeliveries } from '../../network/messaging/direct-messages/queries/rules.ts';
 import { fromPages } from './paging.ts';
 import type { Reader } from './paging.ts';
 import { found } from './transport/refusal.ts';
@@ -39,9 +39,9 @@ function readerOf(name: string, isWanted: string): (context: Context) => Reader<
   const list: List = {
     name,
     schema: live,
-    with: `own as materialized (${states} where mine.user_id = $3),`,
+    with: `own as materialized (${conversationStates} where mine.user_id = $3),`,
     entries: (condition) => `select * from (select newest.* from own mine cross join lateral (
-      select * from ${deliveriesOfMine} and got.sender = any(mine.heard) and ${isWanted} and ${condition}) newest) heard where ${condition}`,
+      select * from ${ownDeliveries} and got.sender = any(mine.heard) and ${isWanted} and ${condition}) newest) heard where ${condition}`,
   };
   return (context) =>
     fromPages((range) => readPage(context.services.database, context.services.logId, list, rows, range, [viewerOf(context)]));

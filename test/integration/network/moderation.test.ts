@@ -7,7 +7,7 @@ import { forgetDeleted } from '../../../src/operations/log-copy/forget.ts';
 import { readCommits } from '../../../src/operations/log-copy/read-commits.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
-import { startEnds } from '../../../src/network/moderation/decisions/expiry.ts';
+import { startMeasureExpiry } from '../../../src/network/moderation/decisions/expiry.ts';
 import { gql, gqlAnswer, register } from '../../support/graphql-client.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { password } from '../../support/lived-in/people.ts';
@@ -221,7 +221,7 @@ test('measures end once when their time is up, unless a later decision took them
   const told: unknown[] = [];
   const toUsers = async (users: readonly unknown[]) => void told.push(...users);
   const stops = [1, 2].map(() =>
-    startEnds({ ...node, ...node.readSide!, clock, mail: { toUsers }, webPush: { push: async () => undefined } }),
+    startMeasureExpiry({ ...node, ...node.readSide!, clock, mail: { toUsers }, webPush: { push: async () => undefined } }),
   );
   await expect.poll(() => personOf('timed', 'suspended limited')).toEqual({ suspended: false, limited: true });
   for (const stop of stops) await stop();

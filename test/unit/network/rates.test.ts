@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { readConfig } from '../../../src/config/config.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
-import { startRates } from '../../../src/network/instance/rate-limits/limiter.ts';
+import { startRateLimiter } from '../../../src/network/instance/rate-limits/limiter.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 
@@ -11,7 +11,10 @@ const hourMs = 3_600_000;
 function account(flags: Parameters<typeof readConfig>[0], address: string) {
   const clock = createManualClock();
   const transport = { publish: () => undefined, subscribe: async () => async () => undefined } as never;
-  const { gate } = startRates({ transport, space: 'test', clock, random: seededRandom(1), logger: silentLogger }, readConfig(flags, {}));
+  const { gate } = startRateLimiter(
+    { transport, space: 'test', clock, random: seededRandom(1), logger: silentLogger },
+    readConfig(flags, {}),
+  );
   const row = { createdAt: clock.now() };
   const context = {
     viewerId: 'ada',

@@ -20,7 +20,7 @@ const payloads = {
     const message = await messages.MessageChange.message(change, null, context);
     if (!message || message.sender.id === context.viewerId) return undefined;
     const conversation = await messages.MessageChange.conversation(change, null, context);
-    const notifies = conversation?.heard.includes(message.sender.id) && !conversation.isRequest && !conversation.muted;
+    const notifies = conversation?.acceptedSenderIds.includes(message.sender.id) && !conversation.isRequest && !conversation.muted;
     return notifies ? directNotificationOf(message, context) : undefined;
   },
 

@@ -23,7 +23,7 @@ const setExemption: CommandEntry<SetRateLimitExemption, object, never> = {
 export const rateCommands = { initial: {}, rejections: ['too-fast'], commands: [setExemption], changes: {} } as const;
 
 /** The same concern, whose commands heed the mark. */
-export function heedingRates<Concern extends { readonly commands: readonly Entry[] }>(concern: Concern): Concern {
+export function enforceRateLimits<Concern extends { readonly commands: readonly Entry[] }>(concern: Concern): Concern {
   return { ...concern, commands: concern.commands.map((entry) => (isRateLimited(entry.type) ? heeding(entry) : entry)) };
 }
 

@@ -65,7 +65,7 @@ const refusals: Record<RateName, (max: number) => string> = {
 
 const thisMachine = /^(?:(?:::ffff:)?127\.|::1$)/;
 
-export function startRates(ports: ReportPorts & { readonly siblings?: Siblings }, { rates, publicUrl }: Settings): Rates {
+export function startRateLimiter(ports: ReportPorts & { readonly siblings?: Siblings }, { rates, publicUrl }: Settings): Rates {
   if (rates === 'off') return { limitUpload: (_, upload) => upload(), stop: async () => undefined };
   const { perHour, newDays } = rates ?? defaultRates;
   // Who tries Starling out, or measures it, is no spammer. With a public address a proxy on this machine may speak for everybody.
@@ -77,8 +77,8 @@ export function startRates(ports: ReportPorts & { readonly siblings?: Siblings }
 
   // Counted before it is sent, and in one place, or a thousand at once would all fit.
   const countOrRefuse = siblings.inFirst('count rates', (bill: Bill) => count(tally, perHour, bill));
-  const takeBack = siblings.inFirst('take rates back', (charges: readonly Charge[]) => {
-    for (const { key, amount } of charges) tally.takeBack(key, amount);
+  const refund = siblings.inFirst('take rates back', (charges: readonly Charge[]) => {
+    for (const { key, amount } of charges) tally.refund(key, amount);
   });
 
   async function admit(context: Context, charges: readonly Charge[]): Promise<Verdict> {
@@ -98,7 +98,7 @@ export function startRates(ports: ReportPorts & { readonly siblings?: Siblings }
       throw error;
     } finally {
       if (counts) for (const { key, amount } of charges) reports?.tell(key, amount);
-      else await takeBack(charges);
+      else await refund(charges);
     }
   }
 

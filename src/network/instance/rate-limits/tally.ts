@@ -25,7 +25,7 @@ export class Tally {
     this.#times.set(key, times);
   }
 
-  takeBack(key: string, amount: number): void {
+  refund(key: string, amount: number): void {
     const times = this.#recent(key);
     times.splice(-amount, amount);
     if (times.length === 0) this.#times.delete(key);

@@ -56,7 +56,7 @@ export const messageMutations = {
       to: conversation.otherIds,
       text: normalizeText(text, context),
       standing,
-      silentRecipients: conversation.reachable.filter((user) => !conversation.heard.includes(user)),
+      silentRecipients: conversation.reachable.filter((user) => !conversation.acceptedSenderIds.includes(user)),
       ...(media.length > 0 && { media }),
       ...parseDetails(input, context),
     } as const;
@@ -97,7 +97,7 @@ function parseDetails(
 
 function standingOf(conversation: ConversationRow, viewerId: UserId) {
   if (!mayWrite(conversation)) return 'closed';
-  return conversation.heard.some((user) => user !== viewerId) ? 'answered' : 'unanswered';
+  return conversation.acceptedSenderIds.some((user) => user !== viewerId) ? 'answered' : 'unanswered';
 }
 
 /** `write` returns who is told, if not the viewer alone. */
@@ -107,7 +107,7 @@ async function mark(id: string, context: Context, write: (viewerId: UserId, foun
   await waitForLogTail(context.services);
   const found = await findById(id, context);
   if (found === undefined) return refused('conversation-not-found');
-  context.services.messageWatchers.tellMarked(found.id, (await write(viewerId, found)) ?? [viewerId]);
+  context.services.messageWatchers.publishMarkerChange(found.id, (await write(viewerId, found)) ?? [viewerId]);
   return { conversationId: found.id, userErrors: [] };
 }
 

@@ -15,7 +15,7 @@ export async function pushOfMessage(
 ): Promise<PushMessage | undefined> {
   const message = await findMessage({ database, logId: position.logId }, recipient, position);
   const conversation = message && (await findConversation(database, recipient, message.conversationId));
-  if (!conversation?.unread || conversation.isRequest || conversation.muted || !conversation.heard.includes(message!.sender.id))
+  if (!conversation?.unread || conversation.isRequest || conversation.muted || !conversation.acceptedSenderIds.includes(message!.sender.id))
     return undefined;
   // Anybody can read a locked screen, and nothing can be deleted from it: so the text stays here.
   return { title: message!.sender.name, body: t('New message'), path: `messages/${conversation.id}`, tag: conversation.id };

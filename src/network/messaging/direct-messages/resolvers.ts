@@ -71,9 +71,9 @@ export const messages = {
     lastMessage: async ({ id }: ConversationRow, _: unknown, context: Context) =>
       (await loadMessages(id, { take: 'first', count: 1 }, context)).rows[0],
     viewerMayWrite: mayWrite,
-    async readMarks({ shownMarks }: ConversationRow, _: unknown, { loaders, services }: Context) {
-      const users = await Promise.all(shownMarks.map(({ userId }) => loaders.users.load(userId)));
-      return shownMarks.flatMap(({ place }, at) =>
+    async readMarks({ readReceipts }: ConversationRow, _: unknown, { loaders, services }: Context) {
+      const users = await Promise.all(readReceipts.map(({ userId }) => loaders.users.load(userId)));
+      return readReceipts.flatMap(({ place }, at) =>
         users[at] ? { user: users[at], upTo: numberOf(positionOf(services.logId, place)) } : [],
       );
     },

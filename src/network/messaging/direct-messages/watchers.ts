@@ -43,19 +43,19 @@ const changesMessage = (event: DomainEvent): event is Extract<DomainEvent, { typ
 export class MessageWatchers {
   readonly #ports: Ports;
   readonly #subject: string;
-  readonly #hearing: Promise<Stop>;
+  readonly #subscription: Promise<Stop>;
   readonly #byViewer = new SetsByKey<UserId, Stream>();
   #position: Position | undefined;
 
   constructor(ports: Ports) {
     this.#ports = ports;
     this.#subject = `starling.${ports.space}.marks`;
-    this.#hearing = ports.transport.subscribe(this.#subject, ({ type, format, body }) => {
+    this.#subscription = ports.transport.subscribe(this.#subject, ({ type, format, body }) => {
       if (type !== kind.type || format !== kind.format || !isRecord(body) || !Array.isArray(body['users'])) return;
       const conversationId = parseConversationId(String(body['conversationId']));
       if (conversationId) this.#push(body['users'] as UserId[], { conversationId });
     });
-    this.#hearing.catch((error: unknown) => ports.logger.warn({ err: error }, 'read marks of messages are not pushed'));
+    this.#subscription.catch((error: unknown) => ports.logger.warn({ err: error }, 'read marks of messages are not pushed'));
   }
 
   /** Returns what ends it. */
@@ -67,7 +67,7 @@ export class MessageWatchers {
   }
 
   /** Reaches these users on all gateways. */
-  tellMarked(conversationId: ConversationId, users: readonly UserId[]): void {
+  publishMarkerChange(conversationId: ConversationId, users: readonly UserId[]): void {
     if (users.length > 0) this.#ports.transport.publish(this.#subject, { ...kind, body: { conversationId, users } });
   }
 
@@ -77,20 +77,20 @@ export class MessageWatchers {
     const written = events.flatMap(({ event }) => (changesMessage(event) ? event.messageId : []));
     const changed = events.flatMap(({ event, user }) => (changesAccount(event) ? user : []));
     const [readers, partners] = await Promise.all([findReaders(database, written), findPartners(database, changed)]);
-    const askAgain = new Set(partners);
+    const stale = new Set(partners);
     for (const { event, user, position } of events) {
       this.#position = position;
-      if (otherUserOf(event) !== undefined) askAgain.add(user);
-      if (event.type === 'UserBlocked' || event.type === 'UserUnblocked') askAgain.add(event.blockedId);
+      if (otherUserOf(event) !== undefined) stale.add(user);
+      if (event.type === 'UserBlocked' || event.type === 'UserUnblocked') stale.add(event.blockedId);
       if (!changesMessage(event)) continue;
       const found = readers.get(event.messageId);
       if (found) this.#push(found.users, { conversationId: found.conversation, [fieldOf[event.type]]: event.messageId });
     }
-    this.#push(askAgain, {});
+    this.#push(stale, {});
   }
 
   async close(): Promise<void> {
-    await this.#hearing.then((stop) => stop()).catch(() => undefined);
+    await this.#subscription.then((stop) => stop()).catch(() => undefined);
   }
 
   #push(users: Iterable<UserId>, change: MessageChange): void {

@@ -36,8 +36,10 @@ export const standing = {
 
   Subscription: {
     standingChanges(_: unknown, __: unknown, context: Context) {
-      const [viewerId, { liveFeed, standingWatchers }] = [viewerOf(context), context.services];
-      return liveFeed.watch('standingChanges', standingWatchers, (stream, position) => standingWatchers.join(viewerId, stream, position));
+      const [viewerId, { liveFeed, accountStatusWatchers }] = [viewerOf(context), context.services];
+      return liveFeed.watch('standingChanges', accountStatusWatchers, (stream, position) =>
+        accountStatusWatchers.join(viewerId, stream, position),
+      );
     },
   },
 

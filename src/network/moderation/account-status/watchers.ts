@@ -12,7 +12,7 @@ import { isTold } from '../record/queries.ts';
 import { record } from '../record/table.ts';
 
 /** The `standingChanges` subscriptions of one gateway. */
-export class StandingWatchers {
+export class AccountStatusWatchers {
   readonly #database: Session;
   readonly #byViewer = new SetsByKey<UserId, LiveStream<FeedItem>>();
 

@@ -2,7 +2,7 @@ import type { Feature } from '../../model/feature.ts';
 import { moderationCommands } from '../decisions/commands.ts';
 import { caseErrors } from './errors.ts';
 import { moderationEvents } from '../decisions/events.ts';
-import type { StandingWatchers } from '../account-status/watchers.ts';
+import type { AccountStatusWatchers } from '../account-status/watchers.ts';
 import { moderationTables } from '../decisions/tables.ts';
 import { keptModerationTables } from '../account-status/state-tables.ts';
 
@@ -50,6 +50,6 @@ declare module '../../model/feature.ts' {
 
 declare module '../../model/context.ts' {
   interface NetworkServices {
-    readonly standingWatchers: StandingWatchers;
+    readonly accountStatusWatchers: AccountStatusWatchers;
   }
 }

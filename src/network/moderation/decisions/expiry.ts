@@ -9,7 +9,7 @@ import type { Tellers } from './notify.ts';
 type Services = Tellers & Pick<NetworkServices, 'database' | 'commands' | 'clock'>;
 
 /** Ends limits and suspensions whose time is up. Every gateway does: the actor takes the first. */
-export function startEnds(services: Services): () => Promise<void> {
+export function startMeasureExpiry(services: Services): () => Promise<void> {
   const failure = 'limits and suspensions could not be ended: it is tried every minute';
   return repeat(services, { everyMs: 60_000, failure }, (signal) => endWhatIsDue(services, signal));
 }

@@ -45,7 +45,7 @@ function read(session: Session, where: string, values: readonly unknown[], count
         (select handle from ${live}.users where id = by_id) as by, decision_id as "decisionId",
         coalesce(entry.post_id, reports.post_id) as "postId", measures, rule, words, until::float8, people::float8, (${appealOfEntry}) as appeal,
         coalesce(decision_id, '') = '${byCommandLine}' and not exists (
-          select from ${live}.absences where (absences.user_id, absences.place) = (entry.user_id, entry.place)) as "isBygone"
+          select from ${live}.absences where (absences.user_id, absences.place) = (entry.user_id, entry.place)) as "isLifted"
       from ${live}.mod_record entry left join ${live}.reports on reports.id = report_id
         join ${live}.users on users.id = coalesce(reports.user_id, entry.user_id)
       where ${where} order by entry.place desc limit ${count}`,

@@ -9,7 +9,7 @@ import { hasChosen } from '../../../identity/privacy/table.ts';
 import { conversationIdOf } from '../events.ts';
 import type { ConversationId } from '../events.ts';
 import type { Reads } from './messages.ts';
-import { deliveriesOfMine, voices } from './rules.ts';
+import { ownDeliveries, latestAcceptedMessages } from './rules.ts';
 
 /** As one of its people has it. */
 export interface ConversationRow {
@@ -19,14 +19,14 @@ export interface ConversationRow {
   /** Those of them who would get a message. */
   readonly reachable: readonly UserId[];
   /** Who has written in it, and is heard. */
-  readonly heard: readonly UserId[];
+  readonly acceptedSenderIds: readonly UserId[];
   /** Of the last message that was heard. */
   readonly place: string | null;
   readonly hasBegun: boolean;
   readonly unread: number;
   readonly isRequest: boolean;
   readonly muted: boolean;
-  readonly shownMarks: readonly { readonly userId: UserId; readonly place: string }[];
+  readonly readReceipts: readonly { readonly userId: UserId; readonly place: string }[];
 }
 
 const unreadMax = 100;
@@ -40,29 +40,29 @@ const statesOf = (source: string) => `
     select max(said.place) as place, max(said.place) filter (where person.id = mine.user_id) as own,
       coalesce(array_agg(person.id order by said.place desc), '{}') as heard,
       coalesce(not bool_or(person.id = mine.user_id or ${doesFollow('mine.user_id', 'person.id')}), false) as is_request
-    from ${voices}) talk`;
+    from ${latestAcceptedMessages}) talk`;
 
-export const states = statesOf(`${live}.conversations`);
+export const conversationStates = statesOf(`${live}.conversations`);
 
 /** Of requests only the newest of each sender: so one who opens a thousand takes one line. */
 const listed = (viewer: string, requests: boolean) => `
-  select ${requests ? 'distinct on (heard[1])' : ''} * from (${states} where mine.user_id = ${viewer}) states
+  select ${requests ? 'distinct on (heard[1])' : ''} * from (${conversationStates} where mine.user_id = ${viewer}) states
   where is_request = ${requests} and place > coalesce(archived, 0) and not (muted and archived is not null)
   ${requests ? 'order by heard[1], place desc' : ''}`;
 
 const isReachable = `person.id <> mine.user_id and not ${isBlocked('mine.user_id', 'person.id')}`;
 
-/** Over a row `mine` of `states`. */
-const columns = `mine.id, mine.place, mine.muted, mine.is_request as "isRequest", mine.heard::text[],
+/** Over a row `mine` of `conversationStates`. */
+const columns = `mine.id, mine.place, mine.muted, mine.is_request as "isRequest", mine.heard::text[] as "acceptedSenderIds",
   array_remove(mine.people, mine.user_id::text) as "otherIds",
   array(select person.id::text from unnest(mine.people::uuid[]) person (id) where ${isReachable}) as reachable,
   exists (select from ${live}.conversations where conversations.id = mine.id) as "hasBegun",
   (select count(*)::int from (
-    select from ${deliveriesOfMine} and got.place > mine.read and got.sender = any(mine.heard) limit ${unreadMax}) counted) as unread,
+    select from ${ownDeliveries} and got.place > mine.read and got.sender = any(mine.heard) limit ${unreadMax}) counted) as unread,
   (select coalesce(json_agg(json_build_object('userId', person.id, 'place', shown::text)), '[]')
     from unnest(mine.people::uuid[]) person (id) join starling.conversation_marks marks on (marks.user_id, marks.conversation) = (person.id, mine.id)
     where shown is not null and ${isReachable}
-      and not ${hasChosen('person.id', 'hidesReadMarks')} and not ${hasChosen('mine.user_id', 'hidesReadMarks')}) as "shownMarks"`;
+      and not ${hasChosen('person.id', 'hidesReadMarks')} and not ${hasChosen('mine.user_id', 'hidesReadMarks')}) as "readReceipts"`;
 
 export function readConversations(
   { database, logId }: Reads,
@@ -94,7 +94,7 @@ export async function countUnread(database: Session, viewer: UserId, requests: b
 export async function findConversation(database: Session, viewer: UserId, id: ConversationId): Promise<ConversationRow | undefined> {
   const [found] = await database.query<ConversationRow>({
     name: 'conversation',
-    text: `select ${columns} from (${states} where mine.user_id = $1 and mine.id = $2) mine`,
+    text: `select ${columns} from (${conversationStates} where mine.user_id = $1 and mine.id = $2) mine`,
     values: [viewer, id],
   });
   return found;

@@ -13,14 +13,14 @@ const mayReadFrom = (user: UserSql, sender: UserSql): string =>
 
 export const isReadable = mayReadFrom('got.user_id', 'got.sender');
 
-export function hears(user: UserSql, sender: UserSql): string {
+export function acceptsMessagesFrom(user: UserSql, sender: UserSql): string {
   const isMuted = `exists (select from ${live}.mutes where (muter, muted) = (${user}, ${sender}))`;
   return `(${user} = ${sender} or ${mayReadFrom(user, sender)} and not ${isMuted} and (not ${isLimited(sender)} or ${doesFollow(user, sender)}))`;
 }
 
-export const deliveriesOfMine = `${live}.deliveries got where got.user_id = mine.user_id and got.conversation = mine.id`;
+export const ownDeliveries = `${live}.deliveries got where got.user_id = mine.user_id and got.conversation = mine.id`;
 
 /** The last message of each person in `mine` who is heard. It costs the same, however much the others have written. */
-export const voices = `unnest(mine.people::uuid[]) person (id)
-  cross join lateral (select got.place from ${deliveriesOfMine} and got.sender = person.id order by got.place desc limit 1) said
-  where ${hears('mine.user_id', 'person.id')}`;
+export const latestAcceptedMessages = `unnest(mine.people::uuid[]) person (id)
+  cross join lateral (select got.place from ${ownDeliveries} and got.sender = person.id order by got.place desc limit 1) said
+  where ${acceptsMessagesFrom('mine.user_id', 'person.id')}`;
