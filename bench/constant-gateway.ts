@@ -66,7 +66,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     pictures: {} as NetworkServices['pictures'],
     messageWatchers: {} as NetworkServices['messageWatchers'],
     limitUpload: (_, upload) => upload(),
-    accountStatusWatchers: {} as NetworkServices['standingWatchers'],
+    accountStatusWatchers: {} as NetworkServices['accountStatusWatchers'],
     webPush: {} as NetworkServices['webPush'],
     readMarks: createReadMarks(database),
     trackers: {} as TrackerStore,

@@ -40,7 +40,7 @@ import { readExecutableSchemaText } from './schema-text.ts';
 import { addresses } from '../../network/identity/email/resolvers.ts';
 import { mail } from '../../network/instance/mail/resolvers.ts';
 import { reset } from '../../network/identity/password-reset/resolvers.ts';
-import { messages } from '../../network/messaging/direct-messages/resolvers.ts';
+import { resolvers as messages } from '../../network/messaging/direct-messages/resolvers.ts';
 import { media } from '../../network/instance/media/resolvers.ts';
 import { pins } from '../../network/content/pins/resolvers.ts';
 

@@ -128,7 +128,7 @@ export async function startSystem(
     pictures: await startPictures({ ...ports, log, database }, {}),
     messageWatchers: {} as NetworkServices['messageWatchers'],
     limitUpload: (_, upload) => upload(),
-    accountStatusWatchers: {} as NetworkServices['standingWatchers'],
+    accountStatusWatchers: {} as NetworkServices['accountStatusWatchers'],
     webPush: { push: async () => undefined, publicKey: async () => '', ownServices: [], wake() {}, async close() {} },
     readMarks: createReadMarks(counted),
     trackers: createTrackerStore(counted),

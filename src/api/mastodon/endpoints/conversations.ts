@@ -1,42 +1,42 @@
-import { positionOf } from '../../../events/position.ts';
-import { viewerOf } from '../../../gateway/context.ts';
 import { limits } from '../../../config/limits.ts';
-import type { PageRange } from '../../../projections/pages.ts';
-import type { Context } from '../../../network/model/context.ts';
-import { live } from '../../../network/model/live-schema.ts';
-import { findConversation, readConversations } from '../../../network/messaging/direct-messages/queries/conversations.ts';
-import type { ConversationRow } from '../../../network/messaging/direct-messages/queries/conversations.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import type { ConversationId } from '../../../network/messaging/direct-messages/events.ts';
-import { loadMembers } from '../../../network/messaging/direct-messages/members.ts';
-import { readMessages } from '../../../network/messaging/direct-messages/queries/messages.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
-import { messageMutations } from '../../../network/messaging/direct-messages/mutations.ts';
+import {
+  expandConversationId,
+  loadConversation,
+  loadMembers,
+  pageConversations,
+} from '../../../network/messaging/direct-messages/service/conversations.ts';
+import type { ListedConversation } from '../../../network/messaging/direct-messages/service/conversations.ts';
+import { archiveConversation, markConversationRead, muteConversation } from '../../../network/messaging/direct-messages/service/markers.ts';
+import { pageInbox, pageMessages } from '../../../network/messaging/direct-messages/service/read.ts';
+import { deleteMessage, likeMessage, unlikeMessage } from '../../../network/messaging/direct-messages/service/write.ts';
+import type { Context } from '../../../network/model/context.ts';
+import type { PageRange } from '../../../projections/pages.ts';
 import { accountOf } from '../entities/account.ts';
 import { conversationOf, directStatusOf } from '../entities/direct.ts';
 import { hexOfNumber } from '../ids.ts';
-import { heardMessages, messageAt } from '../messages.ts';
+import { messageAt } from '../messages.ts';
 import { answerPage, fromPages, merged } from '../paging.ts';
-import type { Placed } from '../paging.ts';
 import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
 import { allows } from '../transport/access.ts';
 import { found, lacking, notFound } from '../transport/refusal.ts';
-import { write } from '../write.ts';
+import { commit } from '../write.ts';
 import { keepForRedraft } from './media.ts';
 
 export const conversationRoutes = [
   route('GET conversations', 'read:statuses', list),
-  route('GET timelines/direct', 'read:statuses', (call) =>
-    answerPage(call, { read: heardMessages(call.context), size: 20, isTimeline: true, show: (row) => directStatusOf(row, call.context) }),
-  ),
+  route('GET timelines/direct', 'read:statuses', timeline),
   route('POST conversations/:id/read', 'write:conversations', async (call) => {
     const [{ context }, id] = [call, await conversationIn(call)];
-    await write(context, messageMutations.markConversationRead, { id });
-    const read = await conversationOf(found(await findConversation(context.services.database, viewerOf(context), id)), context);
+    await commit(context, markConversationRead(context, { id }));
+    const read = await conversationOf(found(await loadConversation(context, id)), context);
     return mayRead(context) ? read : { ...read, last_status: null };
   }),
   route('DELETE conversations/:id', 'write:conversations', async (call) => {
-    await write(call.context, messageMutations.archiveConversation, { id: await conversationIn(call) });
+    await commit(call.context, archiveConversation(call.context, { id: await conversationIn(call) }));
     return {};
   }),
 ];
@@ -70,46 +70,39 @@ export function alsoForMessages(declared: Route): Route {
     } catch (error) {
       const message = (error as { status?: number }).status === 404 && (await messageAt(call.params.required('id'), call.context));
       if (!message || !mayRead(call.context)) throw error;
-      const answer = onMessage[`${declared.method} ${below}`];
-      if (answer === undefined) throw lacking('boosts, bookmarks, pins or edits of direct messages');
-      return answer(message, call.context);
+      const handler = onMessage[`${declared.method} ${below}`];
+      if (handler === undefined) throw lacking('boosts, bookmarks, pins or edits of direct messages');
+      return handler(message, call.context);
     }
   }
   return { ...declared, run };
 }
 
-/** An app that may only write learns no message from an answer. */
+/** An app with only write scopes must not learn the content of a message from a response. */
 const mayRead = ({ session }: Context) => allows(session!, 'read:statuses');
 
-/** With requests, since apps have no other place for them. */
+/** Includes message requests, because apps have no other place for them. */
 function list(call: Call) {
   const { context } = call;
-  const readers = [false, true].map((requests) =>
-    fromPages<ConversationRow & Placed>(async (range) => {
-      const page = await readConversations(context.services, viewerOf(context), requests, range);
-      return { ...page, rows: page.rows.map((row) => ({ ...row, position: positionOf(context.services.logId, row.place!) })) };
-    }),
-  );
-  return answerPage<ConversationRow & Placed>(call, { read: merged(readers), size: 20, show: (row) => conversationOf(row, context) });
+  const readers = [false, true].map((requests) => fromPages((range) => pageConversations(context, requests, range)));
+  return answerPage<ListedConversation>(call, { read: merged(readers), size: 20, show: (row) => conversationOf(row, context) });
+}
+
+function timeline(call: Call) {
+  const { context } = call;
+  const read = fromPages((range) => pageInbox(context, 'accepted', range));
+  return answerPage(call, { read, size: 20, isTimeline: true, show: (row) => directStatusOf(row, context) });
 }
 
 async function conversationIn({ params, context }: Call): Promise<ConversationId> {
-  const [row] = await context.services.database.query<{ id: ConversationId }>({
-    name: 'conversation-at',
-    text: `select id from ${live}.conversations where user_id = $1 and starts_with(replace(id::text, '-', ''), $2)`,
-    values: [viewerOf(context), found(hexOfNumber(params.required('id')))],
-  });
-  return found(row).id;
+  return found(await expandConversationId(context, found(hexOfNumber(params.required('id')))));
 }
 
 /** Apps build a tree from the context and may drop what does not attach to it. So here each message replies to the one before it. */
 async function thread(message: MessageRow, context: Context) {
   async function read(range: Omit<PageRange, 'count'>) {
-    const [page] = await readMessages(context.services, viewerOf(context), [message.conversationId], {
-      ...range,
-      count: limits.pageSizeMax,
-    });
-    return page!.rows.toReversed();
+    const page = await pageMessages(context, message.conversationId, { ...range, count: limits.pageSizeMax });
+    return page.rows.toReversed();
   }
   const [older, newer] = await Promise.all([
     read({ take: 'first', after: message.position }),
@@ -125,24 +118,24 @@ async function thread(message: MessageRow, context: Context) {
 }
 
 async function likers({ likerIds }: MessageRow, context: Context) {
-  const { available } = await loadMembers(likerIds, context);
+  const { available } = await loadMembers(context, likerIds);
   return Promise.all(available.map((user) => accountOf(user, context)));
 }
 
 async function favourite(liked: boolean, message: MessageRow, context: Context) {
-  await write(context, liked ? messageMutations.likeMessage : messageMutations.unlikeMessage, { id: message.id });
+  await commit(context, (liked ? likeMessage : unlikeMessage)(context, { id: message.id }));
   const others = message.likerIds.filter((id) => id !== context.viewerId);
   return directStatusOf({ ...message, likerIds: liked ? [...others, viewerOf(context)] : others }, context);
 }
 
 async function mute(muted: boolean, message: MessageRow, context: Context) {
-  await messageMutations.muteConversation(null, { id: message.conversationId, muted }, context);
+  await commit(context, muteConversation(context, { id: message.conversationId, muted }));
   return directStatusOf(message, context);
 }
 
 async function remove(message: MessageRow, context: Context) {
   if (message.sender.id !== context.viewerId) throw notFound();
   const status = await directStatusOf(message, context);
-  await write(context, messageMutations.deleteMessage, { id: message.id });
+  await commit(context, deleteMessage(context, { id: message.id }));
   return { ...status, text: message.text, media_attachments: await keepForRedraft(message.media, context) };
 }

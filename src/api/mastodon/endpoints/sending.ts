@@ -1,23 +1,21 @@
-import { entitiesOf } from '../../../text/entities.ts';
 import type { Position } from '../../../events/position.ts';
-import { viewerOf } from '../../../gateway/context.ts';
-import { findOther } from '../../../network/model/lookups.ts';
-import type { Context } from '../../../network/model/context.ts';
-import { conversationWith } from '../../../network/messaging/direct-messages/queries/conversations.ts';
-import { findMessage } from '../../../network/messaging/direct-messages/queries/messages.ts';
-import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
-import { messageMutations } from '../../../network/messaging/direct-messages/mutations.ts';
 import { posts } from '../../../network/content/posts/resolvers.ts';
+import { normalizeText } from '../../../network/content/posts/typed-text.ts';
+import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
+import { loadConversationOf } from '../../../network/messaging/direct-messages/service/conversations.ts';
+import { loadMessage, loadOwnMessageFromLog } from '../../../network/messaging/direct-messages/service/read.ts';
+import { sendMessage } from '../../../network/messaging/direct-messages/service/write.ts';
+import type { Context } from '../../../network/model/context.ts';
+import { findOther } from '../../../network/model/lookups.ts';
 import type { PostRow } from '../../../network/model/rows.ts';
+import { entitiesOf } from '../../../text/entities.ts';
 import { directStatusOf } from '../entities/direct.ts';
-import { conversationAround } from '../messages.ts';
 import { present } from '../paging.ts';
 import type { Call } from '../route.ts';
-import { found, invalid, lacking, notFound } from '../transport/refusal.ts';
-import { commandIdOf, write } from '../write.ts';
+import { found, invalid, lacking } from '../transport/refusal.ts';
+import { commandIdOf, commit } from '../write.ts';
 import { mediaIn } from './media.ts';
 import { loadOwnUser } from './profile.ts';
-import { normalizeText } from '../../../network/content/posts/typed-text.ts';
 
 /** A status with the visibility `direct`. */
 export async function sendDirect(call: Call, typed: string, parent: PostRow | MessageRow | undefined) {
@@ -26,21 +24,20 @@ export async function sendDirect(call: Call, typed: string, parent: PostRow | Me
   const media = await mediaIn(call);
   if (params.has('poll') || params.has('quoted_status_id')) throw lacking('polls or quotes in direct messages');
   const { handles } = entitiesOf(normalizeText(typed, context));
-  const receivers = await (parent && 'sender' in parent ? receiversOfAnswer(handles, parent, context) : mentioned(handles, context));
-  // A message stands in no thread, so it says what it is about.
+  const recipients = await (parent && 'sender' in parent ? recipientsOfReply(handles, parent, context) : mentioned(handles, context));
+  // A message is not part of a thread, so it links to the post that it replies to.
   const text = parent && 'author' in parent ? `${typed}\n\n${posts.Post.url(parent, null, context)}` : typed;
-  const { position, isLate } = await write(context, messageMutations.sendMessage, {
-    ...receivers,
+  const sending = sendMessage(context, {
+    ...recipients,
     text,
     media,
     contentWarning: params.text('spoiler_text')?.trim() || null,
     sensitive: media.length > 0 && params.flag('sensitive') === true,
-    inReplyTo: parent?.id,
+    inReplyTo: parent,
     commandId: commandIdOf(call),
   });
-  return isLate
-    ? statusInLog(position!, context)
-    : directStatusOf(found(await findMessage(context.services, viewerOf(context), position!)), context);
+  const { position, isLate, messageId } = await commit(context, sending);
+  return isLate ? statusInLog(position!, context) : directStatusOf(found(await loadMessage(context, messageId)), context);
 }
 
 async function mentioned(handles: readonly string[], context: Context) {
@@ -49,9 +46,9 @@ async function mentioned(handles: readonly string[], context: Context) {
   return { to: [...handles] };
 }
 
-/** A name in an answer adds nobody. But whom the writer has taken out of the mentions does not get it. */
-async function receiversOfAnswer(handles: readonly string[], parent: MessageRow, context: Context) {
-  const { id, otherIds } = await conversationAround(parent, context);
+/** A mention in a reply adds no recipient, but removing a member's mention leaves that member out. */
+async function recipientsOfReply(handles: readonly string[], parent: MessageRow, context: Context) {
+  const { id, otherIds } = found(await loadConversationOf(context, parent));
   const others = await present(otherIds.map((user) => context.loaders.users.load(user)));
   const to = others.map(({ handle }) => handle).filter((handle) => handles.includes(handle));
   if (handles.length > 0 && to.length === 0) throw invalid('Mention who of this conversation shall get the answer. To others, write anew.');
@@ -59,12 +56,6 @@ async function receiversOfAnswer(handles: readonly string[], parent: MessageRow,
 }
 
 async function statusInLog(position: Position, context: Context) {
-  const { events, time } = found(await context.services.evidenceLog.commitAt(position));
-  const sent = events[position.index];
-  if (sent?.type !== 'MessageSent') throw notFound();
-  const sender = await loadOwnUser(context);
-  const conversation = await conversationWith(context.services.database, sender.id, sent.to);
-  const { messageId: id, text, media = [], contentWarning = null, sensitive = false, inReplyTo = null } = sent;
-  const content = { text, media, contentWarning, sensitive, inReplyTo, likerIds: [] };
-  return directStatusOf({ id, conversationId: conversation.id, position, sender, createdAt: time, ...content }, context, conversation);
+  const { message, conversation } = found(await loadOwnMessageFromLog(context, position));
+  return directStatusOf({ ...message, sender: await loadOwnUser(context) }, context, conversation);
 }

@@ -1,31 +1,30 @@
 import { numberOf } from '../../../events/position.ts';
 import { viewerOf } from '../../../gateway/context.ts';
-import type { Context } from '../../../network/model/context.ts';
-import { messages } from '../../../network/messaging/direct-messages/resolvers.ts';
 import type { ConversationRow } from '../../../network/messaging/direct-messages/queries/conversations.ts';
-import { loadMembers } from '../../../network/messaging/direct-messages/members.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
-import { loadParent } from '../../../network/messaging/direct-messages/queries/parents.ts';
+import { loadConversationOf, loadMembers } from '../../../network/messaging/direct-messages/service/conversations.ts';
+import { loadLastMessage, loadParent } from '../../../network/messaging/direct-messages/service/read.ts';
+import type { Context } from '../../../network/model/context.ts';
 import { numberOfHex, numberOfPlace } from '../ids.ts';
-import { conversationAround } from '../messages.ts';
 import { present } from '../paging.ts';
+import { found } from '../transport/refusal.ts';
 import { accountOf, unavailableAccountOf } from './account.ts';
 import { attachmentOf } from './attachment.ts';
 import { htmlOf } from './html.ts';
 import { mentionsOf } from './status.ts';
 import { timeOf } from './time.ts';
 
-/** A message as a status. It mentions who gets it and nobody else, since apps address an answer to those. */
+/** A message as a status. It mentions exactly its recipients, because apps address a reply to the mentioned users. */
 export async function directStatusOf(message: MessageRow, context: Context, conversation?: ConversationRow) {
   const root = context.clientInfo.publicUrl;
   const [account, { otherIds, muted }, parent] = await Promise.all([
     accountOf(message.sender, context),
-    conversation ?? conversationAround(message, context),
-    loadParent(message, context),
+    conversation ?? loadConversationOf(context, message).then(found),
+    loadParent(context, message),
   ]);
   const parentAuthor = parent && (await context.loaders.users.load(parent.authorId));
-  const receivers = [viewerOf(context), ...otherIds].filter((user) => user !== message.sender.id);
-  const mentions = await mentionsOf(await present(receivers.map((user) => context.loaders.users.load(user))), context);
+  const recipients = [viewerOf(context), ...otherIds].filter((user) => user !== message.sender.id);
+  const mentions = await mentionsOf(await present(recipients.map((user) => context.loaders.users.load(user))), context);
   const [id, url] = [numberOf(message.position), `${root}/messages/${message.conversationId}`];
   return {
     id,
@@ -70,8 +69,8 @@ export async function directNotificationOf(message: MessageRow, context: Context
 
 export async function conversationOf(conversation: ConversationRow, context: Context) {
   const [{ available: others, unavailableIds }, last] = await Promise.all([
-    loadMembers(conversation.otherIds, context),
-    messages.Conversation.lastMessage(conversation, null, context),
+    loadMembers(context, conversation.otherIds),
+    loadLastMessage(context, conversation.id),
   ]);
   // Apps take the first one without looking, also when all others have left.
   const people = others.length > 0 ? others : await present([context.loaders.users.load(viewerOf(context))]);

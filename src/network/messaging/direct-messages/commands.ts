@@ -22,7 +22,7 @@ export interface MessagesState {
  */
 const standings = ['answered', 'unanswered', 'closed'] as const;
 
-type SendMessage = Omit<MessageSent, 'type'> & {
+export type SendMessage = Omit<MessageSent, 'type'> & {
   readonly type: 'SendMessage';
   readonly standing: (typeof standings)[number];
   /** The recipients who have not written in the conversation. Only the gateway's rate limits use this. */

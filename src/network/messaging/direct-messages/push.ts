@@ -1,12 +1,13 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
 import type { PushMessage } from '../../feeds/web-push/message.ts';
+import { notifiesOf } from './policy.ts';
 import { findConversation } from './queries/conversations.ts';
 import { findMessage } from './queries/messages.ts';
 
-/** Undefined unless a message stands at that position which should call for the recipient now. */
+/** The Web Push notification for the message at `position`. Undefined if the recipient has read it, or is not notified of it. */
 export async function pushOfMessage(
   database: Session,
   recipient: UserId,
@@ -15,8 +16,7 @@ export async function pushOfMessage(
 ): Promise<PushMessage | undefined> {
   const message = await findMessage({ database, logId: position.logId }, recipient, position);
   const conversation = message && (await findConversation(database, recipient, message.conversationId));
-  if (!conversation?.unread || conversation.isRequest || conversation.muted || !conversation.acceptedSenderIds.includes(message!.sender.id))
-    return undefined;
-  // Anybody can read a locked screen, and nothing can be deleted from it: so the text stays here.
-  return { title: message!.sender.name, body: t('New message'), path: `messages/${conversation.id}`, tag: conversation.id };
+  if (!message || !conversation?.unread || !notifiesOf(conversation, message.sender.id)) return undefined;
+  // The text is left out, because anybody can read a lock screen and nothing can be deleted from it.
+  return { title: message.sender.name, body: t('New message'), path: `messages/${conversation.id}`, tag: conversation.id };
 }

@@ -1,6 +1,6 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
-/** What each has done with a conversation. The log, which is for ever, should not know when people read. */
+/** Read, archive and mute markers. They stay out of the log, which is permanent and should not record when people read. */
 export const conversationMarksTable: StateTableSql = {
   name: 'conversation marks',
   schema: 'starling',

@@ -14,8 +14,8 @@ import { parseConversationId } from './events.ts';
 import type { ConversationId, MessageId } from './events.ts';
 import { findReaders, findPartners } from './queries/recipients.ts';
 
-// A push holds ids alone, and the rest is read for its viewer when it is sent. So a slow client gets nothing that was deleted or blocked meanwhile.
-// Messages come from the log. Marks are not in it, so gateways tell each other of them; one that is lost shows with the next change.
+// A subscription event holds only ids. The rest is read when it is sent, so a slow client receives nothing that was deleted or blocked meanwhile.
+// Messages come from the log. Markers are not in the log, so gateways publish them to each other. A lost one shows up with the next change.
 
 /** Empty: anything may have changed. */
 export interface MessageChange {
@@ -58,7 +58,7 @@ export class MessageWatchers {
     this.#subscription.catch((error: unknown) => ports.logger.warn({ err: error }, 'read marks of messages are not pushed'));
   }
 
-  /** Returns what ends it. */
+  /** Returns a function that unsubscribes. */
   join(viewerId: UserId, stream: Stream, position: Position): () => void {
     this.#position = position;
     this.#byViewer.add(viewerId, stream);

@@ -11,16 +11,16 @@ import type { ConversationId } from '../events.ts';
 import type { Reads } from './messages.ts';
 import { ownDeliveries, latestAcceptedMessages } from './rules.ts';
 
-/** As one of its people has it. */
+/** A conversation from one member's point of view. */
 export interface ConversationRow {
   readonly id: ConversationId;
-  /** Also who has left. */
+  /** Includes suspended and deleted accounts. */
   readonly otherIds: readonly UserId[];
-  /** Those of them who would get a message. */
+  /** The other members who would receive a message. */
   readonly reachable: readonly UserId[];
-  /** Who has written in it, and is heard. */
+  /** The members who have written in it and whose messages the viewer accepts (see `rules.ts`). */
   readonly acceptedSenderIds: readonly UserId[];
-  /** Of the last message that was heard. */
+  /** The place in the log of the latest accepted message. */
   readonly place: string | null;
   readonly hasBegun: boolean;
   readonly unread: number;
@@ -31,7 +31,7 @@ export interface ConversationRow {
 
 const unreadMax = 100;
 
-/** Who writes has read what came before. `source`: SQL of rows like those of `conversations`. */
+/** Sending a message marks all earlier ones as read. `source`: SQL of rows like those of `conversations`. */
 const statesOf = (source: string) => `
   select mine.user_id, mine.id, mine.people, talk.*, marks.archived, coalesce(marks.muted, false) as muted, greatest(marks.read, talk.own, 0) as read
   from ${source} mine
@@ -44,7 +44,7 @@ const statesOf = (source: string) => `
 
 export const conversationStates = statesOf(`${live}.conversations`);
 
-/** Of requests only the newest of each sender: so one who opens a thousand takes one line. */
+/** Only each sender's newest request is listed, so that one sender cannot flood the list. */
 const listed = (viewer: string, requests: boolean) => `
   select ${requests ? 'distinct on (heard[1])' : ''} * from (${conversationStates} where mine.user_id = ${viewer}) states
   where is_request = ${requests} and place > coalesce(archived, 0) and not (muted and archived is not null)
@@ -100,7 +100,7 @@ export async function findConversation(database: Session, viewer: UserId, id: Co
   return found;
 }
 
-/** Also before its first message. */
+/** Also works before the first message has been sent. */
 export async function conversationWith(database: Session, viewer: UserId, others: readonly UserId[]): Promise<ConversationRow> {
   const people = [viewer, ...others];
   const [found] = await database.query<ConversationRow>({
@@ -111,7 +111,11 @@ export async function conversationWith(database: Session, viewer: UserId, others
   return found!;
 }
 
-/** None begins across a block. One that comes later does not silence a group: the two only miss each other. */
-export function mayWrite({ hasBegun, reachable, otherIds }: ConversationRow): boolean {
-  return hasBegun ? reachable.length > 0 : reachable.length === otherIds.length;
+export async function findConversationId(database: Session, viewer: UserId, hexPrefix: string): Promise<ConversationId | undefined> {
+  const [found] = await database.query<{ id: ConversationId }>({
+    name: 'conversation-at',
+    text: `select id from ${live}.conversations where user_id = $1 and starts_with(replace(id::text, '-', ''), $2)`,
+    values: [viewer, hexPrefix],
+  });
+  return found?.id;
 }

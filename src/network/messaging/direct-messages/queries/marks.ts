@@ -8,7 +8,7 @@ import type { ConversationId } from '../events.ts';
 /** The last message that `$1` has in `$2`, up to the place `$3`: so nobody marks what is still to come. */
 const last = `(select max(place) as place from ${live}.deliveries where user_id = $1 and conversation = $2 and ($3::bigint is null or place <= $3)) last`;
 
-/** Never goes back. Returns who may know of it: nobody if nothing has changed. */
+/** The marker never moves back. Returns the users who may learn of the change, or none if nothing changed. */
 export async function markRead(database: Session, user: UserId, conversation: ConversationRow, upTo: string | null): Promise<UserId[]> {
   const [moved] = await database.query<{ shown: boolean | null }>({
     name: 'mark-conversation-read',

@@ -82,12 +82,17 @@ export async function findMessage(
   return found && rows.toRow(logId, found);
 }
 
-/** Who wrote a message in one of the viewer's conversations. It may be deleted by now, or hidden by a block. */
-export async function findSender(database: Session, viewer: UserId, id: MessageId): Promise<UserId | undefined> {
-  const [found] = await database.query<{ sender: UserId }>({
-    text: `select sender from ${live}.sent_messages sent join ${live}.conversations mine on mine.id = sent.conversation
+export interface SentMessage {
+  readonly sender: UserId;
+  readonly place: string;
+}
+
+/** Finds a message in one of the viewer's conversations, even if it was deleted or is hidden by a block. */
+export async function findSentMessage(database: Session, viewer: UserId, id: MessageId): Promise<SentMessage | undefined> {
+  const [found] = await database.query<SentMessage>({
+    text: `select sender, sent.place from ${live}.sent_messages sent join ${live}.conversations mine on mine.id = sent.conversation
       where mine.user_id = $1 and sent.id = $2`,
     values: [viewer, id],
   });
-  return found?.sender;
+  return found;
 }

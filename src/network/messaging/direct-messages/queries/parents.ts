@@ -1,9 +1,7 @@
-import DataLoader from 'dataloader';
 import type { UserId } from '../../../../events/ids.ts';
 import { placeText } from '../../../../events/position.ts';
-import { viewerOf } from '../../../../gateway/context.ts';
 import { plainArray } from '../../../../projections/postgres/database.ts';
-import type { Context } from '../../../model/context.ts';
+import type { Session } from '../../../../projections/postgres/database.ts';
 import { live } from '../../../model/live-schema.ts';
 import { maySee } from '../../../visibility/sql.ts';
 import type { MessageRow } from './messages.ts';
@@ -26,20 +24,16 @@ const select = `
     limit 1) as parent
   from unnest($2::uuid[], $3::uuid[], $4::bigint[]) with ordinality as wanted (parent, conversation, place, number) order by number`;
 
-/** Finds what a message replies to, if the viewer may read that. A message that names no parent replies to the previous one in its conversation. */
-export function loadParent(message: MessageRow, context: Context): Promise<MessageParent | null> {
-  async function read(messages: readonly MessageRow[]): Promise<(MessageParent | null)[]> {
-    const found = await context.services.database.query<{ parent: MessageParent | null }>({
-      name: 'parents of messages',
-      text: select,
-      values: [
-        viewerOf(context),
-        plainArray(messages.map(({ inReplyTo }) => inReplyTo)),
-        plainArray(messages.map(({ conversationId }) => conversationId)),
-        plainArray(messages.map(({ position }) => placeText(position))),
-      ],
-    });
-    return found.map(({ parent }) => parent);
-  }
-  return context.loaders.once('parents of messages', () => new DataLoader(read)).load(message);
+export async function findParents(database: Session, viewer: UserId, messages: readonly MessageRow[]): Promise<(MessageParent | null)[]> {
+  const found = await database.query<{ parent: MessageParent | null }>({
+    name: 'parents of messages',
+    text: select,
+    values: [
+      viewer,
+      plainArray(messages.map(({ inReplyTo }) => inReplyTo)),
+      plainArray(messages.map(({ conversationId }) => conversationId)),
+      plainArray(messages.map(({ position }) => placeText(position))),
+    ],
+  });
+  return found.map(({ parent }) => parent);
 }

@@ -12,7 +12,7 @@ interface Readers {
   readonly users: readonly UserId[];
 }
 
-/** What somebody says who is not heard is pushed only into a conversation that one has anyway. */
+/** A message that a member does not accept reaches their subscription only if the conversation also has accepted messages. */
 export async function findReaders(database: Session, ids: readonly MessageId[]): Promise<Map<MessageId, Readers>> {
   if (ids.length === 0) return new Map();
   const found = await database.query<Readers>({

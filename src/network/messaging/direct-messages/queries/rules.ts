@@ -2,11 +2,12 @@ import { doesFollow, isInactive, isLimited } from '../../../visibility/accounts-
 import type { UserSql } from '../../../visibility/accounts-sql.ts';
 import { live } from '../../../model/live-schema.ts';
 
-// Who gets what, as SQL. `got` is a row of `deliveries`, and `mine` one of `conversations`.
+// The delivery rules, as SQL. `got` is a row of `deliveries`, and `mine` is a row of `conversations`.
 //
 // - Blocking someone hides their messages from you. They keep the messages you already sent, so that they can report them.
-// - Who is muted, or limited and not followed, is not heard: the messages stand in their conversation, and neither list it, count nor notify.
-// - A conversation is a request until oneself or somebody whom one follows has written in it. Requests stand apart, and do not notify.
+// - You do not *accept* messages from someone you have muted, or from a limited account that you do not follow. Those messages appear in their
+//   conversation, but do not put it in your list, count as unread or notify you.
+// - A conversation is a request until you, or someone you follow, have written in it. Requests are listed separately and do not notify you.
 
 const mayReadFrom = (user: UserSql, sender: UserSql): string =>
   `not (${isInactive(sender)} or exists (select from ${live}.blocks where (blocker, blocked) = (${user}, ${sender})))`;
@@ -20,7 +21,7 @@ export function acceptsMessagesFrom(user: UserSql, sender: UserSql): string {
 
 export const ownDeliveries = `${live}.deliveries got where got.user_id = mine.user_id and got.conversation = mine.id`;
 
-/** The last message of each person in `mine` who is heard. It costs the same, however much the others have written. */
+/** The latest message of each accepted sender in `mine`. The cost does not depend on the number of messages. */
 export const latestAcceptedMessages = `unnest(mine.people::uuid[]) person (id)
   cross join lateral (select got.place from ${ownDeliveries} and got.sender = person.id order by got.place desc limit 1) said
   where ${acceptsMessagesFrom('mine.user_id', 'person.id')}`;

@@ -7,7 +7,7 @@ import { findPost, readHandle } from '../../../model/lookups.ts';
 import { findActiveOrSuspended } from '../../../graph/blocks/suspended.ts';
 import type { Context } from '../../../model/context.ts';
 import { asReported, parseMessageId } from '../../../messaging/direct-messages/events.ts';
-import { findSender } from '../../../messaging/direct-messages/queries/messages.ts';
+import { findSentMessage } from '../../../messaging/direct-messages/queries/messages.ts';
 import { readOpenReports } from '../open-reports.ts';
 import { findEvidence } from '../../evidence/posts.ts';
 import { tellStaff } from '../../decisions/notify.ts';
@@ -61,7 +61,7 @@ async function findSubject(target: ReportTarget, context: Context): Promise<Subj
   }
   if ('messageId' in target) {
     const id = parseMessageId(target.messageId);
-    const userId = id && (await findSender(context.services.database, viewerOf(context), id));
+    const userId = id && (await findSentMessage(context.services.database, viewerOf(context), id))?.sender;
     return id && userId ? { userId, postId: asReported(id) } : refused('message-not-found', 'input', 'messageId');
   }
   return (await findPostSubject(target.postId, target.author, context)) ?? refused('post-not-found', 'input', 'postId');

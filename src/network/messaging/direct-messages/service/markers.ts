@@ -1,0 +1,59 @@
+import type { UserId } from '../../../../events/ids.ts';
+import { placeText, positionOfNumber } from '../../../../events/position.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import type { Context } from '../../../model/context.ts';
+import { waitForLogTail } from '../../../model/read-your-writes.ts';
+import { fail } from '../../../model/result.ts';
+import type { Result } from '../../../model/result.ts';
+import type { ConversationId } from '../events.ts';
+import type { ConversationRow } from '../queries/conversations.ts';
+import { archive, markRead, setMuted } from '../queries/marks.ts';
+import { getConversation } from './conversations.ts';
+
+export interface MarkerInput {
+  readonly id: string;
+  /** The number of a message. Defaults to the newest. */
+  readonly upTo?: string | null;
+}
+
+export interface MuteConversationInput {
+  readonly id: string;
+  readonly muted: boolean;
+}
+
+type MarkerResult = Result<{ readonly conversationId: ConversationId }>;
+
+export function markConversationRead(context: Context, { id, upTo }: MarkerInput): Promise<MarkerResult> {
+  return updateMarkers(context, id, (viewerId, found) => markRead(context.services.database, viewerId, found, parseUpTo(context, upTo)));
+}
+
+export function archiveConversation(context: Context, { id, upTo }: MarkerInput): Promise<MarkerResult> {
+  return updateMarkers(context, id, (viewerId, found) => archive(context.services.database, viewerId, found.id, parseUpTo(context, upTo)));
+}
+
+export function muteConversation(context: Context, { id, muted }: MuteConversationInput): Promise<MarkerResult> {
+  return updateMarkers(context, id, (viewerId, found) => setMuted(context.services.database, viewerId, found, muted));
+}
+
+/** `update` may return the users whose subscriptions learn of the change. By default, only the viewer's do. */
+async function updateMarkers(
+  context: Context,
+  id: string,
+  update: (viewerId: UserId, found: ConversationRow) => Promise<UserId[] | void>,
+): Promise<MarkerResult> {
+  const viewerId = viewerOf(context);
+  // Read receipts may have been turned off a moment ago.
+  await waitForLogTail(context.services);
+  const found = await getConversation(context, { id });
+  if (found === undefined) return fail('conversation-not-found');
+  context.services.messageWatchers.publishMarkerChange(found.id, (await update(viewerId, found)) ?? [viewerId]);
+  return { ok: true, conversationId: found.id };
+}
+
+function parseUpTo({ services }: Context, upTo: MarkerInput['upTo']): string | null {
+  if (upTo == null) return null;
+  const position = positionOfNumber(services.logId, upTo);
+  if (position === undefined) throw badUserInput('"upTo" is the number of a message.');
+  return placeText(position);
+}

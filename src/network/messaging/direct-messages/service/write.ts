@@ -1,0 +1,119 @@
+import type { Command } from '../../../../actors/decider.ts';
+import { limits } from '../../../../config/limits.ts';
+import { newTimedId } from '../../../../events/ids.ts';
+import type { UserId } from '../../../../events/ids.ts';
+import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import { detailsOf } from '../../../content/posts/resolvers.ts';
+import { normalizeText } from '../../../content/posts/typed-text.ts';
+import { claimForPost } from '../../../instance/media/resolvers.ts';
+import type { MediaInput } from '../../../instance/media/resolvers.ts';
+import type { Context } from '../../../model/context.ts';
+import { waitForLogTail } from '../../../model/read-your-writes.ts';
+import { fail, resultOf } from '../../../model/result.ts';
+import type { Idempotent, Result } from '../../../model/result.ts';
+import type { PostRow } from '../../../model/rows.ts';
+import { checkStorable } from '../../../model/storable.ts';
+import type { SendMessage } from '../commands.ts';
+import { messageEvents, parseMessageId } from '../events.ts';
+import type { MessageDetails, MessageId } from '../events.ts';
+import { mayWrite } from '../policy.ts';
+import type { ConversationRow } from '../queries/conversations.ts';
+import { findMessage } from '../queries/messages.ts';
+import type { MessageRow } from '../queries/messages.ts';
+import { getConversation } from './conversations.ts';
+
+/** Needs either `to` or `conversationId`. */
+export interface SendMessageInput extends Idempotent {
+  readonly to?: readonly string[] | null;
+  readonly conversationId?: string | null;
+  readonly text: string;
+  readonly media?: readonly MediaInput[] | null;
+  readonly contentWarning?: string | null;
+  readonly sensitive?: boolean | null;
+  /** A message or post that was loaded for the viewer. */
+  readonly inReplyTo?: MessageRow | PostRow | undefined;
+}
+
+export interface MessageInput extends Idempotent {
+  readonly id: string;
+}
+
+type MessageResult = Result<{ readonly messageId: MessageId }>;
+
+export async function sendMessage(context: Context, input: SendMessageInput): Promise<MessageResult> {
+  const { services } = context;
+  const viewerId = viewerOf(context);
+  checkStorable(input.text, 'text');
+  const recipientField = input.to ? 'to' : 'conversationId';
+  const conversation = await findDestination(context, input);
+  if (conversation === undefined) return fail(input.to ? 'user-not-found' : 'conversation-not-found', recipientField);
+  if ((input.media?.length ?? 0) > limits.mediaPerPostMax) throw badUserInput(`A message has at most ${limits.mediaPerPostMax} pictures.`);
+  const media = await claimForPost(context, input.media ?? []);
+  if (!media.every((picture) => picture !== undefined)) return fail('media-not-found', 'media', String(media.indexOf(undefined)));
+
+  const command: SendMessage = {
+    type: 'SendMessage',
+    messageId: newTimedId(services.clock, services.random) as MessageId,
+    to: conversation.otherIds,
+    text: normalizeText(input.text, context),
+    standing: statusOf(conversation, viewerId),
+    silentRecipients: conversation.reachable.filter((user) => !conversation.acceptedSenderIds.includes(user)),
+    ...(media.length > 0 && { media }),
+    ...parseDetails(context, input),
+  };
+  const reply = await sendCommand(context, command, input.commandId);
+  // A retry returns the id from the first attempt.
+  const messageId = (reply.accepted && reply.messageId) || command.messageId;
+  return resultOf(reply, command.standing === 'closed' ? recipientField : 'text', { messageId });
+}
+
+export async function deleteMessage(context: Context, { id, commandId }: MessageInput): Promise<Result<{ readonly deletedId: MessageId }>> {
+  viewerOf(context);
+  const messageId = parseMessageId(id);
+  if (messageId === undefined) return fail('message-not-found', 'id');
+  return resultOf(await sendCommand(context, { type: 'DeleteMessage', messageId }, commandId), 'id', { deletedId: messageId });
+}
+
+export function likeMessage(context: Context, input: MessageInput): Promise<MessageResult> {
+  return changeLike(context, input, ({ id, sender }) => ({ type: 'LikeMessage', messageId: id, senderId: sender.id }));
+}
+
+export function unlikeMessage(context: Context, input: MessageInput): Promise<MessageResult> {
+  return changeLike(context, input, ({ id }) => ({ type: 'UnlikeMessage', messageId: id }));
+}
+
+async function changeLike(
+  context: Context,
+  { id, commandId }: MessageInput,
+  commandFor: (message: MessageRow) => Command,
+): Promise<MessageResult> {
+  const viewerId = viewerOf(context);
+  await waitForLogTail(context.services);
+  const messageId = parseMessageId(id);
+  const message = messageId && (await findMessage(context.services, viewerId, messageId));
+  if (!message) return fail('message-not-found', 'id');
+  return resultOf(await sendCommand(context, commandFor(message), commandId), 'id', { messageId });
+}
+
+async function findDestination(context: Context, { conversationId, to }: SendMessageInput): Promise<ConversationRow | undefined> {
+  const find = () => getConversation(context, { id: conversationId, with: to });
+  const conversation = await find();
+  // The block may have ended a moment ago.
+  return conversation && !mayWrite(conversation) ? waitForLogTail(context.services).then(find) : conversation;
+}
+
+/** Content warnings follow the rules for posts. @throws BAD_USER_INPUT */
+function parseDetails(
+  { services }: Context,
+  { text, contentWarning = null, sensitive = null, inReplyTo }: SendMessageInput,
+): MessageDetails {
+  // Older nodes cannot store the parent. That must not hold up a reply during an upgrade.
+  const canStoreParent = services.cluster.understands?.(messageEvents.MessageSent.generation);
+  return { ...detailsOf({ text, contentWarning, sensitive }), ...(inReplyTo && canStoreParent && { inReplyTo: inReplyTo.id }) };
+}
+
+function statusOf(conversation: ConversationRow, viewerId: UserId): SendMessage['standing'] {
+  if (!mayWrite(conversation)) return 'closed';
+  return conversation.acceptedSenderIds.some((user) => user !== viewerId) ? 'answered' : 'unanswered';
+}
