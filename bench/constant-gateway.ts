@@ -57,6 +57,10 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     timelinePages: {} as TimelinePages,
     // Nobody subscribes here.
     liveFeed: {} as LiveFeed,
+    liveUpdates: {} as never,
+    postWatchers: {} as never,
+    threadWatchers: {} as never,
+    hydration: {} as never,
     throughput: {} as Throughput,
     pushCounts: {} as PushCounts,
     dashboard: {} as Dashboard,

@@ -38,6 +38,7 @@ import { MessageWatchers } from '../network/messaging/direct-messages/watchers.t
 import { startMail } from '../network/instance/mail/mail.ts';
 import { startPictures } from '../network/instance/media/pictures.ts';
 import { startSweeper } from '../network/instance/media/sweeper.ts';
+import { ThreadWatchers } from '../network/content/threads/watchers.ts';
 
 /** Where the build puts the pages of `web/`. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
@@ -84,6 +85,10 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     Loaders,
     readModel: shareReads(readModel),
     liveFeed,
+    liveUpdates: liveFeed,
+    postWatchers: liveFeed.posts,
+    threadWatchers: new ThreadWatchers({ ...ports, readModel }),
+    hydration: timelinePages,
     mail,
     messageWatchers,
     accountStatusWatchers: new AccountStatusWatchers(database),

@@ -30,7 +30,7 @@ import { search, typeOfFound } from '../../network/feeds/search/resolvers.ts';
 import { sessions } from '../../network/identity/accounts/sessions-resolvers.ts';
 import { resolvers as statistics } from '../../network/reporting/statistics/resolvers.ts';
 import { threads } from '../../network/content/threads/resolvers.ts';
-import { timelines } from '../../network/feeds/timelines/resolvers.ts';
+import { resolvers as timelines } from '../../network/feeds/timelines/resolvers.ts';
 import type { Api, Resolvers } from '../../gateway/graphql/schema.ts';
 import { webPush } from '../../network/feeds/web-push/resolvers.ts';
 import { resolvers as trackers } from '../../network/reporting/trackers/resolvers.ts';

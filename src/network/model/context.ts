@@ -3,6 +3,8 @@ import type { ReadModel } from '../read-model.ts';
 import type { SiteKey } from '../../platform/site-key.ts';
 import type { GatewayContext, GatewayServices } from '../../gateway/context.ts';
 import type { Loaders } from './loaders.ts';
+import type { Hydration } from './hydration.ts';
+import type { LiveUpdates } from './live/watchers.ts';
 
 /** What use cases share for as long as the gateway runs. Features add their own services with `declare module`. */
 export interface NetworkServices extends GatewayServices {
@@ -11,6 +13,8 @@ export interface NetworkServices extends GatewayServices {
   readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt' | 'read'>;
   /** Undefined in a cluster without STARLING_SITE_KEY. */
   readonly siteKey?: SiteKey | undefined;
+  readonly hydration: Hydration;
+  readonly liveUpdates: LiveUpdates;
   readonly Loaders: typeof Loaders;
 }
 

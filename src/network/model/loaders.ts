@@ -6,22 +6,18 @@ import type { Position } from '../../events/position.ts';
 import { FlagLoader } from './flag-loader.ts';
 import type { Marks, Relation } from './viewer-state.ts';
 import type { PostRow, UserRow } from './rows.ts';
-import type { ProfileFilter } from '../feeds/timelines/queries.ts';
 import type { ReadModel } from '../read-model.ts';
 import type { RelatedUserRow, UserList } from '../graph/follows/queries.ts';
 import type { Page } from '../../projections/pages.ts';
 import { when } from '../../platform/maybe-promise.ts';
-import type { HydrationCache } from '../feeds/timelines/facts.ts';
+import type { HydrationCache } from './hydration.ts';
 import type { MaybePromise } from '../../platform/maybe-promise.ts';
-import type { TimelinePages } from '../feeds/timelines/pages.ts';
-import type { Connection } from '../../gateway/connections.ts';
 import { createPageLoader } from './page-loader.ts';
 import type { PageLoader } from './page-loader.ts';
-import { counts, known } from './graphql/asks-for-counts.ts';
+import { known } from './graphql/asks-for-counts.ts';
 
 interface Reads {
   readonly readModel: ReadModel;
-  readonly timelinePages: Pick<TimelinePages, 'profiles'>;
 }
 
 /**
@@ -31,15 +27,13 @@ interface Reads {
  */
 export class Loaders {
   readonly #readModel: ReadModel;
-  readonly #timelinePages: Reads['timelinePages'];
   readonly #viewerId: UserId | null;
   #made: Map<string, unknown> | undefined;
   #madeAt: Position | undefined;
   #facts: HydrationCache | undefined;
 
-  constructor({ readModel, timelinePages }: Reads, viewerId: UserId | null) {
+  constructor({ readModel }: Reads, viewerId: UserId | null) {
     this.#readModel = readModel;
-    this.#timelinePages = timelinePages;
     this.#viewerId = viewerId;
   }
 
@@ -49,7 +43,7 @@ export class Loaders {
   }
 
   /** `position`: they are no older than this. */
-  knowFacts(facts: HydrationCache, position: Position): void {
+  useCache(facts: HydrationCache, position: Position): void {
     if (this.#madeAt === undefined || comparePositions(position, this.#madeAt) >= 0) this.#facts = facts;
   }
 
@@ -89,13 +83,6 @@ export class Loaders {
 
   get mentions(): DataLoader<PostId, UserRow[]> {
     return this.once('mentions', () => new DataLoader((posts) => this.#readModel.mentions(this.#viewerId, posts)));
-  }
-
-  /** Posts of users, by what else of their profile is wanted. `counts`: see `TimelinePages`. */
-  profiles(filter: ProfileFilter, counts: boolean): PageLoader<UserId, Connection<PostRow>> {
-    return this.once(`posts ${filter.replies} ${filter.reposts} ${counts}`, () =>
-      createPageLoader((users, range) => this.#timelinePages.profiles(this.#viewerId, users, filter, range, counts && this)),
-    );
   }
 
   get replies(): PageLoader<PostId, Page<PostRow>> {

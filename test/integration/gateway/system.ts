@@ -122,6 +122,10 @@ export async function startSystem(
     timelinePages: timelines.timelinePages,
     // Nobody subscribes here.
     liveFeed: {} as LiveFeed,
+    liveUpdates: {} as never,
+    postWatchers: {} as never,
+    threadWatchers: {} as never,
+    hydration: timelines.timelinePages,
     throughput: {} as Throughput,
     pushCounts: {} as PushCounts,
     sessions: options.sessions?.(sessions) ?? sessions,

@@ -80,7 +80,7 @@ export async function startLiveGateway(
   const services = {
     Loaders,
     // As a gateway without timelines in memory.
-    timelinePages: { giveFacts: async () => undefined },
+    hydration: { attachCache: async () => undefined },
     logId: world.log.id,
     namespace: world.log.namespace,
     logTail: world.tail,

@@ -10,7 +10,7 @@ import { newPostId } from '../../../src/network/model/post-id.ts';
 import type { PostCreated } from '../../../src/network/content/posts/events.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import { isAnybodyLeaving, newestMarksMax } from '../../../src/network/feeds/timelines/facts-queries.ts';
-import { HydrationCache } from '../../../src/network/feeds/timelines/facts.ts';
+import { HydrationCache } from '../../../src/api/mastodon/discovery/facts.ts';
 import type { TimelineIndex } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
 import { networkApiModule } from '../../../src/node/network-api.ts';
 import { createShutdownStack } from '../../../src/node/shutdown-stack.ts';

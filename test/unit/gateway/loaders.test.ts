@@ -10,7 +10,6 @@ import type { WantedPost } from '../../../src/network/model/viewer-state.ts';
 
 test('requests of one turn look for posts in one statement, each with its own viewer, and later ones read again', async () => {
   const reads: (readonly WantedPost[])[] = [];
-  const timelinePages = { profiles: () => Promise.resolve([]) };
   const readModel = shareReads({
     postsById(wanted: readonly WantedPost[]) {
       reads.push(wanted);
@@ -18,7 +17,7 @@ test('requests of one turn look for posts in one statement, each with its own vi
     },
   } as unknown as ReadModel);
   const post = 'post' as PostId;
-  const textFor = async (viewer: string) => (await new Loaders({ readModel, timelinePages }, viewer as UserId).posts.load(post))!.text;
+  const textFor = async (viewer: string) => (await new Loaders({ readModel }, viewer as UserId).posts.load(post))!.text;
 
   const first = textFor('ann');
   // As for two requests whose bytes have come together.

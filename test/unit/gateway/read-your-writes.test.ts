@@ -14,7 +14,7 @@ test('what was read before a position was reached is read again, once, and not b
     reads++;
     return Promise.resolve(ids.map(() => null));
   };
-  const loaders = new Loaders({ readModel: { usersById } as ReadModel, timelinePages: { profiles: () => Promise.resolve([]) } }, null);
+  const loaders = new Loaders({ readModel: { usersById } as ReadModel }, null);
   const services = { logId, caughtUp: { waitFor: () => Promise.resolve(true) } } as unknown as Context['services'];
   const readsAfter = async (projections: readonly ProjectionName[], commit: number) => {
     await waitForAtLeast({ services, loaders }, projections, { logId, commit, index: 0 });

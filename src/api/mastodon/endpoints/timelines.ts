@@ -1,10 +1,8 @@
 import { viewerOf } from '../../../gateway/context.ts';
 import { entitiesOf, parseHashtag } from '../../../text/entities.ts';
 import type { Hashtag } from '../../../text/entities.ts';
-import { withoutMutedWords } from '../../../network/graph/filters/muted-words.ts';
-import { pins } from '../../../network/content/pins/resolvers.ts';
 import type { PostRow } from '../../../network/model/rows.ts';
-import { timelines } from '../../../network/feeds/timelines/resolvers.ts';
+import { getHashtagTimeline, getHomeTimeline, getPublicTimeline, getUserTimeline } from '../../../network/feeds/timelines/service.ts';
 import { statusOf } from '../entities/status.ts';
 import { userIn } from '../ids.ts';
 import { answerPage, fromConnection, fromPages, limitOf, merged, present, sieved } from '../paging.ts';
@@ -12,6 +10,7 @@ import type { Reader } from '../paging.ts';
 import { openRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { invalid } from '../transport/refusal.ts';
+import { listPinnedPosts } from '../../../network/content/pins/service.ts';
 
 /** Of `any`, `all` and `none`, each; as in Mastodon. */
 const furtherTagsMax = 4;
@@ -32,18 +31,12 @@ export async function answerStatuses(call: Call, all: Reader<PostRow>, isTimelin
 }
 
 function home(call: Call) {
-  const { context } = call;
-  const read = fromConnection('home', (_, range) =>
-    withoutMutedWords(context, 'home', range, (part) => context.services.timelinePages.home(viewerOf(context), true, part, true)),
-  );
+  const read = fromConnection('home', (page) => getHomeTimeline(call.context, page));
   return answerStatuses(call, read);
 }
 
 function everybody(call: Call) {
-  const { context } = call;
-  const read = fromConnection('public', (_, range) =>
-    withoutMutedWords(context, 'public', range, (part) => context.services.timelinePages.public(context.viewerId, part, true)),
-  );
+  const read = fromConnection('public', (page) => getPublicTimeline(call.context, page));
   return answerStatuses(call, read);
 }
 
@@ -51,9 +44,7 @@ function tagged(call: Call) {
   const [all, none] = [tagsIn('all', call), tagsIn('none', call)];
   const readers = [...tagsIn('name', call), ...tagsIn('any', call)]
     .filter((tag) => tag !== undefined)
-    .map(({ name }) =>
-      fromConnection(`tag/${name}`, (args) => timelines.Query.hashtagTimeline(null, { ...args, tag: name }, call.context)),
-    );
+    .map(({ name }) => fromConnection(`tag/${name}`, (page) => getHashtagTimeline(call.context, { ...page, tag: name })));
   const isWanted = (post: PostRow) => all.every((tag) => hasTag(post, tag)) && !none.some((tag) => hasTag(post, tag));
   return answerStatuses(call, sieved(merged(readers), isWanted));
 }
@@ -65,12 +56,12 @@ async function profile(call: Call) {
   const isWanted = (post: PostRow) => tags.every((tag) => hasTag(post, tag));
   if (params.flag('pinned')) {
     // They have an order of their own, and no second page.
-    const pinned = params.has('max_id') ? [] : await pins.User.pinnedPosts(user, { first: limitOf(call, 20) }, context);
+    const pinned = params.has('max_id') ? [] : (await listPinnedPosts(context, user.id)).slice(0, limitOf(call, 20));
     return present(pinned.filter(isWanted).map((post) => statusOf(post, context)));
   }
   const isOwnOnly = params.flag('exclude_reblogs') || params.flag('only_media') || tags.length > 0;
-  const pages = context.loaders.profiles({ replies: params.flag('exclude_replies') ? 'to-self' : true, reposts: !isOwnOnly }, true);
-  const read = fromConnection(`user/${user.id}`, (_, range) => pages.load(user.id, range));
+  const replies = params.flag('exclude_replies') ? 'to-self' : true;
+  const read = fromConnection(`user/${user.id}`, (page) => getUserTimeline(context, user.id, { ...page, replies, reposts: !isOwnOnly }));
   return answerStatuses(call, sieved(read, isWanted));
 }
 

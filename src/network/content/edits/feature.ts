@@ -3,6 +3,7 @@ import { editCommands } from './commands.ts';
 import { editErrors } from './errors.ts';
 import { editEvents } from './events.ts';
 import { postEdits } from './table.ts';
+import type { PostWatchers } from './watchers.ts';
 
 export const editsFeature: Feature<'edits'> = {
   events: editEvents,
@@ -15,5 +16,11 @@ export const editsFeature: Feature<'edits'> = {
 declare module '../../model/feature.ts' {
   interface FeatureTypes {
     edits: { events: typeof editEvents; commands: [typeof editCommands]; errors: typeof editErrors };
+  }
+}
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    readonly postWatchers: PostWatchers;
   }
 }

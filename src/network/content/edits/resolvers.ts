@@ -58,9 +58,9 @@ export const edits = {
   Subscription: {
     postChanges(_: unknown, { ids }: { ids?: readonly string[] | null }, context: Context) {
       if (ids && ids.length > limits.pageSizeMax) throw badUserInput(`"ids" takes up to ${limits.pageSizeMax} posts.`);
-      const { liveFeed, readModel } = context.services;
+      const { postWatchers, readModel } = context.services;
       const viewer = ids ? context.viewerId : viewerOf(context);
-      return liveFeed.posts.watch(
+      return postWatchers.watch(
         viewer,
         ids?.flatMap((id) => parsePostId(id) ?? []),
         readModel,

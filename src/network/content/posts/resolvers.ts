@@ -63,7 +63,7 @@ export const posts = {
       await waitForAtLeast(context, ['network'], atLeast);
       const postId = parsePostId(id);
       if (postId === undefined) return null;
-      await context.services.timelinePages.giveFacts(context.loaders);
+      await context.services.hydration.attachCache(context.loaders);
       return context.loaders.shownPost(postId);
     },
 
@@ -139,7 +139,7 @@ export const posts = {
     async post({ postId, position }: PostPayload, _: unknown, context: Context) {
       if (postId === undefined) return null;
       await waitForAtLeast(context, ['network'], position);
-      await context.services.timelinePages.giveFacts(context.loaders);
+      await context.services.hydration.attachCache(context.loaders);
       return context.loaders.shownPost(postId);
     },
   },

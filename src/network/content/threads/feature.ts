@@ -3,6 +3,7 @@ import { threadCommands } from './commands.ts';
 import { threadErrors } from './errors.ts';
 import { threadEvents } from './events.ts';
 import { replies, threadTables } from './table.ts';
+import type { ThreadWatchers } from './watchers.ts';
 
 export const threadsFeature: Feature<'threads'> = {
   events: threadEvents,
@@ -15,5 +16,11 @@ export const threadsFeature: Feature<'threads'> = {
 declare module '../../model/feature.ts' {
   interface FeatureTypes {
     threads: { events: typeof threadEvents; commands: [typeof threadCommands]; errors: typeof threadErrors };
+  }
+}
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    readonly threadWatchers: ThreadWatchers;
   }
 }

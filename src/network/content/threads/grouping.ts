@@ -9,7 +9,7 @@ import { isMeantFor } from '../../visibility/sql.ts';
 import { postColumns, postRow } from '../../model/rows.ts';
 import type { PostColumns, PostRow } from '../../model/rows.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
-import type { HydrationCache } from '../../feeds/timelines/facts.ts';
+import type { HydrationCache } from '../../model/hydration.ts';
 import { hidesIn, noRules } from '../../graph/filters/rules.ts';
 
 // A page in the order of its talk. Posts that hang together make one group, which stands where the newest of them does. Entries and cursors stay as they are.

@@ -94,7 +94,11 @@ export const threads = {
     async threadChanges(_: unknown, { id }: { id: string }, context: Context) {
       const post = await findPost(id, context);
       if (post === undefined) throw badUserInput('There is no such post.');
-      return context.services.liveFeed.threadChanges(context.viewerId, (await loadStanding(post.id, context)).threadId);
+      return context.services.threadWatchers.watch(
+        context.services.liveUpdates,
+        context.viewerId,
+        (await loadStanding(post.id, context)).threadId,
+      );
     },
   },
 };

@@ -8,7 +8,7 @@ import type { ReadModel } from '../../read-model.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import { changesAccount, otherUserOf } from '../../model/live/account-events.ts';
-import type { FeedEvent } from '../../feeds/timelines/pushes/who-gets-a-push.ts';
+import type { FeedEvent, LiveUpdates } from '../../model/live/watchers.ts';
 
 // A push names a post, and its line is read for each viewer when it is sent. So it is never out of date, and does no harm when it comes twice.
 
@@ -36,15 +36,16 @@ export class ThreadWatchers {
     this.#ports = ports;
   }
 
-  join(stream: Stream, threadId: PostId, viewerId: UserId | null, position: Position): void {
-    this.#all.add(stream);
-    for (const key of [threadId, viewerId]) this.#by.add(key, stream);
-    stream.begin([itemOf({ position, postId: null })]);
-  }
-
-  leave(stream: Stream, threadId: PostId, viewerId: UserId | null): void {
-    this.#all.delete(stream);
-    for (const key of [threadId, viewerId]) this.#by.remove(key, stream);
+  watch(updates: LiveUpdates, viewerId: UserId | null, threadId: PostId): Promise<Stream> {
+    return updates.watch('threadChanges', this, (stream, position) => {
+      this.#all.add(stream);
+      for (const key of [threadId, viewerId]) this.#by.add(key, stream);
+      stream.begin([itemOf({ position, postId: null })]);
+      return () => {
+        this.#all.delete(stream);
+        for (const key of [threadId, viewerId]) this.#by.remove(key, stream);
+      };
+    });
   }
 
   async hear(events: readonly FeedEvent[]): Promise<void> {

@@ -5,9 +5,10 @@ import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Marks } from '../../model/viewer-state.ts';
 import { postColumns, postCountColumns, postCounts, postRow, userColumns, userRow } from '../../model/rows.ts';
-import type { PostColumns, PostCountColumns, PostCounts, PostRow, UserColumns, UserRow } from '../../model/rows.ts';
+import type { PostColumns, PostCountColumns, PostCounts, UserColumns, UserRow } from '../../model/rows.ts';
+import type { KnownPost } from '../../model/hydration.ts';
 
-// For each column that is read here, `HydrationCache.take` must know the events that change it.
+// For each column that is read here, `IndexedHydrationCache.take` must know the events that change it.
 
 export async function readCounts(session: Session, ids: readonly PostId[]): Promise<Map<PostId, PostCounts>> {
   const found = await session.query<PostCountColumns & { id: PostId }>({
@@ -16,15 +17,6 @@ export async function readCounts(session: Session, ids: readonly PostId[]): Prom
     values: [plainArray(ids)],
   });
   return new Map(found.map((columns) => [columns.id, postCounts(columns)]));
-}
-
-export interface KnownPost {
-  /** Its counts and its author's profile are old. */
-  readonly row: PostRow;
-  readonly mentioned: readonly UserId[];
-  readonly isHiddenAnswer: boolean;
-  /** Null also when the quote is revoked. */
-  readonly quotedAuthorId: UserId | null;
 }
 
 export async function readPosts(session: Session, logId: LogId, ids: readonly PostId[]): Promise<Map<PostId, KnownPost>> {

@@ -16,7 +16,8 @@ import type { PostCounts, PostRow, UserRow } from '../../model/rows.ts';
 import { sharedByRequests } from '../../model/shared-statement.ts';
 import { rowOfNewPost } from './entry.ts';
 import { isAnybodyLeaving, readCounts, readNewestMarks, readPeople, readPosts } from './facts-queries.ts';
-import type { KnownPerson, KnownPost, NewestMarks } from './facts-queries.ts';
+import type { KnownPerson, NewestMarks } from './facts-queries.ts';
+import type { KnownPost, HydrationCache } from '../../model/hydration.ts';
 import { placeOf } from './memory/timeline-index.ts';
 import type { TimelineIndex } from './memory/timeline-index.ts';
 import { when } from '../../../platform/maybe-promise.ts';
@@ -32,7 +33,7 @@ const kindBytesMax = 12 * 1024 ** 2;
 
 const noCounts: PostCounts = { replyCount: 0, repostCount: 0, likeCount: 0 };
 
-export class HydrationCache {
+export class IndexedHydrationCache implements HydrationCache {
   readonly departures: Departures;
   readonly #index: TimelineIndex;
   readonly #counts: Remembered<PostId, PostCounts>;

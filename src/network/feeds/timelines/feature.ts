@@ -10,7 +10,7 @@ export const timelinesFeature: Feature = {
 
 declare module '../../model/context.ts' {
   interface NetworkServices {
-    readonly timelinePages: Pick<TimelinePages, 'home' | 'public' | 'profiles' | 'giveFacts'>;
+    readonly timelinePages: Pick<TimelinePages, 'home' | 'public' | 'profiles'>;
     readonly liveFeed: LiveFeed;
   }
 }

@@ -21,7 +21,7 @@ import type { PostRow } from '../../model/rows.ts';
 import type { ReadModel } from '../../read-model.ts';
 import { Entry, rowOfNewPost } from './entry.ts';
 import type { Posted } from './entry.ts';
-import type { HydrationCache } from './facts.ts';
+import type { IndexedHydrationCache } from './facts.ts';
 import { loadTimelineIndex } from './memory/load.ts';
 import type { TimelineIndex } from './memory/timeline-index.ts';
 import type { Database, Session } from '../../../projections/postgres/database.ts';
@@ -299,7 +299,7 @@ export class FollowedIndex {
   /** Undefined while it is being loaded. */
   index: TimelineIndex | undefined;
   /** The first page that wants them puts them here. */
-  facts: HydrationCache | undefined;
+  facts: IndexedHydrationCache | undefined;
   /** The log has more, and the read model may have applied it a moment ago. */
   isWaiting = false;
   readonly #ports: FollowerPorts;

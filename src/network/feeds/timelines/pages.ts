@@ -12,13 +12,14 @@ import type { PageRange } from '../../../projections/pages.ts';
 import { comesByTag, isInAudience, showsInHome, showsInPublic, showsOnProfile, withCounts } from './entry.ts';
 import { postEdge } from '../../model/edges.ts';
 import type { Entry, Viewpoint } from './entry.ts';
-import { HydrationCache } from './facts.ts';
+import { IndexedHydrationCache } from './facts.ts';
 import type { FollowedIndex, FollowerPorts } from './follower.ts';
 import { everybody, placeOf, placeOfEntry } from './memory/timeline-index.ts';
 import type { EntryLists, Shows, TimelineIndex } from './memory/timeline-index.ts';
 import { findCheckpoint } from '../../../projections/runner/checkpoints.ts';
 import type { Checkpoint } from '../../../projections/runner/checkpoints.ts';
 import { live } from '../../model/live-schema.ts';
+import type { CacheConsumer, Hydration } from '../../model/hydration.ts';
 
 // The way of a page of a home, a profile or the public timeline:
 //
@@ -151,11 +152,7 @@ export const indexBehindMs = 1_000;
 const askAgainMs = 20;
 
 /** Whether counts of posts and their authors are looked at; otherwise they may be old. An operation that gives its loaders gets them, and the facts. */
-export type Counts = boolean | TakesFacts;
-
-interface TakesFacts {
-  knowFacts(facts: HydrationCache, position: Position): void;
-}
+export type Counts = boolean | CacheConsumer;
 
 type EdgeOf = (entry: Entry) => Connection<PostRow>['edges'][number];
 
@@ -167,7 +164,7 @@ interface FromMemory {
 }
 
 /** Timelines: from memory, or from the read model where memory does not know the answer. They are never older than what the read model has told. */
-export class TimelinePages {
+export class TimelinePages implements Hydration {
   readonly #ports: FollowerPorts;
   readonly #memory: FollowedIndex;
   readonly #counts: FreshCounts;
@@ -223,13 +220,13 @@ export class TimelinePages {
   }
 
   /** For an operation that begins with one post or person. It waits for memory as a page does, and gets no facts where a page would not. */
-  async giveFacts(loaders: TakesFacts): Promise<void> {
+  async attachCache(loaders: CacheConsumer): Promise<void> {
     if (this.#ports.caughtUp.told === undefined) return;
     const index = await this.#currentIndex();
     if (index === undefined) return;
     const { position } = index;
     const facts = await this.#factsOf(index);
-    if (facts) loaders.knowFacts(facts, position!);
+    if (facts) loaders.useCache(facts, position!);
   }
 
   /** What subscriptions begin with, as the read model gives it. */
@@ -249,7 +246,7 @@ export class TimelinePages {
     const { position } = index;
     const pages = find(index);
     const facts = counts ? await this.#factsOf(index) : undefined;
-    if (facts && typeof counts === 'object') counts.knowFacts(facts, position!);
+    if (facts && typeof counts === 'object') counts.useCache(facts, position!);
     if (!pages.every((page) => page !== undefined)) return undefined;
     const toEdge = counts ? await this.#countedEdges(edgeOf, pages, facts) : edgeOf;
     return toEdge && pages.map(({ entries, ...page }) => connectionOf({ rows: entries, position, ...page }, this.#ports.log.id, toEdge));
@@ -299,17 +296,21 @@ export class TimelinePages {
   }
 
   /** Undefined unless every change of them would be heard of. */
-  async #factsOf(index: TimelineIndex): Promise<HydrationCache | undefined> {
+  async #factsOf(index: TimelineIndex): Promise<IndexedHydrationCache | undefined> {
     const { database, log, clock } = this.#ports;
     const memory = this.#memory;
     if (this.#checked?.told === undefined || memory.index !== index) return undefined;
-    const facts = (memory.facts ??= new HydrationCache(database, log.id, index, clock));
+    const facts = (memory.facts ??= new IndexedHydrationCache(database, log.id, index, clock));
     await facts.departures.look();
     return facts;
   }
 
   /** Edges with the counts of now. Undefined if one of the posts is gone by now. */
-  async #countedEdges(edgeOf: EdgeOf, pages: readonly IndexedPage[], facts: HydrationCache | undefined): Promise<EdgeOf | undefined> {
+  async #countedEdges(
+    edgeOf: EdgeOf,
+    pages: readonly IndexedPage[],
+    facts: IndexedHydrationCache | undefined,
+  ): Promise<EdgeOf | undefined> {
     const entries = pages.flatMap((page) => page.entries);
     const rows = await (facts ?? this.#counts).rowsOf(entries);
     const nodes = rows && new Map(entries.map((entry, index) => [entry, rows[index]!]));

@@ -27,7 +27,7 @@ export const users = {
       await waitForAtLeast(context, ['network'], args.atLeast);
       const handle = readHandle(args.handle);
       if (handle === undefined) return null;
-      await context.services.timelinePages.giveFacts(context.loaders);
+      await context.services.hydration.attachCache(context.loaders);
       return context.loaders.shownUser(userIdOf(handle, context.services.namespace));
     },
   },

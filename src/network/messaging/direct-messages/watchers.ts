@@ -9,7 +9,7 @@ import type { Stop, Transport } from '../../../transport/transport.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import { changesAccount, otherUserOf } from '../../model/live/account-events.ts';
-import type { FeedEvent } from '../../feeds/timelines/pushes/who-gets-a-push.ts';
+import type { FeedEvent } from '../../model/live/watchers.ts';
 import { parseConversationId } from './events.ts';
 import type { ConversationId, MessageId } from './events.ts';
 import { findReaders, findPartners } from './queries/recipients.ts';

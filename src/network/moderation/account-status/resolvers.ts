@@ -36,8 +36,8 @@ export const standing = {
 
   Subscription: {
     standingChanges(_: unknown, __: unknown, context: Context) {
-      const [viewerId, { liveFeed, accountStatusWatchers }] = [viewerOf(context), context.services];
-      return liveFeed.watch('standingChanges', accountStatusWatchers, (stream, position) =>
+      const [viewerId, { liveUpdates, accountStatusWatchers }] = [viewerOf(context), context.services];
+      return liveUpdates.watch('standingChanges', accountStatusWatchers, (stream, position) =>
         accountStatusWatchers.join(viewerId, stream, position),
       );
     },

@@ -7,7 +7,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import { live } from '../../model/live-schema.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
-import type { FeedEvent } from '../../feeds/timelines/pushes/who-gets-a-push.ts';
+import type { FeedEvent } from '../../model/live/watchers.ts';
 import { isTold } from '../record/queries.ts';
 import { record } from '../record/table.ts';
 

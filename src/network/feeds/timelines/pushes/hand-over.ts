@@ -16,7 +16,7 @@ import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { NotificationEntry, Reset, removalsOf } from './items.ts';
 import { Audiences, stillShows, takenBackBy } from './who-gets-a-push.ts';
 import { otherUserOf } from '../../../model/live/account-events.ts';
-import type { AudienceView, FeedEvent, Timeline } from './who-gets-a-push.ts';
+import type { AudienceView, DeliveryEvent, Timeline } from './who-gets-a-push.ts';
 
 // Brings a new subscriber from its cursor into the running feed, without a gap and without a repeat.
 //
@@ -152,9 +152,9 @@ function isAfter(a: Position, b: Position): boolean {
 /** What the feed has delivered since a hand-over began. */
 export class Recording {
   /** Undefined when there were too many: begin again. */
-  events: FeedEvent[] | undefined = [];
+  events: DeliveryEvent[] | undefined = [];
 
-  add(delivered: readonly FeedEvent[]): void {
+  add(delivered: readonly DeliveryEvent[]): void {
     for (const event of delivered) this.events?.push(event);
     if (this.events && this.events.length > handOverEventsMax) this.events = undefined;
   }

@@ -14,12 +14,11 @@ import { checkNotBehind } from '../follower.ts';
 import type { Batch, Follower, FollowerPorts, Happened } from '../follower.ts';
 import type { Recording } from './hand-over.ts';
 import { NotificationEntry, removalsOf } from './items.ts';
-import { Audiences, feedEventOf, shows, takenBackBy } from './who-gets-a-push.ts';
-import type { FeedEvent, Timeline } from './who-gets-a-push.ts';
-import type { PostId } from '../../../model/post-id.ts';
+import { Audiences, deliveryEventOf, shows, takenBackBy } from './who-gets-a-push.ts';
+import type { DeliveryEvent, Timeline } from './who-gets-a-push.ts';
 import { changesPost, newlyMentioned } from '../../../content/edits/events.ts';
 import { PostWatchers } from '../../../content/edits/watchers.ts';
-import { ThreadWatchers } from '../../../content/threads/watchers.ts';
+import type { LiveUpdates, Watchers } from '../../../model/live/watchers.ts';
 
 // The subscriptions of one gateway. For each batch of the follower:
 //
@@ -36,15 +35,10 @@ export interface LiveFeedPorts extends Pick<FollowerPorts, 'log' | 'readModel' |
   readonly metrics: Metrics;
 }
 
-/** A subject that feeds subscriptions of its own. While it has any, it hears of all events that the read model has applied, of some perhaps twice. */
-export interface Watchers {
-  hear(events: readonly FeedEvent[]): Promise<void>;
-}
-
 /** A post that comes later than this may be deleted or hidden by events that the follower has not seen yet. So the read model is asked. */
 export const lateMs = 500;
 
-export class LiveFeed {
+export class LiveFeed implements LiveUpdates {
   /** Resolves when the feed knows the end of the log. Subscriptions wait for it. */
   readonly started: Promise<void>;
   readonly posts: PostWatchers;
@@ -53,7 +47,6 @@ export class LiveFeed {
   /** All open subscriptions. They join the audiences once they have got what they missed. */
   readonly #streams = new Set<LiveStream<FeedItem>>();
   readonly #audiences = new Audiences();
-  readonly #threads: ThreadWatchers;
   /** With the number of their subscriptions. */
   readonly #watchers = new Map<Watchers, number>();
   readonly #handOvers: HandOvers;
@@ -69,7 +62,6 @@ export class LiveFeed {
     this.#ports = ports;
     this.#follower = follower;
     this.posts = new PostWatchers(ports);
-    this.#threads = new ThreadWatchers(ports);
     this.#position = follower.position;
     this.#handOvers = new HandOvers({ ...ports, audiences: this.#audiences, recordings: this.#recordings, position: () => this.#position });
     this.started = follower.start({
@@ -114,15 +106,6 @@ export class LiveFeed {
     return this.#subscribe('notifications', { kind: 'notifications', viewerId }, since, false);
   }
 
-  /** What changes in a thread from now on. */
-  threadChanges(viewerId: UserId | null, threadId: PostId): Promise<LiveStream<FeedItem>> {
-    return this.watch('threadChanges', this.#threads, (stream, position) => {
-      this.#threads.join(stream, threadId, viewerId, position);
-      return () => this.#threads.leave(stream, threadId, viewerId);
-    });
-  }
-
-  /** A subscription from now on, which `watchers` feed. `join` returns what ends that. */
   async watch(
     field: string,
     watchers: Watchers,
@@ -215,7 +198,7 @@ export class LiveFeed {
     const happened = batches.flatMap((batch) => batch.events);
     const changed = happened.flatMap(({ event }) => (changesPost.includes(event.type) && 'postId' in event && event.postId) || []);
     if (changed.length > 0) await this.posts.push(changed);
-    const events = this.#streams.size === 0 ? [] : happened.map((each) => feedEventOf(each, log.namespace));
+    const events = this.#streams.size === 0 ? [] : happened.map((each) => deliveryEventOf(each, log.namespace));
     const taken = takenBackBy(events);
     if (events.length > 0) {
       await this.#addNews(events);
@@ -239,7 +222,7 @@ export class LiveFeed {
     }
   }
 
-  async #deliver(events: readonly FeedEvent[]): Promise<void> {
+  async #deliver(events: readonly DeliveryEvent[]): Promise<void> {
     const { clock, log } = this.#ports;
     const slice = new TimeSlice(clock);
     for (const event of events) {
@@ -255,7 +238,7 @@ export class LiveFeed {
   }
 
   /** Whom an edit or the end of a poll tells, the read model knows. */
-  async #addNews(events: readonly FeedEvent[]): Promise<void> {
+  async #addNews(events: readonly DeliveryEvent[]): Promise<void> {
     const { log, readModel } = this.#ports;
     for (const { event, user, position, items } of events) {
       if (event.type !== 'PostEdited' && event.type !== 'PollEnded') continue;
@@ -309,7 +292,7 @@ export class LiveFeed {
   }
 
   /** Which entries the events have taken out of timelines. */
-  async #loadRemovals(events: readonly FeedEvent[]): Promise<void> {
+  async #loadRemovals(events: readonly DeliveryEvent[]): Promise<void> {
     const deletions = events.flatMap(({ event, position, items }) =>
       event.type === 'PostDeleted' || event.type === 'RepostUndone' ? { postId: event.postId, position, items } : [],
     );

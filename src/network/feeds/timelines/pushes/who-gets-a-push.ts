@@ -19,16 +19,17 @@ import { SetsByKey } from '../../../../platform/collections/large-collections.ts
 import { NotificationEntry, Removal, Reset } from './items.ts';
 import { entitiesOf } from '../../../../text/entities.ts';
 import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
+import type { FeedEvent } from '../../../model/live/watchers.ts';
 
-// An event brings items (`feedEventOf`). Each goes to the subscriptions whose timeline shows it (`Audiences.pushesOf`), by the same rules as pages.
+// An event brings items (`deliveryEventOf`). Each goes to the subscriptions whose timeline shows it (`Audiences.pushesOf`), by the same rules as pages.
 // What is hidden or undone while it waits for a slow client is not sent (`dropHidden`, `takenBackBy`).
 
 /** An event, with what it may push. Removals are added once they have been read. */
-export interface FeedEvent extends Pick<Happened, 'event' | 'user' | 'position' | 'deleted'> {
+export interface DeliveryEvent extends FeedEvent, Pick<Happened, 'deleted'> {
   readonly items: FeedItem[];
 }
 
-export function feedEventOf({ event, user, position, posted, request, deleted }: Happened, namespace: string): FeedEvent {
+export function deliveryEventOf({ event, user, position, posted, request, deleted }: Happened, namespace: string): DeliveryEvent {
   const items: FeedItem[] = notificationsOf(request ?? event, user, position, namespace);
   if (posted !== undefined)
     items.unshift(Object.assign(new PushedPost(posted), event.type === 'PostCreated' && { tags: publicTagsOf(event) }));
@@ -160,7 +161,7 @@ export class Audiences {
   }
 
   /** What an event pushes, and to whom. Relations between users change here. */
-  *pushesOf({ event, user, position, items, deleted }: FeedEvent, namespace: string): Generator<readonly [FeedItem, Audience]> {
+  *pushesOf({ event, user, position, items, deleted }: DeliveryEvent, namespace: string): Generator<readonly [FeedItem, Audience]> {
     const viewers = this.relate(event, user);
     for (const viewerId of viewers) for (const audience of this.#byViewer.get(viewerId)) dropHidden(audience, position, namespace);
     for (const item of items) {
@@ -329,7 +330,7 @@ function keyOf(timeline: Timeline): string {
 }
 
 /** Undefined if the events, which are in the order of the log, take nothing back. */
-export function takenBackBy(events: readonly FeedEvent[]): Invalidations | undefined {
+export function takenBackBy(events: readonly DeliveryEvent[]): Invalidations | undefined {
   const last = new Map<string, Position>();
   const note = (position: Position, ...ids: readonly string[]) => void last.set(ids.join(' '), position);
   for (const { event, user, position } of events) {

@@ -102,6 +102,6 @@ export async function loadOwnMessageFromLog(
 
 export function watchMessages(context: Context): Promise<LiveStream<FeedItem>> {
   const viewerId = viewerOf(context);
-  const { liveFeed, messageWatchers } = context.services;
-  return liveFeed.watch('messageChanges', messageWatchers, (stream, position) => messageWatchers.join(viewerId, stream, position));
+  const { liveUpdates, messageWatchers } = context.services;
+  return liveUpdates.watch('messageChanges', messageWatchers, (stream, position) => messageWatchers.join(viewerId, stream, position));
 }

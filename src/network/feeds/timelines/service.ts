@@ -1,0 +1,153 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { ProfileFilter } from './queries.ts';
+import type { PostRow } from '../../model/rows.ts';
+import { connectionOf, pageRange, startOf } from '../../../gateway/connections.ts';
+import { postEdge } from '../../model/edges.ts';
+import type { Connection, CursorKind, PageArguments, Since } from '../../../gateway/connections.ts';
+import type { AtLeast } from '../../model/read-your-writes.ts';
+import type { Context, NetworkServices } from '../../model/context.ts';
+import { apiError, badUserInput } from '../../../gateway/errors.ts';
+import { isViewerGone, loadViewer } from '../../model/viewer.ts';
+import { waitForAtLeast, waitForLogTail } from '../../model/read-your-writes.ts';
+import { withoutMutedWords } from '../../graph/filters/muted-words.ts';
+import { readHandle } from '../../model/lookups.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import { parseHashtag } from '../../../text/entities.ts';
+import type { Hashtag } from '../../../text/entities.ts';
+import { readHashtagTimeline } from './queries.ts';
+import { createPageLoader } from '../../model/page-loader.ts';
+import type { PostStream } from './pushes/live-feed.ts';
+import type { LiveStream } from '../../../gateway/live/live-stream.ts';
+import type { FeedItem } from '../../model/live/feed-item.ts';
+
+export interface CountsOption {
+  /** Pass false if you do not read the counts of posts and their authors. They may then be stale, which is cheaper. */
+  readonly counts?: boolean;
+}
+
+type PageInput = PageArguments & AtLeast;
+
+export interface HomeInput extends PageInput {
+  /** Whether to include the viewer's own posts and reposts. The default is true. */
+  readonly own?: boolean | null;
+}
+
+export interface ProfileInput extends PageArguments {
+  readonly replies?: ProfileFilter['replies'] | null;
+  readonly reposts?: boolean | null;
+}
+
+export async function getHomeTimeline(
+  context: Context,
+  input: HomeInput,
+  { counts = true }: CountsOption = {},
+): Promise<Connection<PostRow>> {
+  const { services, loaders } = context;
+  const viewerId = viewerOf(context);
+  const range = pageRange(input, 'home', services.logId);
+  await waitForAtLeast(context, ['network'], input.atLeast);
+  const page = await withoutMutedWords(context, 'home', range, (part) =>
+    services.timelinePages.home(viewerId, input.own ?? true, part, counts && loaders),
+  );
+  // A deleted user may still have a session. Checking can cost a statement, so it is only done for empty pages.
+  const mayBeDeleted = page.edges.length === 0 && !(await loaders.facts?.user(viewerId));
+  if (mayBeDeleted && (await isViewerGone({ ...context, viewerId }))) throw apiError('UNAUTHENTICATED');
+  return page;
+}
+
+export async function getPublicTimeline(
+  context: Context,
+  input: PageInput,
+  { counts = true }: CountsOption = {},
+): Promise<Connection<PostRow>> {
+  const { services, loaders, viewerId } = context;
+  const range = pageRange(input, 'public', services.logId);
+  await waitForAtLeast(context, ['network'], input.atLeast);
+  return withoutMutedWords(context, 'public', range, (part) => services.timelinePages.public(viewerId, part, counts && loaders));
+}
+
+export async function getHashtagTimeline(context: Context, input: PageInput & { readonly tag: string }): Promise<Connection<PostRow>> {
+  const { database, logId } = context.services;
+  const { key, name } = readTag(input.tag);
+  const kind: CursorKind = `tag/${name}`;
+  const range = pageRange(input, kind, logId);
+  await waitForAtLeast(context, ['network'], input.atLeast);
+  return withoutMutedWords(context, 'public', range, async (part) =>
+    connectionOf(await readHashtagTimeline(database, logId, context.viewerId, key, part), logId, (row) => postEdge(kind, row)),
+  );
+}
+
+/** A user's posts and reposts. Calls for several users in one request are batched. */
+export function getUserTimeline(
+  { services, loaders, viewerId }: Context,
+  userId: UserId,
+  input: ProfileInput,
+  { counts = true }: CountsOption = {},
+): Promise<Connection<PostRow>> {
+  const filter = { replies: input.replies ?? true, reposts: input.reposts ?? true };
+  const pages = loaders.once(`posts ${filter.replies} ${filter.reposts} ${counts}`, () =>
+    createPageLoader((users: readonly UserId[], range) =>
+      services.timelinePages.profiles(viewerId, users, filter, range, counts && loaders),
+    ),
+  );
+  return pages.load(userId, pageRange(input, `user/${userId}`, services.logId));
+}
+
+export function watchHomeTimeline(context: Context, input: Since, { counts }: CountsOption = {}): PostStream {
+  const { services } = context;
+  return services.liveFeed.homeTimeline(viewerOf(context), startOf(input, 'home', services), counts);
+}
+
+/** Also delivers removals and resets. Those have no cursors, so clients resume from a position. */
+export function watchHomeTimelineChanges(
+  context: Context,
+  { since = null }: Pick<Since, 'since'>,
+  { counts }: CountsOption = {},
+): LiveStream<FeedItem> {
+  const { services } = context;
+  return services.liveFeed.homeTimelineChanges(viewerOf(context), startOf({ since }, 'home', services), counts);
+}
+
+export async function watchUserTimeline(
+  context: Context,
+  input: Since & { readonly handle: string },
+  { counts }: CountsOption = {},
+): Promise<PostStream> {
+  const { services, viewerId } = context;
+  // Rejects a deleted viewer, and waits for one who has just registered.
+  if (viewerId !== null) await loadViewer({ ...context, viewerId });
+  const authorId = await findAuthor(services, input.handle);
+  return services.liveFeed.userTimeline(viewerId, authorId, startOf(input, `user/${authorId}`, services), counts);
+}
+
+export function watchPublicTimeline({ services, viewerId }: Context, input: Since, { counts }: CountsOption = {}): PostStream {
+  return services.liveFeed.publicTimeline(viewerId, null, startOf(input, 'public', services), counts);
+}
+
+export function watchHashtagTimeline(
+  { services, viewerId }: Context,
+  input: Since & { readonly tag: string },
+  { counts }: CountsOption = {},
+): PostStream {
+  const { key, name } = readTag(input.tag);
+  return services.liveFeed.publicTimeline(viewerId, key, startOf(input, `tag/${name}`, services), counts);
+}
+
+function readTag(typed: string): Hashtag {
+  const tag = parseHashtag(typed);
+  if (tag === undefined) throw badUserInput('A hashtag has 1 to 100 letters, digits and underscores, and at least one letter.');
+  return tag;
+}
+
+async function findAuthor(services: NetworkServices, typed: string): Promise<UserId> {
+  const handle = readHandle(typed);
+  if (handle !== undefined) {
+    const found = await services.readModel.userByHandle(handle);
+    if (found) return found.id;
+    // The user may have registered a moment ago.
+    await waitForLogTail(services);
+    const foundNow = await services.readModel.userByHandle(handle);
+    if (foundNow) return foundNow.id;
+  }
+  throw badUserInput('There is no user of that handle.');
+}

@@ -1,0 +1,49 @@
+import type { UserId } from '../../events/ids.ts';
+import type { Position } from '../../events/position.ts';
+import type { MaybePromise } from '../../platform/maybe-promise.ts';
+import type { PostId } from './post-id.ts';
+import type { PostRow, UserRow } from './rows.ts';
+import type { Marks, Relation } from './viewer-state.ts';
+
+/**
+ * The gateway's cache of what is displayed with a post: its counts, its author, the viewer's reactions, and the posts that it replies to or quotes.
+ * Methods return synchronously on a hit. Use it only for display: the checks before a command read the database.
+ */
+export interface HydrationCache {
+  /** Null if the account does not exist or is inactive. */
+  user(id: UserId): MaybePromise<UserRow | null>;
+  /** Null if the post does not exist or the viewer may not see it. */
+  post(viewer: UserId | null, id: PostId): MaybePromise<PostRow | null>;
+  /** The post with its current counts and author. Null if it was deleted. */
+  counted(row: PostRow): MaybePromise<PostRow | null>;
+  /** Does not check visibility. */
+  known(id: PostId): MaybePromise<KnownPost | null>;
+  /** Whether a feed may show the post as the ancestor of a reply. */
+  showsAbove(viewer: UserId | null, post: KnownPost): boolean;
+  /** `id` is the quoting post. */
+  quoteState(viewer: UserId | null, id: PostId): MaybePromise<'SHOWN' | 'REVOKED' | 'UNAVAILABLE'>;
+  /** Undefined if only the database knows. */
+  mark(viewer: UserId, post: PostRow, name: keyof Marks): MaybePromise<boolean | undefined>;
+  /** Undefined if only the database knows. */
+  relation(viewer: UserId | null, other: UserId, name: keyof Relation): MaybePromise<boolean | undefined>;
+}
+
+export interface KnownPost {
+  /** Its counts and its author's profile may be stale. */
+  readonly row: PostRow;
+  readonly mentioned: readonly UserId[];
+  readonly isHiddenAnswer: boolean;
+  /** Null also when the quote is revoked. */
+  readonly quotedAuthorId: UserId | null;
+}
+
+/** The loaders of a request. */
+export interface CacheConsumer {
+  /** The cache reflects every event up to `position`. */
+  useCache(cache: HydrationCache, position: Position): void;
+}
+
+export interface Hydration {
+  /** Lets a request read from the cache. Waits briefly for the cache to catch up with the read model, and does nothing if it cannot. */
+  attachCache(loaders: CacheConsumer): Promise<void>;
+}
