@@ -10,7 +10,7 @@ import { newPostId } from '../../../src/network/model/post-id.ts';
 import type { PostCreated } from '../../../src/network/content/posts/events.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import { isAnybodyLeaving, newestMarksMax } from '../../../src/network/feeds/timelines/facts-queries.ts';
-import { HydrationCache } from '../../../src/api/mastodon/discovery/facts.ts';
+import { IndexedHydrationCache } from '../../../src/network/feeds/timelines/facts.ts';
 import type { TimelineIndex } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
 import { networkApiModule } from '../../../src/node/network-api.ts';
 import { createShutdownStack } from '../../../src/node/shutdown-stack.ts';
@@ -234,7 +234,7 @@ test('a new post of somebody who was shown needs no statement about either', asy
 
 test('a post counts once, also if its author was read when the read model had it already', async () => {
   const { log, readSide, clock } = system.node;
-  const facts = new HydrationCache(
+  const facts = new IndexedHydrationCache(
     readSide!.database,
     log.id,
     { relations: { isInactive: () => false } } as unknown as TimelineIndex,

@@ -1,3 +1,4 @@
+import type { Connection } from '../../../gateway/connections.ts';
 import type { PostRow, UserRow } from '../rows.ts';
 import type { UserError } from '../user-errors.ts';
 
@@ -8,5 +9,6 @@ import type { UserError } from '../user-errors.ts';
 export interface Sources {
   User: UserRow;
   Post: PostRow;
+  PostConnection: Connection<PostRow>;
   UserError: UserError;
 }
