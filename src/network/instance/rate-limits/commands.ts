@@ -24,10 +24,10 @@ export const rateCommands = { initial: {}, rejections: ['too-fast'], commands: [
 
 /** The same concern, whose commands heed the mark. */
 export function enforceRateLimits<Concern extends { readonly commands: readonly Entry[] }>(concern: Concern): Concern {
-  return { ...concern, commands: concern.commands.map((entry) => (isRateLimited(entry.type) ? heeding(entry) : entry)) };
+  return { ...concern, commands: concern.commands.map((entry) => (isRateLimited(entry.type) ? enforcing(entry) : entry)) };
 }
 
-function heeding(entry: Entry): Entry {
+function enforcing(entry: Entry): Entry {
   return {
     ...entry,
     newerFormat: (command) => (command.overRate ? Math.max(6, entry.newerFormat?.(command) ?? entry.format) : entry.newerFormat?.(command)),

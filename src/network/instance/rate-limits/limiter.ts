@@ -10,8 +10,8 @@ import type { Context, NetworkServices } from '../../model/context.ts';
 import { chargeOf, chargesOf, isRateLimited, withoutBystanders } from './charges.ts';
 import type { Charge } from './charges.ts';
 import { isExempt } from './exemptions.ts';
-import { startReports } from './replication.ts';
-import type { ReportPorts } from './replication.ts';
+import { startReplication } from './replication.ts';
+import type { ReplicationPorts } from './replication.ts';
 import { Tally } from './tally.ts';
 
 // How much one account may do within an hour. Gateways count in memory, and read nothing before an account is over the rate of new ones. Imports and the
@@ -22,14 +22,14 @@ interface Settings {
   readonly publicUrl?: string | undefined;
 }
 
-interface Rates {
+interface RateLimiter {
   readonly gate?: CommandGate;
   readonly limitUpload: NetworkServices['limitUpload'];
   stop(): Promise<void>;
 }
 
 /** What may allow more than every account may do. */
-interface Standing {
+interface Allowances {
   readonly isNew: boolean;
   readonly exempt: boolean;
   /** For each charge: does its `to` follow the account? */
@@ -38,7 +38,7 @@ interface Standing {
 
 interface Bill {
   readonly charges: readonly Charge[];
-  readonly standing?: Standing;
+  readonly allowances?: Allowances;
 }
 
 interface Refusal {
@@ -63,17 +63,17 @@ const refusals: Record<RateName, (max: number) => string> = {
   commands: (max) => `Your account may perform ${max} actions an hour.`,
 };
 
-const thisMachine = /^(?:(?:::ffff:)?127\.|::1$)/;
+const loopback = /^(?:(?:::ffff:)?127\.|::1$)/;
 
-export function startRateLimiter(ports: ReportPorts & { readonly siblings?: Siblings }, { rates, publicUrl }: Settings): Rates {
+export function startRateLimiter(ports: ReplicationPorts & { readonly siblings?: Siblings }, { rates, publicUrl }: Settings): RateLimiter {
   if (rates === 'off') return { limitUpload: (_, upload) => upload(), stop: async () => undefined };
   const { perHour, newDays } = rates ?? defaultRates;
   // Who tries Starling out, or measures it, is no spammer. With a public address a proxy on this machine may speak for everybody.
-  const sparesThisMachine = rates === undefined && publicUrl === undefined;
+  const exemptsLoopback = rates === undefined && publicUrl === undefined;
   const tally = new Tally(ports.clock);
   const { siblings = alone } = ports;
   // A node with several gateways is the only node.
-  const reports = siblings.count === 1 ? startReports(ports, tally) : undefined;
+  const replication = siblings.count === 1 ? startReplication(ports, tally) : undefined;
 
   // Counted before it is sent, and in one place, or a thousand at once would all fit.
   const countOrRefuse = siblings.inFirst('count rates', (bill: Bill) => count(tally, perHour, bill));
@@ -83,7 +83,9 @@ export function startRateLimiter(ports: ReportPorts & { readonly siblings?: Sibl
 
   async function admit(context: Context, charges: readonly Charge[]): Promise<Verdict> {
     const verdict = await countOrRefuse({ charges });
-    return verdict.refusal ? countOrRefuse({ charges, standing: await standingOf(context, charges, newDays, ports.clock.now()) }) : verdict;
+    return verdict.refusal
+      ? countOrRefuse({ charges, allowances: await loadAllowances(context, charges, newDays, ports.clock.now()) })
+      : verdict;
   }
 
   /** Runs an admitted action. Its charges are refunded unless it took effect, or may have. */
@@ -97,12 +99,12 @@ export function startRateLimiter(ports: ReportPorts & { readonly siblings?: Sibl
       counts = hasCode(error, 'TIMEOUT');
       throw error;
     } finally {
-      if (counts) for (const { key, amount } of charges) reports?.tell(key, amount);
+      if (counts) for (const { key, amount } of charges) replication?.publish(key, amount);
       else await refund(charges);
     }
   }
 
-  async function sendRated(context: Context, command: Command, send: (command: Command) => Promise<CommandResult>) {
+  async function sendLimited(context: Context, command: Command, send: (command: Command) => Promise<CommandResult>) {
     const charges = chargesOf(command, viewerOf(context), context.services.namespace);
     const { refusal, dropped } = await admit(context, charges);
     if (refusal === undefined) return settle(except(dropped, charges), () => send(withoutBystanders(command, dropped)), isNewlyAccepted);
@@ -112,11 +114,11 @@ export function startRateLimiter(ports: ReportPorts & { readonly siblings?: Sibl
   }
 
   const appliesTo = ({ viewerId, clientInfo }: GatewayContext) =>
-    viewerId !== null && !(sparesThisMachine && thisMachine.test(clientInfo.address));
+    viewerId !== null && !(exemptsLoopback && loopback.test(clientInfo.address));
 
   return {
     gate: (context, command, send) =>
-      appliesTo(context) && isRateLimited(command.type) ? sendRated(context as Context, command, send) : send(command),
+      appliesTo(context) && isRateLimited(command.type) ? sendLimited(context as Context, command, send) : send(command),
     async limitUpload(context, upload) {
       if (!appliesTo(context)) return upload();
       const charges = [chargeOf('uploads', viewerOf(context))];
@@ -124,25 +126,25 @@ export function startRateLimiter(ports: ReportPorts & { readonly siblings?: Sibl
       if (refusal) throw errorOf(refusal);
       return settle(charges, upload, () => true);
     },
-    stop: async () => reports?.stop(),
+    stop: async () => replication?.stop(),
   };
 }
 
 /** Without a standing, the strictest limits apply and any excess is refused, so that the caller looks the standing up. */
-function count(tally: Tally, perHour: RateSettings['perHour'], { charges, standing }: Bill): Verdict {
-  const maxOf = ({ rate }: Charge) => perHour[rate][(standing?.isNew ?? true) ? 1 : 0];
+function count(tally: Tally, perHour: RateSettings['perHour'], { charges, allowances }: Bill): Verdict {
+  const maxOf = ({ rate }: Charge) => perHour[rate][(allowances?.isNew ?? true) ? 1 : 0];
   const waitMs = (charge: Charge) => tally.waitMs(charge.key, charge.amount, maxOf(charge));
   const isWaived = ({ waivedBy = [] }: Charge, index: number) =>
-    standing?.followedBy[index] === true || waivedBy.some((key) => tally.has(key));
-  const exceeded = standing?.exempt ? [] : charges.filter((charge, index) => waitMs(charge) > 0 && !isWaived(charge, index));
-  const dropped = standing ? exceeded.filter(({ isBystander }) => isBystander) : [];
+    allowances?.followedBy[index] === true || waivedBy.some((key) => tally.has(key));
+  const exceeded = allowances?.exempt ? [] : charges.filter((charge, index) => waitMs(charge) > 0 && !isWaived(charge, index));
+  const dropped = allowances ? exceeded.filter(({ isBystander }) => isBystander) : [];
   const [longest] = except(dropped, exceeded).toSorted((a, b) => waitMs(b) - waitMs(a));
   if (longest) return { refusal: { message: refusals[longest.rate](maxOf(longest)), retryAfterMs: waitMs(longest) }, dropped };
   for (const { key, amount } of except(dropped, charges)) tally.add(key, amount);
   return { dropped };
 }
 
-async function standingOf(context: Context, charges: readonly Charge[], newDays: number, now: number): Promise<Standing> {
+async function loadAllowances(context: Context, charges: readonly Charge[], newDays: number, now: number): Promise<Allowances> {
   const [user, { loaders, services }] = [viewerOf(context), context];
   const follows = async ({ to }: Charge) => to !== undefined && (await loaders.relations.load(to)).followedBy;
   const [row, exempt, followedBy] = await Promise.all([

@@ -6,7 +6,7 @@ import type { Random } from '../../../platform/random.ts';
 import type { Transport } from '../../../transport/transport.ts';
 import type { Tally } from './tally.ts';
 
-export interface ReportPorts {
+export interface ReplicationPorts {
   readonly transport: Transport;
   readonly space: string;
   readonly clock: Clock;
@@ -21,33 +21,33 @@ const kind = { type: 'RatesReport', format: 1 };
 const [gatherMs, countsMax] = [50, 1_000];
 
 /** Gateways tell each other what they have counted. A lost report lets somebody do a little more. */
-export function startReports({ transport, space, clock, random, logger }: ReportPorts, tally: Tally) {
+export function startReplication({ transport, space, clock, random, logger }: ReplicationPorts, tally: Tally) {
   const subject = `starling.${space}.rates`;
   const sender = newCommandId(random);
-  const untold: Counted[] = [];
+  const unsent: Counted[] = [];
   let cancel: (() => void) | undefined;
 
-  const hearing = transport.subscribe(subject, ({ type, format, body }) => {
+  const subscription = transport.subscribe(subject, ({ type, format, body }) => {
     if (type !== kind.type || format !== kind.format || !isRecord(body) || body['sender'] === sender || !Array.isArray(body['counts']))
       return;
     for (const [key, amount] of body['counts'].filter(isCounted)) tally.add(key, amount);
   });
-  hearing.catch((error: unknown) => logger.warn({ err: error }, 'no reports of other gateways come: this one counts rates by itself'));
+  subscription.catch((error: unknown) => logger.warn({ err: error }, 'no reports of other gateways come: this one counts rates by itself'));
 
   function send(): void {
     cancel?.();
     cancel = undefined;
-    if (untold.length > 0) transport.publish(subject, { ...kind, body: { sender, counts: untold.splice(0) } });
+    if (unsent.length > 0) transport.publish(subject, { ...kind, body: { sender, counts: unsent.splice(0) } });
   }
 
   return {
-    tell(...counted: Counted): void {
-      if (untold.push(counted) >= countsMax) send();
+    publish(...counted: Counted): void {
+      if (unsent.push(counted) >= countsMax) send();
       else cancel ??= clock.after(gatherMs, send);
     },
     async stop(): Promise<void> {
       send();
-      await hearing.then((stop) => stop()).catch(() => undefined);
+      await subscription.then((stop) => stop()).catch(() => undefined);
     },
   };
 }

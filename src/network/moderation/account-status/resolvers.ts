@@ -7,12 +7,12 @@ import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
-import { findPerson } from '../decisions/accounts.ts';
-import type { Person } from '../decisions/accounts.ts';
+import { findAccount } from '../decisions/accounts.ts';
+import type { ModeratedAccount } from '../decisions/accounts.ts';
 import { parseDecisionId } from '../decisions/events.ts';
 import { requireWords } from '../decisions/input.ts';
-import { isTold, readTold, readUnread } from '../record/queries.ts';
-import { tellStaff } from '../decisions/notify.ts';
+import { isShownToUser, readNotices, readUnreadNotices } from '../record/queries.ts';
+import { notifyStaff } from '../decisions/notify.ts';
 
 // What people read of moderation, and answer. The suspended have no session, so nothing else needs to keep them out: a log-in gives them a *pass*,
 // which only this file takes.
@@ -20,13 +20,13 @@ import { tellStaff } from '../decisions/notify.ts';
 type Input<Fields> = { readonly input: { readonly commandId?: string | null } & Readonly<Fields> };
 
 /** SQL of the places of all that the user `$1` is told. */
-const news = `(select place from ${live}.mod_record entry where user_id = $1 and ${isTold} and kind <> 'APPEAL'
+const news = `(select place from ${live}.mod_record entry where user_id = $1 and ${isShownToUser} and kind <> 'APPEAL'
   union all select closed_place from ${live}.reports where reporter_id = $1 and closed_place is not null) news`;
 
 export const standing = {
   Query: {
     async standing(_: unknown, { pass }: { pass?: string | null }, context: Context) {
-      const person = await findPerson(context.services.database, await whoAsks(pass, context));
+      const person = await findAccount(context.services.database, await whoAsks(pass, context));
       if (person === undefined) throw apiError('UNAUTHENTICATED');
       return person;
     },
@@ -51,7 +51,7 @@ export const standing = {
       const [decisionId, words] = [parseDecisionId(input.decisionId), requireWords(input.words)];
       if (decisionId === undefined) return refused('cannot-appeal', 'input', 'decisionId');
       const result = await sendCommand(context, { type: 'Appeal', decisionId, words }, input.commandId, userId);
-      if (result.accepted && !result.repeated) await tellStaff(context.services, 'An appeal is waiting.', [userId]);
+      if (result.accepted && !result.repeated) await notifyStaff(context.services, 'An appeal is waiting.', [userId]);
       return payloadOf(result, 'decisionId');
     },
 
@@ -71,9 +71,9 @@ export const standing = {
   },
 
   Standing: {
-    history: ({ id }: Person, _: unknown, { services }: Context) => readTold(services.database, id),
-    unread: ({ id }: Person, _: unknown, { services }: Context) => readUnread(services.database, id),
-    reports: ({ id }: Person, _: unknown, { services }: Context) =>
+    history: ({ id }: ModeratedAccount, _: unknown, { services }: Context) => readNotices(services.database, id),
+    unread: ({ id }: ModeratedAccount, _: unknown, { services }: Context) => readUnreadNotices(services.database, id),
+    reports: ({ id }: ModeratedAccount, _: unknown, { services }: Context) =>
       services.database.query({
         text: `select reports.id, reported_at::float8 as at, handle, reason, outcome from ${live}.reports join ${live}.users on users.id = user_id
           where reporter_id = $1 order by coalesce(closed_place, reports.place) desc limit ${limits.pageSizeMax}`,

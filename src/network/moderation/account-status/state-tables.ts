@@ -1,7 +1,7 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
 /** Up to where people have read what they are told; passes of the suspended; who looks at which case. Backups have the first alone. */
-export const keptModerationTables: StateTableSql = {
+export const moderationStateTables: StateTableSql = {
   name: 'moderation',
   schema: 'starling',
   sql: `

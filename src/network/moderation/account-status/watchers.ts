@@ -8,8 +8,8 @@ import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import { live } from '../../model/live-schema.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import type { FeedEvent } from '../../model/live/watchers.ts';
-import { isTold } from '../record/queries.ts';
 import { record } from '../record/table.ts';
+import { isShownToUser } from '../record/queries.ts';
 
 /** The `standingChanges` subscriptions of one gateway. */
 export class AccountStatusWatchers {
@@ -35,7 +35,7 @@ export class AccountStatusWatchers {
       event.type === 'ModerationDecided' ? event.reportIds : event.type === 'ReportClosed' ? [event.reportId] : [],
     );
     const users = await this.#database.query<{ id: UserId }>({
-      text: `select user_id as id from ${live}.mod_record entry where place = any($1::bigint[]) and ${isTold}
+      text: `select user_id as id from ${live}.mod_record entry where place = any($1::bigint[]) and ${isShownToUser}
         union select reporter_id from ${live}.reports where id = any($2::uuid[])`,
       values: [plainArray(recorded.map(({ position }) => placeText(position))), plainArray(reportIds)],
     });

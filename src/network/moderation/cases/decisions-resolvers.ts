@@ -18,12 +18,12 @@ import { isHiddenFromModerator } from '../evidence/service.ts';
 import { parseDecisionId } from '../decisions/events.ts';
 import type { Decided, DecisionId } from '../decisions/events.ts';
 import { findEvidence } from '../evidence/posts.ts';
-import { admitUpToDate, parseMeasures, parseWords, personCalled, requireWords } from '../decisions/input.ts';
+import { admitUpToDate, parseMeasures, parseWords, findAccountByHandle, requireWords } from '../decisions/input.ts';
 import type { MeasuresInput } from '../decisions/input.ts';
-import { findAnswer, findLastDecision } from '../record/queries.ts';
+import { findAppealOutcome, findLastDecision } from '../record/queries.ts';
 import type { RecordEntry } from '../record/queries.ts';
 import { admitOperator, roleOf, staffOf } from '../../identity/roles/roles.ts';
-import { tellPerson, tellReporters } from '../decisions/notify.ts';
+import { notifyUser, notifyReporters } from '../decisions/notify.ts';
 
 type Input<Fields> = { readonly input: { readonly handle: string; readonly commandId?: string | null } & Readonly<Fields> };
 type DecideInput = Input<MeasuresInput & { seen?: string | null }>;
@@ -38,7 +38,7 @@ export const decisions = {
       const seen = input.seen == null ? null : decisionIdOf(input.seen);
       const postId = input.postId == null ? null : parsePostId(input.postId);
       if (postId === undefined) return refused('post-not-found', 'input', 'postId');
-      const person = await personCalled(input.handle, context);
+      const person = await findAccountByHandle(input.handle, context);
       if (person === undefined) return unknown();
       const refusal =
         (await refusalFor(by, person.id, context)) ?? (await checkDecision({ by, postId, ...measured }, person.id, seen, context));
@@ -53,8 +53,8 @@ export const decisions = {
       if (result.accepted && suspends) await services.sessions.endAll(person.id, result.position);
       if (result.accepted && !result.repeated) {
         const post = postId ? await findEvidence(services, postId) : undefined;
-        await tellPerson(services, person.id, { kind: 'DECISION', ...measured, post });
-        await tellReporters(
+        await notifyUser(services, person.id, { kind: 'DECISION', ...measured, post });
+        await notifyReporters(
           services,
           reports.map(({ reporterId }) => reporterId),
           measured.measures,
@@ -67,7 +67,7 @@ export const decisions = {
       const { services } = context;
       const by = await admitUpToDate(context);
       const [decisionId, words, { granted }] = [decisionIdOf(input.decisionId), parseWords(input.words), input];
-      const person = await personCalled(input.handle, context);
+      const person = await findAccountByHandle(input.handle, context);
       if (person === undefined) return unknown();
       const refusal = await refusalFor(by, person.id, context);
       if (refusal) return refusal;
@@ -75,14 +75,14 @@ export const decisions = {
       if (conflict) return refused(conflict, 'input', 'decisionId');
       const result = await sendCommand(context, { type: 'AnswerAppeal', decisionId, by, granted, words }, input.commandId, person.id);
       if (result.accepted && !result.repeated)
-        await tellPerson(services, person.id, { kind: granted ? 'APPEAL_GRANTED' : 'APPEAL_DECLINED', words });
-      return withEarlier(result, context, () => findAnswer(services.database, person.id, decisionId));
+        await notifyUser(services, person.id, { kind: granted ? 'APPEAL_GRANTED' : 'APPEAL_DECLINED', words });
+      return withEarlier(result, context, () => findAppealOutcome(services.database, person.id, decisionId));
     },
 
     async makeNote(_: unknown, { input }: Input<{ words: string }>, context: Context) {
       const by = await admitUpToDate(context);
       const words = requireWords(input.words);
-      const person = await personCalled(input.handle, context);
+      const person = await findAccountByHandle(input.handle, context);
       if (person === undefined) return unknown();
       if (person.id === by) return refused('not-your-own', 'input', 'handle');
       return payloadOf(await sendCommand(context, { type: 'MakeNote', by, words }, input.commandId, person.id), 'handle');
@@ -91,21 +91,21 @@ export const decisions = {
     async setModerator(_: unknown, { input: { handle, moderator, commandId } }: Input<{ moderator: boolean }>, context: Context) {
       const by = admitOperator(context);
       await waitForLogTail(context.services);
-      const person = await personCalled(handle, context);
+      const person = await findAccountByHandle(handle, context);
       if (person === undefined) return unknown();
       if (person.id === by) return refused('not-your-own', 'input', 'handle');
       // Another moderator may still hold one.
       if (moderator) await dropLinks(context.services.database, person.id, ['reset']);
       const result = await sendCommand(context, { type: 'SetRole', by, moderator }, commandId, person.id);
       if (result.accepted && !result.repeated)
-        await tellPerson(context.services, person.id, { kind: moderator ? 'ROLE_GIVEN' : 'ROLE_TAKEN' });
+        await notifyUser(context.services, person.id, { kind: moderator ? 'ROLE_GIVEN' : 'ROLE_TAKEN' });
       return payloadOf(result, 'handle');
     },
 
     async giveResetLink(_: unknown, { input }: Input<{ password?: string | null }>, context: Context) {
       const { services, clientInfo } = context;
       const issuer = await admitIssuer(context);
-      const person = await personCalled(input.handle, context);
+      const person = await findAccountByHandle(input.handle, context);
       if (person === undefined) return unknown();
       // Who has the link has the account, and would have its role.
       if ((await roleOf(services, person.id)) !== null) return refused('no-link-for-staff', 'input', 'handle');
@@ -115,7 +115,7 @@ export const decisions = {
       // First, so that there is no link that the record lacks.
       const result = await sendCommand(context, { type: 'RecordResetLink', by: issuer.id }, null, person.id);
       if (!result.accepted) return payloadOf(result, 'handle');
-      await tellPerson(services, person.id, { kind: 'RESET_LINK' });
+      await notifyUser(services, person.id, { kind: 'RESET_LINK' });
       const link = await makeResetLink(services, person.id, clientInfo.publicUrl, issuer);
       return link ? { ...link, userErrors: [] } : unknown();
     },

@@ -4,7 +4,7 @@ import { caseErrors } from './errors.ts';
 import { moderationEvents } from '../decisions/events.ts';
 import type { AccountStatusWatchers } from '../account-status/watchers.ts';
 import { moderationTables } from '../decisions/tables.ts';
-import { keptModerationTables } from '../account-status/state-tables.ts';
+import { moderationStateTables } from '../account-status/state-tables.ts';
 
 export const casesFeature: Feature<'cases'> = {
   events: moderationEvents,
@@ -12,7 +12,7 @@ export const casesFeature: Feature<'cases'> = {
   errors: caseErrors,
   tables: moderationTables,
   state: {
-    migrations: [keptModerationTables],
+    migrations: [moderationStateTables],
     tables: [
       {
         name: 'starling.standing_marks',

@@ -27,7 +27,7 @@ export async function countWaiting(services: NetworkServices, viewer: UserId): P
 }
 
 /** Notes for half a minute that the viewer looks at a case, and gives who else does. */
-export async function lookAt(session: Session, viewer: UserId, { userId, postId }: Case): Promise<Handle[]> {
+export async function recordCaseView(session: Session, viewer: UserId, { userId, postId }: Case): Promise<Handle[]> {
   const others = await session.query<{ handle: Handle }>({
     text: `with noted as (
         insert into starling.case_looks values ($1, $2, now() + interval '30 seconds')

@@ -6,18 +6,18 @@ import { apiError } from '../../../gateway/errors.ts';
 import type { Context } from '../../model/context.ts';
 import type { Picture } from '../../model/picture.ts';
 import { parsePostId } from '../../model/post-id.ts';
-import { countWaiting, lookAt, readQueue } from './queries.ts';
-import { findPerson } from '../decisions/accounts.ts';
+import { countWaiting, recordCaseView, readQueue } from './queries.ts';
+import { findAccount } from '../decisions/accounts.ts';
 import { readOpenReports, readOtherReports } from '../reports/open-reports.ts';
 import type { Case } from '../reports/open-reports.ts';
-import type { Person } from '../decisions/accounts.ts';
+import type { ModeratedAccount } from '../decisions/accounts.ts';
 import { isStrike } from '../decisions/events.ts';
 import { findAppealRefusal, mayChangeSuspension } from './authority.ts';
 import { findCaseEvidence, findRecordEvidence } from '../evidence/service.ts';
-import { asEvidence, findEvidence, findRelated, readAbove } from '../evidence/posts.ts';
+import { asEvidence, findEvidence, findRelated, readAncestors } from '../evidence/posts.ts';
 import type { Evidence } from '../evidence/posts.ts';
-import { admitUpToDate, personCalled } from '../decisions/input.ts';
-import { findDecision, findLastDecision, readHistory, readOpenAppeals, readRecord, readTold } from '../record/queries.ts';
+import { admitUpToDate, findAccountByHandle } from '../decisions/input.ts';
+import { findDecision, findLastDecision, readHistory, readOpenAppeals, readRecord, readNotices } from '../record/queries.ts';
 import type { RecordEntry } from '../record/queries.ts';
 import { roleOf, staffOf } from '../../identity/roles/roles.ts';
 import { readReportedProfiles } from '../evidence/profiles.ts';
@@ -43,7 +43,7 @@ export const moderation = {
     async lookAtCase(_: unknown, named: Named, context: Context) {
       const viewer = await admitUpToDate(context);
       const found = await findCase(viewer, named, context);
-      return found ? lookAt(context.services.database, viewer, found) : [];
+      return found ? recordCaseView(context.services.database, viewer, found) : [];
     },
   },
 
@@ -58,17 +58,17 @@ export const moderation = {
       return readRecord(context.services.database, viewer, after, countOf(page, context));
     },
     staff: async (_: unknown, __: unknown, { services }: Context) =>
-      Promise.all((await staffOf(services)).map((id) => findPerson(services.database, id))),
+      Promise.all((await staffOf(services)).map((id) => findAccount(services.database, id))),
   },
 
   Case: {
-    person: ({ userId }: Case, _: unknown, { services }: Context) => findPerson(services.database, userId),
+    person: ({ userId }: Case, _: unknown, { services }: Context) => findAccount(services.database, userId),
     reports: (found: Case, _: unknown, { services }: Context) => readOpenReports(services.database, found),
     otherReports: (found: Case, _: unknown, { services }: Context) => readOtherReports(services.database, found),
     post: (found: Case, _: unknown, context: Context) => findCaseEvidence(found, context),
     async above(found: Case, _: unknown, context: Context) {
       const post = await findCaseEvidence(found, context);
-      return post ? readAbove(context.services, post) : [];
+      return post ? readAncestors(context.services, post) : [];
     },
     profile: async ({ userId, postId }: Case, _: unknown, { services }: Context) =>
       postId ? null : (await readReportedProfiles(services, userId, 1))[0],
@@ -87,19 +87,19 @@ export const moderation = {
   },
 
   ModeratedPerson: {
-    role: ({ id }: Person, _: unknown, { services }: Context) => roleOf(services, id),
-    viewerMayChangeSuspension: ({ id }: Person, _: unknown, context: Context) =>
+    role: ({ id }: ModeratedAccount, _: unknown, { services }: Context) => roleOf(services, id),
+    viewerMayChangeSuspension: ({ id }: ModeratedAccount, _: unknown, context: Context) =>
       mayChangeSuspension(context.services, viewerOf(context), id),
-    lastDecision: async ({ id }: Person, _: unknown, { services, viewerId }: Context) =>
+    lastDecision: async ({ id }: ModeratedAccount, _: unknown, { services, viewerId }: Context) =>
       id === viewerId ? null : (await findLastDecision(services.database, id))?.decisionId,
-    history: ({ id }: Person, _: unknown, { services, viewerId }: Context) =>
-      (id === viewerId ? readTold : readHistory)(services.database, id),
+    history: ({ id }: ModeratedAccount, _: unknown, { services, viewerId }: Context) =>
+      (id === viewerId ? readNotices : readHistory)(services.database, id),
   },
 
   RecordEntry: {
     post: (entry: RecordEntry, _: unknown, context: Context) => findRecordEvidence(entry, context),
-    appealable: ({ decisionId, measures, appeal, isBygone }: RecordEntry) =>
-      decisionId !== null && isStrike(measures) && appeal === null && !isBygone,
+    appealable: ({ decisionId, measures, appeal, isLifted }: RecordEntry) =>
+      decisionId !== null && isStrike(measures) && appeal === null && !isLifted,
   },
 
   Evidence: {
@@ -117,7 +117,7 @@ export const moderation = {
 
 async function findCase(viewer: UserId, { handle, postId: typed }: Named, context: Context): Promise<Case | undefined> {
   const { services } = context;
-  const person = await personCalled(handle, context);
+  const person = await findAccountByHandle(handle, context);
   if (person === undefined || person.id === viewer) return undefined;
   const ofPerson = { userId: person.id, postId: null };
   if (typed == null) return ofPerson;

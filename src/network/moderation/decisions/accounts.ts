@@ -6,7 +6,7 @@ import { isLimited } from '../../visibility/accounts-sql.ts';
 import type { Picture } from '../../model/picture.ts';
 
 /** Somebody as moderators see them: also who is away, or blocks them. */
-export interface Person {
+export interface ModeratedAccount {
   readonly id: UserId;
   readonly handle: Handle;
   readonly name: string;
@@ -18,8 +18,8 @@ export interface Person {
   readonly deleted: boolean;
 }
 
-export async function findPerson(session: Session, id: UserId): Promise<Person | undefined> {
-  const [found] = await session.query<Person>({
+export async function findAccount(session: Session, id: UserId): Promise<ModeratedAccount | undefined> {
+  const [found] = await session.query<ModeratedAccount>({
     name: 'moderated-person',
     text: `select id, handle, name, avatar::json, header::json,
         created_at::float8 as "createdAt", ${isLimited('users.id')} as limited, ${isDeleted('users.id')} as deleted,

@@ -212,14 +212,14 @@ function without(id: DecisionId, ids: readonly DecisionId[] = []): DecisionId[] 
 }
 
 /** `parse` of a command with these fields. */
-function checked<Wish extends { readonly type: string }>(
-  type: NoInfer<Wish['type']>,
-  checks: NoInfer<Record<Exclude<keyof Wish, 'type'>, (value: unknown) => boolean>>,
-): (body: Readonly<Record<string, unknown>>) => Wish | undefined {
+function checked<Parsed extends { readonly type: string }>(
+  type: NoInfer<Parsed['type']>,
+  checks: NoInfer<Record<Exclude<keyof Parsed, 'type'>, (value: unknown) => boolean>>,
+): (body: Readonly<Record<string, unknown>>) => Parsed | undefined {
   const fields = Object.entries<(value: unknown) => boolean>(checks);
   return (body) => {
     if (!fields.every(([name, fits]) => fits(body[name]))) return undefined;
-    return { type, ...Object.fromEntries(fields.map(([name]) => [name, body[name]])) } as Wish;
+    return { type, ...Object.fromEntries(fields.map(([name]) => [name, body[name]])) } as Parsed;
   };
 }
 

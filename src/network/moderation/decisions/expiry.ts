@@ -3,18 +3,18 @@ import { repeat } from '../../../platform/repeat.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import type { DecisionId } from './events.ts';
-import { tellPerson } from './notify.ts';
-import type { Tellers } from './notify.ts';
+import { notifyUser } from './notify.ts';
+import type { NotificationServices } from './notify.ts';
 
-type Services = Tellers & Pick<NetworkServices, 'database' | 'commands' | 'clock'>;
+type Services = NotificationServices & Pick<NetworkServices, 'database' | 'commands' | 'clock'>;
 
 /** Ends limits and suspensions whose time is up. Every gateway does: the actor takes the first. */
 export function startMeasureExpiry(services: Services): () => Promise<void> {
   const failure = 'limits and suspensions could not be ended: it is tried every minute';
-  return repeat(services, { everyMs: 60_000, failure }, (signal) => endWhatIsDue(services, signal));
+  return repeat(services, { everyMs: 60_000, failure }, (signal) => endExpiredMeasures(services, signal));
 }
 
-async function endWhatIsDue(services: Services, signal: AbortSignal): Promise<void> {
+async function endExpiredMeasures(services: Services, signal: AbortSignal): Promise<void> {
   const { database, commands, clock } = services;
   const due = await database.query<{ user: UserId; decisionId: DecisionId }>({
     text: `select distinct user_id as "user", decision_id as "decisionId" from ${live}.terms where until <= $1`,
@@ -23,6 +23,6 @@ async function endWhatIsDue(services: Services, signal: AbortSignal): Promise<vo
   for (const { user, decisionId } of due) {
     if (signal.aborted) return;
     const { answer } = await commands.send(user, { type: 'EndMeasures', decisionId });
-    if (answer.outcome === 'accepted' && !answer.repeated) await tellPerson(services, user, { kind: 'ENDED' });
+    if (answer.outcome === 'accepted' && !answer.repeated) await notifyUser(services, user, { kind: 'ENDED' });
   }
 }

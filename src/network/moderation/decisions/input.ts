@@ -8,8 +8,8 @@ import { readHandle } from '../../model/lookups.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { checkStorable } from '../../model/storable.ts';
-import { findPerson } from './accounts.ts';
-import type { Person } from './accounts.ts';
+import { findAccount } from './accounts.ts';
+import type { ModeratedAccount } from './accounts.ts';
 import { allMeasures, isStrike } from './events.ts';
 import type { Measure } from './events.ts';
 import { admitModerator } from '../../identity/roles/roles.ts';
@@ -21,9 +21,9 @@ export async function admitUpToDate(context: Context): Promise<UserId> {
   return admitModerator(context);
 }
 
-export async function personCalled(typed: string, { services }: Context): Promise<Person | undefined> {
+export async function findAccountByHandle(typed: string, { services }: Context): Promise<ModeratedAccount | undefined> {
   const handle = readHandle(typed);
-  return handle && findPerson(services.database, userIdOf(handle, services.namespace));
+  return handle && findAccount(services.database, userIdOf(handle, services.namespace));
 }
 
 export interface MeasuresInput {
@@ -39,7 +39,7 @@ export function parseMeasures(input: MeasuresInput, now: number) {
   const has = (measure: Measure) => input.measures.includes(measure);
   const measures = allMeasures.filter(has);
   const [rule, words, hours] = [parseWords(input.rule, 'rule'), parseWords(input.words), input.hours ?? null];
-  const faults: readonly (readonly [boolean, string])[] = [
+  const problems: readonly (readonly [boolean, string])[] = [
     [has('DELETE') && input.postId == null, 'DELETE is for a post: give its "postId".'],
     [(has('LIMIT') && has('UNLIMIT')) || (has('SUSPEND') && has('RESTORE')), 'A decision takes a measure or lifts it, not both.'],
     [isStrike(measures) && rule + words === '', 'Say why: name a rule, or write a sentence.'],
@@ -51,7 +51,7 @@ export function parseMeasures(input: MeasuresInput, now: number) {
       `"hours" is 1 to ${limits.measureHoursMax}. Without it there is no end.`,
     ],
   ];
-  for (const [isSo, cure] of faults) if (isSo) throw badUserInput(cure);
+  for (const [applies, message] of problems) if (applies) throw badUserInput(message);
   return { measures, rule, words, until: hours && Math.round(now) + hours * 3_600_000 };
 }
 

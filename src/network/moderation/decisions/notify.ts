@@ -10,43 +10,48 @@ import type { Happened } from '../../../i18n/moderation.ts';
 
 // Mails and pushes lead to a page, which has it all from the log. So what was decided holds, and is told there, also where they fail.
 
-export interface Tellers extends Pick<NetworkServices, 'logger'> {
+export interface NotificationServices extends Pick<NetworkServices, 'logger'> {
   readonly mail: Pick<NetworkServices['mail'], 'toUsers'>;
   readonly webPush: Pick<NetworkServices['webPush'], 'push'>;
 }
 
 /** Several measures are one message. */
-export async function tellPerson(
-  services: Tellers,
+export async function notifyUser(
+  services: NotificationServices,
   user: UserId,
-  told: Happened & { rule?: string; words?: string; post?: Evidence | undefined },
+  notice: Happened & { rule?: string; words?: string; post?: Evidence | undefined },
 ): Promise<void> {
-  const { kind, measures, rule, words } = told;
+  const { kind, measures, rule, words } = notice;
   if (kind === 'DECISION' && measures?.length === 0) return;
-  await tell(services, [user], 'standing', (t) => [
-    headlineOf(told, t),
+  await notify(services, [user], 'standing', (t) => [
+    headlineOf(notice, t),
     ...(rule ? [t('Rule: {rule}', { rule })] : []),
     ...(words ? [words] : []),
   ]);
 }
 
-export function tellReporters(services: Tellers, reporters: readonly UserId[], measures: readonly Measure[]): Promise<void> {
-  return tell(services, [...new Set(reporters)], 'standing', (t) => [t(outcomeSentences[outcomeOf(measures)])]);
+export function notifyReporters(services: NotificationServices, reporters: readonly UserId[], measures: readonly Measure[]): Promise<void> {
+  return notify(services, [...new Set(reporters)], 'standing', (t) => [t(outcomeSentences[outcomeOf(measures)])]);
 }
 
 /** Without names and texts: those are not for a locked screen. `except`: who has a part in it. */
-export async function tellStaff(
+export async function notifyStaff(
   services: NetworkServices,
   sentence: 'A report is waiting.' | 'An appeal is waiting.',
   except: readonly UserId[],
 ): Promise<void> {
   const staff = (await staffOf(services)).filter((id) => !except.includes(id));
-  await tell(services, staff, 'moderation', (t) => [t(sentence)]);
+  await notify(services, staff, 'moderation', (t) => [t(sentence)]);
 }
 
 type Paragraphs = (t: Translate) => [headline: string, ...more: string[]];
 
-async function tell({ mail, webPush, logger }: Tellers, users: readonly UserId[], path: string, paragraphs: Paragraphs): Promise<void> {
+async function notify(
+  { mail, webPush, logger }: NotificationServices,
+  users: readonly UserId[],
+  path: string,
+  paragraphs: Paragraphs,
+): Promise<void> {
   if (users.length === 0) return;
   const warn = (cause: unknown) => logger.warn({ error: String(cause) }, 'news of moderation could not be sent: the site shows them');
   await mail.toUsers(users, (t, site) => ({ subject: `${site}: ${paragraphs(t)[0]}`, text: paragraphs(t), path })).catch(warn);

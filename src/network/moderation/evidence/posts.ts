@@ -13,7 +13,7 @@ import { isDeleted } from '../reports/queries.ts';
 
 // What was reported comes from the log, so that deleting or changing it destroys nothing.
 
-export interface Sources {
+export interface EvidenceServices {
   readonly database: Session;
   readonly evidenceLog: Pick<EventLog, 'id' | 'commitAt'>;
 }
@@ -50,10 +50,10 @@ export interface Evidence {
   readonly inReplyTo: PostId | undefined;
 }
 
-const postsAboveMax = 3;
+const ancestorsMax = 3;
 
 /** This checks no permissions: `evidence-access.ts` decides what moderators may read. */
-export async function findEvidence(sources: Sources, id: PostId, cutoff: Cutoff = cutoffAt(null)): Promise<Evidence | undefined> {
+export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff: Cutoff = cutoffAt(null)): Promise<Evidence | undefined> {
   const [found] = await sources.database.query<
     Pick<Evidence, 'authorId' | 'handle' | 'deleted' | 'place' | 'deletedPlace'> & { reported: boolean }
   >({
@@ -88,14 +88,19 @@ export async function findEvidence(sources: Sources, id: PostId, cutoff: Cutoff 
 }
 
 /** Includes the pictures that edits added between the first report and the last. `versions`: the shown one and its predecessors. */
-async function picturesOf(sources: Sources, id: PostId, versions: readonly PostDetails[], { shown, history }: Cutoff): Promise<Picture[]> {
+async function picturesOf(
+  sources: EvidenceServices,
+  id: PostId,
+  versions: readonly PostDetails[],
+  { shown, history }: Cutoff,
+): Promise<Picture[]> {
   const later = history === null || history === shown ? [] : (await readVersions(sources, id, null, history)).slice(0, -versions.length);
   const all = [versions[0]!, ...later].flatMap(({ media = [] }) => media);
   return all.filter((picture, index) => all.findIndex((other) => other.id === picture.id) === index);
 }
 
 /** Only one that was reported, and nothing of what stands around it. */
-async function findReportedMessage(sources: Sources, id: PostId): Promise<Evidence | undefined> {
+async function findReportedMessage(sources: EvidenceServices, id: PostId): Promise<Evidence | undefined> {
   const [found] = await sources.database.query<Pick<Evidence, 'authorId' | 'handle' | 'deleted'> & { place: string; waits: boolean }>({
     text: `select sent.place, sender as "authorId", handle, not exists (select from ${live}.messages where id = $1) as deleted, closed_at is null as waits
       from ${live}.sent_messages sent join ${live}.users on users.id = sender join ${live}.reports on (user_id, post_id) = (sender, sent.id)
@@ -121,20 +126,20 @@ async function findReportedMessage(sources: Sources, id: PostId): Promise<Eviden
 }
 
 /** The nearest posts of the talk, the oldest first. One that is deleted or closed ends it: nobody reported that. */
-export async function readAbove(sources: Sources, post: Evidence, count = postsAboveMax): Promise<Evidence[]> {
+export async function readAncestors(sources: EvidenceServices, post: Evidence, count = ancestorsMax): Promise<Evidence[]> {
   const parent = count > 0 && (await findRelated(sources, post, post.inReplyTo));
-  return parent ? [...(await readAbove(sources, parent, count - 1)), parent] : [];
+  return parent ? [...(await readAncestors(sources, parent, count - 1)), parent] : [];
 }
 
 /** The post that `post` quotes or replies to, as it was at the time. Deleted and followers-only posts need a report of their own. */
-export async function findRelated(sources: Sources, post: Evidence, id: PostId | undefined): Promise<Evidence | undefined> {
+export async function findRelated(sources: EvidenceServices, post: Evidence, id: PostId | undefined): Promise<Evidence | undefined> {
   const related = id && (await findEvidence(sources, id, { shown: post.cutoff.shown, history: null }));
   return related && isPubliclyReadable(related) ? related : undefined;
 }
 
 export const isPubliclyReadable = ({ deleted, closed }: Evidence): boolean => !deleted && !closed;
 
-export async function eventAt({ evidenceLog: log }: Sources, place: string) {
+export async function eventAt({ evidenceLog: log }: EvidenceServices, place: string) {
   const position = positionOf(log.id, place);
   const commit = await log.commitAt(position);
   return commit && { ...commit.events[position.index]!, time: commit.time };

@@ -3,7 +3,7 @@ import { limits } from '../../../config/limits.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Picture } from '../../model/picture.ts';
 import { eventAt } from './posts.ts';
-import type { Sources } from './posts.ts';
+import type { EvidenceServices } from './posts.ts';
 
 export interface ReportedProfile {
   name: string;
@@ -14,7 +14,7 @@ export interface ReportedProfile {
 
 /** The distinct versions of a profile that open reports refer to, oldest first. */
 export async function readReportedProfiles(
-  sources: Sources,
+  sources: EvidenceServices,
   user: UserId,
   count: number = limits.pageSizeDefault,
 ): Promise<ReportedProfile[]> {
@@ -30,7 +30,7 @@ export async function readReportedProfiles(
 }
 
 /** `places`: of the registration and of the last change to each field, in ascending order. */
-async function profileFrom(sources: Sources, places: readonly string[]): Promise<ReportedProfile> {
+async function profileFrom(sources: EvidenceServices, places: readonly string[]): Promise<ReportedProfile> {
   let profile: ReportedProfile = { name: '', bio: '', avatar: null, header: null };
   for (const event of await Promise.all(places.map((place) => eventAt(sources, place)))) {
     if (event?.type === 'UserRegistered') profile.name = event.name;

@@ -26,7 +26,7 @@ export interface RecordEntry {
   readonly people: number | null;
   readonly appeal: 'OPEN' | 'GRANTED' | 'DECLINED' | null;
   /** A suspension from the command line that is over. */
-  readonly isBygone: boolean;
+  readonly isLifted: boolean;
 }
 
 const later = `from ${live}.mod_record later
@@ -56,11 +56,11 @@ function read(session: Session, where: string, values: readonly unknown[], count
 const isAdmission = `entry.kind in ('${admissionKinds.join("', '")}')`;
 
 /** SQL over `entry`: is whom it concerns told of it? Not of notes, nor of reports that came to nothing. */
-export const isTold = `(entry.kind not in ('NOTE', 'REPORT_CLOSED') and not ${isAdmission} and (entry.kind <> 'DECISION' or entry.measures <> '{}'))`;
+export const isShownToUser = `(entry.kind not in ('NOTE', 'REPORT_CLOSED') and not ${isAdmission} and (entry.kind <> 'DECISION' or entry.measures <> '{}'))`;
 
 /** Of themselves moderators read no more than others are told. */
 export async function readRecord(session: Session, viewer: UserId, after: string | null, count: number): Promise<RecordEntry[]> {
-  const where = `(users.id <> $1 or ${isTold} or ${isAdmission}) and ($2::bigint is null or entry.place < $2)`;
+  const where = `(users.id <> $1 or ${isShownToUser} or ${isAdmission}) and ($2::bigint is null or entry.place < $2)`;
   const entries = await read(session, where, [viewer, after], count);
   return entries.map((each) => (each.userId === viewer && each.by !== each.handle ? { ...each, by: null } : each));
 }
@@ -71,14 +71,14 @@ export function readHistory(session: Session, user: UserId): Promise<RecordEntry
 }
 
 /** Without the names of moderators. */
-export async function readTold(session: Session, user: UserId): Promise<RecordEntry[]> {
-  const entries = await read(session, `entry.user_id = $1 and ${isTold}`, [user], limits.pageSizeMax);
-  return entries.map((told) => ({ ...told, by: null }));
+export async function readNotices(session: Session, user: UserId): Promise<RecordEntry[]> {
+  const entries = await read(session, `entry.user_id = $1 and ${isShownToUser}`, [user], limits.pageSizeMax);
+  return entries.map((notice) => ({ ...notice, by: null }));
 }
 
-export async function readUnread(session: Session, user: UserId): Promise<RecordEntry[]> {
+export async function readUnreadNotices(session: Session, user: UserId): Promise<RecordEntry[]> {
   const isUnread = `kind <> 'APPEAL' and entry.place > coalesce((select place from starling.standing_marks where user_id = $1), 0)`;
-  const entries = await read(session, `entry.user_id = $1 and ${isTold} and ${isUnread}`, [user], limits.pageSizeMax);
+  const entries = await read(session, `entry.user_id = $1 and ${isShownToUser} and ${isUnread}`, [user], limits.pageSizeMax);
   return entries.map((unread) => ({ ...unread, by: null }));
 }
 
@@ -90,7 +90,7 @@ export async function findLastDecision(session: Session, user: UserId): Promise<
   return (await read(session, `entry.user_id = $1 and by_id is not null and kind = 'DECISION'`, [user], 1))[0];
 }
 
-export async function findAnswer(session: Session, user: UserId, id: DecisionId): Promise<RecordEntry | undefined> {
+export async function findAppealOutcome(session: Session, user: UserId, id: DecisionId): Promise<RecordEntry | undefined> {
   return (
     await read(session, `entry.user_id = $1 and decision_id = $2 and kind in ('APPEAL_GRANTED', 'APPEAL_DECLINED')`, [user, id], 1)
   )[0];

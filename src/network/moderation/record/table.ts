@@ -51,12 +51,12 @@ export const record = readModelTable({
   onAccountDeletion: 'by-feature',
 });
 
-function entry(kind: string, { user, time }: EventAbout, said?: Row) {
+function entry(kind: string, { user, time }: EventAbout, fields?: Row) {
   const nothing = { by_id: null, decision_id: null, post_id: null, report_id: null, measures: '', rule: '', words: '', until: null };
-  return { at: time, kind, user_id: user, people: null, ...nothing, ...said };
+  return { at: time, kind, user_id: user, people: null, ...nothing, ...fields };
 }
 
 /** Its events are the first of their commit. Further back they are the effect of something that has its own entry. */
-function fromCommandLine(kind: string, about: EventAbout, said?: Row) {
-  return about.place % limits.eventsPerCommitMax === 0 ? entry(kind, about, said) : [];
+function fromCommandLine(kind: string, about: EventAbout, fields?: Row) {
+  return about.place % limits.eventsPerCommitMax === 0 ? entry(kind, about, fields) : [];
 }

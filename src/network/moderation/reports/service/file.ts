@@ -10,7 +10,7 @@ import { asReported, parseMessageId } from '../../../messaging/direct-messages/e
 import { findSentMessage } from '../../../messaging/direct-messages/queries/messages.ts';
 import { readOpenReports } from '../open-reports.ts';
 import { findEvidence } from '../../evidence/posts.ts';
-import { tellStaff } from '../../decisions/notify.ts';
+import { notifyStaff } from '../../decisions/notify.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { payloadOf, refused } from '../../../model/payloads.ts';
 import type { Payload } from '../../../model/graphql/payload.ts';
@@ -40,7 +40,7 @@ export async function fileReport(context: Context, target: ReportTarget, reason:
   const [earlier] = await readOpenReports(services.database, { postId: null, ...subject }, 1);
   const result = await sendCommand(context, { type: 'MakeReport', reportId, ...subject, reason }, commandId);
   // All reports about one post form one case, so only the first notifies the staff.
-  if (result.accepted && !result.repeated && !earlier) await tellStaff(services, 'A report is waiting.', [viewerId, subject.userId]);
+  if (result.accepted && !result.repeated && !earlier) await notifyStaff(services, 'A report is waiting.', [viewerId, subject.userId]);
   return payloadOf(result, 'commandId');
 }
 
