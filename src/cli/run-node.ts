@@ -11,6 +11,7 @@ import { launchNode } from '../node/launch.ts';
 import { createJobs } from './control/jobs.ts';
 import { systemClock } from '../platform/clock.ts';
 import { exists } from '../platform/disk/exists.ts';
+import { eventTypes } from '../network/events.ts';
 
 /** A node in this process, with its data directory and control socket. */
 export interface OwnNode {
@@ -40,7 +41,7 @@ export async function runNode(config: Config, roles: readonly Role[], logger: Lo
       await detectStateLoss(database, log, logger);
       const { updateUpgradeExemption } = await import('../network/instance/rate-limits/upgrade.ts');
       const circumstances = { ratesAreSet: config.rates !== undefined, hasPictureStore: await exists(opened.inside('media/incoming')) };
-      await updateUpgradeExemption({ database, log, clock: systemClock }, circumstances).catch((error: unknown) =>
+      await updateUpgradeExemption({ database, log, eventTypes, clock: systemClock }, circumstances).catch((error: unknown) =>
         logger.warn({ error: String(error) }, 'could not check whether accounts predate rate limits: the next start tries again'),
       );
     },

@@ -39,6 +39,7 @@ import { startMail } from '../network/instance/mail/mail.ts';
 import { startPictures } from '../network/instance/media/pictures.ts';
 import { startSweeper } from '../network/instance/media/sweeper.ts';
 import { ThreadWatchers } from '../network/content/threads/watchers.ts';
+import { decider } from '../network/commands.ts';
 
 /** Where the build puts the pages of `web/`. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
@@ -55,7 +56,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   stack.push('dependency health', () => health.close());
   const dashboard = startDashboard(ports, stack);
   const mutedWords = new MutedWords(database, ports.clock);
-  const rates = startRateLimiter(ports, config);
+  const rates = startRateLimiter({ ...ports, decider }, config);
   stack.push('rates', () => rates.stop());
   const messageWatchers = new MessageWatchers(ports);
   stack.push('watchers of messages', () => messageWatchers.close());

@@ -14,11 +14,11 @@ test('a log predates rate limits if it has users and no newer events', async () 
   onTestFinished(() => log.close());
   async function predatesAfter(stream: StreamName, event: DomainEvent): Promise<boolean> {
     await log.append(stream, await log.head(stream), { time: 1, events: [event] });
-    return predatesRateLimits(log);
+    return predatesRateLimits(log, eventTypes);
   }
   const handle = 'ada' as Handle;
   const ada = userStreamOf(userIdOf(handle, log.namespace));
-  expect(await predatesRateLimits(log)).toBe(false);
+  expect(await predatesRateLimits(log, eventTypes)).toBe(false);
   expect(await predatesAfter('runs' as StreamName, { type: 'RunStarted', runId: 'first' as RunId, label: '' })).toBe(false);
   expect(await predatesAfter(ada, { type: 'UserRegistered', handle, name: 'Ada', passwordHash: '' })).toBe(true);
   expect(await predatesAfter(ada, { type: 'AccountLocked' })).toBe(false);

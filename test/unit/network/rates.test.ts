@@ -4,6 +4,7 @@ import { silentLogger } from '../../../src/platform/logger.ts';
 import { startRateLimiter } from '../../../src/network/instance/rate-limits/limiter.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
+import { decider } from '../../../src/network/commands.ts';
 
 const hourMs = 3_600_000;
 
@@ -12,7 +13,7 @@ function account(flags: Parameters<typeof readConfig>[0], address: string) {
   const clock = createManualClock();
   const transport = { publish: () => undefined, subscribe: async () => async () => undefined } as never;
   const { gate } = startRateLimiter(
-    { transport, space: 'test', clock, random: seededRandom(1), logger: silentLogger },
+    { decider, transport, space: 'test', clock, random: seededRandom(1), logger: silentLogger },
     readConfig(flags, {}),
   );
   const row = { createdAt: clock.now() };

@@ -8,6 +8,7 @@ import { isPostHistory } from '../posts/events.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostEdited } from './events.ts';
+import { chargesOfPost } from '../posts/charges.ts';
 
 // An actor knows no texts. So the gateway makes the new version of the last one, and the actor checks by its number that this was the last.
 
@@ -31,6 +32,7 @@ const rejections = ['post-not-found', 'post-empty', 'post-too-long', 'too-many-e
 
 const editPost: CommandEntry<EditPost, EditsState & PostsState & PollsState, (typeof rejections)[number]> = {
   type: 'EditPost',
+  rateLimit: { charges: ({ text, formerHandles }, author, namespace) => chargesOfPost({ text, formerHandles }, author, namespace) },
   format: 6,
   newerFormat: ({ details, history }) => (details.poll ?? history) && 7,
   parse(body) {

@@ -17,6 +17,7 @@ import type { LockState } from '../../graph/follow-requests/commands.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { fitIntoPost } from '../../model/picture.ts';
 import { isLongerThan } from '../../../text/text-length.ts';
+import { chargesOfPost, withoutBystanders } from './charges.ts';
 
 /** Characters of a language tag, which are 35 in the longest that BCP 47 asks programs to take. */
 const languageLengthMax = 35;
@@ -53,6 +54,7 @@ type Entry<Command extends { readonly type: string }> = CommandEntry<
 
 const createPost: Entry<CreatePost> = {
   type: 'CreatePost',
+  rateLimit: { charges: chargesOfPost, without: withoutBystanders },
   format: 3,
   newerFormat: ({ details, closed }) =>
     closed || !isOpen(details) ? 6 : details && (details.media || details.to || details.answers || details.quote || details.poll ? 6 : 4),
@@ -130,6 +132,7 @@ function decidePost(
 
 const deletePost: Entry<DeletePost> = {
   type: 'DeletePost',
+  rateLimit: 'unlimited',
   format: 3,
   newerFormat: formatOfOperators,
   parse(body) {

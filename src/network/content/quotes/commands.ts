@@ -14,6 +14,7 @@ type RevokeQuote = { readonly type: 'RevokeQuote'; readonly postId: PostId; read
 
 const revokeQuote: CommandEntry<RevokeQuote, QuotesState & PostsState, 'not-quoted'> = {
   type: 'RevokeQuote',
+  rateLimit: 'unlimited',
   format: 6,
   parse(body) {
     const [postId, quotedId] = [parsed(body['postId'], parsePostId), parsed(body['quotedId'], parsePostId)];

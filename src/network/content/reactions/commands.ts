@@ -40,7 +40,7 @@ export const reactionCommands = {
   commands: [
     reaction('LikePost', (about) => ({ type: 'PostLiked', ...about })),
     reaction('UnlikePost', (about) => ({ type: 'PostUnliked', ...about })),
-    reaction('Repost', (about) => ({ type: 'PostReposted', ...about })),
+    { ...reaction('Repost', (about) => ({ type: 'PostReposted', ...about })), rateLimit: 'posts' },
     reaction('UndoRepost', (about) => ({ type: 'RepostUndone', ...about })),
     reaction('BookmarkPost', ({ postId }) => ({ type: 'PostBookmarked', postId })),
     reaction('RemoveBookmark', ({ postId }) => ({ type: 'BookmarkRemoved', postId })),

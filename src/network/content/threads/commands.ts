@@ -15,6 +15,7 @@ type Entry<Command extends { readonly type: string }> = CommandEntry<Command, Po
 
 const changeAnswerRule: Entry<About<'ChangeAnswerRule'> & { readonly rule: AnswerRule }> = {
   type: 'ChangeAnswerRule',
+  rateLimit: 'own-counter',
   format: 6,
   parse(body) {
     const [postId, rule] = [parsed(body['postId'], parsePostId), parseAnswerRule(body['rule'])];
@@ -50,9 +51,9 @@ export const threadCommands = {
   rejections,
   commands: [
     changeAnswerRule,
-    recording('HideAnswer', 'AnswerHidden'),
+    { ...recording('HideAnswer', 'AnswerHidden'), rateLimit: 'own-counter' },
     recording('UnhideAnswer', 'AnswerUnhidden'),
-    recording('LeaveThread', 'ThreadLeft'),
+    { ...recording('LeaveThread', 'ThreadLeft'), rateLimit: 'own-counter' },
     recording('RejoinThread', 'ThreadRejoined'),
   ],
   changes: {},

@@ -94,6 +94,6 @@ const changes: Changes<BlocksState & FollowState> = {
 export const blockCommands = {
   initial: { blocked: undefined, muteEnds: null } as BlocksState,
   rejections,
-  commands: [blockUser, unblockUser, muteUser, unmuteUser],
+  commands: [{ ...blockUser, rateLimit: 'unlimited' }, unblockUser, { ...muteUser, rateLimit: 'own-counter' }, unmuteUser],
   changes,
 } as const;

@@ -53,6 +53,6 @@ const changes: Changes<MutedWordsState> = {
 export const wordMuteCommands = {
   initial: { mutedWords: null } as MutedWordsState,
   rejections,
-  commands: [muteWord, unmuteWord],
+  commands: [{ ...muteWord, rateLimit: 'own-counter' }, unmuteWord],
   changes,
 } as const;

@@ -34,6 +34,7 @@ type Entry<Command extends { readonly type: string }> = CommandEntry<Command, Fi
 
 const createFilter: Entry<CreateFilter> = {
   type: 'CreateFilter',
+  rateLimit: 'own-counter',
   format: 7,
   parse({ inputHash, ...body }) {
     const filter = parseFilter(body['filter']);
@@ -59,6 +60,7 @@ const createFilter: Entry<CreateFilter> = {
 
 const updateFilter: Entry<UpdateFilter> = {
   type: 'UpdateFilter',
+  rateLimit: 'own-counter',
   format: 7,
   parse({ filterId, inputHash, ...body }) {
     const settings = body['settings'] === null ? null : parseSettings(body['settings']);

@@ -9,6 +9,7 @@ export interface LockState {
 
 const changeLock: CommandEntry<{ readonly type: 'ChangeLock'; readonly locked: boolean }, LockState, never> = {
   type: 'ChangeLock',
+  rateLimit: 'own-counter',
   format: 6,
   parse: ({ locked }) => (typeof locked === 'boolean' ? { type: 'ChangeLock', locked } : undefined),
   fingerprintFields: ({ locked }) => [locked],
@@ -42,6 +43,10 @@ const changes: Changes<LockState> = {
 export const lockCommands = {
   initial: { locked: false } as LockState,
   rejections: [],
-  commands: [changeLock, aboutFollower('AcceptFollower', 'FollowerAccepted'), aboutFollower('RemoveFollower', 'FollowerRemoved')],
+  commands: [
+    changeLock,
+    aboutFollower('AcceptFollower', 'FollowerAccepted'),
+    { ...aboutFollower('RemoveFollower', 'FollowerRemoved'), rateLimit: 'own-counter' },
+  ],
   changes,
 } as const;

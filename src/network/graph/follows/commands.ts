@@ -26,6 +26,7 @@ type Entry<Command extends { readonly type: string }> = CommandEntry<
 
 const followUser: Entry<FollowUser> = {
   type: 'FollowUser',
+  rateLimit: 'follows',
   format: 3,
   parse(body) {
     const followeeId = parsed(body['followeeId'], parseUserId);
@@ -45,6 +46,7 @@ const followUser: Entry<FollowUser> = {
 
 const unfollowUser: Entry<UnfollowUser> = {
   type: 'UnfollowUser',
+  rateLimit: 'unlimited',
   format: 3,
   parse(body) {
     const followeeId = parsed(body['followeeId'], parseUserId);

@@ -50,6 +50,7 @@ type Entry<Command extends { readonly type: string }> = CommandEntry<Command, Ac
 
 const registerUser: Entry<RegisterUser> = {
   type: 'RegisterUser',
+  rateLimit: 'unlimited',
   format: 3,
   newerFormat: ({ identity }) => (identity === undefined ? undefined : 6),
   parse(body) {
@@ -74,6 +75,7 @@ const registerUser: Entry<RegisterUser> = {
 
 const updateProfile: Entry<UpdateProfile> = {
   type: 'UpdateProfile',
+  rateLimit: 'profile',
   format: 4,
   parse(body) {
     const name = body['name'] === undefined ? undefined : parsed(body['name'], storableText);
@@ -92,6 +94,7 @@ const updateProfile: Entry<UpdateProfile> = {
 
 const changeFaces: Entry<ChangeFaces> = {
   type: 'ChangeFaces',
+  rateLimit: 'profile',
   format: 6,
   parse(body) {
     const texts = updateProfile.parse(body);
@@ -114,6 +117,7 @@ export const parsePasswordHash = (text: string): string | undefined =>
 
 const changePassword: Entry<ChangePassword> = {
   type: 'ChangePassword',
+  rateLimit: 'unlimited',
   format: 4,
   newerFormat: (command) => (command.keptSession === undefined ? formatOfOperators(command) : 5),
   parse(body) {
@@ -130,6 +134,7 @@ const changePassword: Entry<ChangePassword> = {
 
 const endSessions: Entry<EndSessions> = {
   type: 'EndSessions',
+  rateLimit: 'unlimited',
   format: 5,
   parse: () => ({ type: 'EndSessions' }),
   fingerprintFields: () => [],
@@ -139,6 +144,7 @@ const endSessions: Entry<EndSessions> = {
 
 const deleteAccount: Entry<DeleteAccount> = {
   type: 'DeleteAccount',
+  rateLimit: 'unlimited',
   format: 5,
   parse: (body) => ({ type: 'DeleteAccount', ...parseOperated(body) }),
   fingerprintFields: () => [],

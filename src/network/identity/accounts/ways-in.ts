@@ -68,6 +68,7 @@ const makeRecoveryCode: WayEntry<MakeRecoveryCode> = {
 
 const recoverAccount: WayEntry<RecoverAccount> = {
   type: 'RecoverAccount',
+  rateLimit: 'unlimited',
   format: 6,
   parse(body) {
     const codeHash = parsed(body['codeHash'], parseDigest);
@@ -85,6 +86,7 @@ const recoverAccount: WayEntry<RecoverAccount> = {
 /** Takes an account back from a thief. It names what stays and is one commit, so that no way in can add another meanwhile. */
 const resetWaysIn: WayEntry<ResetWaysIn> = {
   type: 'ResetWaysIn',
+  rateLimit: 'unlimited',
   format: 6,
   parse(body) {
     const { kept, keepsIdentity } = body;

@@ -19,6 +19,7 @@ const linkIdentity: WayEntry<{ readonly type: 'LinkIdentity'; readonly identity:
 
 const unlinkIdentity: WayEntry<{ readonly type: 'UnlinkIdentity' }> = {
   type: 'UnlinkIdentity',
+  rateLimit: 'unlimited',
   format: 6,
   parse: () => ({ type: 'UnlinkIdentity' }),
   fingerprintFields: () => [],

@@ -30,6 +30,7 @@ export const addPasskey: WayEntry<{ readonly type: 'AddPasskey' } & Passkey, 'to
 
 const removePasskey: WayEntry<{ readonly type: 'RemovePasskey'; readonly keyId: string }> = {
   type: 'RemovePasskey',
+  rateLimit: 'unlimited',
   format: 6,
   parse(body) {
     const keyId = parsed(body['keyId'], parseDigest);

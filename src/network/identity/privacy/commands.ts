@@ -19,6 +19,7 @@ const chosenIn = (command: ChangePrivacy) =>
 /** No decision depends on these choices, so one that changes nothing is recorded too. */
 const changePrivacy: CommandEntry<ChangePrivacy, object, never> = {
   type: 'ChangePrivacy',
+  rateLimit: 'own-counter',
   format: 6,
   parse: changePrivacyOf,
   fingerprintFields: chosenIn,

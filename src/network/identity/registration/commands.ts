@@ -7,6 +7,7 @@ import type { Admission } from './events.ts';
 /** The gateway has checked that `by` is a staff member. */
 const recordAdmission: CommandEntry<{ readonly type: 'RecordAdmission' } & Admission, object, never> = {
   type: 'RecordAdmission',
+  rateLimit: 'unlimited',
   format: 7,
   parse({ kind, by, count, until }) {
     const fields = { kind, by: parsed(by, parseUserId), count, until };

@@ -1,10 +1,9 @@
 import { accept, reject } from '../../../actors/decider.ts';
 import type { CommandEntry } from '../../../actors/decider.ts';
 import type { Operated } from '../../model/operated.ts';
-import { isRateLimited } from './charges.ts';
 
-// Only its actor knows whether a command is a repeated one, or changes nothing. So the gateway does not refuse what is over a rate: it marks it, and the
-// actor refuses it if it would record something new.
+// Only the actor knows whether a command is a retry or changes nothing. The gateway therefore flags a command that exceeds a limit with
+// `overRate`, and the actor rejects it only if it would record something new.
 
 type Entry = CommandEntry<{ readonly type: string; readonly overRate?: true }, unknown, string>;
 
@@ -13,6 +12,7 @@ type SetRateLimitExemption = { readonly type: 'SetRateLimitExemption'; readonly 
 /** It is always recorded: the actor does not know whether an upgrade has exempted the account. */
 const setExemption: CommandEntry<SetRateLimitExemption, object, never> = {
   type: 'SetRateLimitExemption',
+  rateLimit: 'unlimited',
   format: 7,
   parse: ({ exempt }) => (typeof exempt === 'boolean' ? { type: 'SetRateLimitExemption', exempt, byOperator: true } : undefined),
   fingerprintFields: ({ exempt }) => [exempt],
@@ -22,9 +22,9 @@ const setExemption: CommandEntry<SetRateLimitExemption, object, never> = {
 
 export const rateCommands = { initial: {}, rejections: ['too-fast'], commands: [setExemption], changes: {} } as const;
 
-/** The same concern, whose commands heed the mark. */
+/** Makes the rate-limited commands of a concern respect `overRate`. */
 export function enforceRateLimits<Concern extends { readonly commands: readonly Entry[] }>(concern: Concern): Concern {
-  return { ...concern, commands: concern.commands.map((entry) => (isRateLimited(entry.type) ? enforcing(entry) : entry)) };
+  return { ...concern, commands: concern.commands.map((entry) => (entry.rateLimit === 'unlimited' ? entry : enforcing(entry))) };
 }
 
 function enforcing(entry: Entry): Entry {

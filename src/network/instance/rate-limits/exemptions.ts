@@ -1,7 +1,6 @@
 import type { Handle, UserId } from '../../../events/ids.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { readModelTable } from '../../model/table.ts';
-import { rowsOfUser } from '../../identity/accounts/table.ts';
 import { live } from '../../model/live-schema.ts';
 
 /** The operators' latest choice for an account. It overrides the exemption from an upgrade. */
@@ -10,7 +9,7 @@ export const rateLimitExemptions = readModelTable({
   columns: { user_id: 'uuid not null', place: 'bigint not null', exempt: 'boolean not null' },
   key: ['user_id'],
   addedBy: { RateLimitExemptionSet: ({ exempt }, { user }) => ({ user_id: user, exempt }) },
-  removedBy: { RateLimitExemptionSet: rowsOfUser },
+  removedBy: { RateLimitExemptionSet: (_, { user }) => ({ user_id: user }) },
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 

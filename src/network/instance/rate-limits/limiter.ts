@@ -1,21 +1,28 @@
-import type { Command } from '../../../actors/decider.ts';
+import type { Command, Decider } from '../../../actors/decider.ts';
+import { defaultRates } from '../../../config/rate-settings.ts';
+import type { RateName, RateSettings } from '../../../config/rate-settings.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { CommandGate, CommandResult, GatewayContext } from '../../../gateway/context.ts';
 import { apiError, hasCode } from '../../../gateway/errors.ts';
 import { alone } from '../../../gateway/siblings.ts';
 import type { Siblings } from '../../../gateway/siblings.ts';
-import { defaultRates } from '../../../config/rate-settings.ts';
-import type { RateName, RateSettings } from '../../../config/rate-settings.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
-import { chargeOf, chargesOf, isRateLimited, withoutBystanders } from './charges.ts';
+import { chargeOf } from './charges.ts';
 import type { Charge } from './charges.ts';
 import { isExempt } from './exemptions.ts';
+import { chargesOf, policyOf, withoutDropped } from './policy.ts';
 import { startReplication } from './replication.ts';
 import type { ReplicationPorts } from './replication.ts';
 import { Tally } from './tally.ts';
 
-// How much one account may do within an hour. Gateways count in memory, and read nothing before an account is over the rate of new ones. Imports and the
-// demo talk to the actors themselves, and are not counted.
+// Hourly rate limits per account. Gateways count in memory, and query the database only when an account exceeds the limit for new accounts.
+// Imports and the demo send commands directly, and are not counted.
+
+interface Ports extends ReplicationPorts {
+  /** Its entries declare how each command is charged. */
+  readonly decider: Decider;
+  readonly siblings?: Siblings;
+}
 
 interface Settings {
   readonly rates?: RateSettings | 'off' | undefined;
@@ -28,7 +35,7 @@ interface RateLimiter {
   stop(): Promise<void>;
 }
 
-/** What may allow more than every account may do. */
+/** The facts that can raise or waive an account's limits. */
 interface Allowances {
   readonly isNew: boolean;
   readonly exempt: boolean;
@@ -65,10 +72,10 @@ const refusals: Record<RateName, (max: number) => string> = {
 
 const loopback = /^(?:(?:::ffff:)?127\.|::1$)/;
 
-export function startRateLimiter(ports: ReplicationPorts & { readonly siblings?: Siblings }, { rates, publicUrl }: Settings): RateLimiter {
+export function startRateLimiter(ports: Ports, { rates, publicUrl }: Settings): RateLimiter {
   if (rates === 'off') return { limitUpload: (_, upload) => upload(), stop: async () => undefined };
   const { perHour, newDays } = rates ?? defaultRates;
-  // Who tries Starling out, or measures it, is no spammer. With a public address a proxy on this machine may speak for everybody.
+  // Local trials and benchmarks should not be limited. With a public URL, however, a local proxy may be forwarding everyone's requests.
   const exemptsLoopback = rates === undefined && publicUrl === undefined;
   const tally = new Tally(ports.clock);
   const { siblings = alone } = ports;
@@ -105,9 +112,12 @@ export function startRateLimiter(ports: ReplicationPorts & { readonly siblings?:
   }
 
   async function sendLimited(context: Context, command: Command, send: (command: Command) => Promise<CommandResult>) {
-    const charges = chargesOf(command, viewerOf(context), context.services.namespace);
+    const policy = policyOf(command, ports.decider);
+    if (policy === 'unlimited') return send(command);
+    const charges = chargesOf(policy, command, viewerOf(context), context.services.namespace);
     const { refusal, dropped } = await admit(context, charges);
-    if (refusal === undefined) return settle(except(dropped, charges), () => send(withoutBystanders(command, dropped)), isNewlyAccepted);
+    if (refusal === undefined)
+      return settle(except(dropped, charges), () => send(withoutDropped(policy, command, dropped)), isNewlyAccepted);
     const result = await send(Object.assign({ overRate: true }, command));
     if (result.accepted || result.rejection !== 'too-fast') return result;
     throw errorOf(refusal);
@@ -117,8 +127,7 @@ export function startRateLimiter(ports: ReplicationPorts & { readonly siblings?:
     viewerId !== null && !(exemptsLoopback && loopback.test(clientInfo.address));
 
   return {
-    gate: (context, command, send) =>
-      appliesTo(context) && isRateLimited(command.type) ? sendLimited(context as Context, command, send) : send(command),
+    gate: (context, command, send) => (appliesTo(context) ? sendLimited(context as Context, command, send) : send(command)),
     async limitUpload(context, upload) {
       if (!appliesTo(context)) return upload();
       const charges = [chargeOf('uploads', viewerOf(context))];
@@ -130,7 +139,7 @@ export function startRateLimiter(ports: ReplicationPorts & { readonly siblings?:
   };
 }
 
-/** Without a standing, the strictest limits apply and any excess is refused, so that the caller looks the standing up. */
+/** Without `allowances`, the strictest limits apply and any excess is refused, so that the caller loads them. */
 function count(tally: Tally, perHour: RateSettings['perHour'], { charges, allowances }: Bill): Verdict {
   const maxOf = ({ rate }: Charge) => perHour[rate][(allowances?.isNew ?? true) ? 1 : 0];
   const waitMs = (charge: Charge) => tally.waitMs(charge.key, charge.amount, maxOf(charge));

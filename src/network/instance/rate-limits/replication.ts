@@ -16,12 +16,17 @@ export interface ReplicationPorts {
 
 type Counted = readonly [key: string, amount: number];
 
+interface Replication {
+  publish(...counted: Counted): void;
+  stop(): Promise<void>;
+}
+
 const kind = { type: 'RatesReport', format: 1 };
 /** A busy gateway sends one report for what came within this time, or for so many counts. */
 const [gatherMs, countsMax] = [50, 1_000];
 
-/** Gateways tell each other what they have counted. A lost report lets somebody do a little more. */
-export function startReplication({ transport, space, clock, random, logger }: ReplicationPorts, tally: Tally) {
+/** Gateways publish their counts to each other. If a report is lost, an account can slightly exceed its limit. */
+export function startReplication({ transport, space, clock, random, logger }: ReplicationPorts, tally: Tally): Replication {
   const subject = `starling.${space}.rates`;
   const sender = newCommandId(random);
   const unsent: Counted[] = [];

@@ -1,11 +1,11 @@
-import type { Clock } from '../../../platform/clock.ts';
+import { limits } from '../../../config/limits.ts';
 import { generationOf } from '../../../events/codec.ts';
 import { LogUnavailable } from '../../../events/event-log.ts';
 import type { EventLog } from '../../../events/event-log.ts';
+import type { EventTypes } from '../../../events/event-types.ts';
 import { userOfStream } from '../../../events/ids.ts';
-import { limits } from '../../../config/limits.ts';
+import type { Clock } from '../../../platform/clock.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { eventTypes } from '../../events.ts';
 
 // Bots that were written before Starling had rate limits do not expect them. An upgrade from such a release therefore exempts the existing accounts until
 // the operator sets --rates. Data does not record which release wrote it, so the first start looks for traces of a later one and stores the result.
@@ -15,6 +15,7 @@ const firstGenerationWithRateLimits = 4;
 interface Ports {
   readonly database: Session;
   readonly log: EventLog;
+  readonly eventTypes: EventTypes;
   readonly clock: Clock;
 }
 
@@ -26,20 +27,20 @@ interface Circumstances {
 
 /** Call at every start, after the rows of a backup have been restored. */
 export async function updateUpgradeExemption(
-  { database, log, clock }: Ports,
+  { database, log, eventTypes, clock }: Ports,
   { ratesAreSet, hasPictureStore }: Circumstances,
 ): Promise<void> {
   if (ratesAreSet)
     await database.query({ text: 'update starling.rate_limit_upgrade set exempt_before = null where exempt_before is not null' });
   if ((await database.query({ text: 'select from starling.rate_limit_upgrade' })).length > 0) return;
-  const exempts = !ratesAreSet && !hasPictureStore && (await predatesRateLimits(log));
+  const exempts = !ratesAreSet && !hasPictureStore && (await predatesRateLimits(log, eventTypes));
   await database.query({
     text: 'insert into starling.rate_limit_upgrade values (true, $1) on conflict do nothing',
     values: [exempts ? Math.floor(clock.now()) : null],
   });
 }
 
-export async function predatesRateLimits(log: EventLog): Promise<boolean> {
+export async function predatesRateLimits(log: EventLog, eventTypes: EventTypes): Promise<boolean> {
   const tail = (await log.tail())?.position;
   if (tail === undefined) return false;
   const recent = { ...tail, commit: tail.commit - limits.upgradeScanCommits, index: 0 };

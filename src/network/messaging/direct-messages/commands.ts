@@ -1,12 +1,14 @@
 import { accept, isStorable, parsed, reject, storableText } from '../../../actors/decider.ts';
 import type { Changes, CommandEntry } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
+import { limits } from '../../../config/limits.ts';
 import { isTimedId, parseUserId } from '../../../events/ids.ts';
 import type { UserId } from '../../../events/ids.ts';
-import { limits } from '../../../config/limits.ts';
-import { isVisible } from '../../../text/visible-text.ts';
-import { fitIntoPost, isPicture } from '../../model/picture.ts';
 import { isLongerThan } from '../../../text/text-length.ts';
+import { isVisible } from '../../../text/visible-text.ts';
+import { chargeOf, directCharge } from '../../instance/rate-limits/charges.ts';
+import type { Charge } from '../../instance/rate-limits/charges.ts';
+import { fitIntoPost, isPicture } from '../../model/picture.ts';
 import { areMessageDetails, detailsOfMessage, parseMessageId } from './events.ts';
 import type { MessageDetails, MessageId, MessageSent } from './events.ts';
 
@@ -37,6 +39,7 @@ type Refusal = (typeof rejections)[number];
 
 const sendMessage: CommandEntry<SendMessage, MessagesState, Refusal> = {
   type: 'SendMessage',
+  rateLimit: { charges: chargesOfMessage },
   format: 6,
   newerFormat: (command) => detailsOfMessage(command) && 7,
   parse({ to, media = [], contentWarning, sensitive, inReplyTo, ...body }) {
@@ -69,6 +72,7 @@ const sendMessage: CommandEntry<SendMessage, MessagesState, Refusal> = {
 
 const deleteMessage: CommandEntry<DeleteMessage, MessagesState, Refusal> = {
   type: 'DeleteMessage',
+  rateLimit: 'unlimited',
   format: 6,
   parse(body) {
     const messageId = parsed(body['messageId'], parseMessageId);
@@ -110,6 +114,11 @@ const unlikeMessage: CommandEntry<UnlikeMessage, MessagesState, never> = {
 
 export function hasSent(state: MessagesState, id: string): boolean {
   return Boolean(state.messages?.has(id) || state.deletedMessages?.has(id));
+}
+
+function chargesOfMessage({ to, standing, silentRecipients = to }: SendMessage, sender: UserId): Charge[] {
+  const mentions = standing === 'answered' ? [] : [chargeOf('mentions', sender, to.length)];
+  return [chargeOf('messages', sender), ...mentions, ...silentRecipients.map((recipient) => directCharge(sender, recipient))];
 }
 
 function areStorable({ contentWarning = '', inReplyTo }: MessageDetails): boolean {

@@ -42,6 +42,7 @@ const common = { format: 6, conflictKey: () => undefined };
 const decide: Entry<'Decide', Decided & { seen: DecisionId | null }> = {
   ...common,
   type: 'Decide',
+  rateLimit: 'unlimited',
   newerFormat: ({ measures }) => (removesPictures(measures) ? 7 : undefined),
   parse: checked('Decide', {
     decisionId: isDecision,
@@ -98,6 +99,7 @@ const endMeasures: Entry<'EndMeasures', { decisionId: DecisionId }> = {
 const appeal: Entry<'Appeal', { decisionId: DecisionId; words: string }> = {
   ...common,
   type: 'Appeal',
+  rateLimit: 'unlimited',
   parse: checked('Appeal', { decisionId: isDecision, words: areWords }),
   fingerprintFields: ({ decisionId, words }) => [decisionId, words],
   decide: (command, { moderated }) =>
@@ -107,6 +109,7 @@ const appeal: Entry<'Appeal', { decisionId: DecisionId; words: string }> = {
 const answerAppeal: Entry<'AnswerAppeal', { decisionId: DecisionId; by: UserId; granted: boolean; words: string }> = {
   ...common,
   type: 'AnswerAppeal',
+  rateLimit: 'unlimited',
   parse: checked('AnswerAppeal', { decisionId: isDecision, by: isUser, granted: isBoolean, words: areWords }),
   fingerprintFields: ({ decisionId, by, granted, words }) => [decisionId, by, granted, words],
   decide(command, { standing, moderated }) {
@@ -127,6 +130,7 @@ function lift(decisionId: DecisionId, { limitedBy, suspendedBy }: Moderated): Us
 const makeNote: Entry<'MakeNote', { by: UserId; words: string }> = {
   ...common,
   type: 'MakeNote',
+  rateLimit: 'unlimited',
   parse: checked('MakeNote', { by: isUser, words: areWords }),
   fingerprintFields: ({ by, words }) => [by, words],
   decide: (command, state) => unlessDeleted(state, { ...command, type: 'NoteMade' }),
@@ -135,6 +139,7 @@ const makeNote: Entry<'MakeNote', { by: UserId; words: string }> = {
 const setRole: Entry<'SetRole', { by: UserId; moderator: boolean }> = {
   ...common,
   type: 'SetRole',
+  rateLimit: 'unlimited',
   parse: checked('SetRole', { by: isUser, moderator: isBoolean }),
   fingerprintFields: ({ by, moderator }) => [by, moderator],
   decide: ({ by, moderator }, state) =>
@@ -146,6 +151,7 @@ const setRole: Entry<'SetRole', { by: UserId; moderator: boolean }> = {
 const recordResetLink: Entry<'RecordResetLink', { by: UserId | null }> = {
   ...common,
   type: 'RecordResetLink',
+  rateLimit: 'unlimited',
   parse: checked('RecordResetLink', { by: (id) => id === null || isUser(id) }),
   fingerprintFields: ({ by }) => [by],
   decide: ({ by }, state) => unlessDeleted(state, { type: 'ResetLinkGiven', by }),
@@ -154,6 +160,7 @@ const recordResetLink: Entry<'RecordResetLink', { by: UserId | null }> = {
 const deleteSuspendedAccount: Entry<'DeleteSuspendedAccount', object> = {
   ...common,
   type: 'DeleteSuspendedAccount',
+  rateLimit: 'unlimited',
   parse: () => ({ type: 'DeleteSuspendedAccount' }),
   fingerprintFields: () => [],
   decide: (_, state) => unlessDeleted(state, { type: 'AccountDeleted' }),

@@ -27,6 +27,7 @@ export type CloseReport = { readonly type: 'CloseReport'; readonly reportId: Rep
 
 const makeReport: CommandEntry<MakeReport, object, never> = {
   type: 'MakeReport',
+  rateLimit: 'unlimited',
   format: 5,
   newerFormat: ({ versions }) => (versions === undefined ? undefined : 7),
   parse(body) {

@@ -1,0 +1,46 @@
+import { limits } from '../../../config/limits.ts';
+import { userIdOf } from '../../../events/ids.ts';
+import type { Handle, UserId } from '../../../events/ids.ts';
+import { entitiesOf } from '../../../text/entities.ts';
+import { bystanderCharge, chargeOf, directCharge } from '../../instance/rate-limits/charges.ts';
+import type { Charge } from '../../instance/rate-limits/charges.ts';
+import type { PostDetails } from './events.ts';
+
+interface ChargedPost {
+  readonly text: string;
+  readonly inReplyTo?: { readonly authorId?: UserId };
+  readonly details?: PostDetails;
+  /** For an edit: the mentions that have been charged already. */
+  readonly formerHandles?: readonly string[];
+}
+
+/** A post counts once, and once more for each user whom it notifies. */
+export function chargesOfPost({ text, inReplyTo, details, formerHandles = [] }: ChargedPost, author: UserId, namespace: string): Charge[] {
+  // A longer text is refused anyway.
+  const { handles } = entitiesOf(text.slice(0, limits.postBytesMax));
+  const addressed = new Set(handles.map((handle) => userIdOf(handle as Handle, namespace)));
+  for (const handle of formerHandles) addressed.delete(userIdOf(handle as Handle, namespace));
+  for (const other of [inReplyTo, details?.quote]) if (other?.authorId) addressed.add(other.authorId);
+  addressed.delete(author);
+  const participants = (details?.to ?? []).filter((other) => !addressed.has(other));
+  // A reply to one's own post is aimed at the other participants.
+  const participantCharge = inReplyTo?.authorId === author ? directCharge : bystanderCharge;
+  return [
+    chargeOf('posts', author),
+    ...(addressed.size > 0 ? [chargeOf('mentions', author, addressed.size)] : []),
+    ...[...addressed].map((other) => directCharge(author, other)),
+    ...participants.map((other) => participantCharge(author, other)),
+  ];
+}
+
+/** The same reply, without notifications for the recipients of the `dropped` charges. */
+export function withoutBystanders<Reply extends ChargedPost>(
+  reply: Reply,
+  dropped: readonly Charge[],
+): Omit<Reply, 'details'> & Pick<ChargedPost, 'details'> {
+  const { details: before, ...plain } = reply;
+  const { to = [], ...otherDetails } = before ?? {};
+  const kept = to.filter((user) => !dropped.some((charge) => charge.to === user));
+  const details = { ...otherDetails, ...(kept.length > 0 && { to: kept }) };
+  return { ...plain, ...(Object.keys(details).length > 0 && { details }) };
+}

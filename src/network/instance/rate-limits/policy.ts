@@ -1,0 +1,44 @@
+import { entryOf } from '../../../actors/decider.ts';
+import type { Command, Decider } from '../../../actors/decider.ts';
+import type { RateName } from '../../../config/rate-settings.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { chargeOf } from './charges.ts';
+import type { Charge } from './charges.ts';
+
+/**
+ * How a command counts against an account's hourly limits.
+ *
+ * - The name of a rate adds one to that rate's counter.
+ * - `own-counter` is for commands that protect a user but can be repeated endlessly, such as muting. Other activity cannot use up their allowance.
+ * - `unlimited` is for what users must always be able to do, and that has a limit of its own or undoes something limited. It is also for staff
+ *   commands, so that moderation keeps up with a flood of spam and nothing escapes the record.
+ */
+export type RateLimitPolicy<Limited> = RateName | 'own-counter' | 'unlimited' | ComputedCharges<Limited>;
+
+interface ComputedCharges<Limited> {
+  charges(command: Limited, user: UserId, namespace: string): Charge[];
+  /** Returns the command to send if some bystander charges were over the limit. */
+  without?(command: Limited, dropped: readonly Charge[]): Limited;
+}
+
+declare module '../../../actors/decider.ts' {
+  interface CommandEntry<Wish extends { readonly type: string }, State, No extends string> {
+    /** Defaults to `commands`. */
+    readonly rateLimit?: RateLimitPolicy<Wish>;
+  }
+}
+
+export function policyOf(command: Command, decider: Decider): RateLimitPolicy<Command> {
+  return entryOf(command, decider).rateLimit ?? 'commands';
+}
+
+export function chargesOf(policy: RateLimitPolicy<Command>, command: Command, user: UserId, namespace: string): Charge[] {
+  if (typeof policy === 'object') return policy.charges(command, user, namespace);
+  if (policy === 'unlimited') return [];
+  if (policy === 'own-counter') return [{ rate: 'commands', key: `${command.type} ${user}`, amount: 1 }];
+  return [chargeOf(policy, user)];
+}
+
+export function withoutDropped(policy: RateLimitPolicy<Command>, command: Command, dropped: readonly Charge[]): Command {
+  return dropped.length > 0 && typeof policy === 'object' && policy.without ? policy.without(command, dropped) : command;
+}
