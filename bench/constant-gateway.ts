@@ -1,5 +1,5 @@
 import type { NetworkServices } from '../src/network/model/context.ts';
-import type { LiveFeed } from '../src/network/feeds/timelines/pushes/live-feed.ts';
+import type { LiveFeed } from '../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import type { Dashboard } from '../src/network/reporting/dashboard/dashboard.ts';
 import type { Page } from '../src/projections/pages.ts';
 import type { PostRow } from '../src/network/model/rows.ts';

@@ -10,7 +10,7 @@ import {
   readHomeHandOver,
   readPublicHandOver,
   readUserHandOver,
-} from './feeds/timelines/hand-over.ts';
+} from './feeds/timelines/subscriptions/queries.ts';
 import { readHomeTimeline } from './feeds/timelines/home.ts';
 import { countNotifications, findNotifications, readNotifications } from './feeds/notifications/queries.ts';
 import { findMarks, findReposts } from './content/reactions/queries.ts';

@@ -10,7 +10,7 @@ import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import { createPostgresAttemptLimits } from '../../../src/gateway/attempts/attempt-limits-postgres.ts';
 import type { NetworkServices } from '../../../src/network/model/context.ts';
 import { createErrorMask } from '../../../src/gateway/error-mask.ts';
-import type { LiveFeed } from '../../../src/network/feeds/timelines/pushes/live-feed.ts';
+import type { LiveFeed } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import { createGateway } from '../../../src/gateway/http/server.ts';
 import { Dashboard } from '../../../src/network/reporting/dashboard/dashboard.ts';
 import { Operators } from '../../../src/gateway/operators.ts';

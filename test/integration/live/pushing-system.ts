@@ -16,7 +16,7 @@ import { createMemoryLog } from '../../../src/events/memory-log.ts';
 import type { Position } from '../../../src/events/position.ts';
 import type { NetworkServices } from '../../../src/network/model/context.ts';
 import { createErrorMask } from '../../../src/gateway/error-mask.ts';
-import { LiveFeed } from '../../../src/network/feeds/timelines/pushes/live-feed.ts';
+import { LiveFeed } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import { Operators } from '../../../src/gateway/operators.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { attachWebSocket } from '../../../src/gateway/websocket/websocket.ts';
@@ -36,7 +36,7 @@ import { eventTypes } from '../../../src/network/events.ts';
 import { networkApi } from '../../../src/api/graphql/api.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
 import { PushCounts, Throughput } from '../../../src/gateway/live/throughput.ts';
-import { Follower } from '../../../src/network/feeds/timelines/follower.ts';
+import { Follower } from '../../../src/network/feeds/timelines/log/subscriber.ts';
 
 export type PushingSystem = Awaited<ReturnType<typeof startPushingSystem>>;
 export type PushingGateway = Awaited<ReturnType<PushingSystem['startGateway']>>;

@@ -9,7 +9,7 @@ import { startTestPostgres } from '../../support/postgres.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startPushingSystem } from './pushing-system.ts';
 import type { PushingGateway, PushingSystem } from './pushing-system.ts';
-import { handOversMax } from '../../../src/network/feeds/timelines/pushes/hand-over.ts';
+import { handOversMax } from '../../../src/network/feeds/timelines/subscriptions/catch-up.ts';
 
 let system: PushingSystem;
 let gateway: PushingGateway;

@@ -11,7 +11,7 @@ import type { Connection, CursorKind } from '../../../src/gateway/connections.ts
 import { connectionOf } from '../../../src/gateway/connections.ts';
 import { postEdge } from '../../../src/network/model/edges.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
-import type { HandOver } from '../../../src/network/feeds/timelines/hand-over.ts';
+import type { HandOver } from '../../../src/network/feeds/timelines/subscriptions/queries.ts';
 import type { PostRow } from '../../../src/network/model/rows.ts';
 import type { ReadModel } from '../../../src/network/read-model.ts';
 import type { Page, PageRange } from '../../../src/projections/pages.ts';

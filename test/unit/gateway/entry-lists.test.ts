@@ -3,7 +3,7 @@ import type { Handle, LogId, UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { PostRow, UserRow } from '../../../src/network/model/rows.ts';
 import { Entry, rowOfNewPost } from '../../../src/network/feeds/timelines/entry.ts';
-import { unpacked } from '../../../src/network/feeds/timelines/memory/kept-entries.ts';
+import { unpacked } from '../../../src/network/feeds/timelines/memory/entry-store.ts';
 import { TimelineIndex, placeOf, placeOfEntry, skippedMax } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { memoryAfterCollection } from '../../support/heap.ts';

@@ -7,7 +7,7 @@ import { MutedWords } from '../../../src/network/graph/filters/muted-words.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import { Tally } from '../../../src/network/instance/rate-limits/tally.ts';
 import { Entry, rowOfNewPost } from '../../../src/network/feeds/timelines/entry.ts';
-import { unpacked } from '../../../src/network/feeds/timelines/memory/kept-entries.ts';
+import { unpacked } from '../../../src/network/feeds/timelines/memory/entry-store.ts';
 import { NumberSets } from '../../../src/network/feeds/timelines/memory/relations.ts';
 import { entriesPerOwnerMax, TimelineIndex } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
 import { homeIn } from '../../../src/network/feeds/timelines/pages.ts';

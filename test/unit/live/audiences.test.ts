@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
 import { LiveStream } from '../../../src/gateway/live/live-stream.ts';
-import type { PostStream } from '../../../src/network/feeds/timelines/pushes/live-feed.ts';
-import { Audiences } from '../../../src/network/feeds/timelines/pushes/who-gets-a-push.ts';
+import type { PostStream } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
+import { Audiences } from '../../../src/network/feeds/timelines/subscriptions/audiences.ts';
 import { userIdNumber } from './world.ts';
 
 const [ann, ben, cat, nobody] = [1, 2, 3, 4].map((number) => userIdNumber(number));

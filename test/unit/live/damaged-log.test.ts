@@ -4,7 +4,7 @@ import { systemClock } from '../../../src/platform/clock.ts';
 import { LogCorrupt } from '../../../src/events/event-log.ts';
 import type { EventLog } from '../../../src/events/event-log.ts';
 import { createMemoryLog } from '../../../src/events/memory-log.ts';
-import type { PostStream } from '../../../src/network/feeds/timelines/pushes/live-feed.ts';
+import type { PostStream } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import { Throughput } from '../../../src/gateway/live/throughput.ts';
 import type { ThroughputStream } from '../../../src/gateway/live/throughput.ts';
 import { LiveStream } from '../../../src/gateway/live/live-stream.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Departures, Remembered, renewalsPerSecond } from '../../../src/network/feeds/timelines/facts.ts';
+import { Departures, Remembered, renewalsPerSecond } from '../../../src/network/feeds/timelines/hydration/cache.ts';
 
 /** An account is deleted at 0, and its rows are gone at `endsAt`. Each fact is the time at which it was read. */
 function leaveUntil(endsAt: number) {

@@ -4,7 +4,7 @@ import { createMetrics } from '../../../src/platform/metrics.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { PostRow } from '../../../src/network/model/rows.ts';
 import { Entry, PushedPost } from '../../../src/network/feeds/timelines/entry.ts';
-import { takenBackBy } from '../../../src/network/feeds/timelines/pushes/who-gets-a-push.ts';
+import { takenBackBy } from '../../../src/network/feeds/timelines/subscriptions/audiences.ts';
 import { breathe, userIdNumber } from './world.ts';
 
 const user = userIdNumber(1);

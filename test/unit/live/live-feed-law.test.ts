@@ -3,7 +3,7 @@ import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { comparePositions } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
-import type { PostStream } from '../../../src/network/feeds/timelines/pushes/live-feed.ts';
+import type { PostStream } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { breathe, createWorld, userIdNumber } from './world.ts';
 import type { Happened, World } from './world.ts';

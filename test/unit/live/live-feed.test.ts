@@ -1,8 +1,8 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { comparePositions } from '../../../src/events/position.ts';
 import { LiveStream } from '../../../src/gateway/live/live-stream.ts';
-import { handOverEventsMax, handOversMax } from '../../../src/network/feeds/timelines/pushes/hand-over.ts';
-import type { PostStream } from '../../../src/network/feeds/timelines/pushes/live-feed.ts';
+import { handOverEventsMax, handOversMax } from '../../../src/network/feeds/timelines/subscriptions/catch-up.ts';
+import type { PostStream } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { breathe, createWorld, userIdNumber } from './world.ts';

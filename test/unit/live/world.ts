@@ -14,7 +14,7 @@ import { silentLogger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import type { CaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import { DatabaseUnavailable } from '../../../src/projections/postgres/database.ts';
-import type { GoneEntry, HandOver } from '../../../src/network/feeds/timelines/hand-over.ts';
+import type { GoneEntry, HandOver } from '../../../src/network/feeds/timelines/subscriptions/queries.ts';
 import type { PostRow } from '../../../src/network/model/rows.ts';
 import type { ReadModel } from '../../../src/network/read-model.ts';
 import { seededRandom } from '../../../src/platform/random.ts';

@@ -8,7 +8,7 @@ import { notificationOf } from '../entities/notification.ts';
 import { statusOf } from '../entities/status.ts';
 import { PushedPost } from '../../../network/feeds/timelines/entry.ts';
 import type { FeedItem } from '../../../network/model/live/feed-item.ts';
-import { Removal } from '../../../network/feeds/timelines/pushes/items.ts';
+import { Removal } from '../../../network/feeds/timelines/subscriptions/items.ts';
 import { newStatusOf } from './new-status.ts';
 
 // The pushes of GraphQL's subscriptions, as the events that apps know. Who gets what is decided there.

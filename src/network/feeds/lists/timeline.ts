@@ -7,7 +7,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { entryRows } from '../../model/rows.ts';
-import { afterCursor, idsOf, readHandOver } from '../timelines/hand-over.ts';
+import { afterCursor, idsOf, readHandOver } from '../timelines/subscriptions/queries.ts';
 import { entriesOfOwners, homeWith, viewerAndFollowees } from '../timelines/home.ts';
 import { defaultReplyPolicy } from './events.ts';
 import type { ListId, ReplyPolicy } from './events.ts';

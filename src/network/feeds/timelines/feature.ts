@@ -1,7 +1,7 @@
 import type { Feature } from '../../model/feature.ts';
-import { entries, endedRelations, accountChanges } from './changes-tables.ts';
+import { entries, endedRelations, accountChanges } from './tables.ts';
 import type { TimelinePages } from './pages.ts';
-import type { LiveFeed } from './pushes/live-feed.ts';
+import type { LiveFeed } from './subscriptions/live-feed.ts';
 
 export const timelinesFeature: Feature = {
   tables: [entries, endedRelations, accountChanges],

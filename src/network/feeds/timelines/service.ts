@@ -16,7 +16,7 @@ import { parseHashtag } from '../../../text/entities.ts';
 import type { Hashtag } from '../../../text/entities.ts';
 import { readHashtagTimeline } from './queries.ts';
 import { createPageLoader } from '../../model/page-loader.ts';
-import type { PostStream } from './pushes/live-feed.ts';
+import type { PostStream } from './subscriptions/live-feed.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 

@@ -1,8 +1,8 @@
-import { Follower } from './follower.ts';
-import type { FollowerPorts } from './follower.ts';
+import { Follower } from './log/subscriber.ts';
+import type { FollowerPorts } from './log/subscriber.ts';
 import { TimelinePages } from './pages.ts';
-import { LiveFeed } from './pushes/live-feed.ts';
-import type { LiveFeedPorts } from './pushes/live-feed.ts';
+import { LiveFeed } from './subscriptions/live-feed.ts';
+import type { LiveFeedPorts } from './subscriptions/live-feed.ts';
 
 /** Pages and pushes of one gateway, behind one follower of the log. */
 export function startTimelines(ports: FollowerPorts & LiveFeedPorts) {

@@ -8,7 +8,7 @@ import type { PostEdited } from '../../../content/edits/events.ts';
 import { Entry, changesOfProfile } from '../entry.ts';
 import { Chains, Figures, none } from '../../../../platform/collections/large-collections.ts';
 import type { PostId } from '../../../model/post-id.ts';
-import { KeptEntries } from './kept-entries.ts';
+import { KeptEntries } from './entry-store.ts';
 import { Relations } from './relations.ts';
 
 // What a gateway keeps in memory: the newest entries of all (`EntryLists`), and how users stand to each other (`Relations`).

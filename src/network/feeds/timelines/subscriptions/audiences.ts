@@ -14,7 +14,7 @@ import { changesMutedWords } from '../../../graph/filters/events.ts';
 import { changesTags, keyOfTag } from '../../../graph/followed-tags/events.ts';
 import { publicTagsOf } from '../../../content/posts/events.ts';
 import type { ListId, ReplyPolicy } from '../../lists/events.ts';
-import type { Happened } from '../follower.ts';
+import type { Happened } from '../log/subscriber.ts';
 import { SetsByKey } from '../../../../platform/collections/large-collections.ts';
 import { NotificationEntry, Removal, Reset } from './items.ts';
 import { entitiesOf } from '../../../../text/entities.ts';

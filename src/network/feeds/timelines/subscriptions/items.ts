@@ -4,7 +4,7 @@ import { placeOf, positionOf } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { formatCursor } from '../../../../gateway/connections.ts';
 import { notificationEdge } from '../../notifications/queries.ts';
-import type { GoneEntry } from '../hand-over.ts';
+import type { GoneEntry } from './queries.ts';
 import type { NotificationRow } from '../../notifications/queries.ts';
 import { OnceEdge } from '../../../model/edges.ts';
 import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';

@@ -1,12 +1,12 @@
-import type { LogId, UserId } from '../../../events/ids.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
-import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
-import type { Marks } from '../../model/viewer-state.ts';
-import { postColumns, postCountColumns, postCounts, postRow, userColumns, userRow } from '../../model/rows.ts';
-import type { PostColumns, PostCountColumns, PostCounts, UserColumns, UserRow } from '../../model/rows.ts';
-import type { KnownPost } from '../../model/hydration.ts';
+import type { LogId, UserId } from '../../../../events/ids.ts';
+import { plainArray } from '../../../../projections/postgres/database.ts';
+import type { Session } from '../../../../projections/postgres/database.ts';
+import { live } from '../../../model/live-schema.ts';
+import type { PostId } from '../../../model/post-id.ts';
+import type { Marks } from '../../../model/viewer-state.ts';
+import { postColumns, postCountColumns, postCounts, postRow, userColumns, userRow } from '../../../model/rows.ts';
+import type { PostColumns, PostCountColumns, PostCounts, UserColumns, UserRow } from '../../../model/rows.ts';
+import type { KnownPost } from '../../../model/hydration.ts';
 
 // For each column that is read here, `IndexedHydrationCache.take` must know the events that change it.
 

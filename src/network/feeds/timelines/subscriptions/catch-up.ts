@@ -8,15 +8,15 @@ import { apiError } from '../../../../gateway/errors.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { comparePositions, placeOf } from '../../../../events/position.ts';
-import type { HandOver } from '../hand-over.ts';
+import type { HandOver } from './queries.ts';
 import type { PostRow } from '../../../model/rows.ts';
 import type { ReadModel } from '../../../read-model.ts';
 import { Entry, PushedPost } from '../entry.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { NotificationEntry, Reset, removalsOf } from './items.ts';
-import { Audiences, stillShows, takenBackBy } from './who-gets-a-push.ts';
+import { Audiences, stillShows, takenBackBy } from './audiences.ts';
 import { otherUserOf } from '../../../model/live/account-events.ts';
-import type { AudienceView, DeliveryEvent, Timeline } from './who-gets-a-push.ts';
+import type { AudienceView, DeliveryEvent, Timeline } from './audiences.ts';
 
 // Brings a new subscriber from its cursor into the running feed, without a gap and without a repeat.
 //

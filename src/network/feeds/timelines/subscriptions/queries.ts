@@ -1,16 +1,16 @@
-import type { LogId, UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../model/post-id.ts';
-import { placeText, positionOf, positionOrNull } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
-import { hiddenFrom, isInHidden, isBlocked } from '../../visibility/accounts-sql.ts';
-import { homeEntries, homeWith } from './home.ts';
-import { entryRows } from '../../model/rows.ts';
-import type { EntryColumns, PostRow } from '../../model/rows.ts';
-import { live } from '../../model/live-schema.ts';
-import { isMeantFor, maySee } from '../../visibility/sql.ts';
-import { isListedFor } from './queries.ts';
+import type { LogId, UserId } from '../../../../events/ids.ts';
+import type { PostId } from '../../../model/post-id.ts';
+import { placeText, positionOf, positionOrNull } from '../../../../events/position.ts';
+import type { Position } from '../../../../events/position.ts';
+import { plainArray } from '../../../../projections/postgres/database.ts';
+import type { Session } from '../../../../projections/postgres/database.ts';
+import { hiddenFrom, isInHidden, isBlocked } from '../../../visibility/accounts-sql.ts';
+import { homeEntries, homeWith } from '../home.ts';
+import { entryRows } from '../../../model/rows.ts';
+import type { EntryColumns, PostRow } from '../../../model/rows.ts';
+import { live } from '../../../model/live-schema.ts';
+import { isMeantFor, maySee } from '../../../visibility/sql.ts';
+import { isListedFor } from '../queries.ts';
 
 /** A post or a repost that stands in timelines no more. */
 export interface GoneEntry {
