@@ -4,7 +4,8 @@ import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { PostRow, UserRow } from '../../../src/network/model/rows.ts';
 import { Entry, rowOfNewPost } from '../../../src/network/feeds/timelines/entry.ts';
 import { unpacked } from '../../../src/network/feeds/timelines/memory/entry-store.ts';
-import { TimelineIndex, placeOf, placeOfEntry, skippedMax } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
+import { TimelineIndex } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
+import { placeOf, placeOfEntry, skippedMax } from '../../../src/network/feeds/timelines/memory/entry-lists.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { memoryAfterCollection } from '../../support/heap.ts';
 

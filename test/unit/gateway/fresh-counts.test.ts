@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { PostRow } from '../../../src/network/model/rows.ts';
 import type { Entry } from '../../../src/network/feeds/timelines/entry.ts';
-import { FreshCounts } from '../../../src/network/feeds/timelines/pages.ts';
+import { FreshCounts } from '../../../src/network/feeds/timelines/hydration/fresh-counts.ts';
 
 const entryOf = (postId: string) =>
   ({ postId, row: { id: postId, text: `text of ${postId}`, author: { name: 'Ann' } } }) as unknown as Entry;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Remembered } from '../../../src/network/feeds/timelines/hydration/cache.ts';
+import { Remembered } from '../../../src/network/feeds/timelines/hydration/row-cache.ts';
 
 const oneRound = { round: 0, mayRenew: () => true };
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { Departures, Remembered, renewalsPerSecond } from '../../../src/network/feeds/timelines/hydration/cache.ts';
+import { Departures, renewalsPerSecond } from '../../../src/network/feeds/timelines/hydration/deletions.ts';
+import { Remembered } from '../../../src/network/feeds/timelines/hydration/row-cache.ts';
 
 /** An account is deleted at 0, and its rows are gone at `endsAt`. Each fact is the time at which it was read. */
 function leaveUntil(endsAt: number) {

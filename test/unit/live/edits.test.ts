@@ -3,8 +3,9 @@ import { PostWatchers } from '../../../src/network/content/edits/watchers.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { PostRow } from '../../../src/network/model/rows.ts';
-import { Entry, PushedPost } from '../../../src/network/feeds/timelines/entry.ts';
-import { takenBackBy } from '../../../src/network/feeds/timelines/subscriptions/audiences.ts';
+import { Entry } from '../../../src/network/feeds/timelines/entry.ts';
+import { PushedPost } from '../../../src/network/feeds/timelines/subscriptions/post-item.ts';
+import { takenBackBy } from '../../../src/network/feeds/timelines/subscriptions/invalidations.ts';
 import { breathe, userIdNumber } from './world.ts';
 
 const user = userIdNumber(1);

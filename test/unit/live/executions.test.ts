@@ -6,7 +6,8 @@ import { Executions } from '../../../src/gateway/websocket/operations.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { postRow, userIdNumber } from './world.ts';
 import { networkApi } from '../../../src/api/graphql/api.ts';
-import { Entry, PushedPost } from '../../../src/network/feeds/timelines/entry.ts';
+import { Entry } from '../../../src/network/feeds/timelines/entry.ts';
+import { PushedPost } from '../../../src/network/feeds/timelines/subscriptions/post-item.ts';
 
 const schema = createSchema(networkApi);
 const [ann, ben] = [userIdNumber(1), userIdNumber(2)];

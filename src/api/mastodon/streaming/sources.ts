@@ -6,7 +6,7 @@ import { waitForPosition } from '../../../network/model/read-your-writes.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { notificationOf } from '../entities/notification.ts';
 import { statusOf } from '../entities/status.ts';
-import { PushedPost } from '../../../network/feeds/timelines/entry.ts';
+import { PushedPost } from '../../../network/feeds/timelines/subscriptions/post-item.ts';
 import type { FeedItem } from '../../../network/model/live/feed-item.ts';
 import { Removal } from '../../../network/feeds/timelines/subscriptions/items.ts';
 import { newStatusOf } from './new-status.ts';

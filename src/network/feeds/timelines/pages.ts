@@ -1,146 +1,27 @@
-import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import { comparePositions, positionOrNull } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { connectionOf } from '../../../gateway/connections.ts';
 import type { Connection } from '../../../gateway/connections.ts';
-import type { CountsOfPost, PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/rows.ts';
 import type { HandOver } from './subscriptions/queries.ts';
 import type { ProfileFilter } from './queries.ts';
 import type { ReadModel } from '../../read-model.ts';
 import type { PageRange } from '../../../projections/pages.ts';
-import { comesByTag, isInAudience, showsInHome, showsInPublic, showsOnProfile, withCounts } from './entry.ts';
 import { postEdge } from '../../model/edges.ts';
-import type { Entry, Viewpoint } from './entry.ts';
+import type { Entry } from './entry.ts';
 import { IndexedHydrationCache } from './hydration/cache.ts';
-import type { FollowedIndex, FollowerPorts } from './log/subscriber.ts';
-import { everybody, placeOf, placeOfEntry } from './memory/timeline-index.ts';
-import type { EntryLists, Shows, TimelineIndex } from './memory/timeline-index.ts';
+import type { FollowedIndex } from './log/index-updater.ts';
+import type { FollowerPorts } from './log/ports.ts';
+import type { TimelineIndex } from './memory/timeline-index.ts';
 import { findCheckpoint } from '../../../projections/runner/checkpoints.ts';
 import type { Checkpoint } from '../../../projections/runner/checkpoints.ts';
 import { live } from '../../model/live-schema.ts';
 import type { CacheConsumer, Hydration } from '../../model/hydration.ts';
-
-// The way of a page of a home, a profile or the public timeline:
-//
-// 1. Who: how the viewer stands to others (`viewOf`).
-// 2. Which rows: the newest entries of some owners, merged (`homeIn`, `profileIn`, `publicIn`).
-// 3. Rules: nobody who is away, and only what the viewer may see, as with pushes.
-// 4. Shape: edges that all viewers share, with the counts of now if they are asked for (`TimelinePages`).
-//
-// Where memory is behind or has dropped entries of the page, it gives undefined, and PostgreSQL answers.
-
-/** `own`: with what the viewer wrote and reposted. */
-export function homeIn(index: TimelineIndex, viewer: UserId, own: boolean, range: IndexedRange): IndexedPage | undefined {
-  const view = viewOf(index, viewer);
-  const shows = (entry: Entry) => isThere(index, entry, view) && showsInHome(entry, view, index.namespace);
-  const page = mergePage(index.entries, ownersOfHome(index, viewer, own), shows, range);
-  const tags = index.relations.tags.get(viewer);
-  if (page === undefined || tags.size === 0) return page;
-  const isAdded = (entry: Entry) =>
-    comesByTag(entry, tags, view, index.namespace) && isThere(index, entry, signedOut) && !(view.owners.has(entry.ownerId) && shows(entry));
-  return withPublicPosts(page, index, isAdded, range);
-}
-
-function withPublicPosts(page: IndexedPage, index: TimelineIndex, shows: Shows, range: IndexedRange): IndexedPage | undefined {
-  // What is older than a full page cannot come into it.
-  const before = page.hasNextPage ? page.entries.at(-1)?.position : undefined;
-  const added = mergePage(index.publicEntries, Int32Array.of(everybody), shows, { ...range, ...(before && { before }) });
-  if (added === undefined) return undefined;
-  const entries = [...page.entries, ...added.entries].toSorted((a, b) => placeOfEntry(b) - placeOfEntry(a));
-  return {
-    entries: entries.slice(0, range.count),
-    hasNextPage: page.hasNextPage || added.hasNextPage || entries.length > range.count,
-    hasPreviousPage: page.hasPreviousPage || added.hasPreviousPage,
-  };
-}
-
-export function profileIn(
-  index: TimelineIndex,
-  viewer: UserId | null,
-  user: UserId,
-  { replies, reposts }: ProfileFilter,
-  range: IndexedRange,
-): IndexedPage | undefined {
-  const view = viewOf(index, viewer);
-  const isWanted = ({ row, repost }: Entry) =>
-    repost === null ? replies === true || row.inReplyTo === null || (replies === 'to-self' && row.parentAuthorId === user) : reposts;
-  const shows = (entry: Entry) =>
-    isThere(index, entry, view) &&
-    isWanted(entry) &&
-    isInAudience(entry, viewer, view.owners, index.namespace) &&
-    showsOnProfile([user, entry.row.author.id], view);
-  // A handle that was registered after the post is no mention, and only the read model knows that.
-  let isUnsure = false;
-  const showsSurely = (entry: Entry) => {
-    if (!shows(entry)) return false;
-    if (entry.row.closed && !view.owners.has(user) && entry.row.parentAuthorId !== viewer) isUnsure = true;
-    return true;
-  };
-  const page = mergePage(index.entries, Int32Array.of(index.relations.numberOf(user)), showsSurely, range);
-  const mayReachHistory =
-    index.authorsWithHistory.has(user) && (range.after !== undefined || range.before !== undefined || !page?.hasNextPage);
-  return isUnsure || mayReachHistory ? undefined : page;
-}
-
-export function publicIn(index: TimelineIndex, viewer: UserId | null, range: IndexedRange): IndexedPage | undefined {
-  const view = viewOf(index, viewer);
-  const shows = (entry: Entry) => isThere(index, entry, signedOut) && showsInPublic(entry, null, view, index.namespace);
-  return mergePage(index.publicEntries, Int32Array.of(everybody), shows, range);
-}
-
-const nobody: ReadonlySet<never> = new Set();
-const signedOut: Viewpoint = { viewerId: null, owners: nobody, blocked: nobody, blockedBy: nobody, muted: nobody };
-
-function viewOf({ relations }: TimelineIndex, viewerId: UserId | null): Viewpoint {
-  if (viewerId === null) return signedOut;
-  return {
-    viewerId,
-    owners: { has: (other) => other === viewerId || relations.follows(viewerId, other) },
-    blocked: relations.blocked.get(viewerId),
-    blockedBy: relations.blockedBy.get(viewerId),
-    muted: relations.muted.get(viewerId),
-  };
-}
-
-function ownersOfHome({ relations }: TimelineIndex, viewer: UserId, own: boolean): Int32Array {
-  const followees = relations.followees(viewer);
-  if (!own) return followees;
-  const owners = new Int32Array(followees.length + 1);
-  owners.set(followees, 1);
-  owners[0] = relations.numberOf(viewer);
-  return owners;
-}
-
-/** A limited account is there for its followers alone, and in no public list. */
-function isThere({ relations }: TimelineIndex, { ownerId, row }: Entry, { owners }: Viewpoint): boolean {
-  if (relations.limited.size > 0 && relations.limited.has(row.author.id) && !owners.has(row.author.id)) return false;
-  return !relations.isInactive(ownerId) && !relations.isInactive(row.author.id);
-}
-
-/** Entries of a page, the newest first. */
-export interface IndexedPage {
-  readonly entries: readonly Entry[];
-  readonly hasNextPage: boolean;
-  readonly hasPreviousPage: boolean;
-}
-
-type IndexedRange = Omit<PageRange, 'take'>;
-
-/** What some owners have, as one timeline. Undefined if dropped entries would be part of it, or if it lies too far back. */
-function mergePage(lists: EntryLists, owners: Int32Array, shows: Shows, { count, after, before }: IndexedRange): IndexedPage | undefined {
-  const below = after === undefined ? Infinity : placeOf(after);
-  const end = before === undefined ? -1 : placeOf(before);
-  const entries = lists.newestOf(owners, shows, { below, end, count: count + 1 });
-  if (entries === undefined) return undefined;
-  const oldest = entries.length > count ? placeOfEntry(entries.at(-1)!) : end;
-  if (lists.lacksAnyAfter(oldest, owners)) return undefined;
-  return {
-    entries: entries.slice(0, count),
-    hasNextPage: entries.length > count,
-    hasPreviousPage: after !== undefined && lists.newestOf(owners, shows, { below: Infinity, end: below - 1, count: 1 })?.length === 1,
-  };
-}
+import { SharedRead } from './shared-read.ts';
+import { FreshCounts } from './hydration/fresh-counts.ts';
+import { homeIn, profileIn, publicIn } from './memory/pages.ts';
+import type { IndexedPage } from './memory/pages.ts';
 
 /**
  * The index is mostly a few milliseconds behind the read model, and more on a busy gateway. Pages wait long for it: those from PostgreSQL cost several
@@ -331,64 +212,5 @@ export class TimelinePages implements Hydration {
     const standing = index.relations.standingOf(viewer);
     const rows = await this.#counts.rowsOf(found.entries);
     return rows && { position, ...standing, entries: rows.toReversed() };
-  }
-}
-
-/** The counts of posts where there are no facts: read in one statement for all pages that ask at the same time. */
-export class FreshCounts {
-  readonly #read: SharedRead<ReadonlyMap<PostId, CountsOfPost>>;
-  /** Whose counts the next statement reads. */
-  #wanted = new Set<PostId>();
-
-  constructor({ countsOfPosts }: Pick<ReadModel, 'countsOfPosts'>) {
-    this.#read = new SharedRead(() => {
-      const posts = [...this.#wanted];
-      this.#wanted = new Set();
-      return countsOfPosts(posts);
-    });
-  }
-
-  /** The posts of entries as they are now. Undefined if one of them is gone. */
-  async rowsOf(entries: readonly Entry[]): Promise<readonly PostRow[] | undefined> {
-    if (entries.length === 0) return [];
-    for (const { postId } of entries) this.#wanted.add(postId);
-    const counts = await this.#read.ask();
-    const rows: PostRow[] = [];
-    for (const { postId, row } of entries) {
-      const found = counts.get(postId);
-      if (found === undefined) return undefined;
-      rows.push(withCounts(row, found));
-    }
-    return rows;
-  }
-}
-
-/** Answers many who ask at the same time with one read. It begins after all of them have asked, so that none gets an old answer. */
-class SharedRead<Answer> {
-  readonly #read: () => Promise<Answer>;
-  #running: Promise<Answer> | undefined;
-  #next: Promise<Answer> | undefined;
-
-  constructor(read: () => Promise<Answer>) {
-    this.#read = read;
-  }
-
-  ask(): Promise<Answer> {
-    if (this.#running === undefined) return this.#begin();
-    return (this.#next ??= this.#running.then(
-      () => this.#begin(),
-      () => this.#begin(),
-    ));
-  }
-
-  #begin(): Promise<Answer> {
-    this.#next = undefined;
-    const running = this.#read();
-    this.#running = running;
-    const end = () => {
-      if (this.#running === running) this.#running = undefined;
-    };
-    running.then(end, end);
-    return running;
   }
 }

@@ -1,5 +1,5 @@
 import { Follower } from './log/subscriber.ts';
-import type { FollowerPorts } from './log/subscriber.ts';
+import type { FollowerPorts } from './log/ports.ts';
 import { TimelinePages } from './pages.ts';
 import { LiveFeed } from './subscriptions/live-feed.ts';
 import type { LiveFeedPorts } from './subscriptions/live-feed.ts';

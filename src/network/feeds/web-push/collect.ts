@@ -11,7 +11,7 @@ import { concernedInApps } from '../../../api/mastodon/push/concerned.ts';
 import type { AppPushPorts } from '../../../api/mastodon/push/concerned.ts';
 import { timeOfMessage } from '../../messaging/direct-messages/events.ts';
 import { timeOfPost } from '../../model/post-id.ts';
-import { addresseesOf } from '../timelines/subscriptions/audiences.ts';
+import { addresseesOf } from '../timelines/subscriptions/delivery-event.ts';
 import { pushLifeSeconds } from './queue.ts';
 
 interface Ports extends AppPushPorts {

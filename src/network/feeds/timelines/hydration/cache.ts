@@ -1,5 +1,3 @@
-import DataLoader from 'dataloader';
-import { LRUCache } from 'lru-cache';
 import type { Clock } from '../../../../platform/clock.ts';
 import type { DomainEvent, EventType } from '../../../../events/event-types.ts';
 import type { LogId, UserId } from '../../../../events/ids.ts';
@@ -13,23 +11,16 @@ import type { PostId } from '../../../model/post-id.ts';
 import type { QuoteState } from '../../../content/quotes/queries.ts';
 import { countedRow } from '../../../model/rows.ts';
 import type { PostCounts, PostRow, UserRow } from '../../../model/rows.ts';
-import { sharedByRequests } from '../../../model/shared-statement.ts';
 import { rowOfNewPost } from '../entry.ts';
 import { isAnybodyLeaving, readCounts, readNewestMarks, readPeople, readPosts } from './queries.ts';
 import type { KnownPerson, NewestMarks } from './queries.ts';
 import type { KnownPost, HydrationCache } from '../../../model/hydration.ts';
-import { placeOf } from '../memory/timeline-index.ts';
+import { placeOf } from '../memory/entry-lists.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
 import { when } from '../../../../platform/maybe-promise.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
-
-// What a page shows around its entries: counts, marks, people, and the posts that are answered or quoted. Each fact is read from PostgreSQL once, and
-// forgotten when the follower of the log brings an event that changes it. Only a new post brings its own. None is about a viewer and a post together,
-// so a page that somebody sees for the first time needs no statement either.
-// Who may see what is decided for each request; a test holds these rules against those in SQL.
-
-/** Room for each of the four kinds. What was not asked for longest goes first. */
-const kindBytesMax = 12 * 1024 ** 2;
+import { Departures } from './deletions.ts';
+import { Remembered } from './row-cache.ts';
 
 const noCounts: PostCounts = { replyCount: 0, repostCount: 0, likeCount: 0 };
 
@@ -230,60 +221,6 @@ export class IndexedHydrationCache implements HydrationCache {
   }
 }
 
-/** For `shortMs` each request looks whether the rows are gone, and later only so often. */
-const departure = { shortMs: 1_000, lookEveryMs: 200, roundMs: 30_000 };
-
-/** More than a quiet gateway is asked for, and a few per cent of the work of a busy one. */
-export const renewalsPerSecond = 1_000;
-
-/**
- * The rows of a deleted account go without events, and for somebody famous that takes minutes. So a new round begins with the deletion, now and then,
- * and when the rows are gone. Facts of earlier rounds are read again, but only so many in a second: all at once would overload a busy gateway.
- * No fact shows the account itself meanwhile, since the index knows that it is away.
- */
-export class Departures {
-  round = 0;
-  readonly #clock: Pick<Clock, 'monotonicMs'>;
-  readonly #isLeaving: DataLoader<true, boolean>;
-  /** Undefined while nobody leaves. */
-  #times: { readonly begun: number; round: number; look: number } | undefined;
-  #renewals = { left: 0, since: -Infinity };
-
-  constructor(isLeaving: () => Promise<boolean>, clock: Pick<Clock, 'monotonicMs'>) {
-    this.#clock = clock;
-    this.#isLeaving = new DataLoader((askers) => isLeaving().then((is) => askers.map(() => is)), sharedByRequests);
-    // Somebody may be leaving already.
-    this.begin();
-  }
-
-  begin(): void {
-    const now = this.#clock.monotonicMs();
-    this.#times = { begun: now, round: now, look: now };
-    this.round += 1;
-  }
-
-  /** Before a request uses facts. @throws {DatabaseUnavailable} */
-  async look(): Promise<void> {
-    const times = this.#times;
-    if (times === undefined) return;
-    const now = this.#clock.monotonicMs();
-    if (now - times.begun > departure.shortMs && now - times.look < departure.lookEveryMs) return;
-    times.look = now;
-    const goesOn = await this.#isLeaving.load(true);
-    if (this.#times !== times || (goesOn && now - times.round < departure.roundMs)) return;
-    this.round += 1;
-    times.round = now;
-    if (!goesOn) this.#times = undefined;
-  }
-
-  /** May one more fact of an earlier round be read again? */
-  mayRenew(): boolean {
-    const now = this.#clock.monotonicMs();
-    if (now - this.#renewals.since >= 1_000) this.#renewals = { left: renewalsPerSecond, since: now };
-    return this.#renewals.left-- > 0;
-  }
-}
-
 /** Only frequent ones need to stand here. Who blocks and mutes whom is no fact: the index knows it. */
 const changesNoFact: ReadonlySet<EventType> = new Set([
   ...(['FilterSaved', 'FilterDeleted', 'FilterKeywordSaved', 'FilterKeywordRemoved'] as const),
@@ -309,73 +246,4 @@ function rowOf(row: PostRow, counts: PostCounts | null, author: KnownPerson | nu
 
 function all<Value>(values: MaybePromise<Value>[]): MaybePromise<Value[]> {
   return values.some((value) => value instanceof Promise) ? Promise.all(values as Promise<Value>[]) : (values as Value[]);
-}
-
-/** What a fact takes besides twice the length of its JSON. */
-const bytesPerFact = 200;
-
-/** One kind of facts. What all requests miss in one turn is read together. Null: there is no such row. */
-export class Remembered<Id extends string, Fact extends object> {
-  readonly #known: LRUCache<Id, { readonly fact: Fact | null; readonly round: number }>;
-  readonly #reading = new Map<Id, Promise<Fact | null>>();
-  readonly #loader: DataLoader<Id, Fact | null>;
-  readonly #rounds: Pick<Departures, 'round' | 'mayRenew'>;
-
-  constructor(
-    read: (ids: readonly Id[]) => Promise<ReadonlyMap<Id, Fact>>,
-    rounds: Pick<Departures, 'round' | 'mayRenew'>,
-    bytesMax = kindBytesMax,
-  ) {
-    this.#known = new LRUCache({ maxSize: bytesMax, sizeCalculation: ({ fact }) => bytesPerFact + 2 * JSON.stringify(fact).length });
-    this.#loader = new DataLoader((ids) => read(ids).then((found) => ids.map((id) => found.get(id) ?? null)), sharedByRequests);
-    this.#rounds = rounds;
-  }
-
-  get(id: Id): MaybePromise<Fact | null> {
-    const known = this.#known.get(id);
-    if (known === undefined) return this.#reading.get(id) ?? this.#read(id);
-    if (known.round === this.#rounds.round || !this.#rounds.mayRenew()) return known.fact;
-    this.#known.delete(id);
-    return this.#read(id);
-  }
-
-  /** Reads nothing. */
-  peek(id: Id): Fact | null | undefined {
-    return this.#known.peek(id)?.fact;
-  }
-
-  /** Only a fact that is known. It stays in its round. */
-  replace(id: Id, fact: Fact): void {
-    const known = this.#known.peek(id);
-    if (known) this.#known.set(id, { fact, round: known.round });
-  }
-
-  /** Keeps the first value of a new row. If the row was read already, that may be newer, so both are dropped. */
-  foresee(id: Id, fact: Fact): void {
-    if (this.#known.has(id) || this.#reading.has(id)) this.forget(id);
-    else this.#known.set(id, { fact, round: this.#rounds.round });
-  }
-
-  forget(...ids: readonly Id[]): void {
-    for (const id of ids) {
-      this.#known.delete(id);
-      this.#reading.delete(id);
-    }
-  }
-
-  forgetAll(): void {
-    // It takes its time also where it is empty, and deletions come in thousands.
-    if (this.#known.size > 0) this.#known.clear();
-    this.#reading.clear();
-  }
-
-  #read(id: Id): Promise<Fact | null> {
-    const { round } = this.#rounds;
-    const reading = this.#loader.load(id);
-    this.#reading.set(id, reading);
-    // What was forgotten while it was read may be old already.
-    const end = () => this.#reading.get(id) === reading && this.#reading.delete(id);
-    reading.then((fact) => end() && this.#known.set(id, { fact, round }), end);
-    return reading;
-  }
 }

@@ -4,7 +4,8 @@ import type { LogId, UserId } from '../../../../events/ids.ts';
 import { entryRows } from '../../../model/rows.ts';
 import type { EntryColumns } from '../../../model/rows.ts';
 import { Entry } from '../entry.ts';
-import { TimelineIndex, bytesPerEntryMin, entriesPerOwnerMax } from './timeline-index.ts';
+import { TimelineIndex } from './timeline-index.ts';
+import { bytesPerEntryMin, entriesPerOwnerMax } from './entry-lists.ts';
 import { findCheckpoint } from '../../../../projections/runner/checkpoints.ts';
 import { live } from '../../../model/live-schema.ts';
 

@@ -1,101 +1,22 @@
 import { userIdOf } from '../../../../events/ids.ts';
 import type { Handle, UserId } from '../../../../events/ids.ts';
-import type { PostCreated } from '../../../content/posts/events.ts';
-import type { PostId } from '../../../model/post-id.ts';
 import { comparePositions } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
-import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
-import { PushedPost, comesByTag, isHidden, isInAudience, showsInHome, showsInPublic, showsOnProfile } from '../entry.ts';
-import type { Entry, Viewpoint } from '../entry.ts';
-import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
+import { PushedPost } from './post-item.ts';
+import { comesByTag, isHidden } from '../rules.ts';
+import type { Entry } from '../entry.ts';
+import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { changedHandles } from '../../../content/edits/events.ts';
-import { changesMutedWords } from '../../../graph/filters/events.ts';
-import { changesTags, keyOfTag } from '../../../graph/followed-tags/events.ts';
-import { publicTagsOf } from '../../../content/posts/events.ts';
-import type { ListId, ReplyPolicy } from '../../lists/events.ts';
-import type { Happened } from '../log/subscriber.ts';
+import { keyOfTag } from '../../../graph/followed-tags/events.ts';
+import type { ReplyPolicy } from '../../lists/events.ts';
 import { SetsByKey } from '../../../../platform/collections/large-collections.ts';
-import { NotificationEntry, Removal, Reset } from './items.ts';
-import { entitiesOf } from '../../../../text/entities.ts';
+import { NotificationEntry, Removal } from './items.ts';
 import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
-import type { FeedEvent } from '../../../model/live/watchers.ts';
-
-// An event brings items (`deliveryEventOf`). Each goes to the subscriptions whose timeline shows it (`Audiences.pushesOf`), by the same rules as pages.
-// What is hidden or undone while it waits for a slow client is not sent (`dropHidden`, `takenBackBy`).
-
-/** An event, with what it may push. Removals are added once they have been read. */
-export interface DeliveryEvent extends FeedEvent, Pick<Happened, 'deleted'> {
-  readonly items: FeedItem[];
-}
-
-export function deliveryEventOf({ event, user, position, posted, request, deleted }: Happened, namespace: string): DeliveryEvent {
-  const items: FeedItem[] = notificationsOf(request ?? event, user, position, namespace);
-  if (posted !== undefined)
-    items.unshift(Object.assign(new PushedPost(posted), event.type === 'PostCreated' && { tags: publicTagsOf(event) }));
-  else if (otherUserOf(event) !== undefined || changesAccount(event) || changesChoice(event)) items.unshift(new Reset(position));
-  else if (event.type === 'PostEdited') items.push(new Reset(position));
-  return { event, user, position, items, deleted };
-}
-
-/** Whom the event may tell something. The read model knows whether it does. */
-function notificationsOf(event: DomainEvent, userId: UserId, position: Position, namespace: string): NotificationEntry[] {
-  const tell = (recipients: readonly UserId[], postId: PostId | null) =>
-    recipients.flatMap((recipient) => (recipient === userId ? [] : [new NotificationEntry(recipient, userId, postId, position)]));
-  switch (event.type) {
-    case 'UserFollowed':
-      return tell([event.followeeId], null);
-    case 'PostLiked':
-    case 'PostReposted':
-      return tell([event.authorId], event.postId);
-    case 'PostCreated':
-      return tell(addresseesOf(event, namespace), event.postId);
-    default:
-      return [];
-  }
-}
-
-/** The users who are replied to, quoted, mentioned or part of the thread, each once. History notifies nobody. */
-export function addresseesOf({ text, inReplyTo, details, history }: PostCreated, namespace: string): UserId[] {
-  if (history) return [];
-  const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
-  return [
-    ...new Set([
-      ...(inReplyTo ? [inReplyTo.authorId] : []),
-      ...(details?.quote ? [details.quote.authorId] : []),
-      ...mentioned,
-      ...(details?.to ?? []),
-    ]),
-  ];
-}
-
-/** What a subscription shows. `viewerId` is null when nobody is signed in. */
-export type Timeline =
-  /** The home of a viewer; `changes`: also what goes from it. */
-  | { readonly kind: 'home' | 'changes'; readonly viewerId: UserId }
-  | { readonly kind: 'list'; readonly listId: ListId; readonly viewerId: UserId }
-  /** The profile of one user as a viewer sees it. */
-  | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null }
-  /** Public posts of everybody; with a tag only those that have it. */
-  | { readonly kind: 'public'; readonly tag: string | null; readonly viewerId: UserId | null }
-  | { readonly kind: 'notifications'; readonly viewerId: UserId };
-
-type FeedStream = LiveStream<FeedItem>;
-
-/** All owners are known, so that each finds its subscriptions. */
-export interface AudienceView extends Viewpoint {
-  readonly owners: ReadonlySet<UserId>;
-  /** Keys of the hashtags that the viewer of a home follows. */
-  readonly tags?: ReadonlySet<string>;
-}
-
-/** All subscriptions of one timeline. They show the same entries, however many subscriptions there are. */
-export interface Audience {
-  readonly timeline: Timeline;
-  readonly view: AudienceView;
-  /** Each stream with the position up to which it has everything already. */
-  readonly streams: ReadonlyMap<FeedStream, Position>;
-}
+import { changesChoice } from './delivery-event.ts';
+import type { DeliveryEvent } from './delivery-event.ts';
+import { shows, stillShows, isHome, keyOf } from './timeline.ts';
+import type { Timeline, FeedStream, AudienceView, Audience } from './timeline.ts';
 
 interface OpenAudience extends Audience {
   readonly view: OpenView;
@@ -110,36 +31,6 @@ interface OpenView extends AudienceView {
   readonly blocked: Set<UserId>;
   readonly blockedBy: Set<UserId>;
   readonly muted: Set<UserId>;
-}
-
-/** Does the timeline show the entry? A deleted post shows nowhere. One that has not been read is asked for again when it has been. */
-export function shows(
-  { timeline, view }: Pick<Audience, 'timeline' | 'view'>,
-  { entry, loaded, ownerId }: PushedPost,
-  namespace: string,
-): boolean {
-  if (!entry) return !loaded;
-  if (!isInAudience(entry, view.viewerId, view.followees ?? view.owners, namespace)) return false;
-  if (entry.row.limited && !showsLimited(entry.row.author.id, timeline, view)) return false;
-  if (timeline.kind === 'user') return showsOnProfile([ownerId, entry.row.author.id], view);
-  if (timeline.kind === 'public') return showsInPublic(entry, timeline.tag, view, namespace);
-  if (view.owners.has(ownerId) && showsInHome(entry, view, namespace)) return true;
-  return view.tags !== undefined && !entry.row.limited && comesByTag(entry, view.tags, view, namespace);
-}
-
-function showsLimited(author: UserId, { kind }: Timeline, { viewerId, owners, followees }: AudienceView): boolean {
-  return kind !== 'public' && (author === viewerId || (followees ?? owners).has(author));
-}
-
-/** Does an entry that waits for its subscriber still show, after how the viewer stands to others has changed? */
-export function stillShows(audience: Pick<Audience, 'timeline' | 'view'>, item: FeedItem, namespace: string): boolean {
-  if (!(item instanceof PushedPost)) return true;
-  const isOwned = !isHome(audience.timeline) || audience.view.owners.has(item.ownerId);
-  return (isOwned || audience.view.tags !== undefined) && shows(audience, item, namespace);
-}
-
-function isHome({ kind }: Timeline): boolean {
-  return kind === 'home' || kind === 'changes';
 }
 
 /**
@@ -322,34 +213,3 @@ function dropHidden(audience: Audience, changedAt: Position, namespace: string):
     if (comparePositions(changedAt, from) > 0) stream.drop((item) => !stillShows(audience, item, namespace));
   }
 }
-
-function keyOf(timeline: Timeline): string {
-  const { kind, viewerId } = timeline;
-  const about = kind === 'user' ? timeline.ownerId : kind === 'public' ? timeline.tag : kind === 'list' ? timeline.listId : null;
-  return `${kind}/${about ?? ''}/${viewerId ?? ''}`;
-}
-
-/** Undefined if the events, which are in the order of the log, take nothing back. */
-export function takenBackBy(events: readonly DeliveryEvent[]): Invalidations | undefined {
-  const last = new Map<string, Position>();
-  const note = (position: Position, ...ids: readonly string[]) => void last.set(ids.join(' '), position);
-  for (const { event, user, position } of events) {
-    const other = otherUserOf(event);
-    if (other !== undefined) note(position, user, other);
-    else if (changesAccount(event)) note(position, user);
-    else if (event.type === 'PostDeleted') note(position, event.postId);
-    else if (event.type === 'PostEdited') note(position, 'text', event.postId);
-    else if (event.type === 'RepostUndone') note(position, event.postId, user);
-    else if (event.type === 'PostUnliked') note(position, 'like', event.postId, user);
-  }
-  if (last.size === 0) return undefined;
-  return {
-    since(position, ...ids) {
-      const at = last.get(ids.join(' '));
-      return at !== undefined && comparePositions(at, position) > 0;
-    },
-  };
-}
-
-/** Of words and hashtags. */
-const changesChoice = ({ type }: DomainEvent) => changesMutedWords.includes(type) || changesTags.includes(type);

@@ -6,17 +6,20 @@ import { Semaphore } from '../../../../platform/semaphore.ts';
 import { startOfLog } from '../../../../gateway/connections.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
-import type { UserId } from '../../../../events/ids.ts';
 import { comparePositions, placeOf } from '../../../../events/position.ts';
-import type { HandOver } from './queries.ts';
 import type { PostRow } from '../../../model/rows.ts';
 import type { ReadModel } from '../../../read-model.ts';
-import { Entry, PushedPost } from '../entry.ts';
+import { Entry } from '../entry.ts';
+import { PushedPost } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
-import { NotificationEntry, Reset, removalsOf } from './items.ts';
-import { Audiences, stillShows, takenBackBy } from './audiences.ts';
+import { Audiences } from './audiences.ts';
+import { stillShows } from './timeline.ts';
+import { takenBackBy } from './invalidations.ts';
 import { otherUserOf } from '../../../model/live/account-events.ts';
-import type { AudienceView, DeliveryEvent, Timeline } from './audiences.ts';
+import type { Timeline } from './timeline.ts';
+import type { DeliveryEvent } from './delivery-event.ts';
+import { readSnapshot } from './snapshot.ts';
+import type { Snapshot } from './snapshot.ts';
 
 // Brings a new subscriber from its cursor into the running feed, without a gap and without a repeat.
 //
@@ -158,75 +161,4 @@ export class Recording {
     for (const event of delivered) this.events?.push(event);
     if (this.events && this.events.length > handOverEventsMax) this.events = undefined;
   }
-}
-
-/** What a new subscriber starts from: one state of the read model. */
-interface Snapshot {
-  /** Null before the first event. */
-  readonly position: Position | null;
-  /** How the viewer stood to others. */
-  readonly view: AudienceView;
-  /** What came after the cursor, oldest first. More than `resumeEntriesMax` of them means that there were too many. */
-  readonly missed: readonly FeedItem[];
-}
-
-/** Reads what a subscription to `timeline` has missed since `after`. */
-async function readSnapshot(
-  readModel: ReadModel,
-  postOf: (row: PostRow, readAt: Position) => PushedPost,
-  timeline: Timeline,
-  after: Position,
-): Promise<Snapshot> {
-  const limit = limits.resumeEntriesMax;
-  const { viewerId } = timeline;
-  const snapshotOf = (found: HandOver, owners: Iterable<UserId>, more: readonly FeedItem[] = []): Snapshot => {
-    const { position } = found;
-    const posts = position === null ? [] : found.entries.map((row) => postOf(row, position));
-    const view = {
-      ...viewOf(viewerId, owners, found),
-      ...((timeline.kind === 'user' || timeline.kind === 'list') && { followees: new Set(found.followees) }),
-      ...(found.tags && { tags: new Set(found.tags) }),
-    };
-    return { position, view, missed: inOrder([...posts, ...more]) };
-  };
-  switch (timeline.kind) {
-    case 'home': {
-      const found = await readModel.homeHandOver(timeline.viewerId, after, limit);
-      return snapshotOf(found, [timeline.viewerId, ...found.followees]);
-    }
-    case 'changes': {
-      const found = await readModel.homeChangesHandOver(timeline.viewerId, after, limit);
-      const owners = [timeline.viewerId, ...found.followees];
-      // Whoever begins anew needs no single changes.
-      if (found.reset && found.position !== null) return { ...snapshotOf(found, owners), missed: [new Reset(found.position)] };
-      return snapshotOf(found, owners, removalsOf(found.gone));
-    }
-    case 'list': {
-      const found = await readModel.listHandOver(timeline.viewerId, timeline.listId, after, limit);
-      const snapshot = snapshotOf(found, found.members);
-      return { ...snapshot, view: { ...snapshot.view, replyPolicy: found.replyPolicy } };
-    }
-    case 'user':
-      return snapshotOf(await readModel.userHandOver(viewerId, timeline.ownerId, after, limit), [timeline.ownerId]);
-    case 'public':
-      return snapshotOf(await readModel.publicHandOver(viewerId, timeline.tag, after, limit), []);
-    case 'notifications': {
-      const { position, rows } = await readModel.notifications(timeline.viewerId, { take: 'last', count: limit + 1, before: after });
-      return { position, view: viewOf(viewerId, []), missed: rows.toReversed().map((row) => NotificationEntry.of(row)) };
-    }
-  }
-}
-
-type Standing = Pick<HandOver, 'blocked' | 'blockedBy' | 'muted'>;
-
-function viewOf(
-  viewerId: UserId | null,
-  owners: Iterable<UserId>,
-  { blocked, blockedBy, muted }: Standing = { blocked: [], blockedBy: [], muted: [] },
-): AudienceView {
-  return { viewerId, owners: new Set(owners), blocked: new Set(blocked), blockedBy: new Set(blockedBy), muted: new Set(muted) };
-}
-
-function inOrder(items: readonly FeedItem[]): FeedItem[] {
-  return items.toSorted((a, b) => comparePositions(a.position, b.position));
 }

@@ -1,0 +1,35 @@
+import type { PostId } from '../../../model/post-id.ts';
+import type { CountsOfPost, PostRow } from '../../../model/rows.ts';
+import type { ReadModel } from '../../../read-model.ts';
+import { withCounts } from '../entry.ts';
+import type { Entry } from '../entry.ts';
+import { SharedRead } from '../shared-read.ts';
+
+/** The counts of posts where there are no facts: read in one statement for all pages that ask at the same time. */
+export class FreshCounts {
+  readonly #read: SharedRead<ReadonlyMap<PostId, CountsOfPost>>;
+  /** Whose counts the next statement reads. */
+  #wanted = new Set<PostId>();
+
+  constructor({ countsOfPosts }: Pick<ReadModel, 'countsOfPosts'>) {
+    this.#read = new SharedRead(() => {
+      const posts = [...this.#wanted];
+      this.#wanted = new Set();
+      return countsOfPosts(posts);
+    });
+  }
+
+  /** The posts of entries as they are now. Undefined if one of them is gone. */
+  async rowsOf(entries: readonly Entry[]): Promise<readonly PostRow[] | undefined> {
+    if (entries.length === 0) return [];
+    for (const { postId } of entries) this.#wanted.add(postId);
+    const counts = await this.#read.ask();
+    const rows: PostRow[] = [];
+    for (const { postId, row } of entries) {
+      const found = counts.get(postId);
+      if (found === undefined) return undefined;
+      rows.push(withCounts(row, found));
+    }
+    return rows;
+  }
+}

@@ -1,0 +1,27 @@
+import { comparePositions } from '../../../../events/position.ts';
+import type { Position } from '../../../../events/position.ts';
+import type { Invalidations } from '../../../model/live/feed-item.ts';
+import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
+import type { DeliveryEvent } from './delivery-event.ts';
+
+/** Undefined if the events, which are in the order of the log, take nothing back. */
+export function takenBackBy(events: readonly DeliveryEvent[]): Invalidations | undefined {
+  const last = new Map<string, Position>();
+  const note = (position: Position, ...ids: readonly string[]) => void last.set(ids.join(' '), position);
+  for (const { event, user, position } of events) {
+    const other = otherUserOf(event);
+    if (other !== undefined) note(position, user, other);
+    else if (changesAccount(event)) note(position, user);
+    else if (event.type === 'PostDeleted') note(position, event.postId);
+    else if (event.type === 'PostEdited') note(position, 'text', event.postId);
+    else if (event.type === 'RepostUndone') note(position, event.postId, user);
+    else if (event.type === 'PostUnliked') note(position, 'like', event.postId, user);
+  }
+  if (last.size === 0) return undefined;
+  return {
+    since(position, ...ids) {
+      const at = last.get(ids.join(' '));
+      return at !== undefined && comparePositions(at, position) > 0;
+    },
+  };
+}

@@ -1,0 +1,71 @@
+import type { UserId } from '../../../../events/ids.ts';
+import type { PostId } from '../../../model/post-id.ts';
+import type { Position } from '../../../../events/position.ts';
+import { parseHashtag } from '../../../../text/entities.ts';
+import { postEdge } from '../../../model/edges.ts';
+import type { Invalidations, FeedItem } from '../../../model/live/feed-item.ts';
+import { Entry } from '../entry.ts';
+import type { Repost, Posted } from '../entry.ts';
+
+/** An entry on its way to subscribers. The index keeps the entry alone, since messages stay in memory as long as this does. */
+export class PushedPost implements FeedItem {
+  readonly postId: PostId;
+  readonly ownerId: UserId;
+  readonly position: Position;
+  readonly repost: Repost | null;
+  /** Keys of the hashtags of a new public post. They are known before it is read. */
+  tags: readonly string[] = [];
+  /** Undefined: not read yet. Null: deleted before it could be delivered. */
+  entry: Entry | null | undefined;
+
+  constructor({ postId, ownerId, position, repost }: Posted, entry?: Entry) {
+    this.postId = postId;
+    this.ownerId = ownerId;
+    this.position = position;
+    this.repost = repost;
+    this.entry = entry;
+  }
+
+  get loaded(): boolean {
+    return this.entry !== undefined;
+  }
+
+  get gone(): boolean {
+    return this.entry === null;
+  }
+
+  invalidate(taken: Invalidations): void {
+    const { position, postId, repost } = this;
+    if (taken.since(position, postId) || (repost && taken.since(position, postId, repost.by))) this.entry = null;
+    else if (this.entry && taken.since(position, 'text', postId)) this.entry = undefined;
+    // Who was suspended may be there again.
+    else if (this.entry && (taken.since(position, this.ownerId) || taken.since(position, this.entry.row.author.id))) this.entry = undefined;
+  }
+
+  // Fields of the Subscription type in schema.graphql.
+
+  get homeTimeline() {
+    return this.entry?.homeEdge;
+  }
+
+  get homeTimelineChanges() {
+    return this.entry && { __typename: 'PostAdded', edge: this.entry.homeEdge, position: this.position };
+  }
+
+  get listTimeline() {
+    return this.entry?.homeEdge;
+  }
+
+  get userTimeline() {
+    return this.entry?.profileEdge;
+  }
+
+  get publicTimeline() {
+    return this.entry?.publicEdge;
+  }
+
+  /** Each tag has cursors of its own. */
+  hashtagTimeline({ tag }: { readonly tag: string }) {
+    return this.entry && postEdge(`tag/${parseHashtag(tag)!.name}`, this.entry.row);
+  }
+}

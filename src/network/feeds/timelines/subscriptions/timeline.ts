@@ -1,0 +1,72 @@
+import type { UserId } from '../../../../events/ids.ts';
+import type { Position } from '../../../../events/position.ts';
+import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
+import { PushedPost } from './post-item.ts';
+import { comesByTag, isInAudience, showsInHome, showsInPublic, showsOnProfile } from '../rules.ts';
+import type { Viewpoint } from '../rules.ts';
+import type { FeedItem } from '../../../model/live/feed-item.ts';
+import type { ListId } from '../../lists/events.ts';
+
+/** What a subscription shows. `viewerId` is null when nobody is signed in. */
+export type Timeline =
+  /** The home of a viewer; `changes`: also what goes from it. */
+  | { readonly kind: 'home' | 'changes'; readonly viewerId: UserId }
+  | { readonly kind: 'list'; readonly listId: ListId; readonly viewerId: UserId }
+  /** The profile of one user as a viewer sees it. */
+  | { readonly kind: 'user'; readonly ownerId: UserId; readonly viewerId: UserId | null }
+  /** Public posts of everybody; with a tag only those that have it. */
+  | { readonly kind: 'public'; readonly tag: string | null; readonly viewerId: UserId | null }
+  | { readonly kind: 'notifications'; readonly viewerId: UserId };
+
+export type FeedStream = LiveStream<FeedItem>;
+
+/** All owners are known, so that each finds its subscriptions. */
+export interface AudienceView extends Viewpoint {
+  readonly owners: ReadonlySet<UserId>;
+  /** Keys of the hashtags that the viewer of a home follows. */
+  readonly tags?: ReadonlySet<string>;
+}
+
+/** All subscriptions of one timeline. They show the same entries, however many subscriptions there are. */
+export interface Audience {
+  readonly timeline: Timeline;
+  readonly view: AudienceView;
+  /** Each stream with the position up to which it has everything already. */
+  readonly streams: ReadonlyMap<FeedStream, Position>;
+}
+
+/** Does the timeline show the entry? A deleted post shows nowhere. One that has not been read is asked for again when it has been. */
+export function shows(
+  { timeline, view }: Pick<Audience, 'timeline' | 'view'>,
+  { entry, loaded, ownerId }: PushedPost,
+  namespace: string,
+): boolean {
+  if (!entry) return !loaded;
+  if (!isInAudience(entry, view.viewerId, view.followees ?? view.owners, namespace)) return false;
+  if (entry.row.limited && !showsLimited(entry.row.author.id, timeline, view)) return false;
+  if (timeline.kind === 'user') return showsOnProfile([ownerId, entry.row.author.id], view);
+  if (timeline.kind === 'public') return showsInPublic(entry, timeline.tag, view, namespace);
+  if (view.owners.has(ownerId) && showsInHome(entry, view, namespace)) return true;
+  return view.tags !== undefined && !entry.row.limited && comesByTag(entry, view.tags, view, namespace);
+}
+
+function showsLimited(author: UserId, { kind }: Timeline, { viewerId, owners, followees }: AudienceView): boolean {
+  return kind !== 'public' && (author === viewerId || (followees ?? owners).has(author));
+}
+
+/** Does an entry that waits for its subscriber still show, after how the viewer stands to others has changed? */
+export function stillShows(audience: Pick<Audience, 'timeline' | 'view'>, item: FeedItem, namespace: string): boolean {
+  if (!(item instanceof PushedPost)) return true;
+  const isOwned = !isHome(audience.timeline) || audience.view.owners.has(item.ownerId);
+  return (isOwned || audience.view.tags !== undefined) && shows(audience, item, namespace);
+}
+
+export function isHome({ kind }: Timeline): boolean {
+  return kind === 'home' || kind === 'changes';
+}
+
+export function keyOf(timeline: Timeline): string {
+  const { kind, viewerId } = timeline;
+  const about = kind === 'user' ? timeline.ownerId : kind === 'public' ? timeline.tag : kind === 'list' ? timeline.listId : null;
+  return `${kind}/${about ?? ''}/${viewerId ?? ''}`;
+}
