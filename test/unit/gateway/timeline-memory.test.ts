@@ -8,7 +8,7 @@ import type { PostId } from '../../../src/network/model/post-id.ts';
 import { Tally } from '../../../src/network/instance/rate-limits/tally.ts';
 import { Entry, rowOfNewPost } from '../../../src/network/feeds/timelines/entry.ts';
 import { unpacked } from '../../../src/network/feeds/timelines/memory/entry-store.ts';
-import { NumberSets } from '../../../src/network/feeds/timelines/memory/relations.ts';
+import { NumberSets } from '../../../src/network/feeds/timelines/memory/number-sets.ts';
 import { entriesPerOwnerMax } from '../../../src/network/feeds/timelines/memory/entry-lists.ts';
 import { TimelineIndex } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
 import { homeIn } from '../../../src/network/feeds/timelines/memory/pages.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
-import { UserNumbers } from '../../../src/network/feeds/timelines/memory/relations.ts';
+import { UserNumbers } from '../../../src/network/feeds/timelines/memory/user-numbers.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 
 test('each user gets the next number, and keeps it', () => {
