@@ -77,7 +77,7 @@ export async function measureFanOut(options: FanOutOptions): Promise<readonly Fa
     ] as const) {
       const clients = await subscribed(`${kind} documents`, query);
       expected += options.subscribers;
-      await eventually(() => system.counts.handOvers >= expected && system.counts.handOversAtOnce === 0, 'every hand-over is done', 60_000);
+      await eventually(() => system.counts.catchUps >= expected && system.counts.catchUpsAtOnce === 0, 'every hand-over is done', 60_000);
       const floor = await startFloor(options.subscribers, (stop) => stops.push(stop));
       const first = clients.call('first', undefined);
       await post(1);

@@ -2,14 +2,14 @@ import DataLoader from 'dataloader';
 import type { UserId, LogId } from '../events/ids.ts';
 import { sharedByRequests } from './model/shared-statement.ts';
 import type { PostRow, UserRow } from './model/rows.ts';
-import { readListHandOver } from './feeds/lists/timeline.ts';
+import { readListCatchUp } from './feeds/lists/timeline.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import {
   findGoneEntries,
-  readHomeChangesHandOver,
-  readHomeHandOver,
-  readPublicHandOver,
-  readUserHandOver,
+  readHomeChangesCatchUp,
+  readHomeCatchUp,
+  readPublicCatchUp,
+  readUserCatchUp,
 } from './feeds/timelines/subscriptions/queries.ts';
 import { readHomeTimeline } from './feeds/timelines/home.ts';
 import { countNotifications, findNotifications, readNotifications } from './feeds/notifications/queries.ts';
@@ -79,11 +79,11 @@ export function createReadModel(database: Database, logId: LogId) {
     statistics: readTotals.bind(null, database, logId),
     runs: readRuns.bind(null, database, logId),
     runsById: findRunsById.bind(null, database, logId),
-    homeHandOver: readHomeHandOver.bind(null, database, logId),
-    homeChangesHandOver: readHomeChangesHandOver.bind(null, database, logId),
-    listHandOver: readListHandOver.bind(null, database, logId),
-    userHandOver: readUserHandOver.bind(null, database, logId),
-    publicHandOver: readPublicHandOver.bind(null, database, logId),
+    homeCatchUp: readHomeCatchUp.bind(null, database, logId),
+    homeChangesCatchUp: readHomeChangesCatchUp.bind(null, database, logId),
+    listCatchUp: readListCatchUp.bind(null, database, logId),
+    userCatchUp: readUserCatchUp.bind(null, database, logId),
+    publicCatchUp: readPublicCatchUp.bind(null, database, logId),
   };
 }
 

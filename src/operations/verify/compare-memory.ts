@@ -12,7 +12,7 @@ import type { Page } from '../../projections/pages.ts';
 import type { PostRow } from '../../network/model/rows.ts';
 import type { Comparing } from './compare-tables.ts';
 import type { Viewer } from './sample.ts';
-import { homeIn, profileIn, publicIn } from '../../network/feeds/timelines/memory/pages.ts';
+import { homePage, profilePage, publicPage } from '../../network/feeds/timelines/memory/pages.ts';
 
 const range = { take: 'first', count: limits.pageSizeMax } as const;
 const wholeProfile = { replies: true, reposts: true };
@@ -34,9 +34,9 @@ export async function compareMemory(
     const owner = viewers[(index + 1) % viewers.length]!.id;
     const [profile] = await readUserTimelines(live, log.id, viewer, [owner], wholeProfile, range);
     const pages = [
-      ['home timeline', homeIn(memory, viewer, true, range), await readHomeTimeline(live, log.id, viewer, range)],
-      [`posts of ${owner}`, profileIn(memory, viewer, owner, wholeProfile, range), profile!],
-      ['public timeline', publicIn(memory, viewer, range), await readPublicTimeline(live, log.id, viewer, range)],
+      ['home timeline', homePage(memory, viewer, true, range), await readHomeTimeline(live, log.id, viewer, range)],
+      [`posts of ${owner}`, profilePage(memory, viewer, owner, wholeProfile, range), profile!],
+      ['public timeline', publicPage(memory, viewer, range), await readPublicTimeline(live, log.id, viewer, range)],
     ] as const;
     for (const [what, remembered, read] of pages)
       if (remembered !== undefined && !isSame(remembered, read)) findings.found('entriesInMemory', `${what}, as ${handle} sees it`);

@@ -41,7 +41,7 @@ const query = `subscription ($since: Position) {
 }`;
 
 async function subscribe(handle: string | undefined, since?: string): Promise<LiveEntries<Change>> {
-  const before = system.counts.handOvers;
+  const before = system.counts.catchUps;
   const live = subscribeLive<Change>(
     gateway.url,
     'homeTimelineChanges',
@@ -49,7 +49,7 @@ async function subscribe(handle: string | undefined, since?: string): Promise<Li
     handle && `token-${system.idOf(handle)}`,
   );
   const isOver = () => live.failure !== undefined;
-  await eventually(() => isOver() || (system.counts.handOvers > before && system.counts.handOversAtOnce === 0), 'the hand-over is done');
+  await eventually(() => isOver() || (system.counts.catchUps > before && system.counts.catchUpsAtOnce === 0), 'the hand-over is done');
   return live;
 }
 

@@ -34,10 +34,10 @@ const query = `subscription ($after: String, $since: Position) {
 }`;
 
 async function subscribe(handle: string | undefined, variables: Record<string, unknown> = {}) {
-  const before = system.counts.handOvers;
+  const before = system.counts.catchUps;
   const live = subscribeLive<Edge>(gateway.url, 'notifications', { query, variables }, handle && `token-${system.idOf(handle)}`);
   const isOver = () => live.failure !== undefined || live.closed !== undefined;
-  await eventually(() => isOver() || (system.counts.handOvers > before && system.counts.handOversAtOnce === 0), 'the hand-over is done');
+  await eventually(() => isOver() || (system.counts.catchUps > before && system.counts.catchUpsAtOnce === 0), 'the hand-over is done');
   return live;
 }
 

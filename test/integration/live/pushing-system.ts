@@ -36,7 +36,7 @@ import { eventTypes } from '../../../src/network/events.ts';
 import { networkApi } from '../../../src/api/graphql/api.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
 import { PushCounts, Throughput } from '../../../src/gateway/live/throughput.ts';
-import { Follower } from '../../../src/network/feeds/timelines/log/subscriber.ts';
+import { LogSubscriber } from '../../../src/network/feeds/timelines/log/subscriber.ts';
 
 export type PushingSystem = Awaited<ReturnType<typeof startPushingSystem>>;
 export type PushingGateway = Awaited<ReturnType<PushingSystem['startGateway']>>;
@@ -55,7 +55,7 @@ export async function startPushingSystem(postgres: TestPostgres) {
   const readModel = createReadModel(database, log.id);
   const caughtUp = createCaughtUp({ readModel, clock: systemClock });
   const projection = await startProjection({ nodeId: newNodeId(), ...ports, projection: networkProjection, log, database, caughtUp });
-  const counts = { subscribes: 0, reads: 0, handOvers: 0, handOversAtOnce: 0, handOversAtOnceMax: 0, postsAsOf: 0 };
+  const counts = { subscribes: 0, reads: 0, catchUps: 0, catchUpsAtOnce: 0, catchUpsAtOnceMax: 0, postsAsOf: 0 };
 
   const watchedLog: EventLog = {
     ...log,
@@ -68,22 +68,21 @@ export async function startPushingSystem(postgres: TestPostgres) {
       return log.subscribe(...args);
     },
   };
-  const handOver = async <T>(read: () => Promise<T>): Promise<T> => {
-    counts.handOvers += 1;
-    counts.handOversAtOnce += 1;
-    counts.handOversAtOnceMax = Math.max(counts.handOversAtOnceMax, counts.handOversAtOnce);
+  const catchUp = async <T>(read: () => Promise<T>): Promise<T> => {
+    counts.catchUps += 1;
+    counts.catchUpsAtOnce += 1;
+    counts.catchUpsAtOnceMax = Math.max(counts.catchUpsAtOnceMax, counts.catchUpsAtOnce);
     return read().finally(() => {
-      counts.handOversAtOnce -= 1;
+      counts.catchUpsAtOnce -= 1;
     });
   };
   const watchedReadModel = {
     ...readModel,
-    homeHandOver: (...args: Parameters<typeof readModel.homeHandOver>) => handOver(() => readModel.homeHandOver(...args)),
-    userHandOver: (...args: Parameters<typeof readModel.userHandOver>) => handOver(() => readModel.userHandOver(...args)),
-    publicHandOver: (...args: Parameters<typeof readModel.publicHandOver>) => handOver(() => readModel.publicHandOver(...args)),
-    homeChangesHandOver: (...args: Parameters<typeof readModel.homeChangesHandOver>) =>
-      handOver(() => readModel.homeChangesHandOver(...args)),
-    notifications: (...args: Parameters<typeof readModel.notifications>) => handOver(() => readModel.notifications(...args)),
+    homeCatchUp: (...args: Parameters<typeof readModel.homeCatchUp>) => catchUp(() => readModel.homeCatchUp(...args)),
+    userCatchUp: (...args: Parameters<typeof readModel.userCatchUp>) => catchUp(() => readModel.userCatchUp(...args)),
+    publicCatchUp: (...args: Parameters<typeof readModel.publicCatchUp>) => catchUp(() => readModel.publicCatchUp(...args)),
+    homeChangesCatchUp: (...args: Parameters<typeof readModel.homeChangesCatchUp>) => catchUp(() => readModel.homeChangesCatchUp(...args)),
+    notifications: (...args: Parameters<typeof readModel.notifications>) => catchUp(() => readModel.notifications(...args)),
     postsAsOf: (ids: readonly PostId[]) => {
       counts.postsAsOf += 1;
       return readModel.postsAsOf(ids);
@@ -106,7 +105,7 @@ export async function startPushingSystem(postgres: TestPostgres) {
     const stopReports = await subscribeMeters({ transport, space: 'test' }, (report) => throughput.countReport(report));
     const feedPorts = { ...ports, metrics, log: watchedLog, readModel: watchedReadModel, caughtUp };
     // Entries come from the index. Hand-overs go to PostgreSQL, where tests count them.
-    const liveFeed = new LiveFeed(feedPorts, new Follower({ ...feedPorts, database, throughput, bytesMax: 2 ** 26 }));
+    const liveFeed = new LiveFeed(feedPorts, new LogSubscriber({ ...feedPorts, database, throughput, bytesMax: 2 ** 26 }));
     const services = {
       Loaders,
       ...ports,

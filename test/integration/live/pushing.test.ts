@@ -9,7 +9,7 @@ import { startTestPostgres } from '../../support/postgres.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startPushingSystem } from './pushing-system.ts';
 import type { PushingGateway, PushingSystem } from './pushing-system.ts';
-import { handOversMax } from '../../../src/network/feeds/timelines/subscriptions/catch-up.ts';
+import { catchUpsMax } from '../../../src/network/feeds/timelines/subscriptions/catch-up.ts';
 
 let system: PushingSystem;
 let gateway: PushingGateway;
@@ -57,9 +57,9 @@ function collect(client: Client, query = home, variables: Record<string, unknown
 
 /** The subscription is part of the live feed: its hand-over is done. */
 async function subscribed(client: Client, query?: string, variables?: Record<string, unknown>): Promise<Received> {
-  const before = system.counts.handOvers;
+  const before = system.counts.catchUps;
   const received = collect(client, query, variables);
-  await eventually(() => system.counts.handOvers > before && system.counts.handOversAtOnce === 0, 'the hand-over is done');
+  await eventually(() => system.counts.catchUps > before && system.counts.catchUpsAtOnce === 0, 'the hand-over is done');
   return received;
 }
 
@@ -213,7 +213,7 @@ test(
     for (let post = 0; post < 5; post += 1) await system.post(star, `missed ${post}`);
     await system.caught();
     const before = { ...system.counts };
-    system.counts.handOversAtOnceMax = 0;
+    system.counts.catchUpsAtOnceMax = 0;
     const began = performance.now();
     const all = viewers.map((viewer) => collect(system.client(gateway.url, viewer), home, { since: formatPosition(from) }));
     await system.post(star, 'live');
@@ -222,8 +222,8 @@ test(
     for (const { texts, errors } of all)
       expect([texts, errors]).toEqual([['missed 0', 'missed 1', 'missed 2', 'missed 3', 'missed 4', 'live'], []]);
     expect(system.counts).toMatchObject({ reads: before.reads, subscribes: before.subscribes });
-    expect(system.counts.handOvers - before.handOvers).toBe(count);
-    expect(system.counts.handOversAtOnceMax).toBeLessThanOrEqual(handOversMax);
+    expect(system.counts.catchUps - before.catchUps).toBe(count);
+    expect(system.counts.catchUpsAtOnceMax).toBeLessThanOrEqual(catchUpsMax);
     expect(tookMs).toBeLessThan(30_000);
   },
 );
@@ -265,9 +265,9 @@ async function openBareSocket(handle: string, documents: Readonly<Record<string,
   gateway.server.off('connection', onConnection);
   socket.send(JSON.stringify({ type: 'connection_init', payload: { authorization: `Bearer token-${system.idOf(handle)}` } }));
   await eventually(() => messages.length === 1, 'acknowledged');
-  const { handOvers } = system.counts;
+  const { catchUps } = system.counts;
   for (const [id, query] of Object.entries(documents)) socket.send(JSON.stringify({ id, type: 'subscribe', payload: { query } }));
-  const all = () => system.counts.handOvers === handOvers + Object.keys(documents).length && system.counts.handOversAtOnce === 0;
+  const all = () => system.counts.catchUps === catchUps + Object.keys(documents).length && system.counts.catchUpsAtOnce === 0;
   await eventually(all, 'subscribed');
   return { socket, messages, connection: connections[0]! };
 }
@@ -395,10 +395,10 @@ test('throughput tells what the log and the nodes did, and not who was blocked o
 test('counts in a push are those of that moment', async () => {
   const ann = name('ann');
   await system.register(ann);
-  const before = system.counts.handOvers;
+  const before = system.counts.catchUps;
   const query = 'subscription { homeTimeline { node { author { postCount } } } }';
   const pushes = system.client(gateway.url, ann).iterate({ query });
-  await eventually(() => system.counts.handOvers > before && system.counts.handOversAtOnce === 0, 'the hand-over is done');
+  await eventually(() => system.counts.catchUps > before && system.counts.catchUpsAtOnce === 0, 'the hand-over is done');
   for (const postCount of [1, 2]) {
     await system.post(ann, 'one more');
     expect((await pushes.next()).value).toEqual({ data: { homeTimeline: { node: { author: { postCount } } } } });

@@ -35,7 +35,7 @@ it.each(sized([1], { soak: [1, 2, 3] }))(
     let shown = 0;
     for (let user = 0; user < users; user += 1) {
       const viewerId = writer.userId(user);
-      const { followees, blocked, blockedBy, muted } = await readModel.homeHandOver(viewerId, undefined, 1);
+      const { followees, blocked, blockedBy, muted } = await readModel.homeCatchUp(viewerId, undefined, 1);
       const sets = { blocked: new Set(blocked), blockedBy: new Set(blockedBy), muted: new Set(muted) };
       const view = { viewerId, owners: new Set([viewerId, ...followees]), ...sets };
       const pushed = entries.filter(({ post, owner }) => view.owners.has(owner) && showsInHome(post, view, writer.log.namespace));
@@ -49,7 +49,7 @@ it.each(sized([1], { soak: [1, 2, 3] }))(
       const places = everybody.map(({ position }) => placeOf(position));
       const listed = await readModel.publicTimeline(viewerId, { take: 'first', count: 1_000 });
       expect(listed.rows.map(({ position }) => placeOf(position))).toEqual(places);
-      const resumed = await readModel.publicHandOver(viewerId, null, { ...last, commit: 0, index: 0 }, 1_000);
+      const resumed = await readModel.publicCatchUp(viewerId, null, { ...last, commit: 0, index: 0 }, 1_000);
       expect(resumed.entries.map(({ position }) => placeOf(position))).toEqual(places.toReversed());
     }
     expect(shown).toBeGreaterThan(100);

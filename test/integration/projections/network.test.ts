@@ -119,7 +119,7 @@ describe('network', () => {
     expect(await readModel.runs(newest())).toEqual(empty);
     expect(await readModel.position('network')).toBeNull();
     expect(await readModel.statistics()).toEqual({ amount: 0, elapsedSeconds: 0, position: null });
-    expect(await readModel.homeHandOver(writer.userId(1), undefined, 10)).toMatchObject({ position: null, followees: [], entries: [] });
+    expect(await readModel.homeCatchUp(writer.userId(1), undefined, 10)).toMatchObject({ position: null, followees: [], entries: [] });
   });
 
   it('says with every page, an empty one too, the position it was read at', async () => {
@@ -212,14 +212,14 @@ describe('network', () => {
     await writer.post(2, 4);
     const last = await writer.post(2, 5);
     await reach(last);
-    const home = await readModel.homeHandOver(writer.userId(1), cursor, 2);
+    const home = await readModel.homeCatchUp(writer.userId(1), cursor, 2);
     expect(home).toMatchObject({ position: last, followees: [writer.userId(2)] });
     expect(home.entries.map(({ id }) => id)).toEqual([postIdOf(3), postIdOf(4), postIdOf(5)]);
-    const fewer = await readModel.homeHandOver(writer.userId(1), cursor, 1);
+    const fewer = await readModel.homeCatchUp(writer.userId(1), cursor, 1);
     expect(fewer.entries).toHaveLength(2);
-    expect((await readModel.homeHandOver(writer.userId(1), undefined, 2)).entries).toEqual([]);
-    expect((await readModel.homeHandOver(writer.userId(1), last, 2)).entries).toEqual([]);
-    const user = await readModel.userHandOver(null, writer.userId(2), cursor, 10);
+    expect((await readModel.homeCatchUp(writer.userId(1), undefined, 2)).entries).toEqual([]);
+    expect((await readModel.homeCatchUp(writer.userId(1), last, 2)).entries).toEqual([]);
+    const user = await readModel.userCatchUp(null, writer.userId(2), cursor, 10);
     expect(user.entries.map(({ id }) => id)).toEqual([postIdOf(4), postIdOf(5)]);
     expect(user).toMatchObject({ position: last, followees: [] });
   });

@@ -9,7 +9,7 @@ import { live } from '../../../src/network/model/live-schema.ts';
 import { newPostId } from '../../../src/network/model/post-id.ts';
 import type { PostCreated } from '../../../src/network/content/posts/events.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
-import { isAnybodyLeaving, newestMarksMax } from '../../../src/network/feeds/timelines/hydration/queries.ts';
+import { isDeletionInProgress, newestMarksMax } from '../../../src/network/feeds/timelines/hydration/queries.ts';
 import { IndexedHydrationCache } from '../../../src/network/feeds/timelines/hydration/cache.ts';
 import type { TimelineIndex } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
 import { networkApiModule } from '../../../src/node/network-api.ts';
@@ -282,7 +282,7 @@ test('the likes of a deleted account go, though no event tells of them', async (
   await compare('a like');
   await append(jack, { type: 'AccountDeleted' });
   await eventually(
-    async () => (await read(fast, ada, 6)) && !(await isAnybodyLeaving(system.node.readSide!.database)),
+    async () => (await read(fast, ada, 6)) && !(await isDeletionInProgress(system.node.readSide!.database)),
     'the rows are gone',
   );
   await eventually(async () => (await read(fast, ada, 6)) === (await read(plain, ada, 6)), 'the gateway has noticed', 5_000);

@@ -11,7 +11,7 @@ import type { Connection, CursorKind } from '../../../src/gateway/connections.ts
 import { connectionOf } from '../../../src/gateway/connections.ts';
 import { postEdge } from '../../../src/network/model/edges.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
-import type { HandOver } from '../../../src/network/feeds/timelines/subscriptions/queries.ts';
+import type { CatchUp } from '../../../src/network/feeds/timelines/subscriptions/queries.ts';
 import type { PostRow } from '../../../src/network/model/rows.ts';
 import type { ReadModel } from '../../../src/network/read-model.ts';
 import type { Page, PageRange } from '../../../src/projections/pages.ts';
@@ -44,8 +44,8 @@ function startPages({ log }: Writer, { database, readModel, caughtUp }: Projecte
       homeTimeline: counted(readModel.homeTimeline),
       publicTimeline: counted(readModel.publicTimeline),
       userTimelines: counted(readModel.userTimelines),
-      homeHandOver: counted(readModel.homeHandOver),
-      homeChangesHandOver: counted(readModel.homeChangesHandOver),
+      homeCatchUp: counted(readModel.homeCatchUp),
+      homeChangesCatchUp: counted(readModel.homeChangesCatchUp),
     },
     caughtUp,
     bytesMax,
@@ -73,7 +73,7 @@ function withoutCounts({ replyCount: _1, repostCount: _2, likeCount: _3, author,
 }
 
 /** Relations have no order. */
-function comparable<Found extends HandOver>({ followees, blocked, blockedBy, muted, entries, ...rest }: Found) {
+function comparable<Found extends CatchUp>({ followees, blocked, blockedBy, muted, entries, ...rest }: Found) {
   const sorted = [followees, blocked, blockedBy, muted].map((ids) => ids.toSorted());
   return { sorted, entries, ...rest };
 }
@@ -143,10 +143,10 @@ it.each(sized([1], { soak: [1, 2, 3] }))('memory and SQL give the same pages, wh
 
   /** What a subscription begins with. Memory knows what goes from timelines only as long as nothing has gone. */
   const compareHandOvers = async (viewer: UserId, after: Position) => {
-    const found = await pages.fromMemory(({ handOvers }) => handOvers.homeHandOver(viewer, after, 1_000));
-    expect(comparable(found!)).toEqual(comparable(await readModel.homeHandOver(viewer, after, 1_000)));
-    const changes = await pages.pages.handOvers.homeChangesHandOver(viewer, after, 1_000);
-    expect(comparable(changes)).toEqual(comparable(await readModel.homeChangesHandOver(viewer, after, 1_000)));
+    const found = await pages.fromMemory(({ catchUps }) => catchUps.homeCatchUp(viewer, after, 1_000));
+    expect(comparable(found!)).toEqual(comparable(await readModel.homeCatchUp(viewer, after, 1_000)));
+    const changes = await pages.pages.catchUps.homeChangesCatchUp(viewer, after, 1_000);
+    expect(comparable(changes)).toEqual(comparable(await readModel.homeChangesCatchUp(viewer, after, 1_000)));
   };
   const compareTimeline = async ({ kind, sql, memory }: BothWays, range: PageRange) => {
     const expected = connectionOf(await sql(range), writer.log.id, (row) => postEdge(kind, row));

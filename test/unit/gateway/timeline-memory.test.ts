@@ -11,7 +11,7 @@ import { unpacked } from '../../../src/network/feeds/timelines/memory/entry-stor
 import { NumberSets } from '../../../src/network/feeds/timelines/memory/number-sets.ts';
 import { entriesPerOwnerMax } from '../../../src/network/feeds/timelines/memory/entry-lists.ts';
 import { TimelineIndex } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
-import { homeIn } from '../../../src/network/feeds/timelines/memory/pages.ts';
+import { homePage } from '../../../src/network/feeds/timelines/memory/pages.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 import { sized } from '../../support/soak.ts';
@@ -54,7 +54,7 @@ test('with 100 MB for 100,000 people, over 99 % of first pages come from memory,
     post(draw(4), commit);
     index.shrinkTo(bytesMax);
   }
-  const pages = Array.from({ length: 3_000 }, () => homeIn(index, idOf(draw(1)), true, { count: 20 }));
+  const pages = Array.from({ length: 3_000 }, () => homePage(index, idOf(draw(1)), true, { count: 20 }));
   expect(index.entries.count).toBeLessThan(0.8 * posts);
   expect(pages.filter(Boolean).length / pages.length).toBeGreaterThan(0.99);
 });
@@ -111,11 +111,11 @@ test('a gateway knows more people than fit into a Map or a Set', () => {
   const users = Array.from({ length: 50 }, (_, user) => user + 1);
   const { index, does, largest } = watchCollections(() => makeKnown(users));
   expect(largest).toBe(10);
-  expect(homeIn(index, idOf(49), true, { count: 5 })?.entries.map(({ postId }) => postId)).toEqual([50, 49].map(postIdOf));
+  expect(homePage(index, idOf(49), true, { count: 5 })?.entries.map(({ postId }) => postId)).toEqual([50, 49].map(postIdOf));
   expect(users.every((user) => index.relations.isInactive(idOf(100 + user)))).toBe(true);
   does(1, { type: 'UserUnblocked', blockedId: idOf(0) });
   does(50, { type: 'UserBlocked', blockedId: idOf(0) });
-  expect(index.relations.standingOf(idOf(0)).blockedBy).toEqual(users.slice(1).map(idOf));
+  expect(index.relations.relationsOf(idOf(0)).blockedBy).toEqual(users.slice(1).map(idOf));
 });
 
 test.each([
@@ -168,6 +168,6 @@ test.each(['AccountSuspended', 'AccountDeleted'] as const)('after %s, homes neit
   for (let commit = 2; commit < entriesPerOwnerMax + 10; commit += 1) post(famous, commit);
   does(famous, { type });
   const looks = vi.spyOn(index.relations, 'isInactive');
-  expect(homeIn(index, idOf(reader), true, { count: 20 })?.entries.map(({ postId }) => postId)).toEqual([postIdOf(1)]);
+  expect(homePage(index, idOf(reader), true, { count: 20 })?.entries.map(({ postId }) => postId)).toEqual([postIdOf(1)]);
   expect(looks.mock.calls.length).toBeLessThan(10);
 });

@@ -34,7 +34,7 @@ function createFeed() {
     },
   };
   const caughtUp = { waitFor: async () => true, close: () => undefined } as unknown as CaughtUp;
-  const readModel = { homeHandOver: async () => ({ position: null, followees: [], entries: [] }) } as unknown as ReadModel;
+  const readModel = { homeCatchUp: async () => ({ position: null, followees: [], entries: [] }) } as unknown as ReadModel;
   const common = { clock: systemClock, logger: silentLogger, metrics: createMetrics() };
   const throughput = new Throughput(common);
   const { liveFeed: feed } = startTimelines({

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { Departures, renewalsPerSecond } from '../../../src/network/feeds/timelines/hydration/deletions.ts';
-import { Remembered } from '../../../src/network/feeds/timelines/hydration/row-cache.ts';
+import { AccountDeletions, renewalsPerSecond } from '../../../src/network/feeds/timelines/hydration/deletions.ts';
+import { RowCache } from '../../../src/network/feeds/timelines/hydration/row-cache.ts';
 
 /** An account is deleted at 0, and its rows are gone at `endsAt`. Each fact is the time at which it was read. */
 function leaveUntil(endsAt: number) {
   const time = { now: 0, looks: 0 };
-  const departures = new Departures(async () => ((time.looks += 1), time.now < endsAt), { monotonicMs: () => time.now });
-  const facts = new Remembered(async (ids) => new Map(ids.map((id) => [id, { readAt: time.now }])), departures);
+  const departures = new AccountDeletions(async () => ((time.looks += 1), time.now < endsAt), { monotonicMs: () => time.now });
+  const facts = new RowCache(async (ids) => new Map(ids.map((id) => [id, { readAt: time.now }])), departures);
   async function readAt(now: number, ids = ['post']) {
     time.now = now;
     await departures.look();

@@ -4,8 +4,8 @@ import { createMetrics } from '../../../src/platform/metrics.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { PostRow } from '../../../src/network/model/rows.ts';
 import { Entry } from '../../../src/network/feeds/timelines/entry.ts';
-import { PushedPost } from '../../../src/network/feeds/timelines/subscriptions/post-item.ts';
-import { takenBackBy } from '../../../src/network/feeds/timelines/subscriptions/invalidations.ts';
+import { PostItem } from '../../../src/network/feeds/timelines/subscriptions/post-item.ts';
+import { invalidationsOf } from '../../../src/network/feeds/timelines/subscriptions/invalidations.ts';
 import { breathe, userIdNumber } from './world.ts';
 
 const user = userIdNumber(1);
@@ -14,9 +14,9 @@ const rowOf = (id: PostId) => ({ id, author: { id: user }, position: { commit: 1
 
 test('a post that waits for a slow subscriber is read again after an edit', () => {
   const entry = new Entry(rowOf(ids[0]!), null);
-  const waiting = new PushedPost(entry, entry);
+  const waiting = new PostItem(entry, entry);
   const event = { type: 'PostEdited', postId: entry.postId, number: 1, text: 'new' } as const;
-  waiting.invalidate(takenBackBy([{ event, user, position: { ...entry.position, commit: 2 }, items: [] }])!);
+  waiting.invalidate(invalidationsOf([{ event, user, position: { ...entry.position, commit: 2 }, items: [] }])!);
   expect([waiting.loaded, waiting.gone]).toEqual([false, false]);
 });
 

@@ -7,16 +7,16 @@ import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { postRow, userIdNumber } from './world.ts';
 import { networkApi } from '../../../src/api/graphql/api.ts';
 import { Entry } from '../../../src/network/feeds/timelines/entry.ts';
-import { PushedPost } from '../../../src/network/feeds/timelines/subscriptions/post-item.ts';
+import { PostItem } from '../../../src/network/feeds/timelines/subscriptions/post-item.ts';
 
 const schema = createSchema(networkApi);
 const [ann, ben] = [userIdNumber(1), userIdNumber(2)];
 
-function entry(): PushedPost {
+function entry(): PostItem {
   const position = { logId: '00000000-0000-4000-8000-000000000001' as never, commit: 1, index: 0 };
   const id = '00000000-0000-7000-8000-000000000001' as never;
   const made = new Entry(postRow(id, ben, position), null);
-  return new PushedPost(made, made);
+  return new PostItem(made, made);
 }
 
 /** Executions that count the contexts they make: one for each. */
@@ -46,7 +46,7 @@ function counting() {
 }
 
 const prefix = Buffer.from('{"id":"1","type":"next","payload":');
-const message = async (group: { messageOf(item: PushedPost): unknown }, item = entry()) => {
+const message = async (group: { messageOf(item: PostItem): unknown }, item = entry()) => {
   const payload = (await group.messageOf(item)) as { frameFor(prefix: Buffer): Buffer };
   return JSON.parse(payload.frameFor(prefix).toString());
 };

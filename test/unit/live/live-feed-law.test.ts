@@ -7,13 +7,13 @@ import type { PostStream } from '../../../src/network/feeds/timelines/subscripti
 import { seededRandom } from '../../../src/platform/random.ts';
 import { breathe, createWorld, userIdNumber } from './world.ts';
 import type { Happened, World } from './world.ts';
-import type { PushedPost } from '../../../src/network/feeds/timelines/subscriptions/post-item.ts';
+import type { PostItem } from '../../../src/network/feeds/timelines/subscriptions/post-item.ts';
 
 // The meaning of a push, checked over seeded interleavings of everything that can happen: an entry comes exactly once where the relation held from the
 // cursor (or from the entry, if that is later) to its delivery, either way where it changed in between, and never where it did not hold.
 
 interface Delivery {
-  readonly entry: PushedPost;
+  readonly entry: PostItem;
   /** The end of the log, and the feed's position, when it was delivered. */
   readonly logLength: number;
   readonly feedAt: Position;

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { comparePositions } from '../../../src/events/position.ts';
 import { LiveStream } from '../../../src/gateway/live/live-stream.ts';
-import { handOverEventsMax, handOversMax } from '../../../src/network/feeds/timelines/subscriptions/catch-up.ts';
+import { catchUpEventsMax, catchUpsMax } from '../../../src/network/feeds/timelines/subscriptions/catch-up.ts';
 import type { PostStream } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { eventually } from '../../support/wait-for.ts';
@@ -224,7 +224,7 @@ test('a thousand subscribers at once read the log not at all and the database a 
   await breathe(50);
   expect(all.every(({ ids }) => ids.length === 3)).toBe(true);
   expect(world.counts).toMatchObject({ reads: 0, subscribes: before.subscribes, tails: before.tails, snapshots: 1_000 });
-  expect(world.counts.snapshotsAtOnceMax).toBeLessThanOrEqual(handOversMax);
+  expect(world.counts.snapshotsAtOnceMax).toBeLessThanOrEqual(catchUpsMax);
 });
 
 test('clients that resume at the same state share the entries', async () => {
@@ -358,7 +358,7 @@ test('a hand-over that takes longer than the feed can be kept for begins again, 
   const pushed = collect(world.feed.homeTimeline(ann, { ...(await world.tail()), commit: 0 }));
   await breathe();
   world.answerOne();
-  for (let change = 0; change <= handOverEventsMax; change += 1) await world.unfollow(ann, ben);
+  for (let change = 0; change <= catchUpEventsMax; change += 1) await world.unfollow(ann, ben);
   const last = await world.post(ann);
   world.advance(world.history.length);
   const end = await world.tail();

@@ -14,7 +14,7 @@ import { silentLogger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import type { CaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import { DatabaseUnavailable } from '../../../src/projections/postgres/database.ts';
-import type { GoneEntry, HandOver } from '../../../src/network/feeds/timelines/subscriptions/queries.ts';
+import type { GoneEntry, CatchUp } from '../../../src/network/feeds/timelines/subscriptions/queries.ts';
 import type { PostRow } from '../../../src/network/model/rows.ts';
 import type { ReadModel } from '../../../src/network/read-model.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
@@ -120,7 +120,7 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
     followees: () => UserId[],
     after: Position | undefined,
     limit: number,
-  ): HandOver => {
+  ): CatchUp => {
     const followed = followees();
     const wanted = new Set(authors(followed));
     const entries = [...postsNow().values()].filter(
@@ -157,7 +157,7 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
         return { position: positionOfReadModel(), posts: ids.map((id) => posts.get(id) ?? null) };
       });
     },
-    homeHandOver: (viewer: UserId, after: Position | undefined, limit: number) =>
+    homeCatchUp: (viewer: UserId, after: Position | undefined, limit: number) =>
       counted(() =>
         snapshot(
           (followees) => [...followees, viewer],
@@ -166,7 +166,7 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
           limit,
         ),
       ),
-    homeChangesHandOver: (viewer: UserId, after: Position, limit: number) =>
+    homeChangesCatchUp: (viewer: UserId, after: Position, limit: number) =>
       counted(() => {
         const followees = followeesNow(viewer);
         const owners = [...followees, viewer];
@@ -184,7 +184,7 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
       }),
     goneEntries: (ids: readonly PostId[]) =>
       ask(() => ({ position: positionOfReadModel(), entries: goneNow().filter(({ postId }) => ids.includes(postId)) })),
-    userHandOver: (_viewer: UserId | null, author: UserId, after: Position | undefined, limit: number) =>
+    userCatchUp: (_viewer: UserId | null, author: UserId, after: Position | undefined, limit: number) =>
       counted(() =>
         snapshot(
           () => [author],
@@ -194,7 +194,7 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
         ),
       ),
     // Nobody here writes a hashtag.
-    publicHandOver: (_viewer: UserId | null, tag: string | null, after: Position | undefined, limit: number) =>
+    publicCatchUp: (_viewer: UserId | null, tag: string | null, after: Position | undefined, limit: number) =>
       counted(() =>
         snapshot(
           () => (tag === null ? seen().map(({ userId }) => userId) : []),

@@ -6,7 +6,7 @@ import { waitForPosition } from '../../../network/model/read-your-writes.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { notificationOf } from '../entities/notification.ts';
 import { statusOf } from '../entities/status.ts';
-import { PushedPost } from '../../../network/feeds/timelines/subscriptions/post-item.ts';
+import { PostItem } from '../../../network/feeds/timelines/subscriptions/post-item.ts';
 import type { FeedItem } from '../../../network/model/live/feed-item.ts';
 import { Removal } from '../../../network/feeds/timelines/subscriptions/items.ts';
 import { newStatusOf } from './new-status.ts';
@@ -32,7 +32,7 @@ type Event = readonly [name: string, payload: object | string | null | undefined
 export function relayPosts<Item extends FeedItem>(listener: Listener, field: string, stream: LiveStream<Item>, onlyMedia = false): void {
   relay(listener, field, stream, async (item, context) => {
     if (item instanceof Removal) return [['delete', numberOf(item.entry.position)]];
-    const post = item instanceof PushedPost && item.entry?.row;
+    const post = item instanceof PostItem && item.entry?.row;
     return post && (!onlyMedia || post.media?.length) ? [['update', await newStatusOf(post, context)]] : [];
   });
 }

@@ -7,7 +7,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { entryRows } from '../../model/rows.ts';
-import { afterCursor, idsOf, readHandOver } from '../timelines/subscriptions/queries.ts';
+import { afterCursor, idsOf, readCatchUp } from '../timelines/subscriptions/queries.ts';
 import { entriesOfOwners, homeWith, viewerAndFollowees } from '../timelines/home.ts';
 import { defaultReplyPolicy } from './events.ts';
 import type { ListId, ReplyPolicy } from './events.ts';
@@ -43,13 +43,8 @@ const missed = {
   more: `, (select string_agg(id::text, ',') from known) as members, ${replyPolicyOf('$1')} as reply_policy`,
 };
 
-export async function readListHandOver(session: Session, logId: LogId, viewer: UserId, list: ListId, after: Position, limit: number) {
+export async function readListCatchUp(session: Session, logId: LogId, viewer: UserId, list: ListId, after: Position, limit: number) {
   const values = [viewer, placeText(after), limit + 1, list];
-  const { handOver, more } = await readHandOver<{ members: string | null; reply_policy: ReplyPolicy | null }>(
-    session,
-    logId,
-    missed,
-    values,
-  );
-  return { ...handOver, members: idsOf(more?.members), replyPolicy: more?.reply_policy ?? defaultReplyPolicy };
+  const { catchUp, more } = await readCatchUp<{ members: string | null; reply_policy: ReplyPolicy | null }>(session, logId, missed, values);
+  return { ...catchUp, members: idsOf(more?.members), replyPolicy: more?.reply_policy ?? defaultReplyPolicy };
 }

@@ -4,15 +4,15 @@ import type { Position } from '../../../events/position.ts';
 import { connectionOf } from '../../../gateway/connections.ts';
 import type { Connection } from '../../../gateway/connections.ts';
 import type { PostRow } from '../../model/rows.ts';
-import type { HandOver } from './subscriptions/queries.ts';
+import type { CatchUp } from './subscriptions/queries.ts';
 import type { ProfileFilter } from './queries.ts';
 import type { ReadModel } from '../../read-model.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import { postEdge } from '../../model/edges.ts';
 import type { Entry } from './entry.ts';
 import { IndexedHydrationCache } from './hydration/cache.ts';
-import type { FollowedIndex } from './log/index-updater.ts';
-import type { FollowerPorts } from './log/ports.ts';
+import type { IndexUpdater } from './log/index-updater.ts';
+import type { TimelinePorts } from './log/ports.ts';
 import type { TimelineIndex } from './memory/timeline-index.ts';
 import { findCheckpoint } from '../../../projections/runner/checkpoints.ts';
 import type { Checkpoint } from '../../../projections/runner/checkpoints.ts';
@@ -20,7 +20,7 @@ import { live } from '../../model/live-schema.ts';
 import type { CacheConsumer, Hydration } from '../../model/hydration.ts';
 import { SharedRead } from './shared-read.ts';
 import { FreshCounts } from './hydration/fresh-counts.ts';
-import { homeIn, profileIn, publicIn } from './memory/pages.ts';
+import { homePage, profilePage, publicPage } from './memory/pages.ts';
 import type { IndexedPage } from './memory/pages.ts';
 
 /**
@@ -46,8 +46,8 @@ interface FromMemory {
 
 /** Timelines: from memory, or from the read model where memory does not know the answer. They are never older than what the read model has told. */
 export class TimelinePages implements Hydration {
-  readonly #ports: FollowerPorts;
-  readonly #memory: FollowedIndex;
+  readonly #ports: TimelinePorts;
+  readonly #memory: IndexUpdater;
   readonly #counts: FreshCounts;
   readonly #checkpoint: SharedRead<Checkpoint | undefined>;
   /** The index did not get there in time. Until it does, no page waits for it. */
@@ -55,7 +55,7 @@ export class TimelinePages implements Hydration {
   /** PostgreSQL had all rows of this index then. That holds as long as `told` stays the same map. */
   #checked: { readonly index: TimelineIndex; readonly told: unknown; readonly position: Position; readonly at: number } | undefined;
 
-  constructor(ports: FollowerPorts, memory: FollowedIndex) {
+  constructor(ports: TimelinePorts, memory: IndexUpdater) {
     this.#ports = ports;
     this.#memory = memory;
     this.#counts = new FreshCounts(ports.readModel);
@@ -65,8 +65,8 @@ export class TimelinePages implements Hydration {
   /** `own`: with what the viewer wrote and reposted. */
   async home(viewer: UserId, own: boolean, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
     const { readModel, log } = this.#ports;
-    const found = await this.#remember(range, counts, {
-      find: (index) => [homeIn(index, viewer, own, range)],
+    const found = await this.#fromMemory(range, counts, {
+      find: (index) => [homePage(index, viewer, own, range)],
       edgeOf: (entry) => entry.homeEdge,
     });
     return found?.[0] ?? connectionOf(await readModel.homeTimeline(viewer, range, own), log.id, (row) => postEdge('home', row));
@@ -75,8 +75,8 @@ export class TimelinePages implements Hydration {
   /** `viewer`: null when nobody is signed in. */
   async public(viewer: UserId | null, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
     const { readModel, log } = this.#ports;
-    const found = await this.#remember(range, counts, {
-      find: (index) => [publicIn(index, viewer, range)],
+    const found = await this.#fromMemory(range, counts, {
+      find: (index) => [publicPage(index, viewer, range)],
       edgeOf: (entry) => entry.publicEdge,
     });
     return found?.[0] ?? connectionOf(await readModel.publicTimeline(viewer, range), log.id, (row) => postEdge('public', row));
@@ -91,8 +91,8 @@ export class TimelinePages implements Hydration {
     counts: Counts,
   ): Promise<readonly Connection<PostRow>[]> {
     const { readModel, log } = this.#ports;
-    const found = await this.#remember(range, counts, {
-      find: (index) => users.map((user) => profileIn(index, viewer, user, filter, range)),
+    const found = await this.#fromMemory(range, counts, {
+      find: (index) => users.map((user) => profilePage(index, viewer, user, filter, range)),
       edgeOf: (entry) => entry.profileEdge,
     });
     if (found !== undefined) return found;
@@ -106,30 +106,30 @@ export class TimelinePages implements Hydration {
     const index = await this.#currentIndex();
     if (index === undefined) return;
     const { position } = index;
-    const facts = await this.#factsOf(index);
-    if (facts) loaders.useCache(facts, position!);
+    const cache = await this.#cacheOf(index);
+    if (cache) loaders.useCache(cache, position!);
   }
 
   /** What subscriptions begin with, as the read model gives it. */
-  readonly handOvers: Pick<ReadModel, 'homeHandOver' | 'homeChangesHandOver'> = {
-    homeHandOver: async (...args) => (await this.#handOver(...args)) ?? this.#ports.readModel.homeHandOver(...args),
-    homeChangesHandOver: async (...args) => {
-      const found = await this.#handOver(...args, (index) => index.hasOnlyGrownSince(args[1]));
-      return found ? { ...found, gone: [], reset: false } : this.#ports.readModel.homeChangesHandOver(...args);
+  readonly catchUps: Pick<ReadModel, 'homeCatchUp' | 'homeChangesCatchUp'> = {
+    homeCatchUp: async (...args) => (await this.#catchUp(...args)) ?? this.#ports.readModel.homeCatchUp(...args),
+    homeChangesCatchUp: async (...args) => {
+      const found = await this.#catchUp(...args, (index) => index.hasOnlyGrownSince(args[1]));
+      return found ? { ...found, gone: [], reset: false } : this.#ports.readModel.homeChangesCatchUp(...args);
     },
   };
 
   /** Undefined if memory does not know all of the pages. */
-  async #remember(range: PageRange, counts: Counts, { find, edgeOf }: FromMemory): Promise<readonly Connection<PostRow>[] | undefined> {
+  async #fromMemory(range: PageRange, counts: Counts, { find, edgeOf }: FromMemory): Promise<readonly Connection<PostRow>[] | undefined> {
     if (range.take === 'last' || range.count === 0) return undefined;
     const index = await this.#currentIndex();
     if (index === undefined) return undefined;
     const { position } = index;
     const pages = find(index);
-    const facts = counts ? await this.#factsOf(index) : undefined;
-    if (facts && typeof counts === 'object') counts.useCache(facts, position!);
+    const cache = counts ? await this.#cacheOf(index) : undefined;
+    if (cache && typeof counts === 'object') counts.useCache(cache, position!);
     if (!pages.every((page) => page !== undefined)) return undefined;
-    const toEdge = counts ? await this.#countedEdges(edgeOf, pages, facts) : edgeOf;
+    const toEdge = counts ? await this.#countedEdges(edgeOf, pages, cache) : edgeOf;
     return toEdge && pages.map(({ entries, ...page }) => connectionOf({ rows: entries, position, ...page }, this.#ports.log.id, toEdge));
   }
 
@@ -138,7 +138,7 @@ export class TimelinePages implements Hydration {
     const memory = this.#memory;
     const { index } = memory;
     if (!index?.position) return undefined;
-    const position = this.#toldPosition(index) ?? (await this.#askPosition(index));
+    const position = this.#announcedPosition(index) ?? (await this.#queryPosition(index));
     if (position === undefined) return undefined;
     if (!index.hasReached(position)) {
       if (this.#overdue !== undefined && !index.hasReached(this.#overdue)) return undefined;
@@ -150,7 +150,7 @@ export class TimelinePages implements Hydration {
     return memory.index === index ? index : undefined;
   }
 
-  #toldPosition(index: TimelineIndex): Position | undefined {
+  #announcedPosition(index: TimelineIndex): Position | undefined {
     const { caughtUp, clock } = this.#ports;
     const { told } = caughtUp;
     const checked = this.#checked;
@@ -161,7 +161,7 @@ export class TimelinePages implements Hydration {
   }
 
   /** Undefined if a replay has swapped other rows in, or a crash of the database has taken rows back. */
-  async #askPosition(index: TimelineIndex): Promise<Position | undefined> {
+  async #queryPosition(index: TimelineIndex): Promise<Position | undefined> {
     const {
       caughtUp: { told },
       clock,
@@ -171,45 +171,45 @@ export class TimelinePages implements Hydration {
     if (checkpoint?.generation !== index.generation) memory.reload(index);
     const position = positionOrNull(before.logId, checkpoint?.place ?? null);
     const holds = memory.index === index && position !== null && comparePositions(position, before) >= 0;
-    if (this.#checked?.told !== told) memory.facts = undefined;
+    if (this.#checked?.told !== told) memory.cache = undefined;
     this.#checked = holds ? { index, told, position, at: clock.monotonicMs() } : undefined;
     return this.#checked?.position;
   }
 
   /** Undefined unless every change of them would be heard of. */
-  async #factsOf(index: TimelineIndex): Promise<IndexedHydrationCache | undefined> {
+  async #cacheOf(index: TimelineIndex): Promise<IndexedHydrationCache | undefined> {
     const { database, log, clock } = this.#ports;
     const memory = this.#memory;
     if (this.#checked?.told === undefined || memory.index !== index) return undefined;
-    const facts = (memory.facts ??= new IndexedHydrationCache(database, log.id, index, clock));
-    await facts.departures.look();
-    return facts;
+    const cache = (memory.cache ??= new IndexedHydrationCache(database, log.id, index, clock));
+    await cache.deletions.look();
+    return cache;
   }
 
   /** Edges with the counts of now. Undefined if one of the posts is gone by now. */
   async #countedEdges(
     edgeOf: EdgeOf,
     pages: readonly IndexedPage[],
-    facts: IndexedHydrationCache | undefined,
+    cache: IndexedHydrationCache | undefined,
   ): Promise<EdgeOf | undefined> {
     const entries = pages.flatMap((page) => page.entries);
-    const rows = await (facts ?? this.#counts).rowsOf(entries);
+    const rows = await (cache ?? this.#counts).rowsOf(entries);
     const nodes = rows && new Map(entries.map((entry, index) => [entry, rows[index]!]));
     return nodes && ((entry) => ({ cursor: edgeOf(entry).cursor, node: nodes.get(entry)! }));
   }
 
-  async #handOver(
+  async #catchUp(
     viewer: UserId,
     after: Position | undefined,
     limit: number,
     knows: (index: TimelineIndex) => boolean = () => true,
-  ): Promise<HandOver | undefined> {
+  ): Promise<CatchUp | undefined> {
     const index = await this.#currentIndex();
     if (index === undefined || after === undefined || !knows(index)) return undefined;
     const { position } = index;
-    const found = homeIn(index, viewer, true, { count: limit, before: after });
+    const found = homePage(index, viewer, true, { count: limit, before: after });
     if (found === undefined || found.hasNextPage) return undefined;
-    const standing = index.relations.standingOf(viewer);
+    const standing = index.relations.relationsOf(viewer);
     const rows = await this.#counts.rowsOf(found.entries);
     return rows && { position, ...standing, entries: rows.toReversed() };
   }

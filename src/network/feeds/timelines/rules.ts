@@ -4,7 +4,7 @@ import type { ReplyPolicy } from '../lists/events.ts';
 import { Entry } from './entry.ts';
 
 /** How a viewer stands to others. */
-export interface Viewpoint {
+export interface TimelineView {
   /** Null when nobody is signed in. */
   readonly viewerId: UserId | null;
   /** Whose entries the timeline shows. For a home: the viewer, and whom the viewer follows. */
@@ -19,11 +19,11 @@ export interface Viewpoint {
 }
 
 /** As in `posts/may-see.ts`, for a viewer who was there when the post was written. */
-export function isInAudience(post: Entry, viewerId: UserId | null, followees: Viewpoint['owners'], namespace: string): boolean {
+export function isInAudience(post: Entry, viewerId: UserId | null, followees: TimelineView['owners'], namespace: string): boolean {
   return !post.row.closed || (viewerId !== null && (followees.has(post.row.author.id) || post.people(namespace).includes(viewerId)));
 }
 
-export function showsInHome(post: Entry, view: Viewpoint, namespace: string): boolean {
+export function showsInHome(post: Entry, view: TimelineView, namespace: string): boolean {
   const { row, repost } = post;
   const original = postShows(post, view, namespace);
   if (repost === null) return original;
@@ -33,22 +33,22 @@ export function showsInHome(post: Entry, view: Viewpoint, namespace: string): bo
 }
 
 /** Does one of the followed hashtags bring it home? */
-export function comesByTag(post: Entry, tags: ReadonlySet<string>, view: Viewpoint, namespace: string): boolean {
+export function hasFollowedTag(post: Entry, tags: ReadonlySet<string>, view: TimelineView, namespace: string): boolean {
   return post.repost === null && post.hashtags.some(({ key }) => tags.has(key)) && showsInPublic(post, null, view, namespace);
 }
 
 /** On a profile only blocks hide: who is muted has chosen nothing, and whoever looks at a profile wants to see it. */
-export function showsOnProfile(people: readonly UserId[], { blocked, blockedBy }: Viewpoint): boolean {
+export function showsOnProfile(people: readonly UserId[], { blocked, blockedBy }: TimelineView): boolean {
   return !people.some((id) => blocked.has(id) || blockedBy.has(id));
 }
 
 /** `tag`: the key of a hashtag; null for posts with any text. */
-export function showsInPublic(post: Entry, tag: string | null, view: Viewpoint, namespace: string): boolean {
+export function showsInPublic(post: Entry, tag: string | null, view: TimelineView, namespace: string): boolean {
   if (post.row.unlisted || (tag !== null && !post.hashtags.some(({ key }) => key === tag))) return false;
   return hidesNobodyOf(post, view, namespace);
 }
 
-function postShows(post: Entry, view: Viewpoint, namespace: string): boolean {
+function postShows(post: Entry, view: TimelineView, namespace: string): boolean {
   const { author, parentAuthorId, history } = post.row;
   if (history) return false;
   if (author.id === view.viewerId) return true;
@@ -56,17 +56,17 @@ function postShows(post: Entry, view: Viewpoint, namespace: string): boolean {
   return !answersStranger && hidesNobodyOf(post, view, namespace);
 }
 
-function isReplyTarget(user: UserId, { replyPolicy, viewerId, followees, owners }: Viewpoint): boolean {
+function isReplyTarget(user: UserId, { replyPolicy, viewerId, followees, owners }: TimelineView): boolean {
   if (replyPolicy === 'followed') return user === viewerId || followees?.has(user) === true;
   return replyPolicy !== 'none' && owners.has(user);
 }
 
-function hidesNobodyOf(post: Entry, view: Viewpoint, namespace: string): boolean {
+function hidesNobodyOf(post: Entry, view: TimelineView, namespace: string): boolean {
   if (post.row.author.id === view.viewerId) return true;
   if (view.blocked.size + view.blockedBy.size + view.muted.size === 0) return true;
   return !post.people(namespace).some((id) => isHidden(id, view));
 }
 
-export function isHidden(id: UserId, { blocked, blockedBy, muted }: Viewpoint): boolean {
+export function isHidden(id: UserId, { blocked, blockedBy, muted }: TimelineView): boolean {
   return blocked.has(id) || blockedBy.has(id) || muted.has(id);
 }

@@ -1,14 +1,14 @@
 /** Answers many who ask at the same time with one read. It begins after all of them have asked, so that none gets an old answer. */
-export class SharedRead<Answer> {
-  readonly #read: () => Promise<Answer>;
-  #running: Promise<Answer> | undefined;
-  #next: Promise<Answer> | undefined;
+export class SharedRead<Value> {
+  readonly #read: () => Promise<Value>;
+  #running: Promise<Value> | undefined;
+  #next: Promise<Value> | undefined;
 
-  constructor(read: () => Promise<Answer>) {
+  constructor(read: () => Promise<Value>) {
     this.#read = read;
   }
 
-  ask(): Promise<Answer> {
+  ask(): Promise<Value> {
     if (this.#running === undefined) return this.#begin();
     return (this.#next ??= this.#running.then(
       () => this.#begin(),
@@ -16,7 +16,7 @@ export class SharedRead<Answer> {
     ));
   }
 
-  #begin(): Promise<Answer> {
+  #begin(): Promise<Value> {
     this.#next = undefined;
     const running = this.#read();
     this.#running = running;

@@ -1,13 +1,13 @@
-import { Follower } from './log/subscriber.ts';
-import type { FollowerPorts } from './log/ports.ts';
+import { LogSubscriber } from './log/subscriber.ts';
+import type { TimelinePorts } from './log/ports.ts';
 import { TimelinePages } from './pages.ts';
 import { LiveFeed } from './subscriptions/live-feed.ts';
 import type { LiveFeedPorts } from './subscriptions/live-feed.ts';
 
-/** Pages and pushes of one gateway, behind one follower of the log. */
-export function startTimelines(ports: FollowerPorts & LiveFeedPorts) {
-  const follower = new Follower(ports);
-  const timelinePages = new TimelinePages(ports, follower.memory);
-  const liveFeed = new LiveFeed({ ...ports, readModel: { ...ports.readModel, ...timelinePages.handOvers } }, follower);
+/** Pages and pushes of one gateway, behind one subscriber of the log. */
+export function startTimelines(ports: TimelinePorts & LiveFeedPorts) {
+  const subscriber = new LogSubscriber(ports);
+  const timelinePages = new TimelinePages(ports, subscriber.memory);
+  const liveFeed = new LiveFeed({ ...ports, readModel: { ...ports.readModel, ...timelinePages.catchUps } }, subscriber);
   return { timelinePages, liveFeed, close: () => liveFeed.close() };
 }

@@ -12,33 +12,33 @@ import type { QuoteState } from '../../../content/quotes/queries.ts';
 import { countedRow } from '../../../model/rows.ts';
 import type { PostCounts, PostRow, UserRow } from '../../../model/rows.ts';
 import { rowOfNewPost } from '../entry.ts';
-import { isAnybodyLeaving, readCounts, readNewestMarks, readPeople, readPosts } from './queries.ts';
-import type { KnownPerson, NewestMarks } from './queries.ts';
+import { isDeletionInProgress, readCounts, readNewestMarks, readUsers, readPosts } from './queries.ts';
+import type { CachedUser, NewestMarks } from './queries.ts';
 import type { KnownPost, HydrationCache } from '../../../model/hydration.ts';
 import { placeOf } from '../memory/entry-lists.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
 import { when } from '../../../../platform/maybe-promise.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
-import { Departures } from './deletions.ts';
-import { Remembered } from './row-cache.ts';
+import { AccountDeletions } from './deletions.ts';
+import { RowCache } from './row-cache.ts';
 
 const noCounts: PostCounts = { replyCount: 0, repostCount: 0, likeCount: 0 };
 
 export class IndexedHydrationCache implements HydrationCache {
-  readonly departures: Departures;
+  readonly deletions: AccountDeletions;
   readonly #index: TimelineIndex;
-  readonly #counts: Remembered<PostId, PostCounts>;
-  readonly #posts: Remembered<PostId, KnownPost>;
-  readonly #people: Remembered<UserId, KnownPerson>;
-  readonly #marks: Remembered<UserId, NewestMarks>;
+  readonly #counts: RowCache<PostId, PostCounts>;
+  readonly #posts: RowCache<PostId, KnownPost>;
+  readonly #users: RowCache<UserId, CachedUser>;
+  readonly #marks: RowCache<UserId, NewestMarks>;
 
   constructor(database: Session, logId: LogId, index: TimelineIndex, clock: Clock) {
-    this.departures = new Departures(() => isAnybodyLeaving(database), clock);
+    this.deletions = new AccountDeletions(() => isDeletionInProgress(database), clock);
     this.#index = index;
-    this.#counts = new Remembered((ids) => readCounts(database, ids), this.departures);
-    this.#posts = new Remembered((ids) => readPosts(database, logId, ids), this.departures);
-    this.#people = new Remembered((ids) => readPeople(database, ids), this.departures);
-    this.#marks = new Remembered((ids) => readNewestMarks(database, ids), this.departures);
+    this.#counts = new RowCache((ids) => readCounts(database, ids), this.deletions);
+    this.#posts = new RowCache((ids) => readPosts(database, logId, ids), this.deletions);
+    this.#users = new RowCache((ids) => readUsers(database, ids), this.deletions);
+    this.#marks = new RowCache((ids) => readNewestMarks(database, ids), this.deletions);
   }
 
   /** An event that the read model has applied, and the index has not. False: it may have changed anything. */
@@ -55,7 +55,7 @@ export class IndexedHydrationCache implements HydrationCache {
         if (entry === undefined) this.#counts.forgetAll();
         else if (entry.row.inReplyTo) this.#counts.forget(entry.row.inReplyTo);
         this.#posts.forget(event.postId);
-        this.#people.forget(user);
+        this.#users.forget(user);
         return true;
       }
       case 'PostEdited':
@@ -76,44 +76,44 @@ export class IndexedHydrationCache implements HydrationCache {
       case 'UserRegistered':
       case 'ProfileChanged':
       case 'AccountLocked':
-        this.#people.forget(user);
+        this.#users.forget(user);
         return true;
       case 'UserFollowed':
       case 'UserUnfollowed':
-        this.#people.forget(user, event.followeeId);
+        this.#users.forget(user, event.followeeId);
         return true;
       case 'FollowerAccepted':
       case 'FollowerRemoved':
-        this.#people.forget(user, event.followerId);
+        this.#users.forget(user, event.followerId);
         return true;
       case 'UserBlocked':
-        this.#people.forget(user, event.blockedId);
+        this.#users.forget(user, event.blockedId);
         return true;
       case 'AccountDeleted':
-        this.#people.forget(user);
-        this.departures.begin();
+        this.#users.forget(user);
+        this.deletions.begin();
         return true;
       default:
-        return changesNoFact.has(event.type);
+        return leavesCacheValid.has(event.type);
     }
   }
 
   /** The next pages will show it. If they have shown its author before, they need no statement for that. */
   #takePost(post: PostCreated, user: UserId, position: Position, time: number): void {
     const { postId, text, details } = post;
-    const [author, place] = [this.#people.peek(user), placeOf(position)];
+    const [author, place] = [this.#users.peek(user), placeOf(position)];
     // An import may bring a post after its answers.
     if (!author || author.upTo >= place || post.history || !isJustWritten(postId, time)) {
       this.#counts.forget(postId);
       this.#posts.forget(postId);
-      return this.#people.forget(user);
+      return this.#users.forget(user);
     }
-    this.#people.replace(user, { ...author, row: { ...author.row, postCount: author.row.postCount + 1 }, upTo: place });
-    this.#counts.foresee(postId, noCounts);
+    this.#users.replace(user, { ...author, row: { ...author.row, postCount: author.row.postCount + 1 }, upTo: place });
+    this.#counts.prime(postId, noCounts);
     // Only the read model knows who is mentioned, and whether a quote holds.
     if (details?.quote || entitiesOf(text).handles.length > 0) return this.#posts.forget(postId);
     const row = rowOfNewPost(post, author.row, position, time);
-    this.#posts.foresee(postId, { row, mentioned: [], isHiddenAnswer: false, quotedAuthorId: null });
+    this.#posts.prime(postId, { row, mentioned: [], isHiddenAnswer: false, quotedAuthorId: null });
   }
 
   /** The posts of entries as they are now. Undefined if one of them is gone. */
@@ -124,7 +124,7 @@ export class IndexedHydrationCache implements HydrationCache {
   /** With the counts and the author of now. Null if it is gone. */
   counted(row: PostRow): MaybePromise<PostRow | null> {
     const counts = this.#counts.get(row.id);
-    const author = this.#people.get(row.author.id);
+    const author = this.#users.get(row.author.id);
     if (counts instanceof Promise || author instanceof Promise) return Promise.all([counts, author]).then((both) => rowOf(row, ...both));
     return rowOf(row, counts, author);
   }
@@ -157,7 +157,7 @@ export class IndexedHydrationCache implements HydrationCache {
   }
 
   user(id: UserId): MaybePromise<UserRow | null> {
-    return this.#index.relations.isInactive(id) ? null : when(this.#people.get(id), (person) => person?.row ?? null);
+    return this.#index.relations.isInactive(id) ? null : when(this.#users.get(id), (cached) => cached?.row ?? null);
   }
 
   /** Undefined: the post is older than the marks that are known. */
@@ -170,7 +170,7 @@ export class IndexedHydrationCache implements HydrationCache {
 
   /** Undefined: only PostgreSQL knows. */
   relation(viewer: UserId | null, other: UserId, name: keyof Relation): MaybePromise<boolean | undefined> {
-    if (name === 'locked') return when(this.#people.get(other), (person) => person?.locked);
+    if (name === 'locked') return when(this.#users.get(other), (cached) => cached?.locked);
     if (viewer === null) return false;
     const { relations } = this.#index;
     switch (name) {
@@ -192,8 +192,8 @@ export class IndexedHydrationCache implements HydrationCache {
   }
 
   #hasRequested(follower: UserId, followee: UserId): MaybePromise<false | undefined> {
-    return when(this.#people.get(followee), (person) =>
-      person?.isAsked && !this.#index.relations.follows(follower, followee) ? undefined : false,
+    return when(this.#users.get(followee), (cached) =>
+      cached?.hasFollowRequests && !this.#index.relations.follows(follower, followee) ? undefined : false,
     );
   }
 
@@ -222,7 +222,7 @@ export class IndexedHydrationCache implements HydrationCache {
 }
 
 /** Only frequent ones need to stand here. Who blocks and mutes whom is no fact: the index knows it. */
-const changesNoFact: ReadonlySet<EventType> = new Set([
+const leavesCacheValid: ReadonlySet<EventType> = new Set([
   ...(['FilterSaved', 'FilterDeleted', 'FilterKeywordSaved', 'FilterKeywordRemoved'] as const),
   ...(['CommandNoted', 'UserUnblocked', 'UserMuted', 'UserUnmuted', 'MuteTimed', 'WordMuted', 'WordUnmuted'] as const),
   'ListReplyPolicyChanged',
@@ -240,7 +240,7 @@ const changesNoFact: ReadonlySet<EventType> = new Set([
   ...(['PasswordChanged', 'SessionsEnded', 'RecoveryCodeMade', 'PasskeyAdded', 'IdentityLinked'] as const),
 ]);
 
-function rowOf(row: PostRow, counts: PostCounts | null, author: KnownPerson | null): PostRow | null {
+function rowOf(row: PostRow, counts: PostCounts | null, author: CachedUser | null): PostRow | null {
   return counts && author && countedRow(row, counts, author.row);
 }
 

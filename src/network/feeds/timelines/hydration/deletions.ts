@@ -3,7 +3,7 @@ import type { Clock } from '../../../../platform/clock.ts';
 import { sharedByRequests } from '../../../model/shared-statement.ts';
 
 /** For `shortMs` each request looks whether the rows are gone, and later only so often. */
-const departure = { shortMs: 1_000, lookEveryMs: 200, roundMs: 30_000 };
+const polling = { shortMs: 1_000, lookEveryMs: 200, roundMs: 30_000 };
 
 /** More than a quiet gateway is asked for, and a few per cent of the work of a busy one. */
 export const renewalsPerSecond = 1_000;
@@ -13,17 +13,17 @@ export const renewalsPerSecond = 1_000;
  * and when the rows are gone. Facts of earlier rounds are read again, but only so many in a second: all at once would overload a busy gateway.
  * No fact shows the account itself meanwhile, since the index knows that it is away.
  */
-export class Departures {
+export class AccountDeletions {
   round = 0;
   readonly #clock: Pick<Clock, 'monotonicMs'>;
-  readonly #isLeaving: DataLoader<true, boolean>;
+  readonly #isInProgress: DataLoader<true, boolean>;
   /** Undefined while nobody leaves. */
   #times: { readonly begun: number; round: number; look: number } | undefined;
   #renewals = { left: 0, since: -Infinity };
 
-  constructor(isLeaving: () => Promise<boolean>, clock: Pick<Clock, 'monotonicMs'>) {
+  constructor(isInProgress: () => Promise<boolean>, clock: Pick<Clock, 'monotonicMs'>) {
     this.#clock = clock;
-    this.#isLeaving = new DataLoader((askers) => isLeaving().then((is) => askers.map(() => is)), sharedByRequests);
+    this.#isInProgress = new DataLoader((askers) => isInProgress().then((is) => askers.map(() => is)), sharedByRequests);
     // Somebody may be leaving already.
     this.begin();
   }
@@ -39,10 +39,10 @@ export class Departures {
     const times = this.#times;
     if (times === undefined) return;
     const now = this.#clock.monotonicMs();
-    if (now - times.begun > departure.shortMs && now - times.look < departure.lookEveryMs) return;
+    if (now - times.begun > polling.shortMs && now - times.look < polling.lookEveryMs) return;
     times.look = now;
-    const goesOn = await this.#isLeaving.load(true);
-    if (this.#times !== times || (goesOn && now - times.round < departure.roundMs)) return;
+    const goesOn = await this.#isInProgress.load(true);
+    if (this.#times !== times || (goesOn && now - times.round < polling.roundMs)) return;
     this.round += 1;
     times.round = now;
     if (!goesOn) this.#times = undefined;

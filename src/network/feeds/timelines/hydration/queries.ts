@@ -37,16 +37,16 @@ export async function readPosts(session: Session, logId: LogId, ids: readonly Po
   );
 }
 
-export interface KnownPerson {
+export interface CachedUser {
   readonly row: UserRow;
   readonly locked: boolean;
   /** Somebody waits to follow. */
-  readonly isAsked: boolean;
+  readonly hasFollowRequests: boolean;
   /** It holds all events up to this place. */
   readonly upTo: number;
 }
 
-export async function readPeople(session: Session, ids: readonly UserId[]): Promise<Map<UserId, KnownPerson>> {
+export async function readUsers(session: Session, ids: readonly UserId[]): Promise<Map<UserId, CachedUser>> {
   const found = await session.query<UserColumns & { locked: boolean; asked: boolean; read_at: string }>({
     name: 'known-people',
     text: `select ${userColumns}, exists (select from ${live}.locks where user_id = users.id and ended is null offset 0) as locked,
@@ -57,8 +57,8 @@ export async function readPeople(session: Session, ids: readonly UserId[]): Prom
   });
   return new Map(
     found.map((columns) => {
-      const { locked, asked: isAsked, read_at } = columns;
-      return [columns.user_id, { row: userRow(columns), locked, isAsked, upTo: Number(read_at) }];
+      const { locked, asked: hasFollowRequests, read_at } = columns;
+      return [columns.user_id, { row: userRow(columns), locked, hasFollowRequests, upTo: Number(read_at) }];
     }),
   );
 }
@@ -85,7 +85,7 @@ export async function readNewestMarks(session: Session, ids: readonly UserId[]):
 }
 
 /** The rows of a deleted account go in steps, and no event tells of those. */
-export async function isAnybodyLeaving(session: Session): Promise<boolean> {
+export async function isDeletionInProgress(session: Session): Promise<boolean> {
   return (
     (await session.query({ name: 'anybody-leaving', text: `select from ${live}.absences where state = 'leaving' limit 1` })).length > 0
   );

@@ -13,7 +13,7 @@ import { changesListTimeline } from '../../lists/events.ts';
 import { changesFollowers } from '../../../graph/follow-requests/in-force.ts';
 
 /** An event that matters here, and who did it. */
-export interface Happened {
+export interface EnrichedEvent {
   readonly event: DomainEvent;
   readonly user: UserId;
   readonly position: Position;
@@ -30,7 +30,7 @@ export interface Happened {
 
 export interface Batch {
   readonly commits: readonly RecordedCommit[];
-  readonly events: readonly Happened[];
+  readonly events: readonly EnrichedEvent[];
   readonly end: Position;
   /** When it came from the log, and when it could be read. */
   readonly committedAt: number;
@@ -46,7 +46,7 @@ export const changesTimelines: ReadonlySet<EventType> = new Set([
 ]);
 export const endsSessions: ReadonlySet<EventType> = new Set(['PasswordChanged', 'SessionsEnded', 'AccountSuspended', 'AccountDeleted']);
 const changesThreads: readonly EventType[] = ['AnswerRuleChanged', 'AnswerHidden', 'AnswerUnhidden'];
-const matters: ReadonlySet<EventType> = new Set([
+const relevantEvents: ReadonlySet<EventType> = new Set([
   ...changesTimelines,
   ...changesThreads,
   ...changesFollowers,
@@ -62,13 +62,13 @@ const matters: ReadonlySet<EventType> = new Set([
   'MessageUnliked',
 ]);
 
-export function eventsOf(logId: LogId, commits: readonly RecordedCommit[]): Happened[] {
-  const found: Happened[] = [];
+export function eventsOf(logId: LogId, commits: readonly RecordedCommit[]): EnrichedEvent[] {
+  const found: EnrichedEvent[] = [];
   for (const { commit, stream, time, events } of commits) {
     const user = userOfStream(stream);
     if (user === undefined) continue;
     for (const [index, event] of events.entries()) {
-      if (!matters.has(event.type)) continue;
+      if (!relevantEvents.has(event.type)) continue;
       const position = { logId, commit, index };
       const repost = event.type === 'PostReposted' ? { by: user, at: time } : null;
       const isEntry = (event.type === 'PostCreated' && !event.history) || event.type === 'PostReposted';

@@ -7,10 +7,10 @@ import type { IndexedHydrationCache } from '../hydration/cache.ts';
 import { loadTimelineIndex } from '../memory/load.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
 import { changesTimelines } from './events.ts';
-import type { Happened } from './events.ts';
+import type { EnrichedEvent } from './events.ts';
 import { checkNotBehind } from '../reads.ts';
-import type { FollowerPorts } from './ports.ts';
-import { Follower } from './subscriber.ts';
+import type { TimelinePorts } from './ports.ts';
+import { LogSubscriber } from './subscriber.ts';
 
 /** Events that are kept while the index loads. With more, it loads again. */
 const missedEventsMax = 500_000;
@@ -18,32 +18,32 @@ const missedEventsMax = 500_000;
 /** Of those, so many are taken in before requests have a turn. */
 const missedEventsPerTurn = 2_000;
 
-/** Keeps the index up to date. It begins with what the tables hold, and then takes what the follower has passed in the meantime. */
-export class FollowedIndex {
+/** Keeps the index up to date. It begins with what the tables hold, and then takes what the subscriber has passed in the meantime. */
+export class IndexUpdater {
   /** Undefined while it is being loaded. */
   index: TimelineIndex | undefined;
   /** The first page that wants them puts them here. */
-  facts: IndexedHydrationCache | undefined;
+  cache: IndexedHydrationCache | undefined;
   /** The log has more, and the read model may have applied it a moment ago. */
   isWaiting = false;
-  readonly #ports: FollowerPorts;
-  readonly #follower: Follower;
-  readonly #waiters = new Set<{ readonly position: Position; readonly answer: (reached: boolean) => void }>();
+  readonly #ports: TimelinePorts;
+  readonly #subscriber: LogSubscriber;
+  readonly #waiters = new Set<{ readonly position: Position; readonly settle: (reached: boolean) => void }>();
   /** Undefined unless it is being loaded. */
-  #missed: Happened[] | undefined;
+  #missed: EnrichedEvent[] | undefined;
   #onDropped: (() => void) | undefined;
-  #standsStill = false;
+  #isPaused = false;
 
-  constructor(ports: FollowerPorts, follower: Follower) {
+  constructor(ports: TimelinePorts, subscriber: LogSubscriber) {
     this.#ports = ports;
-    this.#follower = follower;
+    this.#subscriber = subscriber;
   }
 
-  /** Returns when the follower closes. */
+  /** Returns when the subscriber closes. */
   async keepLoaded(): Promise<void> {
-    while (this.#ports.bytesMax > 0 && !this.#follower.isClosed) {
+    while (this.#ports.bytesMax > 0 && !this.#subscriber.isClosed) {
       if (this.index !== undefined) await new Promise<void>((resolve) => (this.#onDropped = resolve));
-      else await this.#follower.retry('load the index of timelines', () => this.#load().finally(() => (this.#missed = undefined)));
+      else await this.#subscriber.retry('load the index of timelines', () => this.#load().finally(() => (this.#missed = undefined)));
     }
   }
 
@@ -51,46 +51,46 @@ export class FollowedIndex {
   reload(outdated: TimelineIndex | undefined): void {
     if (this.index !== outdated) return;
     this.index = undefined;
-    this.facts = undefined;
-    this.#giveUpWaiters();
+    this.cache = undefined;
+    this.#releaseWaiters();
     this.#onDropped?.();
   }
 
   /** No batch comes before `work` has ended. Nobody waits for one meanwhile. */
-  async standStill(work: Promise<void>): Promise<void> {
-    this.#standsStill = true;
-    this.#giveUpWaiters();
+  async pauseUntil(work: Promise<void>): Promise<void> {
+    this.#isPaused = true;
+    this.#releaseWaiters();
     await work;
-    this.#standsStill = false;
+    this.#isPaused = false;
   }
 
-  #giveUpWaiters(): void {
-    for (const waiter of this.#waiters) waiter.answer(false);
+  #releaseWaiters(): void {
+    for (const waiter of this.#waiters) waiter.settle(false);
   }
 
   /** False after `timeoutMs`, or as soon as waiting is of no use. */
   waitFor(position: Position, timeoutMs: number): Promise<boolean> {
-    if (this.#standsStill) return Promise.resolve(false);
+    if (this.#isPaused) return Promise.resolve(false);
     return new Promise((resolve) => {
-      const waiter = { position, answer: (reached: boolean) => (this.#waiters.delete(waiter), cancel(), resolve(reached)) };
-      const cancel = this.#ports.clock.after(timeoutMs, () => waiter.answer(false));
+      const waiter = { position, settle: (reached: boolean) => (this.#waiters.delete(waiter), cancel(), resolve(reached)) };
+      const cancel = this.#ports.clock.after(timeoutMs, () => waiter.settle(false));
       this.#waiters.add(waiter);
     });
   }
 
-  updateFacts(commits: readonly RecordedCommit[]): void {
-    const { facts } = this;
-    if (facts === undefined) return;
+  updateCache(commits: readonly RecordedCommit[]): void {
+    const { cache } = this;
+    if (cache === undefined) return;
     const logId = this.#ports.log.id;
     for (const { commit, stream, time, events } of commits) {
       const user = userOfStream(stream);
-      const hold = user && events.every((event, index) => facts.take(event, user, { logId, commit, index }, time));
-      if (!hold) this.facts = undefined;
+      const hold = user && events.every((event, index) => cache.take(event, user, { logId, commit, index }, time));
+      if (!hold) this.cache = undefined;
     }
   }
 
   /** Never rejects: pushes go on without an index. */
-  async take(events: readonly Happened[], end: Position): Promise<void> {
+  async take(events: readonly EnrichedEvent[], end: Position): Promise<void> {
     const { index } = this;
     if (index === undefined) {
       for (const each of events) this.#missed?.push(each);
@@ -103,37 +103,37 @@ export class FollowedIndex {
       this.#ports.logger.warn({ err: error }, 'the index of timelines could not take a batch; it is loaded again');
       this.reload(index);
     }
-    for (const waiter of this.#waiters) if (index.hasReached(waiter.position)) waiter.answer(true);
+    for (const waiter of this.#waiters) if (index.hasReached(waiter.position)) waiter.settle(true);
   }
 
   async #load(): Promise<void> {
     const { log, database, bytesMax, postsBytesMax } = this.#ports;
-    const follower = this.#follower;
-    const from = follower.position;
-    const missed: Happened[] = (this.#missed = []);
-    await follower.waitForReadModel(from);
-    if (follower.isClosed) return;
+    const subscriber = this.#subscriber;
+    const from = subscriber.position;
+    const missed: EnrichedEvent[] = (this.#missed = []);
+    await subscriber.waitForReadModel(from);
+    if (subscriber.isClosed) return;
     const snapshot = { isolation: 'repeatable read', readOnly: true, unlimited: true } as const;
     const index = await database.transaction(snapshot, (session) =>
-      loadTimelineIndex(follower.whileOpen(session), log, bytesMax, { postsBytesMax }),
+      loadTimelineIndex(subscriber.whileOpen(session), log, bytesMax, { postsBytesMax }),
     );
     if (from.commit > 0) checkNotBehind(index.position, [{ position: from }]);
-    while (missed.length > 0 && !follower.isClosed) {
+    while (missed.length > 0 && !subscriber.isClosed) {
       await nextTurn();
       const events = missed.splice(0, missedEventsPerTurn);
       // The follows that an unlocking begins share its position.
       while (missed[0]?.position === events.at(-1)!.position) events.push(missed.shift()!);
       await this.#apply(index, events, events.at(-1)!.position);
     }
-    if (follower.isClosed) return;
+    if (subscriber.isClosed) return;
     if (this.#missed === undefined) throw new Error(`more than ${missedEventsMax} events came meanwhile`);
-    if (follower.position.commit > 0 && !index.hasReached(follower.position)) index.position = follower.position;
+    if (subscriber.position.commit > 0 && !index.hasReached(subscriber.position)) index.position = subscriber.position;
     this.index = index;
-    this.#tell(index);
+    this.#logLoaded(index);
   }
 
-  async #apply(index: TimelineIndex, all: readonly Happened[], end: Position): Promise<void> {
-    // The tables may have been ahead of the follower.
+  async #apply(index: TimelineIndex, all: readonly EnrichedEvent[], end: Position): Promise<void> {
+    // The tables may have been ahead of the subscriber.
     if (index.hasReached(end)) return;
     const events = all.filter(({ event, position }) => changesTimelines.has(event.type) && !index.hasReached(position));
     const made = events.map(({ event, user, position, time, posted }) => {
@@ -142,24 +142,24 @@ export class FollowedIndex {
     });
     // Reposts, and posts of new authors. Also of those who are away: they may come back.
     const unknown = events.flatMap(({ posted }, at) => (posted && !made[at] ? posted : []));
-    const read = await this.#follower.readRows(unknown, 'postsOfAllAsOf');
-    for (const [at, happened] of events.entries()) {
-      const { event, user, position, posted } = happened;
-      if (event.type === 'PostEdited') index.edit(event, happened.time);
-      if (event.type === 'PostDeleted') happened.deleted = index.entries.find(event.postId);
+    const read = await this.#subscriber.readRows(unknown, 'postsOfAllAsOf');
+    for (const [at, enriched] of events.entries()) {
+      const { event, user, position, posted } = enriched;
+      if (event.type === 'PostEdited') index.edit(event, enriched.time);
+      if (event.type === 'PostDeleted') enriched.deleted = index.entries.find(event.postId);
       if (posted === undefined) index.apply(event, user, position);
       const row = posted && (made[at] ?? read.get(posted));
       if (row === undefined) continue;
       const entry = new Entry(index.withSharedAuthor(row), posted!.repost);
       index.add(entry);
       index.addPublic(entry);
-      if (!index.relations.isInactive(row.author.id) && !index.relations.limited.has(row.author.id)) happened.entry = entry;
+      if (!index.relations.isInactive(row.author.id) && !index.relations.limited.has(row.author.id)) enriched.entry = entry;
     }
     index.shrinkTo(index.roomWithin(this.#ports.bytesMax, this.#ports.postsBytesMax));
     index.position = end;
   }
 
-  #tell({ relations, entries, bytes: used }: TimelineIndex): void {
+  #logLoaded({ relations, entries, bytes: used }: TimelineIndex): void {
     const { bytesMax, logger } = this.#ports;
     const [neededMb, usedMb, givenMb] = [relations.bytes, used, bytesMax].map((bytes) => Math.ceil(bytes / 1024 ** 2));
     if (relations.bytes < bytesMax)

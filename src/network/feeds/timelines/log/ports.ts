@@ -17,7 +17,7 @@ import type { CaughtUp } from '../../../../projections/runner/caught-up.ts';
 //
 // What fails is tried again from the same position, so that nothing is lost and nothing comes twice.
 
-export interface FollowerPorts {
+export interface TimelinePorts {
   readonly log: EventLog;
   readonly database: Database;
   readonly readModel: ReadModel;

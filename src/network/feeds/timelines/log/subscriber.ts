@@ -11,10 +11,10 @@ import type { Posted } from '../entry.ts';
 import type { Session } from '../../../../projections/postgres/database.ts';
 import { asFollowsInForce, changesFollowers, mayBeginFollows } from '../../../graph/follow-requests/in-force.ts';
 import { endsSessions, eventsOf } from './events.ts';
-import type { Happened, Batch } from './events.ts';
+import type { EnrichedEvent, Batch } from './events.ts';
 import { checkNotBehind } from '../reads.ts';
-import type { FollowerPorts } from './ports.ts';
-import { FollowedIndex } from './index-updater.ts';
+import type { TimelinePorts } from './ports.ts';
+import { IndexUpdater } from './index-updater.ts';
 
 interface Feed {
   begin(position: Position): void;
@@ -30,19 +30,19 @@ const unpushedCommitsMax = 1_000;
 const firstPauseMs = 50;
 const longestPauseMs = 2_000;
 
-export class Follower {
-  readonly memory: FollowedIndex;
-  readonly #ports: FollowerPorts;
+export class LogSubscriber {
+  readonly memory: IndexUpdater;
+  readonly #ports: TimelinePorts;
   readonly #closing = new AbortController();
   #position: Position;
   #running: Promise<unknown> | undefined;
   #pushing: Promise<void> = Promise.resolve();
   #unpushed: Batch[] = [];
 
-  constructor(ports: FollowerPorts) {
+  constructor(ports: TimelinePorts) {
     this.#ports = ports;
     this.#position = startOfLog(ports.log.id);
-    this.memory = new FollowedIndex(ports, this);
+    this.memory = new IndexUpdater(ports, this);
   }
 
   /** The end of the last batch that went to the index. */
@@ -108,7 +108,7 @@ export class Follower {
     this.memory.isWaiting = true;
     if (logged.length > 0 || this.#ports.bytesMax > 0) await this.waitForReadModel(end);
     this.memory.isWaiting = false;
-    const events = logged.some(({ event }) => changesFollowers.includes(event.type)) ? await this.#heedLocks(logged) : logged;
+    const events = logged.some(({ event }) => changesFollowers.includes(event.type)) ? await this.#resolveFollows(logged) : logged;
     if (this.isClosed) return;
     const projectedAt = clock.now();
 
@@ -117,18 +117,18 @@ export class Follower {
 
     this.#position = end;
     this.#ports.mutedWords?.take(events, end);
-    this.memory.updateFacts(commits);
+    this.memory.updateCache(commits);
     await this.memory.take(events, end);
 
     this.#unpushed.push({ commits, events, end, committedAt, projectedAt });
     if (this.#unpushed.length === 1) this.#pushing = this.#pushing.then(() => this.#push(feed));
     if (this.#unpushed.reduce((sum, batch) => sum + batch.commits.length, 0) >= unpushedCommitsMax)
-      await this.memory.standStill(this.#pushing);
+      await this.memory.pauseUntil(this.#pushing);
   }
 
-  async #heedLocks(logged: readonly Happened[]): Promise<Happened[]> {
+  async #resolveFollows(logged: readonly EnrichedEvent[]): Promise<EnrichedEvent[]> {
     const asked = logged.filter(({ event }) => mayBeginFollows.includes(event.type));
-    const begun = new Map<Happened, readonly UserId[]>();
+    const begun = new Map<EnrichedEvent, readonly UserId[]>();
     if (asked.length > 0)
       await this.retry('read the follows of a batch', async () => {
         const { position, followers } = await this.#ports.readModel.followsBegun(asked);

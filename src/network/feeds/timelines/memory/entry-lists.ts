@@ -3,7 +3,7 @@ import { placeOfEvent } from '../../../../events/position.ts';
 import { Entry } from '../entry.ts';
 import { Chains, Figures, none } from '../../../../platform/collections/large-collections.ts';
 import type { PostId } from '../../../model/post-id.ts';
-import { KeptEntries } from './entry-store.ts';
+import { EntryStore } from './entry-store.ts';
 import { OwnersByPlace } from './owner-heap.ts';
 
 /** What an entry takes besides its record: ten figures in arrays that have just grown, and its key among the posts. */
@@ -31,7 +31,7 @@ export function placeOfEntry({ position }: Entry): number {
  * If each owner kept equally many, most pages would lack posts of those who write most.
  */
 export class EntryLists {
-  readonly #kept: KeptEntries;
+  readonly #store: EntryStore;
   readonly #isInactive: (owner: number) => boolean;
   readonly #byOwner = new Chains();
   /** A post and its reposts, by a hash of its id. */
@@ -52,8 +52,8 @@ export class EntryLists {
   #bytes = 0;
 
   /** `isInactive`: none of this owner's entries shows. So pages neither pass them one by one, nor miss those that were dropped. */
-  constructor(kept: KeptEntries, isInactive = (_owner: number) => false) {
-    this.#kept = kept;
+  constructor(store: EntryStore, isInactive = (_owner: number) => false) {
+    this.#store = store;
     this.#isInactive = isInactive;
   }
 
@@ -68,13 +68,13 @@ export class EntryLists {
 
   /** The post, or else a repost of it. */
   find(id: PostId): Entry | undefined {
-    for (const record of this.#recordsOf(id)) return this.#kept.get(record);
+    for (const record of this.#recordsOf(id)) return this.#store.get(record);
     return undefined;
   }
 
   /** `end`: what it is among all that are here. */
   add(owner: number, entry: Entry, end: 'newest' | 'oldest' = 'newest'): void {
-    const record = this.#kept.add(entry, end === 'newest');
+    const record = this.#store.add(entry, end === 'newest');
     const hash = hashOf(entry.postId);
     this.#places.set(record, placeOfEntry(entry));
     this.#owners.set(record, owner);
@@ -84,16 +84,16 @@ export class EntryLists {
     this.#byAge.add(0, record, end);
     this.#noteNewest(owner);
     this.#count += 1;
-    this.#bytes += bytesPerEntry + this.#kept.bytesOf(record);
+    this.#bytes += bytesPerEntry + this.#store.bytesOf(record);
     if (this.#counts.add(owner, 1) > entriesPerOwnerMax) this.#drop(this.#byOwner.oldest(owner));
   }
 
   /** The post and its reposts. */
   change(id: PostId, changed: (entry: Entry) => Entry): void {
     for (const record of this.#recordsOf(id)) {
-      this.#bytes -= this.#kept.bytesOf(record);
-      this.#kept.replace(record, changed(this.#kept.get(record)));
-      this.#bytes += this.#kept.bytesOf(record);
+      this.#bytes -= this.#store.bytesOf(record);
+      this.#store.replace(record, changed(this.#store.get(record)));
+      this.#bytes += this.#store.bytesOf(record);
     }
   }
 
@@ -103,7 +103,7 @@ export class EntryLists {
   }
 
   removeRepost(id: PostId, owner: number): void {
-    for (const record of Array.from(this.#recordsOf(id, owner))) if (this.#kept.get(record).repost !== null) this.#remove(record);
+    for (const record of Array.from(this.#recordsOf(id, owner))) if (this.#store.get(record).repost !== null) this.#remove(record);
   }
 
   /** There must be one. */
@@ -138,7 +138,7 @@ export class EntryLists {
     while (found.length < count && heap.place > end) {
       let record = heap.record === none ? this.#byOwner.newest(heap.owner) : heap.record;
       if (heap.place < below) {
-        const entry = this.#kept.get(record);
+        const entry = this.#store.get(record);
         if (shows(entry)) found.push(entry);
         else if (this.#isInactive(heap.owner)) {
           heap.lower(none, -1);
@@ -155,7 +155,7 @@ export class EntryLists {
 
   *#recordsOf(id: PostId, owner?: number): Generator<number> {
     for (const record of this.#byPost.all(hashOf(id)))
-      if ((owner === undefined || this.#owners.get(record) === owner) && this.#kept.get(record).postId === id) yield record;
+      if ((owner === undefined || this.#owners.get(record) === owner) && this.#store.get(record).postId === id) yield record;
   }
 
   #drop(record: number): void {
@@ -174,8 +174,8 @@ export class EntryLists {
     this.#noteNewest(owner);
     this.#counts.add(owner, -1);
     this.#count -= 1;
-    this.#bytes -= bytesPerEntry + this.#kept.bytesOf(record);
-    this.#kept.delete(record);
+    this.#bytes -= bytesPerEntry + this.#store.bytesOf(record);
+    this.#store.delete(record);
   }
 
   #noteNewest(owner: number): void {

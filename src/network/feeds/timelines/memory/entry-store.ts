@@ -7,7 +7,7 @@ import { Figures, Records, none } from '../../../../platform/collections/large-c
 export const unpacked = { most: 30_000 };
 
 /** Entries by the numbers of their records. Only new ones, and those that pages have asked for lately, are objects. */
-export class KeptEntries {
+export class EntryStore {
   readonly authors = new Authors();
   readonly #numberOf: (user: UserId) => number;
   readonly #records = new Records<Packed>();

@@ -1,9 +1,9 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { ProfileFilter } from '../queries.ts';
 import type { PageRange } from '../../../../projections/pages.ts';
-import { comesByTag, isInAudience, showsInHome, showsInPublic, showsOnProfile } from '../rules.ts';
+import { hasFollowedTag, isInAudience, showsInHome, showsInPublic, showsOnProfile } from '../rules.ts';
 import type { Entry } from '../entry.ts';
-import type { Viewpoint } from '../rules.ts';
+import type { TimelineView } from '../rules.ts';
 import { everybody } from './timeline-index.ts';
 import { placeOf, placeOfEntry } from './entry-lists.ts';
 import type { EntryLists, Shows } from './entry-lists.ts';
@@ -12,21 +12,23 @@ import type { TimelineIndex } from './timeline-index.ts';
 // The way of a page of a home, a profile or the public timeline:
 //
 // 1. Who: how the viewer stands to others (`viewOf`).
-// 2. Which rows: the newest entries of some owners, merged (`homeIn`, `profileIn`, `publicIn`).
+// 2. Which rows: the newest entries of some owners, merged (`homePage`, `profilePage`, `publicPage`).
 // 3. Rules: nobody who is away, and only what the viewer may see, as with pushes.
 // 4. Shape: edges that all viewers share, with the counts of now if they are asked for (`TimelinePages`).
 //
 // Where memory is behind or has dropped entries of the page, it gives undefined, and PostgreSQL answers.
 
 /** `own`: with what the viewer wrote and reposted. */
-export function homeIn(index: TimelineIndex, viewer: UserId, own: boolean, range: IndexedRange): IndexedPage | undefined {
+export function homePage(index: TimelineIndex, viewer: UserId, own: boolean, range: IndexedRange): IndexedPage | undefined {
   const view = viewOf(index, viewer);
   const shows = (entry: Entry) => isThere(index, entry, view) && showsInHome(entry, view, index.namespace);
   const page = mergePage(index.entries, ownersOfHome(index, viewer, own), shows, range);
   const tags = index.relations.tags.get(viewer);
   if (page === undefined || tags.size === 0) return page;
   const isAdded = (entry: Entry) =>
-    comesByTag(entry, tags, view, index.namespace) && isThere(index, entry, signedOut) && !(view.owners.has(entry.ownerId) && shows(entry));
+    hasFollowedTag(entry, tags, view, index.namespace) &&
+    isThere(index, entry, signedOut) &&
+    !(view.owners.has(entry.ownerId) && shows(entry));
   return withPublicPosts(page, index, isAdded, range);
 }
 
@@ -43,7 +45,7 @@ function withPublicPosts(page: IndexedPage, index: TimelineIndex, shows: Shows, 
   };
 }
 
-export function profileIn(
+export function profilePage(
   index: TimelineIndex,
   viewer: UserId | null,
   user: UserId,
@@ -71,16 +73,16 @@ export function profileIn(
   return isUnsure || mayReachHistory ? undefined : page;
 }
 
-export function publicIn(index: TimelineIndex, viewer: UserId | null, range: IndexedRange): IndexedPage | undefined {
+export function publicPage(index: TimelineIndex, viewer: UserId | null, range: IndexedRange): IndexedPage | undefined {
   const view = viewOf(index, viewer);
   const shows = (entry: Entry) => isThere(index, entry, signedOut) && showsInPublic(entry, null, view, index.namespace);
   return mergePage(index.publicEntries, Int32Array.of(everybody), shows, range);
 }
 
 const nobody: ReadonlySet<never> = new Set();
-const signedOut: Viewpoint = { viewerId: null, owners: nobody, blocked: nobody, blockedBy: nobody, muted: nobody };
+const signedOut: TimelineView = { viewerId: null, owners: nobody, blocked: nobody, blockedBy: nobody, muted: nobody };
 
-function viewOf({ relations }: TimelineIndex, viewerId: UserId | null): Viewpoint {
+function viewOf({ relations }: TimelineIndex, viewerId: UserId | null): TimelineView {
   if (viewerId === null) return signedOut;
   return {
     viewerId,
@@ -101,7 +103,7 @@ function ownersOfHome({ relations }: TimelineIndex, viewer: UserId, own: boolean
 }
 
 /** A limited account is there for its followers alone, and in no public list. */
-function isThere({ relations }: TimelineIndex, { ownerId, row }: Entry, { owners }: Viewpoint): boolean {
+function isThere({ relations }: TimelineIndex, { ownerId, row }: Entry, { owners }: TimelineView): boolean {
   if (relations.limited.size > 0 && relations.limited.has(row.author.id) && !owners.has(row.author.id)) return false;
   return !relations.isInactive(ownerId) && !relations.isInactive(row.author.id);
 }

@@ -19,7 +19,7 @@ export class Relations {
   readonly tags = new SetsByKey<UserId, string>();
   readonly limited = new LargeSet<UserId>();
   /** Suspended or deleted. */
-  readonly #away = new LargeSet<UserId>();
+  readonly #inactive = new LargeSet<UserId>();
   readonly #deleted = new LargeSet<UserId>();
 
   get bytes(): number {
@@ -44,7 +44,7 @@ export class Relations {
   }
 
   /** How a user stands to all others. */
-  standingOf(user: UserId) {
+  relationsOf(user: UserId) {
     return {
       followees: Array.from(this.followees(user), (number) => this.#numbers.idOf(number)).filter((id) => !this.#deleted.has(id)),
       blocked: [...this.blocked.get(user)],
@@ -55,11 +55,11 @@ export class Relations {
   }
 
   isInactive(user: UserId): boolean {
-    return this.#away.size > 0 && this.#away.has(user);
+    return this.#inactive.size > 0 && this.#inactive.has(user);
   }
 
-  isAwayByNumber(user: number): boolean {
-    return this.#away.size > 0 && this.#away.has(this.#numbers.idOf(user));
+  isInactiveByNumber(user: number): boolean {
+    return this.#inactive.size > 0 && this.#inactive.has(this.#numbers.idOf(user));
   }
 
   apply(event: DomainEvent, user: UserId): void {
@@ -72,7 +72,7 @@ export class Relations {
     else if (event.type === 'TagFollowed') this.tags.add(user, keyOfTag(event.tag));
     else if (event.type === 'TagUnfollowed') this.tags.remove(user, keyOfTag(event.tag));
     else if (event.type === 'AccountSuspended') this.addAbsence(user, 'suspended');
-    else if (event.type === 'AccountRestored') this.#away.delete(user);
+    else if (event.type === 'AccountRestored') this.#inactive.delete(user);
     else if (event.type === 'AccountLimited') this.limited.add(user);
     else if (event.type === 'AccountUnlimited') this.limited.delete(user);
     else if (event.type === 'AccountDeleted') this.#leave(user);
@@ -99,7 +99,7 @@ export class Relations {
   }
 
   addAbsence(user: UserId, state: 'suspended' | 'leaving' | 'gone'): void {
-    this.#away.add(user);
+    this.#inactive.add(user);
     if (state !== 'suspended') this.#deleted.add(user);
   }
 

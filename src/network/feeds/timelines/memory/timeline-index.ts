@@ -6,7 +6,7 @@ import type { PostRow, UserRow } from '../../../model/rows.ts';
 import { rowAfterEdit } from '../../../content/edits/events.ts';
 import type { PostEdited } from '../../../content/edits/events.ts';
 import { Entry, changesOfProfile } from '../entry.ts';
-import { KeptEntries } from './entry-store.ts';
+import { EntryStore } from './entry-store.ts';
 import { Relations } from './relations.ts';
 import { placeOf, EntryLists } from './entry-lists.ts';
 
@@ -18,11 +18,11 @@ export const everybody = 0;
 /** What all timelines are made of, as it was after one event of the log. */
 export class TimelineIndex {
   readonly relations = new Relations();
-  readonly #kept = new KeptEntries((user) => this.relations.numberOf(user));
-  readonly #authors = this.#kept.authors;
-  readonly entries = new EntryLists(this.#kept, (owner) => this.relations.isAwayByNumber(owner));
+  readonly #store = new EntryStore((user) => this.relations.numberOf(user));
+  readonly #authors = this.#store.authors;
+  readonly entries = new EntryLists(this.#store, (owner) => this.relations.isInactiveByNumber(owner));
   /** The newest of all, without reposts. They are few, so their room is not counted. */
-  readonly publicEntries = new EntryLists(this.#kept);
+  readonly publicEntries = new EntryLists(this.#store);
   /** History is not kept in memory, so PostgreSQL serves the ends of these users' profiles. */
   readonly authorsWithHistory = new Set<UserId>();
   readonly namespace: string;

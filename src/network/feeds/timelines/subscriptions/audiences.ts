@@ -3,17 +3,17 @@ import type { Handle, UserId } from '../../../../events/ids.ts';
 import { comparePositions } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
-import { PushedPost } from './post-item.ts';
-import { comesByTag, isHidden } from '../rules.ts';
+import { PostItem } from './post-item.ts';
+import { hasFollowedTag, isHidden } from '../rules.ts';
 import type { Entry } from '../entry.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { changedHandles } from '../../../content/edits/events.ts';
 import { keyOfTag } from '../../../graph/followed-tags/events.ts';
 import type { ReplyPolicy } from '../../lists/events.ts';
 import { SetsByKey } from '../../../../platform/collections/large-collections.ts';
-import { NotificationEntry, Removal } from './items.ts';
+import { NotificationItem, Removal } from './items.ts';
 import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
-import { changesChoice } from './delivery-event.ts';
+import { changesPreferences } from './delivery-event.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
 import { shows, stillShows, isHome, keyOf } from './timeline.ts';
 import type { Timeline, FeedStream, AudienceView, Audience } from './timeline.ts';
@@ -45,20 +45,20 @@ export class Audiences {
   readonly #byTag = new SetsByKey<string, OpenAudience>();
 
   /** Without public timelines the set is live: it changes when subscriptions or follows do. */
-  of({ ownerId, repost }: Pick<PushedPost, 'ownerId' | 'repost'>, tags: readonly string[] = []): ReadonlySet<Audience> {
+  of({ ownerId, repost }: Pick<PostItem, 'ownerId' | 'repost'>, tags: readonly string[] = []): ReadonlySet<Audience> {
     const own = this.#byOwner.get(ownerId);
     const tagged = tags.flatMap((tag) => [...this.#byTag.get(tag)]);
     return repost === null && this.#public.size + tagged.length > 0 ? new Set([...own, ...this.#public, ...tagged]) : own;
   }
 
   /** What an event pushes, and to whom. Relations between users change here. */
-  *pushesOf({ event, user, position, items, deleted }: DeliveryEvent, namespace: string): Generator<readonly [FeedItem, Audience]> {
+  *deliveriesOf({ event, user, position, items, deleted }: DeliveryEvent, namespace: string): Generator<readonly [FeedItem, Audience]> {
     const viewers = this.relate(event, user);
     for (const viewerId of viewers) for (const audience of this.#byViewer.get(viewerId)) dropHidden(audience, position, namespace);
     for (const item of items) {
-      if (item instanceof PushedPost) {
+      if (item instanceof PostItem) {
         for (const audience of this.of(item, item.tags)) if (shows(audience, item, namespace)) yield [item, audience];
-      } else if (item instanceof NotificationEntry) {
+      } else if (item instanceof NotificationItem) {
         for (const audience of this.#watching('notifications', item.recipient)) yield [item, audience];
       } else if (item instanceof Removal) {
         const { ownerId } = item.entry;
@@ -82,9 +82,9 @@ export class Audiences {
 
   /** May somebody here need the fields of the item? */
   want(item: FeedItem): boolean {
-    if (item instanceof NotificationEntry) return this.#watching('notifications', item.recipient).length > 0;
-    if (item instanceof PushedPost && item.tags.some((tag) => this.#byTag.get(tag).size > 0)) return true;
-    return item instanceof PushedPost && (this.#byOwner.get(item.ownerId).size > 0 || (item.repost === null && this.#public.size > 0));
+    if (item instanceof NotificationItem) return this.#watching('notifications', item.recipient).length > 0;
+    if (item instanceof PostItem && item.tags.some((tag) => this.#byTag.get(tag).size > 0)) return true;
+    return item instanceof PostItem && (this.#byOwner.get(item.ownerId).size > 0 || (item.repost === null && this.#public.size > 0));
   }
 
   /**
@@ -130,8 +130,8 @@ export class Audiences {
 
   /** Returns whose timelines the event of `from` has changed. */
   relate(event: DomainEvent, from: UserId): UserId[] {
-    if (changesChoice(event) || 'listId' in event) {
-      for (const audience of this.#byViewer.get(from)) this.#choose(audience, event);
+    if (changesPreferences(event) || 'listId' in event) {
+      for (const audience of this.#byViewer.get(from)) this.#applyPreference(audience, event);
       return [from];
     }
     const to = otherUserOf(event);
@@ -167,7 +167,7 @@ export class Audiences {
   }
 
   /** The viewer has changed followed hashtags, or a list. */
-  #choose(audience: OpenAudience, event: DomainEvent): void {
+  #applyPreference(audience: OpenAudience, event: DomainEvent): void {
     const { timeline, view } = audience;
     if (event.type === 'TagFollowed') this.#addTag(audience, keyOfTag(event.tag));
     if (event.type === 'TagUnfollowed') this.#removeTag(audience, keyOfTag(event.tag));
@@ -182,7 +182,7 @@ export class Audiences {
   #broughtByTag(post: Entry, namespace: string): OpenAudience[] {
     return post.hashtags
       .flatMap(({ key }) => [...this.#byTag.get(key)])
-      .filter(({ view }) => comesByTag(post, view.tags!, view, namespace));
+      .filter(({ view }) => hasFollowedTag(post, view.tags!, view, namespace));
   }
 
   #addTag(audience: OpenAudience, tag: string): void {

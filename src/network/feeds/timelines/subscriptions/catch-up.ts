@@ -10,11 +10,11 @@ import { comparePositions, placeOf } from '../../../../events/position.ts';
 import type { PostRow } from '../../../model/rows.ts';
 import type { ReadModel } from '../../../read-model.ts';
 import { Entry } from '../entry.ts';
-import { PushedPost } from './post-item.ts';
+import { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { Audiences } from './audiences.ts';
 import { stillShows } from './timeline.ts';
-import { takenBackBy } from './invalidations.ts';
+import { invalidationsOf } from './invalidations.ts';
 import { otherUserOf } from '../../../model/live/account-events.ts';
 import type { Timeline } from './timeline.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
@@ -34,16 +34,16 @@ import type { Snapshot } from './snapshot.ts';
 // Nothing here reads the log, so a thousand clients that resume at once cost it nothing.
 
 /** Hand-overs that read the database at the same time. Clients that resume must leave connections to other requests. */
-export const handOversMax = 8;
+export const catchUpsMax = 8;
 
 /** How many events are kept for hand-overs that run. A hand-over that needs more begins again. */
-export const handOverEventsMax = 50_000;
+export const catchUpEventsMax = 50_000;
 
 /** Entries of the newest state that resuming clients share. Without it a thousand of them would cost a thousand executions for each entry. */
 const sharedEntriesMax = 10_000;
 
 /** What a hand-over needs of the live feed. */
-export interface HandOverServices {
+export interface CatchUpServices {
   readonly log: Pick<EventLog, 'id' | 'namespace' | 'tail'>;
   readonly readModel: ReadModel;
   readonly caughtUp: CaughtUp;
@@ -54,12 +54,12 @@ export interface HandOverServices {
   position(): Position;
 }
 
-export class HandOvers {
-  readonly #services: HandOverServices;
-  readonly #semaphore = new Semaphore(handOversMax);
-  #newest: { readonly readAt: Position; readonly byPlace: Map<bigint, PushedPost> } | undefined;
+export class CatchUps {
+  readonly #services: CatchUpServices;
+  readonly #semaphore = new Semaphore(catchUpsMax);
+  #newest: { readonly readAt: Position; readonly byPlace: Map<bigint, PostItem> } | undefined;
 
-  constructor(services: HandOverServices) {
+  constructor(services: CatchUpServices) {
     this.#services = services;
   }
 
@@ -111,20 +111,20 @@ export class HandOvers {
     joined.join(timeline, stream, readAt, view);
     let upToNow = [...missed];
     for (const event of delivered) {
-      for (const [item] of joined.pushesOf(event, log.namespace)) upToNow.push(item);
+      for (const [item] of joined.deliveriesOf(event, log.namespace)) upToNow.push(item);
       const other = otherUserOf(event.event);
       if (other === undefined || (event.user !== timeline.viewerId && other !== timeline.viewerId)) continue;
       upToNow = upToNow.filter((item) => stillShows(joined.find(timeline)!, item, log.namespace));
     }
-    const taken = takenBackBy(delivered);
-    if (taken !== undefined) for (const item of upToNow) item.invalidate?.(taken);
+    const invalidations = invalidationsOf(delivered);
+    if (invalidations !== undefined) for (const item of upToNow) item.invalidate?.(invalidations);
     audiences.join(timeline, stream, later(readAt, position()), joined.find(timeline)!.view);
     stream.begin(upToNow);
     return true;
   }
 
   /** The entry of a row that a hand-over read at `readAt`. Clients that resume at the same state share it. */
-  #postOf(row: PostRow, readAt: Position): PushedPost {
+  #postOf(row: PostRow, readAt: Position): PostItem {
     if (this.#newest === undefined || comparePositions(readAt, this.#newest.readAt) > 0) this.#newest = { readAt, byPlace: new Map() };
     const shared = comparePositions(readAt, this.#newest.readAt) === 0 ? this.#newest.byPlace : undefined;
     const position = row.entry?.position ?? row.position;
@@ -134,7 +134,7 @@ export class HandOvers {
     const by = row.entry?.repostedBy;
     // The query has found that it shows, as a repost does that came long after its post.
     const entry = new Entry(row, by ? { by, at: Infinity } : null);
-    const post = new PushedPost(entry, entry);
+    const post = new PostItem(entry, entry);
     if (shared !== undefined && shared.size < sharedEntriesMax) shared.set(place, post);
     return post;
   }
@@ -159,6 +159,6 @@ export class Recording {
 
   add(delivered: readonly DeliveryEvent[]): void {
     for (const event of delivered) this.events?.push(event);
-    if (this.events && this.events.length > handOverEventsMax) this.events = undefined;
+    if (this.events && this.events.length > catchUpEventsMax) this.events = undefined;
   }
 }

@@ -4,38 +4,38 @@ import type { PostCreated } from '../../../content/posts/events.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
-import { PushedPost } from './post-item.ts';
+import { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { changesMutedWords } from '../../../graph/filters/events.ts';
 import { changesTags } from '../../../graph/followed-tags/events.ts';
 import { publicTagsOf } from '../../../content/posts/events.ts';
-import type { Happened } from '../log/events.ts';
-import { NotificationEntry, Reset } from './items.ts';
+import type { EnrichedEvent } from '../log/events.ts';
+import { NotificationItem, Reset } from './items.ts';
 import { entitiesOf } from '../../../../text/entities.ts';
 import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
 
-// An event brings items (`deliveryEventOf`). Each goes to the subscriptions whose timeline shows it (`Audiences.pushesOf`), by the same rules as pages.
-// What is hidden or undone while it waits for a slow client is not sent (`dropHidden`, `takenBackBy`).
+// An event brings items (`deliveryEventOf`). Each goes to the subscriptions whose timeline shows it (`Audiences.deliveriesOf`), by the same rules as pages.
+// What is hidden or undone while it waits for a slow client is not sent (`dropHidden`, `invalidationsOf`).
 
 /** An event, with what it may push. Removals are added once they have been read. */
-export interface DeliveryEvent extends FeedEvent, Pick<Happened, 'deleted'> {
+export interface DeliveryEvent extends FeedEvent, Pick<EnrichedEvent, 'deleted'> {
   readonly items: FeedItem[];
 }
 
-export function deliveryEventOf({ event, user, position, posted, request, deleted }: Happened, namespace: string): DeliveryEvent {
+export function deliveryEventOf({ event, user, position, posted, request, deleted }: EnrichedEvent, namespace: string): DeliveryEvent {
   const items: FeedItem[] = notificationsOf(request ?? event, user, position, namespace);
   if (posted !== undefined)
-    items.unshift(Object.assign(new PushedPost(posted), event.type === 'PostCreated' && { tags: publicTagsOf(event) }));
-  else if (otherUserOf(event) !== undefined || changesAccount(event) || changesChoice(event)) items.unshift(new Reset(position));
+    items.unshift(Object.assign(new PostItem(posted), event.type === 'PostCreated' && { tags: publicTagsOf(event) }));
+  else if (otherUserOf(event) !== undefined || changesAccount(event) || changesPreferences(event)) items.unshift(new Reset(position));
   else if (event.type === 'PostEdited') items.push(new Reset(position));
   return { event, user, position, items, deleted };
 }
 
 /** Whom the event may tell something. The read model knows whether it does. */
-function notificationsOf(event: DomainEvent, userId: UserId, position: Position, namespace: string): NotificationEntry[] {
+function notificationsOf(event: DomainEvent, userId: UserId, position: Position, namespace: string): NotificationItem[] {
   const tell = (recipients: readonly UserId[], postId: PostId | null) =>
-    recipients.flatMap((recipient) => (recipient === userId ? [] : [new NotificationEntry(recipient, userId, postId, position)]));
+    recipients.flatMap((recipient) => (recipient === userId ? [] : [new NotificationItem(recipient, userId, postId, position)]));
   switch (event.type) {
     case 'UserFollowed':
       return tell([event.followeeId], null);
@@ -64,4 +64,4 @@ export function addresseesOf({ text, inReplyTo, details, history }: PostCreated,
 }
 
 /** Of words and hashtags. */
-export const changesChoice = ({ type }: DomainEvent) => changesMutedWords.includes(type) || changesTags.includes(type);
+export const changesPreferences = ({ type }: DomainEvent) => changesMutedWords.includes(type) || changesTags.includes(type);

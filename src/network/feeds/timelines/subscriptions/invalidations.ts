@@ -5,7 +5,7 @@ import { otherUserOf, changesAccount } from '../../../model/live/account-events.
 import type { DeliveryEvent } from './delivery-event.ts';
 
 /** Undefined if the events, which are in the order of the log, take nothing back. */
-export function takenBackBy(events: readonly DeliveryEvent[]): Invalidations | undefined {
+export function invalidationsOf(events: readonly DeliveryEvent[]): Invalidations | undefined {
   const last = new Map<string, Position>();
   const note = (position: Position, ...ids: readonly string[]) => void last.set(ids.join(' '), position);
   for (const { event, user, position } of events) {

@@ -12,7 +12,7 @@ import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
 // What is pushed besides posts: notifications, and what else changes a home.
 
 /** What an event may tell one user. Whether it does, the read model says: by the rules of the list of notifications. */
-export class NotificationEntry implements FeedItem {
+export class NotificationItem implements FeedItem {
   readonly recipient: UserId;
   readonly actorId: UserId;
   /** Null for a follow. */
@@ -30,8 +30,8 @@ export class NotificationEntry implements FeedItem {
     this.position = position;
   }
 
-  static of(row: NotificationRow): NotificationEntry {
-    const entry = new NotificationEntry(row.recipient, row.actor.id, row.postId, row.position);
+  static of(row: NotificationRow): NotificationItem {
+    const entry = new NotificationItem(row.recipient, row.actor.id, row.postId, row.position);
     entry.#row = row;
     return entry;
   }
@@ -53,15 +53,17 @@ export class NotificationEntry implements FeedItem {
   }
 
   /** It may be hidden or undone, or not any more: it is read again. */
-  invalidate(taken: Invalidations): void {
+  invalidate(invalidations: Invalidations): void {
     const { position, recipient, actorId, postId } = this;
     const isConcerned =
-      taken.since(position, actorId) ||
-      taken.since(position, actorId, recipient) ||
-      taken.since(position, recipient, actorId) ||
-      (postId !== null && taken.since(position, 'text', postId)) ||
+      invalidations.since(position, actorId) ||
+      invalidations.since(position, actorId, recipient) ||
+      invalidations.since(position, recipient, actorId) ||
+      (postId !== null && invalidations.since(position, 'text', postId)) ||
       (postId !== null &&
-        (taken.since(position, postId) || taken.since(position, postId, actorId) || taken.since(position, 'like', postId, actorId)));
+        (invalidations.since(position, postId) ||
+          invalidations.since(position, postId, actorId) ||
+          invalidations.since(position, 'like', postId, actorId)));
     if (!isConcerned) return;
     this.#changes += 1;
     this.#row = undefined;

@@ -4,22 +4,22 @@ import { observeDelay } from '../../../../platform/metrics.ts';
 import type { Metrics } from '../../../../platform/metrics.ts';
 import type { PostTraces } from '../../../reporting/dashboard/post-traces.ts';
 import type { ListId } from '../../lists/events.ts';
-import { HandOvers } from './catch-up.ts';
+import { CatchUps } from './catch-up.ts';
 import type { LogCorrupt } from '../../../../events/event-log.ts';
 import { comparePositions, placeOf } from '../../../../events/position.ts';
 import { LiveStream, TimeSlice } from '../../../../gateway/live/live-stream.ts';
 import { Entry, withCounts } from '../entry.ts';
-import { PushedPost } from './post-item.ts';
+import { PostItem } from './post-item.ts';
 import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
 import { checkNotBehind } from '../reads.ts';
-import type { Batch, Happened } from '../log/events.ts';
-import type { Follower } from '../log/subscriber.ts';
-import type { FollowerPorts } from '../log/ports.ts';
+import type { Batch, EnrichedEvent } from '../log/events.ts';
+import type { LogSubscriber } from '../log/subscriber.ts';
+import type { TimelinePorts } from '../log/ports.ts';
 import type { Recording } from './catch-up.ts';
-import { NotificationEntry, removalsOf } from './items.ts';
+import { NotificationItem, removalsOf } from './items.ts';
 import { Audiences } from './audiences.ts';
 import { shows } from './timeline.ts';
-import { takenBackBy } from './invalidations.ts';
+import { invalidationsOf } from './invalidations.ts';
 import { deliveryEventOf } from './delivery-event.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
 import type { Timeline } from './timeline.ts';
@@ -27,22 +27,22 @@ import { changesPost, newlyMentioned } from '../../../content/edits/events.ts';
 import { PostWatchers } from '../../../content/edits/watchers.ts';
 import type { LiveUpdates, Watchers } from '../../../model/live/watchers.ts';
 
-// The subscriptions of one gateway. For each batch of the follower:
+// The subscriptions of one gateway. For each batch of the subscriber:
 //
 // 1. Posts that somebody here may see take the entries that the index has made. All else is read, in one statement for each kind.
 // 2. Each item goes to its subscribers (who-gets-a-push.ts), in the order of the log.
 //
 // A new subscriber first gets what it has missed (hand-over.ts). A slow one has a line of its own (live-stream.ts).
 
-export type PostStream = LiveStream<PushedPost>;
+export type PostStream = LiveStream<PostItem>;
 
-export interface LiveFeedPorts extends Pick<FollowerPorts, 'log' | 'readModel' | 'caughtUp' | 'clock' | 'mutedWords'> {
+export interface LiveFeedPorts extends Pick<TimelinePorts, 'log' | 'readModel' | 'caughtUp' | 'clock' | 'mutedWords'> {
   /** Told the way of new posts. */
   readonly posts?: Pick<PostTraces, 'add'>;
   readonly metrics: Metrics;
 }
 
-/** A post that comes later than this may be deleted or hidden by events that the follower has not seen yet. So the read model is asked. */
+/** A post that comes later than this may be deleted or hidden by events that the subscriber has not seen yet. So the read model is asked. */
 export const lateMs = 500;
 
 export class LiveFeed implements LiveUpdates {
@@ -50,13 +50,13 @@ export class LiveFeed implements LiveUpdates {
   readonly started: Promise<void>;
   readonly posts: PostWatchers;
   readonly #ports: LiveFeedPorts;
-  readonly #follower: Follower;
+  readonly #subscriber: LogSubscriber;
   /** All open subscriptions. They join the audiences once they have got what they missed. */
   readonly #streams = new Set<LiveStream<FeedItem>>();
   readonly #audiences = new Audiences();
   /** With the number of their subscriptions. */
   readonly #watchers = new Map<Watchers, number>();
-  readonly #handOvers: HandOvers;
+  readonly #catchUps: CatchUps;
   readonly #recordings = new Set<Recording>();
   /** Read after they were pushed, perhaps anew after an edit. Subscribers share them, so each must be checked, whoever had them read. */
   readonly #readLate = new WeakSet<FeedItem>();
@@ -64,14 +64,14 @@ export class LiveFeed implements LiveUpdates {
   #position: Position;
   #damage: LogCorrupt | undefined;
 
-  /** Starts the follower. */
-  constructor(ports: LiveFeedPorts, follower: Follower) {
+  /** Starts the subscriber. */
+  constructor(ports: LiveFeedPorts, subscriber: LogSubscriber) {
     this.#ports = ports;
-    this.#follower = follower;
+    this.#subscriber = subscriber;
     this.posts = new PostWatchers(ports);
-    this.#position = follower.position;
-    this.#handOvers = new HandOvers({ ...ports, audiences: this.#audiences, recordings: this.#recordings, position: () => this.#position });
-    this.started = follower.start({
+    this.#position = subscriber.position;
+    this.#catchUps = new CatchUps({ ...ports, audiences: this.#audiences, recordings: this.#recordings, position: () => this.#position });
+    this.started = subscriber.start({
       begin: (position) => (this.#position = position),
       push: (batches) => this.#push(batches),
       fail: (damage) => {
@@ -109,7 +109,7 @@ export class LiveFeed implements LiveUpdates {
   }
 
   /** What others do that concerns the viewer. */
-  notifications(viewerId: UserId, since: Position | undefined): LiveStream<NotificationEntry> {
+  notifications(viewerId: UserId, since: Position | undefined): LiveStream<NotificationItem> {
     return this.#subscribe('notifications', { kind: 'notifications', viewerId }, since, false);
   }
 
@@ -120,7 +120,7 @@ export class LiveFeed implements LiveUpdates {
   ): Promise<LiveStream<FeedItem>> {
     await this.started;
     // What came before the feed began is never pushed, so it must be there to be read.
-    await this.#follower.waitForReadModel(this.#position);
+    await this.#subscriber.waitForReadModel(this.#position);
     if (this.#damage !== undefined) throw this.#damage;
     const { subscribers } = this.#ports.metrics;
     const stream = new LiveStream<FeedItem>({
@@ -154,10 +154,10 @@ export class LiveFeed implements LiveUpdates {
     return this.#damage?.message ?? null;
   }
 
-  /** Ends all subscriptions, and the follower. */
+  /** Ends all subscriptions, and the subscriber. */
   async close(): Promise<void> {
     for (const stream of [...this.#streams, ...this.posts.streams]) stream.end();
-    await this.#follower.close();
+    await this.#subscriber.close();
   }
 
   /** A timeline decides which items come. */
@@ -169,7 +169,7 @@ export class LiveFeed implements LiveUpdates {
         return this.#load(items);
       },
       hides: (item) => {
-        if (!(item instanceof PushedPost)) return false;
+        if (!(item instanceof PostItem)) return false;
         const audience = this.#readLate.has(item) ? this.#audiences.find(timeline) : undefined;
         if (audience !== undefined && !shows(audience, item, log.namespace)) return true;
         return (
@@ -194,7 +194,7 @@ export class LiveFeed implements LiveUpdates {
     await this.started;
     if (this.#damage !== undefined) throw this.#damage;
     await this.#ports.mutedWords?.prepare(timeline.viewerId);
-    await this.#handOvers.run(timeline, stream, since);
+    await this.#catchUps.run(timeline, stream, since);
   }
 
   async #push(batches: readonly Batch[]): Promise<void> {
@@ -202,25 +202,26 @@ export class LiveFeed implements LiveUpdates {
     const { end } = batches.at(-1)!;
     // An earlier try has failed half-way: nothing may come twice.
     if (comparePositions(end, this.#position) <= 0) return;
-    const happened = batches.flatMap((batch) => batch.events);
-    const changed = happened.flatMap(({ event }) => (changesPost.includes(event.type) && 'postId' in event && event.postId) || []);
+    const enriched = batches.flatMap((batch) => batch.events);
+    const changed = enriched.flatMap(({ event }) => (changesPost.includes(event.type) && 'postId' in event && event.postId) || []);
     if (changed.length > 0) await this.posts.push(changed);
-    const events = this.#streams.size === 0 ? [] : happened.map((each) => deliveryEventOf(each, log.namespace));
-    const taken = takenBackBy(events);
+    const events = this.#streams.size === 0 ? [] : enriched.map((each) => deliveryEventOf(each, log.namespace));
+    const invalidations = invalidationsOf(events);
     if (events.length > 0) {
-      await this.#addNews(events);
+      await this.#addPostNotifications(events);
       const wanted = events.flatMap(({ items }) => items.filter((item) => this.#audiences.want(item)));
-      await this.#takeEntries(wanted, happened, taken);
+      await this.#takeEntries(wanted, enriched, invalidations);
       await this.#load(wanted);
       await this.#loadRemovals(events);
       for (const watchers of [...this.#watchers.keys()]) await watchers.hear(events);
-      if (this.#follower.isClosed) return;
+      if (this.#subscriber.isClosed) return;
     }
     // From here on the events count as delivered. A hand-over that ends in a pause of `#deliver` takes all of them from its recording.
     this.#position = end;
     for (const recording of this.#recordings) recording.add(events);
     // What is deleted or undone may still wait for a slow subscriber.
-    if (taken !== undefined) for (const stream of this.#streams) for (const item of stream.waiting()) item.invalidate?.(taken);
+    if (invalidations !== undefined)
+      for (const stream of this.#streams) for (const item of stream.waiting()) item.invalidate?.(invalidations);
     await this.#deliver(events);
     const pushedAt = clock.now();
     for (const { commits, events: all, committedAt, projectedAt } of batches) {
@@ -233,7 +234,7 @@ export class LiveFeed implements LiveUpdates {
     const { clock, log } = this.#ports;
     const slice = new TimeSlice(clock);
     for (const event of events) {
-      for (const [item, audience] of this.#audiences.pushesOf(event, log.namespace)) {
+      for (const [item, audience] of this.#audiences.deliveriesOf(event, log.namespace)) {
         for (const [stream, from] of audience.streams) {
           if (comparePositions(event.position, from) <= 0) continue;
           stream.push(item);
@@ -245,24 +246,28 @@ export class LiveFeed implements LiveUpdates {
   }
 
   /** Whom an edit or the end of a poll tells, the read model knows. */
-  async #addNews(events: readonly DeliveryEvent[]): Promise<void> {
+  async #addPostNotifications(events: readonly DeliveryEvent[]): Promise<void> {
     const { log, readModel } = this.#ports;
     for (const { event, user, position, items } of events) {
       if (event.type !== 'PostEdited' && event.type !== 'PollEnded') continue;
       const mentioned = event.type === 'PostEdited' ? newlyMentioned(event, log.namespace) : [];
       for (const told of new Set([...mentioned, ...(await readModel.toldOfPost(event.postId, position))]))
-        items.push(new NotificationEntry(told, user, event.postId, position));
+        items.push(new NotificationItem(told, user, event.postId, position));
     }
   }
 
   /** Gives posts the entries that the index has made. Those that get none are read. */
-  async #takeEntries(items: readonly FeedItem[], happened: readonly Happened[], taken: Invalidations | undefined): Promise<void> {
+  async #takeEntries(
+    items: readonly FeedItem[],
+    enriched: readonly EnrichedEvent[],
+    invalidations: Invalidations | undefined,
+  ): Promise<void> {
     const { clock, readModel } = this.#ports;
     const now = clock.now();
     // An event and its items share the object of their position.
     const made = new Map<Position, Entry>();
-    for (const { position, time, entry } of happened) if (entry && Math.abs(now - time) <= lateMs) made.set(position, entry);
-    const posts = items.filter((item) => item instanceof PushedPost).filter(({ position }) => made.has(position));
+    for (const { position, time, entry } of enriched) if (entry && Math.abs(now - time) <= lateMs) made.set(position, entry);
+    const posts = items.filter((item) => item instanceof PostItem).filter(({ position }) => made.has(position));
     if (posts.length === 0) return;
     const needsCounts = this.#streamsWithCounts > 0;
     // If this fails, `#load` tries until the database is back.
@@ -270,26 +275,26 @@ export class LiveFeed implements LiveUpdates {
     for (const post of posts) {
       const [entry, found] = [made.get(post.position)!, counts?.get(post.postId)];
       post.entry = needsCounts ? found && new Entry(withCounts(entry.row, found), entry.repost) : entry;
-      if (taken !== undefined) post.invalidate(taken);
+      if (invalidations !== undefined) post.invalidate(invalidations);
     }
   }
 
   /** Reads the fields of those that have none. What is deleted or hidden by then is `gone`. */
   async #load(items: readonly FeedItem[]): Promise<void> {
-    const posts = items.filter((item) => item instanceof PushedPost).filter(({ loaded }) => !loaded);
-    const rows = await this.#follower.readRows(posts, 'postsAsOf');
+    const posts = items.filter((item) => item instanceof PostItem).filter(({ loaded }) => !loaded);
+    const rows = await this.#subscriber.readRows(posts, 'postsAsOf');
     for (const post of posts) {
       const row = rows.get(post);
       // It may have been deleted while the statement ran: that is for ever.
       if (!post.loaded) post.entry = row ? new Entry(row, post.repost) : null;
     }
-    await this.#loadNotifications(items.filter((item) => item instanceof NotificationEntry));
+    await this.#loadNotifications(items.filter((item) => item instanceof NotificationItem));
   }
 
-  async #loadNotifications(entries: readonly NotificationEntry[]): Promise<void> {
+  async #loadNotifications(entries: readonly NotificationItem[]): Promise<void> {
     // Something that concerns them may happen while the statement runs.
-    for (let unread = entries; unread.length > 0 && !this.#follower.isClosed; unread = unread.filter(({ loaded }) => !loaded)) {
-      await this.#follower.retry('read the notifications of a batch', async () => {
+    for (let unread = entries; unread.length > 0 && !this.#subscriber.isClosed; unread = unread.filter(({ loaded }) => !loaded)) {
+      await this.#subscriber.retry('read the notifications of a batch', async () => {
         const fills = unread.map((entry) => entry.reading());
         const { position, notifications } = await this.#ports.readModel.notificationsAt(unread);
         checkNotBehind(position, unread);
@@ -304,7 +309,7 @@ export class LiveFeed implements LiveUpdates {
       event.type === 'PostDeleted' || event.type === 'RepostUndone' ? { postId: event.postId, position, items } : [],
     );
     if (deletions.length === 0) return;
-    await this.#follower.retry('read what was deleted in a batch', async () => {
+    await this.#subscriber.retry('read what was deleted in a batch', async () => {
       const { position, entries } = await this.#ports.readModel.goneEntries([...new Set(deletions.map(({ postId }) => postId))]);
       checkNotBehind(position, deletions);
       const itemsAt = new Map(deletions.map((each) => [placeOf(each.position), each.items]));

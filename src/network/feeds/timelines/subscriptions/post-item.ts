@@ -8,7 +8,7 @@ import { Entry } from '../entry.ts';
 import type { Repost, Posted } from '../entry.ts';
 
 /** An entry on its way to subscribers. The index keeps the entry alone, since messages stay in memory as long as this does. */
-export class PushedPost implements FeedItem {
+export class PostItem implements FeedItem {
   readonly postId: PostId;
   readonly ownerId: UserId;
   readonly position: Position;
@@ -34,12 +34,13 @@ export class PushedPost implements FeedItem {
     return this.entry === null;
   }
 
-  invalidate(taken: Invalidations): void {
+  invalidate(invalidations: Invalidations): void {
     const { position, postId, repost } = this;
-    if (taken.since(position, postId) || (repost && taken.since(position, postId, repost.by))) this.entry = null;
-    else if (this.entry && taken.since(position, 'text', postId)) this.entry = undefined;
+    if (invalidations.since(position, postId) || (repost && invalidations.since(position, postId, repost.by))) this.entry = null;
+    else if (this.entry && invalidations.since(position, 'text', postId)) this.entry = undefined;
     // Who was suspended may be there again.
-    else if (this.entry && (taken.since(position, this.ownerId) || taken.since(position, this.entry.row.author.id))) this.entry = undefined;
+    else if (this.entry && (invalidations.since(position, this.ownerId) || invalidations.since(position, this.entry.row.author.id)))
+      this.entry = undefined;
   }
 
   // Fields of the Subscription type in schema.graphql.

@@ -23,7 +23,7 @@ export interface GoneEntry {
 }
 
 /** What a live subscription starts from, read in one snapshot (see "hand-over" in gateway/live). */
-export interface HandOver {
+export interface CatchUp {
   /** R: the position of the read model in this snapshot. */
   readonly position: Position | null;
   /** How the viewer stood to others. */
@@ -37,7 +37,7 @@ export interface HandOver {
   readonly entries: readonly PostRow[];
 }
 
-export interface ChangesHandOver extends HandOver {
+export interface ChangesCatchUp extends CatchUp {
   /** What went after the cursor, up to R; at most `limit + 1`. */
   readonly gone: readonly GoneEntry[];
   /** Has anything changed since the cursor in whom the viewer follows, mutes or blocks, or is blocked by, or in who is there at all? */
@@ -113,29 +113,29 @@ const withHashtag: Timeline = {
     where tag = $4 and exists (select from ${live}.posts where posts.id = post_id and ${isListedFor('$1::uuid')}) and ${afterCursor}`,
 };
 
-export async function readHomeHandOver(
+export async function readHomeCatchUp(
   session: Session,
   logId: LogId,
   viewer: UserId,
   after: Position | undefined,
   limit: number,
-): Promise<HandOver> {
-  return (await readHandOver(session, logId, home, [viewer, placeOrNull(after), limit + 1])).handOver;
+): Promise<CatchUp> {
+  return (await readCatchUp(session, logId, home, [viewer, placeOrNull(after), limit + 1])).catchUp;
 }
 
-export async function readHomeChangesHandOver(
+export async function readHomeChangesCatchUp(
   session: Session,
   logId: LogId,
   viewer: UserId,
   after: Position,
   limit: number,
-): Promise<ChangesHandOver> {
-  const { handOver, more } = await readHandOver<ChangesColumns>(session, logId, homeChanges, [viewer, placeText(after), limit + 1]);
+): Promise<ChangesCatchUp> {
+  const { catchUp, more } = await readCatchUp<ChangesColumns>(session, logId, homeChanges, [viewer, placeText(after), limit + 1]);
   const gone = (more?.gone?.split(',') ?? []).map((text): GoneEntry => {
     const [postId, ownerId, place, ended] = text.split(' ') as [PostId, UserId, string, string];
     return { postId, ownerId, position: positionOf(logId, place), endedAt: positionOf(logId, ended) };
   });
-  return { ...handOver, gone, reset: more?.reset ?? false };
+  return { ...catchUp, gone, reset: more?.reset ?? false };
 }
 
 /** Entries of these posts that went, with the position that they were read at. */
@@ -168,35 +168,35 @@ interface ChangesColumns {
   readonly reset: boolean;
 }
 
-export async function readUserHandOver(
+export async function readUserCatchUp(
   session: Session,
   logId: LogId,
   viewer: UserId | null,
   owner: UserId,
   after: Position | undefined,
   limit: number,
-): Promise<HandOver> {
-  return (await readHandOver(session, logId, ofUser, [viewer, placeOrNull(after), limit + 1, owner])).handOver;
+): Promise<CatchUp> {
+  return (await readCatchUp(session, logId, ofUser, [viewer, placeOrNull(after), limit + 1, owner])).catchUp;
 }
 
-export async function readPublicHandOver(
+export async function readPublicCatchUp(
   session: Session,
   logId: LogId,
   viewer: UserId | null,
   tag: string | null,
   after: Position | undefined,
   limit: number,
-): Promise<HandOver> {
+): Promise<CatchUp> {
   const values = [viewer, placeOrNull(after), limit + 1];
   const [timeline, more] = tag === null ? [everybody, []] : [withHashtag, [tag]];
-  return (await readHandOver(session, logId, timeline, [...values, ...more])).handOver;
+  return (await readCatchUp(session, logId, timeline, [...values, ...more])).catchUp;
 }
 
 function placeOrNull(position: Position | undefined): string | null {
   return position === undefined ? null : placeText(position);
 }
 
-interface Standing {
+interface ViewerRelations {
   readonly read_at: string | null;
   readonly followees: string | null;
   readonly blocked: string | null;
@@ -206,14 +206,14 @@ interface Standing {
 }
 
 /** One statement, so that relations, entries and position are of one snapshot. The first row alone has the relations, of which there may be thousands. */
-export async function readHandOver<More extends object>(
+export async function readCatchUp<More extends object>(
   session: Session,
   logId: LogId,
   { name, with: before, entries, more = '' }: Timeline,
   values: readonly unknown[],
-): Promise<{ readonly handOver: HandOver; readonly more: Partial<More> | undefined }> {
+): Promise<{ readonly catchUp: CatchUp; readonly more: Partial<More> | undefined }> {
   const ids = (column: string, from: string) => `(select string_agg(${column}::text, ',') from ${live}.${from} = $1)`;
-  const found = await session.query<EntryColumns & Standing & More>({
+  const found = await session.query<EntryColumns & ViewerRelations & More>({
     name,
     text: `
       ${before === undefined ? '' : `with ${before}`}
@@ -234,7 +234,7 @@ export async function readHandOver<More extends object>(
     values,
   });
   const [standing] = found;
-  const handOver = {
+  const catchUp = {
     position: positionOrNull(logId, standing?.read_at ?? null),
     followees: idsOf(standing?.followees),
     blocked: idsOf(standing?.blocked),
@@ -243,7 +243,7 @@ export async function readHandOver<More extends object>(
     ...(standing?.tags ? { tags: standing.tags.split(',') } : {}),
     entries: found.filter(({ place }) => place !== null).map((columns) => entryRows.toRow(logId, columns)),
   };
-  return { handOver, more: standing };
+  return { catchUp, more: standing };
 }
 
 export function idsOf(text: string | null | undefined): readonly UserId[] {

@@ -2,12 +2,12 @@ import type { Position } from '../../../../events/position.ts';
 import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { comparePositions } from '../../../../events/position.ts';
-import type { HandOver } from './queries.ts';
+import type { CatchUp } from './queries.ts';
 import type { PostRow } from '../../../model/rows.ts';
 import type { ReadModel } from '../../../read-model.ts';
-import { PushedPost } from './post-item.ts';
+import { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
-import { NotificationEntry, Reset, removalsOf } from './items.ts';
+import { NotificationItem, Reset, removalsOf } from './items.ts';
 import type { AudienceView, Timeline } from './timeline.ts';
 
 /** What a new subscriber starts from: one state of the read model. */
@@ -23,13 +23,13 @@ export interface Snapshot {
 /** Reads what a subscription to `timeline` has missed since `after`. */
 export async function readSnapshot(
   readModel: ReadModel,
-  postOf: (row: PostRow, readAt: Position) => PushedPost,
+  postOf: (row: PostRow, readAt: Position) => PostItem,
   timeline: Timeline,
   after: Position,
 ): Promise<Snapshot> {
   const limit = limits.resumeEntriesMax;
   const { viewerId } = timeline;
-  const snapshotOf = (found: HandOver, owners: Iterable<UserId>, more: readonly FeedItem[] = []): Snapshot => {
+  const snapshotOf = (found: CatchUp, owners: Iterable<UserId>, more: readonly FeedItem[] = []): Snapshot => {
     const { position } = found;
     const posts = position === null ? [] : found.entries.map((row) => postOf(row, position));
     const view = {
@@ -41,38 +41,38 @@ export async function readSnapshot(
   };
   switch (timeline.kind) {
     case 'home': {
-      const found = await readModel.homeHandOver(timeline.viewerId, after, limit);
+      const found = await readModel.homeCatchUp(timeline.viewerId, after, limit);
       return snapshotOf(found, [timeline.viewerId, ...found.followees]);
     }
     case 'changes': {
-      const found = await readModel.homeChangesHandOver(timeline.viewerId, after, limit);
+      const found = await readModel.homeChangesCatchUp(timeline.viewerId, after, limit);
       const owners = [timeline.viewerId, ...found.followees];
       // Whoever begins anew needs no single changes.
       if (found.reset && found.position !== null) return { ...snapshotOf(found, owners), missed: [new Reset(found.position)] };
       return snapshotOf(found, owners, removalsOf(found.gone));
     }
     case 'list': {
-      const found = await readModel.listHandOver(timeline.viewerId, timeline.listId, after, limit);
+      const found = await readModel.listCatchUp(timeline.viewerId, timeline.listId, after, limit);
       const snapshot = snapshotOf(found, found.members);
       return { ...snapshot, view: { ...snapshot.view, replyPolicy: found.replyPolicy } };
     }
     case 'user':
-      return snapshotOf(await readModel.userHandOver(viewerId, timeline.ownerId, after, limit), [timeline.ownerId]);
+      return snapshotOf(await readModel.userCatchUp(viewerId, timeline.ownerId, after, limit), [timeline.ownerId]);
     case 'public':
-      return snapshotOf(await readModel.publicHandOver(viewerId, timeline.tag, after, limit), []);
+      return snapshotOf(await readModel.publicCatchUp(viewerId, timeline.tag, after, limit), []);
     case 'notifications': {
       const { position, rows } = await readModel.notifications(timeline.viewerId, { take: 'last', count: limit + 1, before: after });
-      return { position, view: viewOf(viewerId, []), missed: rows.toReversed().map((row) => NotificationEntry.of(row)) };
+      return { position, view: viewOf(viewerId, []), missed: rows.toReversed().map((row) => NotificationItem.of(row)) };
     }
   }
 }
 
-type Standing = Pick<HandOver, 'blocked' | 'blockedBy' | 'muted'>;
+type ViewerRelations = Pick<CatchUp, 'blocked' | 'blockedBy' | 'muted'>;
 
 function viewOf(
   viewerId: UserId | null,
   owners: Iterable<UserId>,
-  { blocked, blockedBy, muted }: Standing = { blocked: [], blockedBy: [], muted: [] },
+  { blocked, blockedBy, muted }: ViewerRelations = { blocked: [], blockedBy: [], muted: [] },
 ): AudienceView {
   return { viewerId, owners: new Set(owners), blocked: new Set(blocked), blockedBy: new Set(blockedBy), muted: new Set(muted) };
 }

@@ -1,9 +1,9 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
-import { PushedPost } from './post-item.ts';
-import { comesByTag, isInAudience, showsInHome, showsInPublic, showsOnProfile } from '../rules.ts';
-import type { Viewpoint } from '../rules.ts';
+import { PostItem } from './post-item.ts';
+import { hasFollowedTag, isInAudience, showsInHome, showsInPublic, showsOnProfile } from '../rules.ts';
+import type { TimelineView } from '../rules.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import type { ListId } from '../../lists/events.ts';
 
@@ -21,7 +21,7 @@ export type Timeline =
 export type FeedStream = LiveStream<FeedItem>;
 
 /** All owners are known, so that each finds its subscriptions. */
-export interface AudienceView extends Viewpoint {
+export interface AudienceView extends TimelineView {
   readonly owners: ReadonlySet<UserId>;
   /** Keys of the hashtags that the viewer of a home follows. */
   readonly tags?: ReadonlySet<string>;
@@ -38,7 +38,7 @@ export interface Audience {
 /** Does the timeline show the entry? A deleted post shows nowhere. One that has not been read is asked for again when it has been. */
 export function shows(
   { timeline, view }: Pick<Audience, 'timeline' | 'view'>,
-  { entry, loaded, ownerId }: PushedPost,
+  { entry, loaded, ownerId }: PostItem,
   namespace: string,
 ): boolean {
   if (!entry) return !loaded;
@@ -47,7 +47,7 @@ export function shows(
   if (timeline.kind === 'user') return showsOnProfile([ownerId, entry.row.author.id], view);
   if (timeline.kind === 'public') return showsInPublic(entry, timeline.tag, view, namespace);
   if (view.owners.has(ownerId) && showsInHome(entry, view, namespace)) return true;
-  return view.tags !== undefined && !entry.row.limited && comesByTag(entry, view.tags, view, namespace);
+  return view.tags !== undefined && !entry.row.limited && hasFollowedTag(entry, view.tags, view, namespace);
 }
 
 function showsLimited(author: UserId, { kind }: Timeline, { viewerId, owners, followees }: AudienceView): boolean {
@@ -56,7 +56,7 @@ function showsLimited(author: UserId, { kind }: Timeline, { viewerId, owners, fo
 
 /** Does an entry that waits for its subscriber still show, after how the viewer stands to others has changed? */
 export function stillShows(audience: Pick<Audience, 'timeline' | 'view'>, item: FeedItem, namespace: string): boolean {
-  if (!(item instanceof PushedPost)) return true;
+  if (!(item instanceof PostItem)) return true;
   const isOwned = !isHome(audience.timeline) || audience.view.owners.has(item.ownerId);
   return (isOwned || audience.view.tags !== undefined) && shows(audience, item, namespace);
 }
