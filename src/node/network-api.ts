@@ -40,6 +40,7 @@ import { startPictures } from '../network/instance/media/pictures.ts';
 import { startSweeper } from '../network/instance/media/sweeper.ts';
 import { ThreadWatchers } from '../network/content/threads/watchers.ts';
 import { decider } from '../network/commands.ts';
+import { createTimelineReads } from '../network/feeds/timelines/reads.ts';
 
 /** Where the build puts the pages of `web/`. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
@@ -63,7 +64,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   const shareOf = (megabytes: number) => Math.floor((megabytes * 1024 ** 2) / siblings.count);
   const { timelinePages, liveFeed, close } = startTimelines({
     ...ports,
-    readModel,
+    readModel: createTimelineReads(database, ports.log.id),
     bytesMax: shareOf(config.timelineMemoryMb),
     postsBytesMax: shareOf(config.postsMemoryMb),
     mutedWords,

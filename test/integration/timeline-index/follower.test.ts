@@ -7,7 +7,7 @@ import { createMetrics } from '../../../src/platform/metrics.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
 import type { PostRow } from '../../../src/network/model/rows.ts';
 import { indexBehindMs } from '../../../src/network/feeds/timelines/pages.ts';
-import { lateMs } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
+import { lateMs } from '../../../src/network/feeds/timelines/subscriptions/item-loader.ts';
 import { startTimelines } from '../../../src/network/feeds/timelines/start.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { usePostgres } from '../projections/setup.ts';

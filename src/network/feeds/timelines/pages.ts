@@ -6,7 +6,6 @@ import type { Connection } from '../../../gateway/connections.ts';
 import type { PostRow } from '../../model/rows.ts';
 import type { CatchUp } from './subscriptions/queries.ts';
 import type { ProfileFilter } from './queries.ts';
-import type { ReadModel } from '../../read-model.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import { postEdge } from '../../model/edges.ts';
 import type { Entry } from './entry.ts';
@@ -22,6 +21,7 @@ import { SharedRead } from './shared-read.ts';
 import { FreshCounts } from './hydration/fresh-counts.ts';
 import { homePage, profilePage, publicPage } from './memory/pages.ts';
 import type { IndexedPage } from './memory/pages.ts';
+import type { TimelineReads } from './reads.ts';
 
 /**
  * The index is mostly a few milliseconds behind the read model, and more on a busy gateway. Pages wait long for it: those from PostgreSQL cost several
@@ -111,7 +111,7 @@ export class TimelinePages implements Hydration {
   }
 
   /** What subscriptions begin with, as the read model gives it. */
-  readonly catchUps: Pick<ReadModel, 'homeCatchUp' | 'homeChangesCatchUp'> = {
+  readonly catchUps: Pick<TimelineReads, 'homeCatchUp' | 'homeChangesCatchUp'> = {
     homeCatchUp: async (...args) => (await this.#catchUp(...args)) ?? this.#ports.readModel.homeCatchUp(...args),
     homeChangesCatchUp: async (...args) => {
       const found = await this.#catchUp(...args, (index) => index.hasOnlyGrownSince(args[1]));

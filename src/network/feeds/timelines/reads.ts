@@ -1,7 +1,57 @@
+import type { LogId } from '../../../events/ids.ts';
+import { readListCatchUp } from '../lists/timeline.ts';
+import type { Database } from '../../../projections/postgres/database.ts';
+import { findGoneEntries, readHomeChangesCatchUp, readHomeCatchUp, readPublicCatchUp, readUserCatchUp } from './subscriptions/queries.ts';
+import { readHomeTimeline } from './home.ts';
+import { findNotifications, readNotifications } from '../notifications/queries.ts';
+import { findReposts } from '../../content/reactions/queries.ts';
+import { findPostCounts, findPostsOfAll, findPostsToPush } from '../../content/posts/queries.ts';
+import { findFollowsBegun } from '../../graph/follow-requests/queries.ts';
+import { readPublicTimeline, readUserTimelines } from './queries.ts';
+import { findHomesWith, findLastEdited } from '../../content/edits/queries.ts';
+import { findToldOfPost } from '../notifications/post-news.ts';
 import { comparePositions } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 
-/** The read model had applied all of them. If it is behind them now, a crash of the database took rows back: a missing one is not gone. */
+/** The queries behind timeline pages and the live feed. Tests replace them to control when and what the database responds. */
+export type TimelineReads = ReturnType<typeof bindQueries>;
+
+/** Each method reads one snapshot, and may throw `DatabaseUnavailable`. */
+export function createTimelineReads(database: Database, logId: LogId): TimelineReads {
+  return bindQueries(database, logId);
+}
+
+function bindQueries(database: Database, logId: LogId) {
+  return {
+    // Pages that memory cannot serve.
+    homeTimeline: readHomeTimeline.bind(null, database, logId),
+    publicTimeline: readPublicTimeline.bind(null, database, logId),
+    userTimelines: readUserTimelines.bind(null, database, logId),
+    countsOfPosts: findPostCounts.bind(null, database),
+    // What a new subscriber has missed.
+    homeCatchUp: readHomeCatchUp.bind(null, database, logId),
+    homeChangesCatchUp: readHomeChangesCatchUp.bind(null, database, logId),
+    listCatchUp: readListCatchUp.bind(null, database, logId),
+    userCatchUp: readUserCatchUp.bind(null, database, logId),
+    publicCatchUp: readPublicCatchUp.bind(null, database, logId),
+    notifications: readNotifications.bind(null, database, logId),
+    // What events do not contain.
+    postsAsOf: findPostsToPush.bind(null, database, logId),
+    postsOfAllAsOf: findPostsOfAll.bind(null, database, logId),
+    repostsAsOf: findReposts.bind(null, database, logId),
+    followsBegun: findFollowsBegun.bind(null, database, logId),
+    goneEntries: findGoneEntries.bind(null, database, logId),
+    notificationsAt: findNotifications.bind(null, database, logId),
+    toldOfPost: findToldOfPost.bind(null, database),
+    lastEdited: findLastEdited.bind(null, database),
+    homesWith: findHomesWith.bind(null, database),
+  };
+}
+
+/**
+ * Throws if a query ran at an earlier position than items that the read model had already applied. That happens when a database crash loses recent
+ * transactions, and a missing row then does not mean that it was deleted.
+ */
 export function checkNotBehind(position: Position | null, items: readonly { readonly position: Position }[]): void {
   const behind = items.some((item) => position === null || comparePositions(position, item.position) < 0);
   if (behind) throw new Error('the read model has lost what it had shown');

@@ -19,6 +19,7 @@ import { createPageLoader } from '../../model/page-loader.ts';
 import type { PostStream } from './subscriptions/live-feed.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
+import { findUserByHandle } from '../../identity/accounts/queries.ts';
 
 export interface CountsOption {
   /** Pass false if you do not read the counts of posts and their authors. They may then be stale, which is cheaper. */
@@ -142,11 +143,11 @@ function readTag(typed: string): Hashtag {
 async function findAuthor(services: NetworkServices, typed: string): Promise<UserId> {
   const handle = readHandle(typed);
   if (handle !== undefined) {
-    const found = await services.readModel.userByHandle(handle);
+    const found = await findUserByHandle(services.database, handle);
     if (found) return found.id;
     // The user may have registered a moment ago.
     await waitForLogTail(services);
-    const foundNow = await services.readModel.userByHandle(handle);
+    const foundNow = await findUserByHandle(services.database, handle);
     if (foundNow) return foundNow.id;
   }
   throw badUserInput('There is no user of that handle.');

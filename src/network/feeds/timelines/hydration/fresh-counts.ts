@@ -1,9 +1,9 @@
 import type { PostId } from '../../../model/post-id.ts';
 import type { CountsOfPost, PostRow } from '../../../model/rows.ts';
-import type { ReadModel } from '../../../read-model.ts';
 import { withCounts } from '../entry.ts';
 import type { Entry } from '../entry.ts';
 import { SharedRead } from '../shared-read.ts';
+import type { TimelineReads } from '../reads.ts';
 
 /** The counts of posts where there are no facts: read in one statement for all pages that ask at the same time. */
 export class FreshCounts {
@@ -11,7 +11,7 @@ export class FreshCounts {
   /** Whose counts the next statement reads. */
   #wanted = new Set<PostId>();
 
-  constructor({ countsOfPosts }: Pick<ReadModel, 'countsOfPosts'>) {
+  constructor({ countsOfPosts }: Pick<TimelineReads, 'countsOfPosts'>) {
     this.#read = new SharedRead(() => {
       const posts = [...this.#wanted];
       this.#wanted = new Set();

@@ -10,7 +10,7 @@ import { changesTimelines } from './events.ts';
 import type { EnrichedEvent } from './events.ts';
 import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
-import { LogSubscriber } from './subscriber.ts';
+import type { RetryingReader } from './retrying-reader.ts';
 
 /** Events that are kept while the index loads. With more, it loads again. */
 const missedEventsMax = 500_000;
@@ -27,23 +27,25 @@ export class IndexUpdater {
   /** The log has more, and the read model may have applied it a moment ago. */
   isWaiting = false;
   readonly #ports: TimelinePorts;
-  readonly #subscriber: LogSubscriber;
+  readonly #reader: RetryingReader;
+  readonly #logPosition: () => Position;
   readonly #waiters = new Set<{ readonly position: Position; readonly settle: (reached: boolean) => void }>();
   /** Undefined unless it is being loaded. */
   #missed: EnrichedEvent[] | undefined;
   #onDropped: (() => void) | undefined;
   #isPaused = false;
 
-  constructor(ports: TimelinePorts, subscriber: LogSubscriber) {
+  constructor(ports: TimelinePorts, reader: RetryingReader, logPosition: () => Position) {
     this.#ports = ports;
-    this.#subscriber = subscriber;
+    this.#reader = reader;
+    this.#logPosition = logPosition;
   }
 
   /** Returns when the subscriber closes. */
   async keepLoaded(): Promise<void> {
-    while (this.#ports.bytesMax > 0 && !this.#subscriber.isClosed) {
+    while (this.#ports.bytesMax > 0 && !this.#reader.isClosed) {
       if (this.index !== undefined) await new Promise<void>((resolve) => (this.#onDropped = resolve));
-      else await this.#subscriber.retry('load the index of timelines', () => this.#load().finally(() => (this.#missed = undefined)));
+      else await this.#reader.retry('load the index of timelines', () => this.#load().finally(() => (this.#missed = undefined)));
     }
   }
 
@@ -108,26 +110,26 @@ export class IndexUpdater {
 
   async #load(): Promise<void> {
     const { log, database, bytesMax, postsBytesMax } = this.#ports;
-    const subscriber = this.#subscriber;
-    const from = subscriber.position;
+    const reader = this.#reader;
+    const from = this.#logPosition();
     const missed: EnrichedEvent[] = (this.#missed = []);
-    await subscriber.waitForReadModel(from);
-    if (subscriber.isClosed) return;
+    await reader.waitForReadModel(from);
+    if (reader.isClosed) return;
     const snapshot = { isolation: 'repeatable read', readOnly: true, unlimited: true } as const;
     const index = await database.transaction(snapshot, (session) =>
-      loadTimelineIndex(subscriber.whileOpen(session), log, bytesMax, { postsBytesMax }),
+      loadTimelineIndex(reader.whileOpen(session), log, bytesMax, { postsBytesMax }),
     );
     if (from.commit > 0) checkNotBehind(index.position, [{ position: from }]);
-    while (missed.length > 0 && !subscriber.isClosed) {
+    while (missed.length > 0 && !reader.isClosed) {
       await nextTurn();
       const events = missed.splice(0, missedEventsPerTurn);
       // The follows that an unlocking begins share its position.
       while (missed[0]?.position === events.at(-1)!.position) events.push(missed.shift()!);
       await this.#apply(index, events, events.at(-1)!.position);
     }
-    if (subscriber.isClosed) return;
+    if (reader.isClosed) return;
     if (this.#missed === undefined) throw new Error(`more than ${missedEventsMax} events came meanwhile`);
-    if (subscriber.position.commit > 0 && !index.hasReached(subscriber.position)) index.position = subscriber.position;
+    if (this.#logPosition().commit > 0 && !index.hasReached(this.#logPosition())) index.position = this.#logPosition();
     this.index = index;
     this.#logLoaded(index);
   }
@@ -142,7 +144,7 @@ export class IndexUpdater {
     });
     // Reposts, and posts of new authors. Also of those who are away: they may come back.
     const unknown = events.flatMap(({ posted }, at) => (posted && !made[at] ? posted : []));
-    const read = await this.#subscriber.readRows(unknown, 'postsOfAllAsOf');
+    const read = await this.#reader.readRows(unknown, 'postsOfAllAsOf');
     for (const [at, enriched] of events.entries()) {
       const { event, user, position, posted } = enriched;
       if (event.type === 'PostEdited') index.edit(event, enriched.time);

@@ -4,9 +4,9 @@ import type { Throughput } from '../../../../gateway/live/throughput.ts';
 import type { Sessions } from '../../../../gateway/sessions/sessions.ts';
 import type { Logger } from '../../../../platform/logger.ts';
 import type { MutedWords } from '../../../graph/filters/muted-words.ts';
-import type { ReadModel } from '../../../read-model.ts';
 import type { Database } from '../../../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../../../projections/runner/caught-up.ts';
+import type { TimelineReads } from '../reads.ts';
 
 // Each gateway follows the log once, from where it ended at the start. Batch by batch:
 //
@@ -20,7 +20,7 @@ import type { CaughtUp } from '../../../../projections/runner/caught-up.ts';
 export interface TimelinePorts {
   readonly log: EventLog;
   readonly database: Database;
-  readonly readModel: ReadModel;
+  readonly readModel: TimelineReads;
   readonly caughtUp: CaughtUp;
   /** Counts the events. */
   readonly throughput?: Pick<Throughput, 'countCommits' | 'fail'>;

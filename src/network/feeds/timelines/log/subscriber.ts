@@ -4,17 +4,13 @@ import type { UserId } from '../../../../events/ids.ts';
 import { lastPositionOf } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { startOfLog } from '../../../../gateway/connections.ts';
-import { limits } from '../../../../config/limits.ts';
-import { asEntry } from '../../../model/rows.ts';
-import type { PostRow } from '../../../model/rows.ts';
-import type { Posted } from '../entry.ts';
-import type { Session } from '../../../../projections/postgres/database.ts';
 import { asFollowsInForce, changesFollowers, mayBeginFollows } from '../../../graph/follow-requests/in-force.ts';
 import { endsSessions, eventsOf } from './events.ts';
 import type { EnrichedEvent, Batch } from './events.ts';
 import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
 import { IndexUpdater } from './index-updater.ts';
+import { RetryingReader } from './retrying-reader.ts';
 
 interface Feed {
   begin(position: Position): void;
@@ -26,11 +22,8 @@ interface Feed {
 /** With so many commits waiting for the live feed, the log is read no further. */
 const unpushedCommitsMax = 1_000;
 
-/** Pauses after a failure of the log or the database: the first, and the longest. */
-const firstPauseMs = 50;
-const longestPauseMs = 2_000;
-
 export class LogSubscriber {
+  readonly reader: RetryingReader;
   readonly memory: IndexUpdater;
   readonly #ports: TimelinePorts;
   readonly #closing = new AbortController();
@@ -42,7 +35,8 @@ export class LogSubscriber {
   constructor(ports: TimelinePorts) {
     this.#ports = ports;
     this.#position = startOfLog(ports.log.id);
-    this.memory = new IndexUpdater(ports, this);
+    this.reader = new RetryingReader(ports, this.#closing.signal);
+    this.memory = new IndexUpdater(ports, this.reader, () => this.#position);
   }
 
   /** The end of the last batch that went to the index. */
@@ -50,24 +44,22 @@ export class LogSubscriber {
     return this.#position;
   }
 
-  get isClosed(): boolean {
-    return this.#closing.signal.aborted;
-  }
-
   /** Resolves when the end of the log is known. */
   start(feed: Feed): Promise<void> {
     const { log, sessions, mutedWords } = this.#ports;
-    const started = this.retry('find the end of the log', async () => {
+    const started = this.reader.retry('find the end of the log', async () => {
       this.#position = (await log.tail())?.position ?? this.#position;
       feed.begin(this.#position);
     });
     this.#running = started.then(() =>
       Promise.all([
         // Sessions may have been looked up before the read model knew that something from before the start had ended them.
-        this.waitForReadModel(this.#position).then(() => sessions?.checkAgain()),
+        this.reader.waitForReadModel(this.#position).then(() => sessions?.checkAgain()),
         this.memory.keepLoaded(),
-        this.waitForReadModel(this.#position).then(() => this.retry('load muted words', async () => mutedWords?.load(this.#position))),
-        this.retry('follow the log', () => this.#follow(feed)),
+        this.reader
+          .waitForReadModel(this.#position)
+          .then(() => this.reader.retry('load muted words', async () => mutedWords?.load(this.#position))),
+        this.reader.retry('follow the log', () => this.#follow(feed)),
       ]),
     );
     return started;
@@ -87,7 +79,7 @@ export class LogSubscriber {
       for await (const commits of log.subscribe(this.#position.commit === 0 ? 'start' : this.#position, this.#closing.signal)) {
         throughput?.countCommits(commits);
         if (commits.length > 0) await this.#take(commits, feed);
-        if (this.isClosed) return;
+        if (this.reader.isClosed) return;
       }
     } catch (error) {
       // One that has lost its end may get it back.
@@ -97,7 +89,7 @@ export class LogSubscriber {
       throughput?.fail(error);
       return feed.fail(error);
     }
-    if (!this.isClosed) throw new Error('the subscription of the log ended');
+    if (!this.reader.isClosed) throw new Error('the subscription of the log ended');
   }
 
   async #take(commits: readonly RecordedCommit[], feed: Feed): Promise<void> {
@@ -106,10 +98,10 @@ export class LogSubscriber {
     const logged = eventsOf(log.id, commits);
     const committedAt = clock.now();
     this.memory.isWaiting = true;
-    if (logged.length > 0 || this.#ports.bytesMax > 0) await this.waitForReadModel(end);
+    if (logged.length > 0 || this.#ports.bytesMax > 0) await this.reader.waitForReadModel(end);
     this.memory.isWaiting = false;
     const events = logged.some(({ event }) => changesFollowers.includes(event.type)) ? await this.#resolveFollows(logged) : logged;
-    if (this.isClosed) return;
+    if (this.reader.isClosed) return;
     const projectedAt = clock.now();
 
     const loggedOut = events.filter(({ event }) => endsSessions.has(event.type));
@@ -130,7 +122,7 @@ export class LogSubscriber {
     const asked = logged.filter(({ event }) => mayBeginFollows.includes(event.type));
     const begun = new Map<EnrichedEvent, readonly UserId[]>();
     if (asked.length > 0)
-      await this.retry('read the follows of a batch', async () => {
+      await this.reader.retry('read the follows of a batch', async () => {
         const { position, followers } = await this.#ports.readModel.followsBegun(asked);
         checkNotBehind(position, asked);
         for (const [at, each] of asked.entries()) begun.set(each, followers[at]!);
@@ -140,60 +132,6 @@ export class LogSubscriber {
 
   #push(feed: Feed): Promise<void> {
     const batches = this.#unpushed.splice(0);
-    return this.retry('push a batch', () => feed.push(batches));
-  }
-
-  async waitForReadModel(position: Position): Promise<void> {
-    if (position.commit === 0) return;
-    while (!this.isClosed && !(await this.#ports.caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs, true)));
-  }
-
-  /** So that a stop does not wait for long work. */
-  whileOpen(session: Session): Session {
-    return { query: (statement) => (this.isClosed ? Promise.reject(new Error('the follower has closed')) : session.query(statement)) };
-  }
-
-  /** Rows that no event gives. What is gone by now is left out. */
-  async readRows(wanted: readonly Posted[], query: 'postsAsOf' | 'postsOfAllAsOf'): Promise<ReadonlyMap<Posted, PostRow>> {
-    const { readModel } = this.#ports;
-    const rows = new Map<Posted, PostRow>();
-    if (wanted.length === 0) return rows;
-    await this.retry('read the posts of a batch', async () => {
-      const reposts = wanted.filter(({ repost }) => repost !== null);
-      // Both at once, since pages wait meanwhile.
-      const [standing, found] = await Promise.all([
-        reposts.length > 0 ? readModel.repostsAsOf(reposts.map(({ position }) => position)) : undefined,
-        readModel[query](wanted.map(({ postId }) => postId)),
-      ]);
-      checkNotBehind(standing?.position ?? null, reposts);
-      checkNotBehind(found.position, wanted);
-      for (const [at, posted] of wanted.entries()) {
-        const [row, { position, repost }] = [found.posts[at], posted];
-        if (row) rows.set(posted, repost ? asEntry(row, position, repost.by) : row);
-      }
-      // Who reposts a post again puts nothing into timelines.
-      for (const [at, posted] of reposts.entries()) if (!standing?.inForce[at]) rows.delete(posted);
-    });
-    return rows;
-  }
-
-  /** Does `work` again and again until it succeeds or the follower closes. Never rejects. */
-  async retry(what: string, work: () => Promise<void>): Promise<void> {
-    const { clock, logger } = this.#ports;
-    const { signal } = this.#closing;
-    let pauseMs: number = firstPauseMs;
-    while (!signal.aborted) {
-      const began = clock.monotonicMs();
-      try {
-        return await work();
-      } catch (error) {
-        if (signal.aborted) return;
-        logger.warn({ err: error, waitMs: pauseMs }, `the live feed could not ${what}; it tries again`);
-      }
-      // Work that went well for a while begins with the short pause again.
-      if (clock.monotonicMs() - began > longestPauseMs) pauseMs = firstPauseMs;
-      await clock.sleep(pauseMs, signal);
-      pauseMs = Math.min(pauseMs * 2, longestPauseMs);
-    }
+    return this.reader.retry('push a batch', () => feed.push(batches));
   }
 }

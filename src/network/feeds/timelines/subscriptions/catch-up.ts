@@ -8,7 +8,6 @@ import { apiError } from '../../../../gateway/errors.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import { comparePositions, placeOf } from '../../../../events/position.ts';
 import type { PostRow } from '../../../model/rows.ts';
-import type { ReadModel } from '../../../read-model.ts';
 import { Entry } from '../entry.ts';
 import { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
@@ -20,6 +19,7 @@ import type { Timeline } from './timeline.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
 import { readSnapshot } from './snapshot.ts';
 import type { Snapshot } from './snapshot.ts';
+import type { TimelineReads } from '../reads.ts';
 
 // Brings a new subscriber from its cursor into the running feed, without a gap and without a repeat.
 //
@@ -45,7 +45,7 @@ const sharedEntriesMax = 10_000;
 /** What a hand-over needs of the live feed. */
 export interface CatchUpServices {
   readonly log: Pick<EventLog, 'id' | 'namespace' | 'tail'>;
-  readonly readModel: ReadModel;
+  readonly readModel: TimelineReads;
   readonly caughtUp: CaughtUp;
   readonly audiences: Audiences;
   /** The feed adds what it delivers to each of them. */

@@ -2,30 +2,28 @@ import type { UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import { observeDelay } from '../../../../platform/metrics.ts';
 import type { Metrics } from '../../../../platform/metrics.ts';
-import type { PostTraces } from '../../../reporting/dashboard/post-traces.ts';
 import type { ListId } from '../../lists/events.ts';
 import { CatchUps } from './catch-up.ts';
 import type { LogCorrupt } from '../../../../events/event-log.ts';
-import { comparePositions, placeOf } from '../../../../events/position.ts';
+import { comparePositions } from '../../../../events/position.ts';
 import { LiveStream, TimeSlice } from '../../../../gateway/live/live-stream.ts';
-import { Entry, withCounts } from '../entry.ts';
 import { PostItem } from './post-item.ts';
-import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
-import { checkNotBehind } from '../reads.ts';
-import type { Batch, EnrichedEvent } from '../log/events.ts';
+import type { FeedItem } from '../../../model/live/feed-item.ts';
+import type { Batch } from '../log/events.ts';
 import type { LogSubscriber } from '../log/subscriber.ts';
 import type { TimelinePorts } from '../log/ports.ts';
 import type { Recording } from './catch-up.ts';
-import { NotificationItem, removalsOf } from './items.ts';
+import { NotificationItem } from './items.ts';
 import { Audiences } from './audiences.ts';
 import { shows } from './timeline.ts';
 import { invalidationsOf } from './invalidations.ts';
 import { deliveryEventOf } from './delivery-event.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
 import type { Timeline } from './timeline.ts';
-import { changesPost, newlyMentioned } from '../../../content/edits/events.ts';
+import { changesPost } from '../../../content/edits/events.ts';
 import { PostWatchers } from '../../../content/edits/watchers.ts';
 import type { LiveUpdates, Watchers } from '../../../model/live/watchers.ts';
+import { ItemLoader } from './item-loader.ts';
 
 // The subscriptions of one gateway. For each batch of the subscriber:
 //
@@ -37,13 +35,10 @@ import type { LiveUpdates, Watchers } from '../../../model/live/watchers.ts';
 export type PostStream = LiveStream<PostItem>;
 
 export interface LiveFeedPorts extends Pick<TimelinePorts, 'log' | 'readModel' | 'caughtUp' | 'clock' | 'mutedWords'> {
-  /** Told the way of new posts. */
-  readonly posts?: Pick<PostTraces, 'add'>;
+  /** Records when commits passed each stage, for the operations dashboard. */
+  readonly posts?: { add(commits: Batch['commits'], times: Record<'committedAt' | 'projectedAt' | 'pushedAt', number>): void };
   readonly metrics: Metrics;
 }
-
-/** A post that comes later than this may be deleted or hidden by events that the subscriber has not seen yet. So the read model is asked. */
-export const lateMs = 500;
 
 export class LiveFeed implements LiveUpdates {
   /** Resolves when the feed knows the end of the log. Subscriptions wait for it. */
@@ -51,6 +46,7 @@ export class LiveFeed implements LiveUpdates {
   readonly posts: PostWatchers;
   readonly #ports: LiveFeedPorts;
   readonly #subscriber: LogSubscriber;
+  readonly #items: ItemLoader;
   /** All open subscriptions. They join the audiences once they have got what they missed. */
   readonly #streams = new Set<LiveStream<FeedItem>>();
   readonly #audiences = new Audiences();
@@ -68,6 +64,7 @@ export class LiveFeed implements LiveUpdates {
   constructor(ports: LiveFeedPorts, subscriber: LogSubscriber) {
     this.#ports = ports;
     this.#subscriber = subscriber;
+    this.#items = new ItemLoader(ports, subscriber.reader);
     this.posts = new PostWatchers(ports);
     this.#position = subscriber.position;
     this.#catchUps = new CatchUps({ ...ports, audiences: this.#audiences, recordings: this.#recordings, position: () => this.#position });
@@ -120,7 +117,7 @@ export class LiveFeed implements LiveUpdates {
   ): Promise<LiveStream<FeedItem>> {
     await this.started;
     // What came before the feed began is never pushed, so it must be there to be read.
-    await this.#subscriber.waitForReadModel(this.#position);
+    await this.#subscriber.reader.waitForReadModel(this.#position);
     if (this.#damage !== undefined) throw this.#damage;
     const { subscribers } = this.#ports.metrics;
     const stream = new LiveStream<FeedItem>({
@@ -166,7 +163,7 @@ export class LiveFeed implements LiveUpdates {
     const stream = new LiveStream<Item>({
       load: (items) => {
         for (const item of items) this.#readLate.add(item);
-        return this.#load(items);
+        return this.#items.load(items);
       },
       hides: (item) => {
         if (!(item instanceof PostItem)) return false;
@@ -208,13 +205,13 @@ export class LiveFeed implements LiveUpdates {
     const events = this.#streams.size === 0 ? [] : enriched.map((each) => deliveryEventOf(each, log.namespace));
     const invalidations = invalidationsOf(events);
     if (events.length > 0) {
-      await this.#addPostNotifications(events);
+      await this.#items.addPostNotifications(events);
       const wanted = events.flatMap(({ items }) => items.filter((item) => this.#audiences.want(item)));
-      await this.#takeEntries(wanted, enriched, invalidations);
-      await this.#load(wanted);
-      await this.#loadRemovals(events);
+      await this.#items.reuseIndexEntries(wanted, enriched, invalidations, this.#streamsWithCounts > 0);
+      await this.#items.load(wanted);
+      await this.#items.addRemovals(events);
       for (const watchers of [...this.#watchers.keys()]) await watchers.hear(events);
-      if (this.#subscriber.isClosed) return;
+      if (this.#subscriber.reader.isClosed) return;
     }
     // From here on the events count as delivered. A hand-over that ends in a pause of `#deliver` takes all of them from its recording.
     this.#position = end;
@@ -243,77 +240,5 @@ export class LiveFeed implements LiveUpdates {
         }
       }
     }
-  }
-
-  /** Whom an edit or the end of a poll tells, the read model knows. */
-  async #addPostNotifications(events: readonly DeliveryEvent[]): Promise<void> {
-    const { log, readModel } = this.#ports;
-    for (const { event, user, position, items } of events) {
-      if (event.type !== 'PostEdited' && event.type !== 'PollEnded') continue;
-      const mentioned = event.type === 'PostEdited' ? newlyMentioned(event, log.namespace) : [];
-      for (const told of new Set([...mentioned, ...(await readModel.toldOfPost(event.postId, position))]))
-        items.push(new NotificationItem(told, user, event.postId, position));
-    }
-  }
-
-  /** Gives posts the entries that the index has made. Those that get none are read. */
-  async #takeEntries(
-    items: readonly FeedItem[],
-    enriched: readonly EnrichedEvent[],
-    invalidations: Invalidations | undefined,
-  ): Promise<void> {
-    const { clock, readModel } = this.#ports;
-    const now = clock.now();
-    // An event and its items share the object of their position.
-    const made = new Map<Position, Entry>();
-    for (const { position, time, entry } of enriched) if (entry && Math.abs(now - time) <= lateMs) made.set(position, entry);
-    const posts = items.filter((item) => item instanceof PostItem).filter(({ position }) => made.has(position));
-    if (posts.length === 0) return;
-    const needsCounts = this.#streamsWithCounts > 0;
-    // If this fails, `#load` tries until the database is back.
-    const counts = needsCounts ? await readModel.countsOfPosts(posts.map(({ postId }) => postId)).catch(() => undefined) : undefined;
-    for (const post of posts) {
-      const [entry, found] = [made.get(post.position)!, counts?.get(post.postId)];
-      post.entry = needsCounts ? found && new Entry(withCounts(entry.row, found), entry.repost) : entry;
-      if (invalidations !== undefined) post.invalidate(invalidations);
-    }
-  }
-
-  /** Reads the fields of those that have none. What is deleted or hidden by then is `gone`. */
-  async #load(items: readonly FeedItem[]): Promise<void> {
-    const posts = items.filter((item) => item instanceof PostItem).filter(({ loaded }) => !loaded);
-    const rows = await this.#subscriber.readRows(posts, 'postsAsOf');
-    for (const post of posts) {
-      const row = rows.get(post);
-      // It may have been deleted while the statement ran: that is for ever.
-      if (!post.loaded) post.entry = row ? new Entry(row, post.repost) : null;
-    }
-    await this.#loadNotifications(items.filter((item) => item instanceof NotificationItem));
-  }
-
-  async #loadNotifications(entries: readonly NotificationItem[]): Promise<void> {
-    // Something that concerns them may happen while the statement runs.
-    for (let unread = entries; unread.length > 0 && !this.#subscriber.isClosed; unread = unread.filter(({ loaded }) => !loaded)) {
-      await this.#subscriber.retry('read the notifications of a batch', async () => {
-        const fills = unread.map((entry) => entry.reading());
-        const { position, notifications } = await this.#ports.readModel.notificationsAt(unread);
-        checkNotBehind(position, unread);
-        for (const [index, fill] of fills.entries()) fill(notifications[index] ?? null);
-      });
-    }
-  }
-
-  /** Which entries the events have taken out of timelines. */
-  async #loadRemovals(events: readonly DeliveryEvent[]): Promise<void> {
-    const deletions = events.flatMap(({ event, position, items }) =>
-      event.type === 'PostDeleted' || event.type === 'RepostUndone' ? { postId: event.postId, position, items } : [],
-    );
-    if (deletions.length === 0) return;
-    await this.#subscriber.retry('read what was deleted in a batch', async () => {
-      const { position, entries } = await this.#ports.readModel.goneEntries([...new Set(deletions.map(({ postId }) => postId))]);
-      checkNotBehind(position, deletions);
-      const itemsAt = new Map(deletions.map((each) => [placeOf(each.position), each.items]));
-      for (const removal of removalsOf(entries)) itemsAt.get(placeOf(removal.position))?.push(removal);
-    });
   }
 }

@@ -4,11 +4,11 @@ import type { UserId } from '../../../../events/ids.ts';
 import { comparePositions } from '../../../../events/position.ts';
 import type { CatchUp } from './queries.ts';
 import type { PostRow } from '../../../model/rows.ts';
-import type { ReadModel } from '../../../read-model.ts';
 import { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { NotificationItem, Reset, removalsOf } from './items.ts';
 import type { AudienceView, Timeline } from './timeline.ts';
+import type { TimelineReads } from '../reads.ts';
 
 /** What a new subscriber starts from: one state of the read model. */
 export interface Snapshot {
@@ -22,7 +22,7 @@ export interface Snapshot {
 
 /** Reads what a subscription to `timeline` has missed since `after`. */
 export async function readSnapshot(
-  readModel: ReadModel,
+  readModel: TimelineReads,
   postOf: (row: PostRow, readAt: Position) => PostItem,
   timeline: Timeline,
   after: Position,

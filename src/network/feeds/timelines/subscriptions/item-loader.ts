@@ -1,0 +1,100 @@
+import type { Position } from '../../../../events/position.ts';
+import { placeOf } from '../../../../events/position.ts';
+import { Entry, withCounts } from '../entry.ts';
+import { PostItem } from './post-item.ts';
+import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
+import { checkNotBehind } from '../reads.ts';
+import type { EnrichedEvent } from '../log/events.ts';
+import type { TimelinePorts } from '../log/ports.ts';
+import { NotificationItem, removalsOf } from './items.ts';
+import type { DeliveryEvent } from './delivery-event.ts';
+import { newlyMentioned } from '../../../content/edits/events.ts';
+import type { RetryingReader } from '../log/retrying-reader.ts';
+
+/** A post that comes later than this may be deleted or hidden by events that the subscriber has not seen yet. So the read model is asked. */
+export const lateMs = 500;
+
+type Ports = Pick<TimelinePorts, 'log' | 'readModel' | 'clock'>;
+
+/** Completes the items of a batch with what their events do not contain. All subscribers share the result. */
+export class ItemLoader {
+  readonly #ports: Ports;
+  readonly #reader: RetryingReader;
+
+  constructor(ports: Ports, reader: RetryingReader) {
+    this.#ports = ports;
+    this.#reader = reader;
+  }
+
+  /** Whom an edit or the end of a poll tells, the read model knows. */
+  async addPostNotifications(events: readonly DeliveryEvent[]): Promise<void> {
+    const { log, readModel } = this.#ports;
+    for (const { event, user, position, items } of events) {
+      if (event.type !== 'PostEdited' && event.type !== 'PollEnded') continue;
+      const mentioned = event.type === 'PostEdited' ? newlyMentioned(event, log.namespace) : [];
+      for (const told of new Set([...mentioned, ...(await readModel.toldOfPost(event.postId, position))]))
+        items.push(new NotificationItem(told, user, event.postId, position));
+    }
+  }
+
+  /** Gives posts the entries that the index has made. Those that get none are read. */
+  async reuseIndexEntries(
+    items: readonly FeedItem[],
+    enriched: readonly EnrichedEvent[],
+    invalidations: Invalidations | undefined,
+    needsCounts: boolean,
+  ): Promise<void> {
+    const { clock, readModel } = this.#ports;
+    const now = clock.now();
+    // An event and its items share the object of their position.
+    const made = new Map<Position, Entry>();
+    for (const { position, time, entry } of enriched) if (entry && Math.abs(now - time) <= lateMs) made.set(position, entry);
+    const posts = items.filter((item) => item instanceof PostItem).filter(({ position }) => made.has(position));
+    if (posts.length === 0) return;
+    // If this fails, `#load` tries until the database is back.
+    const counts = needsCounts ? await readModel.countsOfPosts(posts.map(({ postId }) => postId)).catch(() => undefined) : undefined;
+    for (const post of posts) {
+      const [entry, found] = [made.get(post.position)!, counts?.get(post.postId)];
+      post.entry = needsCounts ? found && new Entry(withCounts(entry.row, found), entry.repost) : entry;
+      if (invalidations !== undefined) post.invalidate(invalidations);
+    }
+  }
+
+  /** Reads the fields of those that have none. What is deleted or hidden by then is `gone`. */
+  async load(items: readonly FeedItem[]): Promise<void> {
+    const posts = items.filter((item) => item instanceof PostItem).filter(({ loaded }) => !loaded);
+    const rows = await this.#reader.readRows(posts, 'postsAsOf');
+    for (const post of posts) {
+      const row = rows.get(post);
+      // It may have been deleted while the statement ran: that is for ever.
+      if (!post.loaded) post.entry = row ? new Entry(row, post.repost) : null;
+    }
+    await this.#loadNotifications(items.filter((item) => item instanceof NotificationItem));
+  }
+
+  async #loadNotifications(entries: readonly NotificationItem[]): Promise<void> {
+    // Something that concerns them may happen while the statement runs.
+    for (let unread = entries; unread.length > 0 && !this.#reader.isClosed; unread = unread.filter(({ loaded }) => !loaded)) {
+      await this.#reader.retry('read the notifications of a batch', async () => {
+        const fills = unread.map((entry) => entry.reading());
+        const { position, notifications } = await this.#ports.readModel.notificationsAt(unread);
+        checkNotBehind(position, unread);
+        for (const [index, fill] of fills.entries()) fill(notifications[index] ?? null);
+      });
+    }
+  }
+
+  /** Which entries the events have taken out of timelines. */
+  async addRemovals(events: readonly DeliveryEvent[]): Promise<void> {
+    const deletions = events.flatMap(({ event, position, items }) =>
+      event.type === 'PostDeleted' || event.type === 'RepostUndone' ? { postId: event.postId, position, items } : [],
+    );
+    if (deletions.length === 0) return;
+    await this.#reader.retry('read what was deleted in a batch', async () => {
+      const { position, entries } = await this.#ports.readModel.goneEntries([...new Set(deletions.map(({ postId }) => postId))]);
+      checkNotBehind(position, deletions);
+      const itemsAt = new Map(deletions.map((each) => [placeOf(each.position), each.items]));
+      for (const removal of removalsOf(entries)) itemsAt.get(placeOf(removal.position))?.push(removal);
+    });
+  }
+}
