@@ -18,7 +18,7 @@ const handlers = {
     const { loadTimelineIndex } = await built('dist/network/feeds/timelines/memory/load.js');
     const before = residentBytes();
     const startedAt = performance.now();
-    const index = await loadTimelineIndex(createGeneratedFollows(size), { id: 'generated' as LogId, namespace: 'generated' }, Infinity);
+    const index = await loadTimelineIndex(createGeneratedFollows(size), { id: 'generated' as LogId }, Infinity);
     const seconds = (performance.now() - startedAt) / 1_000;
     const bytes = residentBytes() - before;
     // Looked at last, or the index would be garbage before it is measured.

@@ -14,7 +14,7 @@ import {
 import { readHomeTimeline } from './feeds/timelines/home.ts';
 import { countNotifications, findNotifications, readNotifications } from './feeds/notifications/queries.ts';
 import { findMarks, findReposts } from './content/reactions/queries.ts';
-import { findMentions, findPostCounts, findPostIdAt, findPosts, findPostsOfAll, findPostsToPush } from './content/posts/queries.ts';
+import { findMentions, findPostCounts, findPostIdAt, findPosts } from './content/posts/queries.ts';
 import { findRelations, readUserLists } from './graph/follows/queries.ts';
 import { searchPosts } from './feeds/search/queries.ts';
 import { findNotificationWarning } from './graph/filters/queries.ts';
@@ -30,6 +30,7 @@ import { positionsOf } from '../projections/runner/checkpoints.ts';
 import type { WantedPost } from './model/viewer-state.ts';
 import { findHomesWith, findLastEdited } from './content/edits/queries.ts';
 import { findToldOfPost } from './feeds/notifications/post-news.ts';
+import { findPostsToDeliver, findPostsToIndex } from './feeds/timelines/log/queries.ts';
 
 // The queries that several subjects share. Rows are plain and immutable; times are milliseconds since the epoch.
 // `viewer` is who looks, null for nobody: what a block or mute hides from the viewer is left out.
@@ -43,10 +44,10 @@ export function createReadModel(database: Database, logId: LogId) {
     usersById: findUsersById.bind(null, database),
     userByHandle: findUserByHandle.bind(null, database),
     credentials: findCredentials.bind(null, database),
-    postsById: async (wanted: readonly WantedPost[]) => (await findPosts(database, logId, wanted)).posts,
+    postsById: findPosts.bind(null, database, logId),
     postIdAt: findPostIdAt.bind(null, database),
-    postsAsOf: findPostsToPush.bind(null, database, logId),
-    postsOfAllAsOf: findPostsOfAll.bind(null, database, logId),
+    postsAsOf: findPostsToDeliver.bind(null, database, logId),
+    postsOfAllAsOf: findPostsToIndex.bind(null, database, logId),
     lastEdited: findLastEdited.bind(null, database),
     homesWith: findHomesWith.bind(null, database),
     toldOfPost: findToldOfPost.bind(null, database),

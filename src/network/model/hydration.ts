@@ -4,6 +4,7 @@ import type { MaybePromise } from '../../platform/maybe-promise.ts';
 import type { PostId } from './post-id.ts';
 import type { PostRow, UserRow } from './rows.ts';
 import type { Marks, Relation } from './viewer-state.ts';
+import type { ResolvedPost } from './resolved-post.ts';
 
 /**
  * The gateway's cache of what is displayed with a post: its counts, its author, the viewer's reactions, and the posts that it replies to or quotes.
@@ -28,10 +29,8 @@ export interface HydrationCache {
   relation(viewer: UserId | null, other: UserId, name: keyof Relation): MaybePromise<boolean | undefined>;
 }
 
-export interface KnownPost {
-  /** Its counts and its author's profile may be stale. */
-  readonly row: PostRow;
-  readonly mentioned: readonly UserId[];
+/** The row's counts and its author's profile may be stale. */
+export interface KnownPost extends ResolvedPost {
   readonly isHiddenAnswer: boolean;
   /** Null also when the quote is revoked. */
   readonly quotedAuthorId: UserId | null;

@@ -22,13 +22,18 @@ it.each(sized([1], { soak: [1, 2, 3] }))(
     const { readModel, reach, database } = await postgres.project(writer.log);
     await reach(last);
     const ids = [...posts.keys()].map(postIdOf);
-    const rows = new Map((await readModel.postsById(ids.map((id) => ({ id, viewer: null })))).map((row) => [row!.id, row!]));
+    const rows = new Map((await readModel.postsAsOf(ids)).posts.map((post) => [post!.row.id, post!]));
     expect(rows.size).toBe(posts.size);
     const entries: { post: Entry; owner: UserId; position: Position }[] = [
-      ...[...rows.values()].map((row) => ({ post: new Entry(row, null), owner: row.author.id, position: row.position })),
+      ...[...rows.values()].map(({ row, mentionedIds }) => ({
+        post: new Entry(row, null, mentionedIds),
+        owner: row.author.id,
+        position: row.position,
+      })),
       ...[...reposts.values()].map(({ post, by, at, position }) => {
         const owner = writer.userId(by);
-        return { post: new Entry(rows.get(postIdOf(post))!, { by: owner, at }), owner, position };
+        const { row, mentionedIds } = rows.get(postIdOf(post))!;
+        return { post: new Entry(row, { by: owner, at }, mentionedIds), owner, position };
       }),
     ];
     entries.sort((a, b) => Number(placeOf(b.position) - placeOf(a.position)));
@@ -38,19 +43,19 @@ it.each(sized([1], { soak: [1, 2, 3] }))(
       const { followees, blocked, blockedBy, muted } = await readModel.homeCatchUp(viewerId, undefined, 1);
       const sets = { blocked: new Set(blocked), blockedBy: new Set(blockedBy), muted: new Set(muted) };
       const view = { viewerId, owners: new Set([viewerId, ...followees]), ...sets };
-      const pushed = entries.filter(({ post, owner }) => view.owners.has(owner) && showsInHome(post, view, writer.log.namespace));
+      const pushed = entries.filter(({ post, owner }) => view.owners.has(owner) && showsInHome(post, view));
       const home = await readModel.homeTimeline(viewerId, { take: 'first', count: 1_000 });
       expect(home.rows.map(({ position, entry }) => placeOf(entry?.position ?? position))).toEqual(
         pushed.map(({ position }) => placeOf(position)),
       );
       shown += pushed.length;
 
-      const everybody = entries.filter(({ post }) => post.repost === null && showsInPublic(post, null, view, writer.log.namespace));
+      const everybody = entries.filter(({ post }) => post.repost === null && showsInPublic(post, null, view));
       const places = everybody.map(({ position }) => placeOf(position));
       const listed = await readModel.publicTimeline(viewerId, { take: 'first', count: 1_000 });
       expect(listed.rows.map(({ position }) => placeOf(position))).toEqual(places);
       const resumed = await readModel.publicCatchUp(viewerId, null, { ...last, commit: 0, index: 0 }, 1_000);
-      expect(resumed.entries.map(({ position }) => placeOf(position))).toEqual(places.toReversed());
+      expect(resumed.entries.map(({ row }) => placeOf(row.position))).toEqual(places.toReversed());
     }
     expect(shown).toBeGreaterThan(100);
 

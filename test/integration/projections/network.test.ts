@@ -145,7 +145,10 @@ describe('network', () => {
     await reach(position);
     const post = expect.objectContaining({ id: postIdOf(1), position });
     expect(await readModel.postsAsOf([postIdOf(2)])).toEqual({ position, posts: [null] });
-    expect(await readModel.postsAsOf([postIdOf(2), postIdOf(1), postIdOf(3)])).toEqual({ position, posts: [null, post, null] });
+    expect(await readModel.postsAsOf([postIdOf(2), postIdOf(1), postIdOf(3)])).toEqual({
+      position,
+      posts: [null, { row: post, mentionedIds: [] }, null],
+    });
   });
 
   it('finds posts for many viewers at once, each without what a block hides', async () => {
@@ -214,13 +217,13 @@ describe('network', () => {
     await reach(last);
     const home = await readModel.homeCatchUp(writer.userId(1), cursor, 2);
     expect(home).toMatchObject({ position: last, followees: [writer.userId(2)] });
-    expect(home.entries.map(({ id }) => id)).toEqual([postIdOf(3), postIdOf(4), postIdOf(5)]);
+    expect(home.entries.map(({ row }) => row.id)).toEqual([postIdOf(3), postIdOf(4), postIdOf(5)]);
     const fewer = await readModel.homeCatchUp(writer.userId(1), cursor, 1);
     expect(fewer.entries).toHaveLength(2);
     expect((await readModel.homeCatchUp(writer.userId(1), undefined, 2)).entries).toEqual([]);
     expect((await readModel.homeCatchUp(writer.userId(1), last, 2)).entries).toEqual([]);
     const user = await readModel.userCatchUp(null, writer.userId(2), cursor, 10);
-    expect(user.entries.map(({ id }) => id)).toEqual([postIdOf(4), postIdOf(5)]);
+    expect(user.entries.map(({ row }) => row.id)).toEqual([postIdOf(4), postIdOf(5)]);
     expect(user).toMatchObject({ position: last, followees: [] });
   });
 });

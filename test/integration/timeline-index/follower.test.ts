@@ -139,7 +139,7 @@ test('who asks for counts is pushed the row that PostgreSQL has', async () => {
   await does(1, { type: 'ProfileChanged', name: 'Another' });
   await writer.post(1, 2);
   await settled();
-  expect(pushed).toEqual((await readModel.postsAsOf([postIdOf(2)])).posts);
+  expect(pushed).toEqual((await readModel.postsAsOf([postIdOf(2)])).posts.map((post) => post?.row));
   expect(rowsRead()).toEqual([]);
 });
 

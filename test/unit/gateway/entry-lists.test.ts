@@ -34,22 +34,22 @@ test.each([1, 2, 3])('packed entries are what a plain list of them is, whatever 
   const pick = <Item>(items: readonly Item[]) => items[Math.floor(items.length * float())]!;
   const text = () => pick(['a', '鳥', '🐦', '\ud800', '\u0000\n"']).repeat(1 + 400 * float() ** 4);
   const authors = [1, 2, 3, 4, 5].map(authorOf);
-  const index = new TimelineIndex(idOf(0), null, undefined);
+  const index = new TimelineIndex(null, undefined);
   let plain: Entry[] = [];
 
   const add = (entry: Entry, end: 'newest' | 'oldest') => {
-    index.add(new Entry(index.withSharedAuthor({ ...entry.row, author: { ...entry.row.author } }), entry.repost), end);
+    index.add(new Entry(index.withSharedAuthor({ ...entry.row, author: { ...entry.row.author } }), entry.repost, []), end);
     plain = end === 'newest' ? [entry, ...plain] : [...plain, entry];
   };
-  for (let commit = 1_000; commit > 980; commit -= 1) add(new Entry(rowOf(pick(authors), commit, text()), null), 'oldest');
+  for (let commit = 1_000; commit > 980; commit -= 1) add(new Entry(rowOf(pick(authors), commit, text()), null, []), 'oldest');
   for (let commit = 1_001; commit < 1_500; commit += 1) {
     const [user, position] = [pick(authors), at(commit)];
-    add(new Entry({ ...rowOf(user, commit, text()), ...pick(rare) }, null), 'newest');
+    add(new Entry({ ...rowOf(user, commit, text()), ...pick(rare) }, null, []), 'newest');
     const { row, postId, ownerId } = pick(plain);
     pick([
       () => {
         const entry = { position: at(++commit), repostedBy: user.id };
-        add(new Entry({ ...row, entry }, { by: user.id, at: commit }), 'newest');
+        add(new Entry({ ...row, entry }, { by: user.id, at: commit }, []), 'newest');
       },
       () => {
         index.apply({ type: 'PostDeleted', postId }, row.author.id, position);
@@ -62,7 +62,7 @@ test.each([1, 2, 3])('packed entries are what a plain list of them is, whatever 
       () => {
         const edit = { text: text(), contentWarning: null, sensitive: false, language: null, edited: { at: 7, count: 1 } };
         index.edit({ type: 'PostEdited', postId, text: edit.text, number: 1 }, 7);
-        plain = plain.map((each) => (each.postId === postId ? new Entry({ ...each.row, ...edit }, each.repost) : each));
+        plain = plain.map((each) => (each.postId === postId ? new Entry({ ...each.row, ...edit }, each.repost, []) : each));
       },
       () => index.apply({ type: 'ProfileChanged', name: Object.assign(user, { name: text() }).name }, user.id, position),
       () => {
@@ -82,10 +82,10 @@ test.each([1, 2, 3])('packed entries are what a plain list of them is, whatever 
 });
 
 test('a page that lies behind very many entries is left to PostgreSQL', () => {
-  const index = new TimelineIndex(idOf(0), null, undefined);
+  const index = new TimelineIndex(null, undefined);
   const authors = Array.from({ length: 50 }, (_, user) => authorOf(user + 1));
   const posts = skippedMax + 1_000;
-  for (let commit = 1; commit <= posts; commit += 1) index.add(new Entry(rowOf(authors[commit % 50]!, commit, `${commit}`), null));
+  for (let commit = 1; commit <= posts; commit += 1) index.add(new Entry(rowOf(authors[commit % 50]!, commit, `${commit}`), null, []));
   const before = (commit: number) =>
     index.entries.newestOf(ownersIn(index, authors), () => true, { below: placeOf(at(commit)), end: -1, count: 1 });
   expect(before(2_000)?.map(({ row }) => row.text)).toEqual(['1999']);
@@ -93,10 +93,10 @@ test('a page that lies behind very many entries is left to PostgreSQL', () => {
 });
 
 test('posts whose ids have the same hash are told apart', () => {
-  const index = new TimelineIndex(idOf(0), null, undefined);
+  const index = new TimelineIndex(null, undefined);
   const [first, second] = ['costarring', 'liquid'] as [PostId, PostId];
-  index.add(new Entry(rowOf(authorOf(1), 1, 'first', first), null));
-  index.add(new Entry(rowOf(authorOf(1), 2, 'second', second), null));
+  index.add(new Entry(rowOf(authorOf(1), 1, 'first', first), null, []));
+  index.add(new Entry(rowOf(authorOf(1), 2, 'second', second), null, []));
   index.apply({ type: 'PostDeleted', postId: second }, idOf(1), at(3));
   expect([first, second].map((id) => index.entries.find(id)?.row.text)).toEqual(['first', undefined]);
 });
@@ -107,9 +107,9 @@ test('posts and authors are no objects on the heap, also after all were read, an
   unpacked.most = 500;
   const [posts, authors] = [50_000, Array.from({ length: 10_000 }, (_, user) => authorOf(user + 1))];
   const before = memoryAfterCollection();
-  const index = new TimelineIndex(idOf(0), null, undefined);
+  const index = new TimelineIndex(null, undefined);
   for (let commit = 1; commit <= posts; commit += 1)
-    index.add(new Entry(rowOf(authors[commit % authors.length]!, commit, 'x'.repeat(90), idOf(commit) as string as PostId), null));
+    index.add(new Entry(rowOf(authors[commit % authors.length]!, commit, 'x'.repeat(90), idOf(commit) as string as PostId), null, []));
   expect(index.entries.newestOf(ownersIn(index, authors), () => false, everything)).toEqual([]);
   const after = memoryAfterCollection();
   expect((after.heapUsed - before.heapUsed) / posts).toBeLessThan(100);

@@ -22,7 +22,7 @@ const postIdOf = (post: number) => `post ${post}` as PostId;
 const at = (commit: number) => ({ logId: 'log' as LogId, commit, index: 0 });
 
 function createIndex() {
-  const index = new TimelineIndex(idOf(0), null, undefined);
+  const index = new TimelineIndex(null, undefined);
   const profile = {
     handle: 'ada' as Handle,
     name: 'Ada Lovelace',
@@ -37,7 +37,7 @@ function createIndex() {
     does: (user: number, event: DomainEvent) => index.apply(event, idOf(user), at(0)),
     post(this: void, user: number, commit: number, end?: 'oldest') {
       const event = { type: 'PostCreated', postId: postIdOf(commit), text: 'x'.repeat(90) } as const;
-      index.add(new Entry(index.withSharedAuthor(rowOfNewPost(event, { id: idOf(user), ...profile }, at(commit), 0)), null), end);
+      index.add(new Entry(index.withSharedAuthor(rowOfNewPost(event, { id: idOf(user), ...profile }, at(commit), 0)), null, []), end);
     },
   };
 }

@@ -13,7 +13,7 @@ const ids = ['a', 'b', 'c'] as PostId[];
 const rowOf = (id: PostId) => ({ id, author: { id: user }, position: { commit: 1, index: 0 } }) as PostRow;
 
 test('a post that waits for a slow subscriber is read again after an edit', () => {
-  const entry = new Entry(rowOf(ids[0]!), null);
+  const entry = new Entry(rowOf(ids[0]!), null, []);
   const waiting = new PostItem(entry, entry);
   const event = { type: 'PostEdited', postId: entry.postId, number: 1, text: 'new' } as const;
   waiting.invalidate(invalidationsOf([{ event, user, position: { ...entry.position, commit: 2 }, items: [] }])!);

@@ -15,7 +15,7 @@ const [ann, ben] = [userIdNumber(1), userIdNumber(2)];
 function entry(): PostItem {
   const position = { logId: '00000000-0000-4000-8000-000000000001' as never, commit: 1, index: 0 };
   const id = '00000000-0000-7000-8000-000000000001' as never;
-  const made = new Entry(postRow(id, ben, position), null);
+  const made = new Entry(postRow(id, ben, position), null, []);
   return new PostItem(made, made);
 }
 

@@ -132,7 +132,7 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
       blocked: [],
       blockedBy: [],
       muted: [],
-      entries: entries.slice(0, limit + 1),
+      entries: entries.slice(0, limit + 1).map((row) => ({ row, mentionedIds: [] })),
     };
   };
   const counted = async <T>(answer: () => T): Promise<T> => {
@@ -154,7 +154,10 @@ export function createWorld(options: { random?: Random; manual?: boolean } = {})
       counts.postsAsOf += 1;
       return ask(() => {
         const posts = postsNow();
-        return { position: positionOfReadModel(), posts: ids.map((id) => posts.get(id) ?? null) };
+        return {
+          position: positionOfReadModel(),
+          posts: ids.map((id) => (posts.has(id) ? { row: posts.get(id), mentionedIds: [] } : null)),
+        };
       });
     },
     homeCatchUp: (viewer: UserId, after: Position | undefined, limit: number) =>

@@ -1,11 +1,11 @@
 import type { PostId } from '../../model/post-id.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
-import { placeText, positionOrNull } from '../../../events/position.ts';
+import { placeText } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { CountsOfPost, PostColumns, PostCountColumns, PostRow, UserColumns, UserCountColumns, UserRow } from '../../model/rows.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { isInactive, isBlocked, isLimited } from '../../visibility/accounts-sql.ts';
+import { isBlocked } from '../../visibility/accounts-sql.ts';
 import {
   postColumns,
   postCountColumns,
@@ -21,64 +21,21 @@ import { maySee } from '../../visibility/sql.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
 import type { WantedPost } from '../../model/viewer-state.ts';
 
-function forNobody(ids: readonly PostId[]): WantedPost[] {
-  return ids.map((id) => ({ id, viewer: null }));
-}
-
-export interface PostsAsOf {
-  readonly position: Position | null;
-  readonly posts: readonly (PostRow | null)[];
-}
-
-/**
- * With their authors, in the order asked for, and with the position that they were read at. Null for what is not there, or what its viewer
- * may not see.
- */
-export function findPosts(session: Session, logId: LogId, wanted: readonly WantedPost[]): Promise<PostsAsOf> {
-  return readPosts(session, logId, wanted, { name: 'posts', where: whereShown });
-}
-
-const whereShown = `where ${maySee('wanted.viewer', 'post')}`;
-
-/** For many viewers at once, so closed ones too. Those of limited accounts are marked. */
-export function findPostsToPush(session: Session, logId: LogId, ids: readonly PostId[]): Promise<PostsAsOf> {
-  const [where, limited] = [`where not ${isInactive('post.author_id')}`, isLimited('post.author_id')];
-  return readPosts(session, logId, forNobody(ids), { name: 'posts-to-push', where, limited });
-}
-
-/** Also those of authors who are suspended. */
-export function findPostsOfAll(session: Session, logId: LogId, ids: readonly PostId[]): Promise<PostsAsOf> {
-  return readPosts(session, logId, forNobody(ids), { name: 'posts-of-all', where: '' });
-}
-
-async function readPosts(
-  session: Session,
-  logId: LogId,
-  wanted: readonly WantedPost[],
-  { name, where, limited = 'false' }: { readonly name: string; readonly where: string; readonly limited?: string },
-): Promise<PostsAsOf> {
-  const found = await session.query<{ read_at: string | null } & (({ number: string; limited: boolean } & PostColumns) | { number: null })>(
-    {
-      name,
-      text: `
-      select always.read_at, rows.*
-      from (select (select place from starling.checkpoints where projection = '${live}') as read_at) always
-      left join (
-        select wanted.number, ${limited} as limited, ${postColumns}
-        from unnest($1::uuid[], $2::uuid[]) with ordinality as wanted (id, viewer, number)
-        join ${live}.posts post on post.id = wanted.id join ${live}.users on users.id = post.author_id ${where}
-      ) rows on true`,
-      values: [plainArray(wanted.map(({ id }) => id)), plainArray(wanted.map(({ viewer }) => viewer))],
-    },
-  );
+/** In the order of `wanted`, with null for a post that does not exist or that its viewer may not see. */
+export async function findPosts(session: Session, logId: LogId, wanted: readonly WantedPost[]): Promise<(PostRow | null)[]> {
+  const found = await session.query<PostColumns & { number: string }>({
+    name: 'posts',
+    text: visiblePostsSql,
+    values: [plainArray(wanted.map(({ id }) => id)), plainArray(wanted.map(({ viewer }) => viewer))],
+  });
   const posts = wanted.map((): PostRow | null => null);
-  for (const columns of found) {
-    if (columns.number === null) continue;
-    const row = postRow(logId, columns);
-    posts[Number(columns.number) - 1] = columns.limited ? { ...row, limited: true } : row;
-  }
-  return { position: positionOrNull(logId, found[0]?.read_at ?? null), posts };
+  for (const columns of found) posts[Number(columns.number) - 1] = postRow(logId, columns);
+  return posts;
 }
+
+const visiblePostsSql = `
+  select wanted.number, ${postColumns} from unnest($1::uuid[], $2::uuid[]) with ordinality as wanted (id, viewer, number)
+  join ${live}.posts post on post.id = wanted.id join ${live}.users on users.id = post.author_id where ${maySee('wanted.viewer', 'post')}`;
 
 export async function findPostCounts(session: Session, ids: readonly PostId[]): Promise<ReadonlyMap<PostId, CountsOfPost>> {
   const found = await session.query<PostCountColumns & UserCountColumns & { id: PostId }>({

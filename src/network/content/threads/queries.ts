@@ -129,7 +129,7 @@ function depthFirst(links: readonly Link[], start: PostId, count: number): { rea
 
 async function findPosts(session: Session, logId: LogId, viewer: UserId | null, found: readonly { readonly id: PostId }[]) {
   if (found.length === 0) return [];
-  const { posts } = await readPosts(
+  const posts = await readPosts(
     session,
     logId,
     found.map(({ id }) => ({ id, viewer })),

@@ -1,5 +1,4 @@
-import { userIdOf } from '../../../events/ids.ts';
-import type { Handle, UserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
 import type { PostCreated } from '../../content/posts/events.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Position } from '../../../events/position.ts';
@@ -7,9 +6,10 @@ import { countedRow } from '../../model/rows.ts';
 import type { CountsOfPost, PostRow, UserRow } from '../../model/rows.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { entitiesOf } from '../../../text/entities.ts';
-import type { Hashtag, TextEntities } from '../../../text/entities.ts';
+import type { Hashtag } from '../../../text/entities.ts';
 import { isOpen, isPublic } from '../../content/posts/events.ts';
 import { postEdge, OnceEdge } from '../../model/edges.ts';
+import type { ResolvedPost } from '../../model/resolved-post.ts';
 
 // An entry of timelines, for pages from memory and for pushes alike: its row, who sees it, and its edges.
 // `home.ts` and `queries.ts` have the same rules in SQL, and a test holds the two against each other.
@@ -60,21 +60,22 @@ export interface Repost {
 }
 
 /** A post as it stands in timelines: by itself, or because somebody reposted it. What its text names and its edges are made once, for all who ask. */
-export class Entry {
+export class Entry implements ResolvedPost {
   readonly row: PostRow;
+  readonly mentionedIds: readonly UserId[];
   readonly repost: Repost | null;
   readonly postId: PostId;
   /** Who put it into timelines: the author, or who reposted it. */
   readonly ownerId: UserId;
   readonly position: Position;
-  #entities: TextEntities | undefined;
-  #people: readonly UserId[] | undefined;
+  #hashtags: readonly Hashtag[] | undefined;
   #home: OnceEdge<PostRow> | undefined;
   #user: OnceEdge<PostRow> | undefined;
   #public: OnceEdge<PostRow> | undefined;
 
-  constructor(row: PostRow, repost: Repost | null) {
+  constructor(row: PostRow, repost: Repost | null, mentionedIds: readonly UserId[]) {
     this.row = row;
+    this.mentionedIds = mentionedIds;
     this.repost = repost;
     this.postId = row.id;
     this.ownerId = repost?.by ?? row.author.id;
@@ -94,19 +95,7 @@ export class Entry {
   }
 
   get hashtags(): readonly Hashtag[] {
-    return (this.#entities ??= entitiesOf(this.row.text)).hashtags;
-  }
-
-  /** The author, who is answered, and who is mentioned. */
-  people(namespace: string): readonly UserId[] {
-    return (this.#people ??= this.#findPeople(namespace));
-  }
-
-  #findPeople(namespace: string): UserId[] {
-    const { author, parentAuthorId, text } = this.row;
-    const { handles } = (this.#entities ??= entitiesOf(text));
-    const mentioned = handles.map((handle) => userIdOf(handle as Handle, namespace));
-    return [author.id, ...(parentAuthorId === null ? [] : [parentAuthorId]), ...mentioned];
+    return (this.#hashtags ??= entitiesOf(this.row.text).hashtags);
   }
 }
 

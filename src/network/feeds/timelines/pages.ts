@@ -211,6 +211,7 @@ export class TimelinePages implements Hydration {
     if (found === undefined || found.hasNextPage) return undefined;
     const standing = index.relations.relationsOf(viewer);
     const rows = await this.#counts.rowsOf(found.entries);
-    return rows && { position, ...standing, entries: rows.toReversed() };
+    const entries = rows?.map((row, at) => ({ row, mentionedIds: found.entries[at]!.mentionedIds }));
+    return entries && { position, ...standing, entries: entries.toReversed() };
   }
 }

@@ -5,13 +5,14 @@ import { findGoneEntries, readHomeChangesCatchUp, readHomeCatchUp, readPublicCat
 import { readHomeTimeline } from './home.ts';
 import { findNotifications, readNotifications } from '../notifications/queries.ts';
 import { findReposts } from '../../content/reactions/queries.ts';
-import { findPostCounts, findPostsOfAll, findPostsToPush } from '../../content/posts/queries.ts';
+import { findPostCounts } from '../../content/posts/queries.ts';
 import { findFollowsBegun } from '../../graph/follow-requests/queries.ts';
 import { readPublicTimeline, readUserTimelines } from './queries.ts';
 import { findHomesWith, findLastEdited } from '../../content/edits/queries.ts';
 import { findToldOfPost } from '../notifications/post-news.ts';
 import { comparePositions } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
+import { findPostsToDeliver, findPostsToIndex } from './log/queries.ts';
 
 /** The queries behind timeline pages and the live feed. Tests replace them to control when and what the database responds. */
 export type TimelineReads = ReturnType<typeof bindQueries>;
@@ -36,8 +37,8 @@ function bindQueries(database: Database, logId: LogId) {
     publicCatchUp: readPublicCatchUp.bind(null, database, logId),
     notifications: readNotifications.bind(null, database, logId),
     // What events do not contain.
-    postsAsOf: findPostsToPush.bind(null, database, logId),
-    postsOfAllAsOf: findPostsOfAll.bind(null, database, logId),
+    postsAsOf: findPostsToDeliver.bind(null, database, logId),
+    postsOfAllAsOf: findPostsToIndex.bind(null, database, logId),
     repostsAsOf: findReposts.bind(null, database, logId),
     followsBegun: findFollowsBegun.bind(null, database, logId),
     goneEntries: findGoneEntries.bind(null, database, logId),

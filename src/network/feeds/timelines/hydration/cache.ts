@@ -21,6 +21,7 @@ import { when } from '../../../../platform/maybe-promise.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { AccountDeletions } from './deletions.ts';
 import { RowCache } from './row-cache.ts';
+import { noMentions } from '../../../model/resolved-post.ts';
 
 const noCounts: PostCounts = { replyCount: 0, repostCount: 0, likeCount: 0 };
 
@@ -113,7 +114,7 @@ export class IndexedHydrationCache implements HydrationCache {
     // Only the read model knows who is mentioned, and whether a quote holds.
     if (details?.quote || entitiesOf(text).handles.length > 0) return this.#posts.forget(postId);
     const row = rowOfNewPost(post, author.row, position, time);
-    this.#posts.prime(postId, { row, mentioned: [], isHiddenAnswer: false, quotedAuthorId: null });
+    this.#posts.prime(postId, { row, mentionedIds: noMentions, isHiddenAnswer: false, quotedAuthorId: null });
   }
 
   /** The posts of entries as they are now. Undefined if one of them is gone. */
@@ -145,7 +146,7 @@ export class IndexedHydrationCache implements HydrationCache {
   showsAbove(viewer: UserId | null, post: KnownPost): boolean {
     const { author, parentAuthorId } = post.row;
     if (post.isHiddenAnswer || this.#index.relations.isInactive(author.id) || !this.#isMeantFor(viewer, post)) return false;
-    return author.id === viewer || ![author.id, parentAuthorId, ...post.mentioned].some((id) => id !== null && this.#hides(viewer, id));
+    return author.id === viewer || ![author.id, parentAuthorId, ...post.mentionedIds].some((id) => id !== null && this.#hides(viewer, id));
   }
 
   /** As `findQuoteStates`. */
@@ -197,13 +198,13 @@ export class IndexedHydrationCache implements HydrationCache {
     );
   }
 
-  #isMeantFor(viewer: UserId | null, { row, mentioned }: KnownPost): boolean {
+  #isMeantFor(viewer: UserId | null, { row, mentionedIds }: KnownPost): boolean {
     const { relations } = this.#index;
     const isLimited = relations.limited.has(row.author.id);
     if (!isLimited && !row.closed) return true;
     if (viewer === null) return false;
     if (viewer === row.author.id || relations.follows(viewer, row.author.id)) return true;
-    return !isLimited && (viewer === row.parentAuthorId || mentioned.includes(viewer));
+    return !isLimited && (viewer === row.parentAuthorId || mentionedIds.includes(viewer));
   }
 
   /** Also where the other is away. */

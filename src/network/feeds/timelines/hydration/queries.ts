@@ -7,6 +7,8 @@ import type { Marks } from '../../../model/viewer-state.ts';
 import { postColumns, postCountColumns, postCounts, postRow, userColumns, userRow } from '../../../model/rows.ts';
 import type { PostColumns, PostCountColumns, PostCounts, UserColumns, UserRow } from '../../../model/rows.ts';
 import type { KnownPost } from '../../../model/hydration.ts';
+import { mentionsColumn, resolvedPost } from '../../../model/resolved-post.ts';
+import type { MentionsColumn, ResolvedPost } from '../../../model/resolved-post.ts';
 
 // For each column that is read here, `IndexedHydrationCache.take` must know the events that change it.
 
@@ -20,10 +22,9 @@ export async function readCounts(session: Session, ids: readonly PostId[]): Prom
 }
 
 export async function readPosts(session: Session, logId: LogId, ids: readonly PostId[]): Promise<Map<PostId, KnownPost>> {
-  const found = await session.query<PostColumns & Omit<KnownPost, 'row'>>({
+  const found = await session.query<PostColumns & MentionsColumn & Omit<KnownPost, keyof ResolvedPost>>({
     name: 'known-posts',
-    text: `select ${postColumns},
-        to_json(array(select named.id from ${live}.mentions join ${live}.users named using (handle) where post_id = post.id)) as mentioned,
+    text: `select ${postColumns}, ${mentionsColumn},
         exists (select from ${live}.hidden_answers where post_id = post.id and hides offset 0) as "isHiddenAnswer",
         (select quoted_author_id from ${live}.quotes where post_id = post.id) as "quotedAuthorId"
       from ${live}.posts post join ${live}.users on users.id = post.author_id where post.id = any($1::uuid[])`,
@@ -31,8 +32,8 @@ export async function readPosts(session: Session, logId: LogId, ids: readonly Po
   });
   return new Map(
     found.map((columns) => {
-      const { mentioned, isHiddenAnswer, quotedAuthorId } = columns;
-      return [columns.post_id, { row: postRow(logId, columns), mentioned, isHiddenAnswer, quotedAuthorId }];
+      const { isHiddenAnswer, quotedAuthorId } = columns;
+      return [columns.post_id, { isHiddenAnswer, quotedAuthorId, ...resolvedPost(postRow(logId, columns), columns) }];
     }),
   );
 }

@@ -11,6 +11,10 @@ import type { EnrichedEvent } from './events.ts';
 import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
 import type { RetryingReader } from './retrying-reader.ts';
+import { noMentions } from '../../../model/resolved-post.ts';
+import type { ResolvedPost } from '../../../model/resolved-post.ts';
+import { entitiesOf } from '../../../../text/entities.ts';
+import type { Posted } from '../entry.ts';
 
 /** Events that are kept while the index loads. With more, it loads again. */
 const missedEventsMax = 500_000;
@@ -138,27 +142,33 @@ export class IndexUpdater {
     // The tables may have been ahead of the subscriber.
     if (index.hasReached(end)) return;
     const events = all.filter(({ event, position }) => changesTimelines.has(event.type) && !index.hasReached(position));
-    const made = events.map(({ event, user, position, time, posted }) => {
-      const author = posted && index.author(user);
-      return author && event.type === 'PostCreated' ? rowOfNewPost(event, author, position, time) : undefined;
-    });
-    // Reposts, and posts of new authors. Also of those who are away: they may come back.
-    const unknown = events.flatMap(({ posted }, at) => (posted && !made[at] ? posted : []));
-    const read = await this.#reader.readRows(unknown, 'postsOfAllAsOf');
+    const posts = await this.#postsOf(events, index);
     for (const [at, enriched] of events.entries()) {
       const { event, user, position, posted } = enriched;
-      if (event.type === 'PostEdited') index.edit(event, enriched.time);
+      const post = posts[at];
+      if (event.type === 'PostEdited') index.edit(event, enriched.time, post);
       if (event.type === 'PostDeleted') enriched.deleted = index.entries.find(event.postId);
       if (posted === undefined) index.apply(event, user, position);
-      const row = posted && (made[at] ?? read.get(posted));
-      if (row === undefined) continue;
-      const entry = new Entry(index.withSharedAuthor(row), posted!.repost);
+      if (posted === undefined || post === undefined) continue;
+      const { row, mentionedIds } = post;
+      const entry = new Entry(index.withSharedAuthor(row), posted.repost, mentionedIds);
       index.add(entry);
       index.addPublic(entry);
       if (!index.relations.isInactive(row.author.id) && !index.relations.limited.has(row.author.id)) enriched.entry = entry;
     }
     index.shrinkTo(index.roomWithin(this.#ports.bytesMax, this.#ports.postsBytesMax));
     index.position = end;
+  }
+
+  /** For each event, the post that the index needs to apply it. Posts of suspended authors are included, because they may be restored. */
+  async #postsOf(events: readonly EnrichedEvent[], index: TimelineIndex): Promise<(ResolvedPost | undefined)[]> {
+    const built = events.map((each) => buildPost(each, index));
+    const wanted = events.map((each, at) => (built[at] ? undefined : postToRead(each)));
+    const read = await this.#reader.readRows(
+      wanted.filter((each) => each !== undefined),
+      'postsOfAllAsOf',
+    );
+    return wanted.map((each, at) => (each ? read.get(each) : built[at]));
   }
 
   #logLoaded({ relations, entries, bytes: used }: TimelineIndex): void {
@@ -172,4 +182,19 @@ export class IndexUpdater {
         'who follows whom takes all memory for timelines, so PostgreSQL gives home timelines: set --timeline-memory above what is needed',
       );
   }
+}
+
+/** Most new posts need no query: the index has their author, and they contain no handle to resolve. */
+function buildPost({ event, user, position, time, posted }: EnrichedEvent, index: TimelineIndex): ResolvedPost | undefined {
+  if (posted === undefined || event.type !== 'PostCreated' || hasHandles(event.text)) return undefined;
+  const author = index.author(user);
+  return author && { row: rowOfNewPost(event, author, position, time), mentionedIds: noMentions };
+}
+
+function postToRead({ event, user, position, posted }: EnrichedEvent): Posted | undefined {
+  return event.type === 'PostEdited' && hasHandles(event.text) ? { postId: event.postId, ownerId: user, position, repost: null } : posted;
+}
+
+function hasHandles(text: string): boolean {
+  return entitiesOf(text).handles.length > 0;
 }

@@ -1,11 +1,11 @@
 import type { Position } from '../../../../events/position.ts';
 import { limits } from '../../../../config/limits.ts';
 import { asEntry } from '../../../model/rows.ts';
-import type { PostRow } from '../../../model/rows.ts';
 import type { Posted } from '../entry.ts';
 import type { Session } from '../../../../projections/postgres/database.ts';
 import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
+import type { ResolvedPost } from '../../../model/resolved-post.ts';
 
 /** Pauses after a failure of the log or the database: the first, and the longest. */
 const firstPauseMs = 50;
@@ -36,9 +36,9 @@ export class RetryingReader {
   }
 
   /** Rows that no event gives. What is gone by now is left out. */
-  async readRows(wanted: readonly Posted[], query: 'postsAsOf' | 'postsOfAllAsOf'): Promise<ReadonlyMap<Posted, PostRow>> {
+  async readRows(wanted: readonly Posted[], query: 'postsAsOf' | 'postsOfAllAsOf'): Promise<ReadonlyMap<Posted, ResolvedPost>> {
     const { readModel } = this.#ports;
-    const rows = new Map<Posted, PostRow>();
+    const rows = new Map<Posted, ResolvedPost>();
     if (wanted.length === 0) return rows;
     await this.retry('read the posts of a batch', async () => {
       const reposts = wanted.filter(({ repost }) => repost !== null);
@@ -50,8 +50,8 @@ export class RetryingReader {
       checkNotBehind(standing?.position ?? null, reposts);
       checkNotBehind(found.position, wanted);
       for (const [at, posted] of wanted.entries()) {
-        const [row, { position, repost }] = [found.posts[at], posted];
-        if (row) rows.set(posted, repost ? asEntry(row, position, repost.by) : row);
+        const [post, { position, repost }] = [found.posts[at], posted];
+        if (post) rows.set(posted, repost ? { ...post, row: asEntry(post.row, position, repost.by) } : post);
       }
       // Who reposts a post again puts nothing into timelines.
       for (const [at, posted] of reposts.entries()) if (!standing?.inForce[at]) rows.delete(posted);

@@ -2,6 +2,7 @@ import type { LogId, UserId } from '../../../../events/ids.ts';
 import type { PostRow, UserRow } from '../../../model/rows.ts';
 import { Entry } from '../entry.ts';
 import { Figures, Records, none } from '../../../../platform/collections/large-collections.ts';
+import { noMentions } from '../../../model/resolved-post.ts';
 
 /** Entries and authors that are objects at one time: some 25 MB. Then all go at once, and those that are still read are soon back. Tests lower it. */
 export const unpacked = { most: 30_000 };
@@ -68,7 +69,7 @@ export class EntryStore {
 type Packed = ReturnType<typeof pack>;
 
 /** What all rows have stands without its name. Any other field is kept with its name, so a new one needs nothing here. */
-function pack({ row, repost }: Entry) {
+function pack({ row, repost, mentionedIds }: Entry) {
   const {
     author: _,
     id,
@@ -91,10 +92,12 @@ function pack({ row, repost }: Entry) {
     [replyCount, repostCount, likeCount],
     rare,
     repost,
+    ...mentionedIds,
   ] as const;
 }
 
-function unpack([usual, [replyCount, repostCount, likeCount], rare, repost]: Packed, author: PostRow['author'], logId: LogId): Entry {
+function unpack(packed: Packed, author: PostRow['author'], logId: LogId): Entry {
+  const [usual, [replyCount, repostCount, likeCount], rare, repost, ...mentionedIds] = packed;
   const [id, text, createdAt, commit, index, inReplyTo, parentAuthorId, contentWarning, sensitive, language, unlisted] = usual;
   const position = { logId, commit, index };
   const row = {
@@ -114,7 +117,7 @@ function unpack([usual, [replyCount, repostCount, likeCount], rare, repost]: Pac
     likeCount,
     ...rare,
   };
-  return new Entry(row, repost);
+  return new Entry(row, repost, mentionedIds.length > 0 ? mentionedIds : noMentions);
 }
 
 /** Its place among the lists of entries. */

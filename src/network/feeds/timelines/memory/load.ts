@@ -8,6 +8,8 @@ import { TimelineIndex } from './timeline-index.ts';
 import { bytesPerEntryMin, entriesPerOwnerMax } from './entry-lists.ts';
 import { findCheckpoint } from '../../../../projections/runner/checkpoints.ts';
 import { live } from '../../../model/live-schema.ts';
+import { mentionsColumn, noMentions } from '../../../model/resolved-post.ts';
+import type { MentionsColumn } from '../../../model/resolved-post.ts';
 
 /** Few enough that requests hardly wait while they are taken in. */
 const rowsPerFetch = 250;
@@ -19,12 +21,12 @@ const allRows: RowsOf = (table) => `${live}.${table}`;
 /** Makes an index of the tables. `session`: a transaction that sees one state. */
 export async function loadTimelineIndex(
   session: Session,
-  log: { id: LogId; namespace: string },
+  log: { id: LogId },
   bytesMax: number,
   { rowsOf = allRows, postsBytesMax }: { rowsOf?: RowsOf; postsBytesMax?: number | undefined } = {},
 ): Promise<TimelineIndex> {
   const checkpoint = await findCheckpoint(session, live);
-  const index = new TimelineIndex(log.namespace, positionOrNull(log.id, checkpoint?.place ?? null), checkpoint?.generation);
+  const index = new TimelineIndex(positionOrNull(log.id, checkpoint?.place ?? null), checkpoint?.generation);
   await loadRelations(session, index, rowsOf);
   for await (const rows of batches<{ author_id: UserId }>(session, `select distinct author_id from ${rowsOf('posts')} where history`))
     for (const row of rows) index.authorsWithHistory.add(row.author_id);
@@ -51,10 +53,10 @@ async function loadRelations(session: Session, { relations }: TimelineIndex, row
 
 /** The newest that there is room for. One public post too many shows whether there are older ones. */
 async function loadEntries(session: Session, logId: LogId, index: TimelineIndex, bytesMax: number, rowsOf: RowsOf): Promise<void> {
-  type Columns = EntryColumns & { readonly reacted_at: string | null };
+  type Columns = EntryColumns & MentionsColumn & { readonly reacted_at: string | null };
   const entryOf = (found: Columns) => {
     const repost = found.reposted_by === null ? null : { by: found.reposted_by, at: Number(found.reacted_at) };
-    return new Entry(entryRows.toRow(logId, found), repost);
+    return new Entry(entryRows.toRow(logId, found), repost, found.mentioned_ids ?? noMentions);
   };
   for await (const rows of batches<Columns>(session, newestPublic(entriesPerOwnerMax + 1)))
     for (const row of rows) index.addPublic(entryOf(row));
@@ -76,11 +78,11 @@ const newestOfAll = (rowsOf: RowsOf) => `
     select found.* from (
       select place, id as post_id, null::uuid as reposted_by, null::bigint as reacted_at from ${rowsOf('posts')} where not history
       union all select place, post_id, user_id, reacted_at from ${rowsOf('reposts')} order by place desc
-    ) newest, lateral (select entry.reacted_at, ${entryRows.columns} from (select newest.*) ${entryRows.from} offset 0) found
+    ) newest, lateral (select entry.reacted_at, ${entryRows.columns}, ${mentionsColumn} from (select newest.*) ${entryRows.from} offset 0) found
     order by newest.place desc`;
 
 const newestPublic = (count: number) => `
-    select null::bigint as reacted_at, ${entryRows.columns} from (
+    select null::bigint as reacted_at, ${entryRows.columns}, ${mentionsColumn} from (
       select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and not history order by place desc limit ${count}
     ) ${entryRows.from} order by entry.place`;
 

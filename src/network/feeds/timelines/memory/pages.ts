@@ -21,14 +21,12 @@ import type { TimelineIndex } from './timeline-index.ts';
 /** `own`: with what the viewer wrote and reposted. */
 export function homePage(index: TimelineIndex, viewer: UserId, own: boolean, range: IndexedRange): IndexedPage | undefined {
   const view = viewOf(index, viewer);
-  const shows = (entry: Entry) => isThere(index, entry, view) && showsInHome(entry, view, index.namespace);
+  const shows = (entry: Entry) => isThere(index, entry, view) && showsInHome(entry, view);
   const page = mergePage(index.entries, ownersOfHome(index, viewer, own), shows, range);
   const tags = index.relations.tags.get(viewer);
   if (page === undefined || tags.size === 0) return page;
   const isAdded = (entry: Entry) =>
-    hasFollowedTag(entry, tags, view, index.namespace) &&
-    isThere(index, entry, signedOut) &&
-    !(view.owners.has(entry.ownerId) && shows(entry));
+    hasFollowedTag(entry, tags, view) && isThere(index, entry, signedOut) && !(view.owners.has(entry.ownerId) && shows(entry));
   return withPublicPosts(page, index, isAdded, range);
 }
 
@@ -58,24 +56,17 @@ export function profilePage(
   const shows = (entry: Entry) =>
     isThere(index, entry, view) &&
     isWanted(entry) &&
-    isInAudience(entry, viewer, view.owners, index.namespace) &&
+    isInAudience(entry, viewer, view.owners) &&
     showsOnProfile([user, entry.row.author.id], view);
-  // A handle that was registered after the post is no mention, and only the read model knows that.
-  let isUnsure = false;
-  const showsSurely = (entry: Entry) => {
-    if (!shows(entry)) return false;
-    if (entry.row.closed && !view.owners.has(user) && entry.row.parentAuthorId !== viewer) isUnsure = true;
-    return true;
-  };
-  const page = mergePage(index.entries, Int32Array.of(index.relations.numberOf(user)), showsSurely, range);
+  const page = mergePage(index.entries, Int32Array.of(index.relations.numberOf(user)), shows, range);
   const mayReachHistory =
     index.authorsWithHistory.has(user) && (range.after !== undefined || range.before !== undefined || !page?.hasNextPage);
-  return isUnsure || mayReachHistory ? undefined : page;
+  return mayReachHistory ? undefined : page;
 }
 
 export function publicPage(index: TimelineIndex, viewer: UserId | null, range: IndexedRange): IndexedPage | undefined {
   const view = viewOf(index, viewer);
-  const shows = (entry: Entry) => isThere(index, entry, signedOut) && showsInPublic(entry, null, view, index.namespace);
+  const shows = (entry: Entry) => isThere(index, entry, signedOut) && showsInPublic(entry, null, view);
   return mergePage(index.publicEntries, Int32Array.of(everybody), shows, range);
 }
 

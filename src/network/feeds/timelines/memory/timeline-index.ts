@@ -9,6 +9,9 @@ import { Entry, changesOfProfile } from '../entry.ts';
 import { EntryStore } from './entry-store.ts';
 import { Relations } from './relations.ts';
 import { placeOf, EntryLists } from './entry-lists.ts';
+import { noMentions } from '../../../model/resolved-post.ts';
+import type { ResolvedPost } from '../../../model/resolved-post.ts';
+import { asEntry } from '../../../model/rows.ts';
 
 // What a gateway keeps in memory: the newest entries of all (`EntryLists`), and how users stand to each other (`Relations`).
 
@@ -25,7 +28,6 @@ export class TimelineIndex {
   readonly publicEntries = new EntryLists(this.#store);
   /** History is not kept in memory, so PostgreSQL serves the ends of these users' profiles. */
   readonly authorsWithHistory = new Set<UserId>();
-  readonly namespace: string;
   /** Of the tables that it was loaded from. It changes when other rows take their place. */
   readonly generation: string | undefined;
   /** Everything up to there is in it; null before the first event. */
@@ -33,8 +35,7 @@ export class TimelineIndex {
   /** Where something else than a new post or repost came last. */
   #changedAt: number;
 
-  constructor(namespace: string, position: Position | null, generation: string | undefined) {
-    this.namespace = namespace;
+  constructor(position: Position | null, generation: string | undefined) {
     this.position = position;
     this.generation = generation;
     this.#changedAt = position === null ? -1 : placeOf(position);
@@ -63,9 +64,15 @@ export class TimelineIndex {
     if (entry.repost === null && !entry.row.unlisted) this.publicEntries.add(everybody, entry);
   }
 
-  /** Makes new entries, since each remembers what its text names. */
-  edit(event: PostEdited, time: number): void {
-    const edited = ({ row, repost }: Entry) => new Entry(rowAfterEdit(row, event, time), repost);
+  /**
+   * `current` is the post in the read model, which is needed if the edit contains handles. It may already include a later edit, so its text is taken
+   * together with its mentions: a mention must not reveal an earlier version.
+   */
+  edit(event: PostEdited, time: number, current?: ResolvedPost): void {
+    const edited = ({ row, repost, position }: Entry) =>
+      current === undefined
+        ? new Entry(rowAfterEdit(row, event, time), repost, noMentions)
+        : new Entry(repost ? asEntry(current.row, position, repost.by) : current.row, repost, current.mentionedIds);
     this.entries.change(event.postId, edited);
     this.publicEntries.change(event.postId, edited);
   }

@@ -54,15 +54,15 @@ export class Audiences {
   /** What an event pushes, and to whom. Relations between users change here. */
   *deliveriesOf({ event, user, position, items, deleted }: DeliveryEvent, namespace: string): Generator<readonly [FeedItem, Audience]> {
     const viewers = this.relate(event, user);
-    for (const viewerId of viewers) for (const audience of this.#byViewer.get(viewerId)) dropHidden(audience, position, namespace);
+    for (const viewerId of viewers) for (const audience of this.#byViewer.get(viewerId)) dropHidden(audience, position);
     for (const item of items) {
       if (item instanceof PostItem) {
-        for (const audience of this.of(item, item.tags)) if (shows(audience, item, namespace)) yield [item, audience];
+        for (const audience of this.of(item, item.tags)) if (shows(audience, item)) yield [item, audience];
       } else if (item instanceof NotificationItem) {
         for (const audience of this.#watching('notifications', item.recipient)) yield [item, audience];
       } else if (item instanceof Removal) {
         const { ownerId } = item.entry;
-        const tagged = deleted?.ownerId === ownerId ? this.#broughtByTag(deleted, namespace) : [];
+        const tagged = deleted?.ownerId === ownerId ? this.#broughtByTag(deleted) : [];
         const own = this.#byOwner.get(ownerId);
         for (const audience of tagged.length > 0 ? new Set([...own, ...tagged]) : own)
           if (audience.timeline.kind === 'changes' && !audience.view.muted.has(ownerId)) yield [item, audience];
@@ -179,10 +179,8 @@ export class Audiences {
     if (event.type === 'ListDeleted') for (const ownerId of view.owners) this.#removeOwner(audience, ownerId);
   }
 
-  #broughtByTag(post: Entry, namespace: string): OpenAudience[] {
-    return post.hashtags
-      .flatMap(({ key }) => [...this.#byTag.get(key)])
-      .filter(({ view }) => hasFollowedTag(post, view.tags!, view, namespace));
+  #broughtByTag(post: Entry): OpenAudience[] {
+    return post.hashtags.flatMap(({ key }) => [...this.#byTag.get(key)]).filter(({ view }) => hasFollowedTag(post, view.tags!, view));
   }
 
   #addTag(audience: OpenAudience, tag: string): void {
@@ -208,8 +206,8 @@ export class Audiences {
 }
 
 /** What waits for a slow subscriber goes where it does not show any more. */
-function dropHidden(audience: Audience, changedAt: Position, namespace: string): void {
+function dropHidden(audience: Audience, changedAt: Position): void {
   for (const [stream, from] of audience.streams) {
-    if (comparePositions(changedAt, from) > 0) stream.drop((item) => !stillShows(audience, item, namespace));
+    if (comparePositions(changedAt, from) > 0) stream.drop((item) => !stillShows(audience, item));
   }
 }

@@ -7,7 +7,6 @@ import { startOfLog } from '../../../../gateway/connections.ts';
 import { apiError } from '../../../../gateway/errors.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import { comparePositions, placeOf } from '../../../../events/position.ts';
-import type { PostRow } from '../../../model/rows.ts';
 import { Entry } from '../entry.ts';
 import { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
@@ -20,6 +19,7 @@ import type { DeliveryEvent } from './delivery-event.ts';
 import { readSnapshot } from './snapshot.ts';
 import type { Snapshot } from './snapshot.ts';
 import type { TimelineReads } from '../reads.ts';
+import type { ResolvedPost } from '../../../model/resolved-post.ts';
 
 // Brings a new subscriber from its cursor into the running feed, without a gap and without a repeat.
 //
@@ -84,7 +84,7 @@ export class CatchUps {
     const recording = new Recording();
     recordings.add(recording);
     try {
-      const snapshot = await readSnapshot(readModel, (row, readAt) => this.#postOf(row, readAt), timeline, start);
+      const snapshot = await readSnapshot(readModel, (post, readAt) => this.#postOf(post, readAt), timeline, start);
       const readAt = snapshot.position ?? { ...start, commit: 0, index: 0 };
       if (isAfter(from, readAt) || isAfter(start, readAt)) {
         // The read model had been there. While a replay swaps it, it can be a moment behind.
@@ -114,7 +114,7 @@ export class CatchUps {
       for (const [item] of joined.deliveriesOf(event, log.namespace)) upToNow.push(item);
       const other = otherUserOf(event.event);
       if (other === undefined || (event.user !== timeline.viewerId && other !== timeline.viewerId)) continue;
-      upToNow = upToNow.filter((item) => stillShows(joined.find(timeline)!, item, log.namespace));
+      upToNow = upToNow.filter((item) => stillShows(joined.find(timeline)!, item));
     }
     const invalidations = invalidationsOf(delivered);
     if (invalidations !== undefined) for (const item of upToNow) item.invalidate?.(invalidations);
@@ -124,7 +124,7 @@ export class CatchUps {
   }
 
   /** The entry of a row that a hand-over read at `readAt`. Clients that resume at the same state share it. */
-  #postOf(row: PostRow, readAt: Position): PostItem {
+  #postOf({ row, mentionedIds }: ResolvedPost, readAt: Position): PostItem {
     if (this.#newest === undefined || comparePositions(readAt, this.#newest.readAt) > 0) this.#newest = { readAt, byPlace: new Map() };
     const shared = comparePositions(readAt, this.#newest.readAt) === 0 ? this.#newest.byPlace : undefined;
     const position = row.entry?.position ?? row.position;
@@ -133,7 +133,7 @@ export class CatchUps {
     if (known !== undefined) return known;
     const by = row.entry?.repostedBy;
     // The query has found that it shows, as a repost does that came long after its post.
-    const entry = new Entry(row, by ? { by, at: Infinity } : null);
+    const entry = new Entry(row, by ? { by, at: Infinity } : null, mentionedIds);
     const post = new PostItem(entry, entry);
     if (shared !== undefined && shared.size < sharedEntriesMax) shared.set(place, post);
     return post;

@@ -55,7 +55,7 @@ export class ItemLoader {
     const counts = needsCounts ? await readModel.countsOfPosts(posts.map(({ postId }) => postId)).catch(() => undefined) : undefined;
     for (const post of posts) {
       const [entry, found] = [made.get(post.position)!, counts?.get(post.postId)];
-      post.entry = needsCounts ? found && new Entry(withCounts(entry.row, found), entry.repost) : entry;
+      post.entry = needsCounts ? found && new Entry(withCounts(entry.row, found), entry.repost, entry.mentionedIds) : entry;
       if (invalidations !== undefined) post.invalidate(invalidations);
     }
   }
@@ -65,9 +65,9 @@ export class ItemLoader {
     const posts = items.filter((item) => item instanceof PostItem).filter(({ loaded }) => !loaded);
     const rows = await this.#reader.readRows(posts, 'postsAsOf');
     for (const post of posts) {
-      const row = rows.get(post);
+      const found = rows.get(post);
       // It may have been deleted while the statement ran: that is for ever.
-      if (!post.loaded) post.entry = row ? new Entry(row, post.repost) : null;
+      if (!post.loaded) post.entry = found ? new Entry(found.row, post.repost, found.mentionedIds) : null;
     }
     await this.#loadNotifications(items.filter((item) => item instanceof NotificationItem));
   }

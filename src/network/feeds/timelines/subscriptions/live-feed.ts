@@ -159,7 +159,7 @@ export class LiveFeed implements LiveUpdates {
 
   /** A timeline decides which items come. */
   #subscribe<Item extends FeedItem>(field: string, timeline: Timeline, since: Position | undefined, counts: boolean): LiveStream<Item> {
-    const { log, metrics, mutedWords } = this.#ports;
+    const { metrics, mutedWords } = this.#ports;
     const stream = new LiveStream<Item>({
       load: (items) => {
         for (const item of items) this.#readLate.add(item);
@@ -168,7 +168,7 @@ export class LiveFeed implements LiveUpdates {
       hides: (item) => {
         if (!(item instanceof PostItem)) return false;
         const audience = this.#readLate.has(item) ? this.#audiences.find(timeline) : undefined;
-        if (audience !== undefined && !shows(audience, item, log.namespace)) return true;
+        if (audience !== undefined && !shows(audience, item)) return true;
         return (
           timeline.kind !== 'user' && mutedWords?.hides(item.entry?.row, timeline.viewerId, timeline.kind === 'public' ? 'public' : 'home')
         );

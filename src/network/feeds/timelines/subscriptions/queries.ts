@@ -7,10 +7,12 @@ import type { Session } from '../../../../projections/postgres/database.ts';
 import { hiddenFrom, isInHidden, isBlocked } from '../../../visibility/accounts-sql.ts';
 import { homeEntries, homeWith } from '../home.ts';
 import { entryRows } from '../../../model/rows.ts';
-import type { EntryColumns, PostRow } from '../../../model/rows.ts';
+import type { EntryColumns } from '../../../model/rows.ts';
 import { live } from '../../../model/live-schema.ts';
 import { isMeantFor, maySee } from '../../../visibility/sql.ts';
 import { isListedFor } from '../queries.ts';
+import { mentionsColumn, resolvedPost } from '../../../model/resolved-post.ts';
+import type { MentionsColumn, ResolvedPost } from '../../../model/resolved-post.ts';
 
 /** A post or a repost that stands in timelines no more. */
 export interface GoneEntry {
@@ -34,7 +36,7 @@ export interface CatchUp {
   /** Keys of the followed hashtags, if there are any. */
   readonly tags?: readonly string[];
   /** Entries after the cursor up to R, oldest first; at most `limit + 1`, so that the caller sees when it is too many. */
-  readonly entries: readonly PostRow[];
+  readonly entries: readonly ResolvedPost[];
 }
 
 export interface ChangesCatchUp extends CatchUp {
@@ -213,7 +215,7 @@ export async function readCatchUp<More extends object>(
   values: readonly unknown[],
 ): Promise<{ readonly catchUp: CatchUp; readonly more: Partial<More> | undefined }> {
   const ids = (column: string, from: string) => `(select string_agg(${column}::text, ',') from ${live}.${from} = $1)`;
-  const found = await session.query<EntryColumns & ViewerRelations & More>({
+  const found = await session.query<EntryColumns & MentionsColumn & ViewerRelations & More>({
     name,
     text: `
       ${before === undefined ? '' : `with ${before}`}
@@ -228,7 +230,7 @@ export async function readCatchUp<More extends object>(
           ${more}
       ) standing
       full join (
-        select row_number() over (order by entry.place), ${entryRows.columns} from (${entries}) ${entryRows.from}
+        select row_number() over (order by entry.place), ${entryRows.columns}, ${mentionsColumn} from (${entries}) ${entryRows.from}
       ) rows using (row_number)
       order by rows.place`,
     values,
@@ -241,7 +243,7 @@ export async function readCatchUp<More extends object>(
     blockedBy: idsOf(standing?.blocked_by),
     muted: idsOf(standing?.muted),
     ...(standing?.tags ? { tags: standing.tags.split(',') } : {}),
-    entries: found.filter(({ place }) => place !== null).map((columns) => entryRows.toRow(logId, columns)),
+    entries: found.filter(({ place }) => place !== null).map((columns) => resolvedPost(entryRows.toRow(logId, columns), columns)),
   };
   return { catchUp, more: standing };
 }

@@ -3,12 +3,12 @@ import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { comparePositions } from '../../../../events/position.ts';
 import type { CatchUp } from './queries.ts';
-import type { PostRow } from '../../../model/rows.ts';
 import { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { NotificationItem, Reset, removalsOf } from './items.ts';
 import type { AudienceView, Timeline } from './timeline.ts';
 import type { TimelineReads } from '../reads.ts';
+import type { ResolvedPost } from '../../../model/resolved-post.ts';
 
 /** What a new subscriber starts from: one state of the read model. */
 export interface Snapshot {
@@ -23,7 +23,7 @@ export interface Snapshot {
 /** Reads what a subscription to `timeline` has missed since `after`. */
 export async function readSnapshot(
   readModel: TimelineReads,
-  postOf: (row: PostRow, readAt: Position) => PostItem,
+  postOf: (post: ResolvedPost, readAt: Position) => PostItem,
   timeline: Timeline,
   after: Position,
 ): Promise<Snapshot> {
@@ -31,7 +31,7 @@ export async function readSnapshot(
   const { viewerId } = timeline;
   const snapshotOf = (found: CatchUp, owners: Iterable<UserId>, more: readonly FeedItem[] = []): Snapshot => {
     const { position } = found;
-    const posts = position === null ? [] : found.entries.map((row) => postOf(row, position));
+    const posts = position === null ? [] : found.entries.map((post) => postOf(post, position));
     const view = {
       ...viewOf(viewerId, owners, found),
       ...((timeline.kind === 'user' || timeline.kind === 'list') && { followees: new Set(found.followees) }),

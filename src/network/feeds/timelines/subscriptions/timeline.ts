@@ -36,18 +36,14 @@ export interface Audience {
 }
 
 /** Does the timeline show the entry? A deleted post shows nowhere. One that has not been read is asked for again when it has been. */
-export function shows(
-  { timeline, view }: Pick<Audience, 'timeline' | 'view'>,
-  { entry, loaded, ownerId }: PostItem,
-  namespace: string,
-): boolean {
+export function shows({ timeline, view }: Pick<Audience, 'timeline' | 'view'>, { entry, loaded, ownerId }: PostItem): boolean {
   if (!entry) return !loaded;
-  if (!isInAudience(entry, view.viewerId, view.followees ?? view.owners, namespace)) return false;
+  if (!isInAudience(entry, view.viewerId, view.followees ?? view.owners)) return false;
   if (entry.row.limited && !showsLimited(entry.row.author.id, timeline, view)) return false;
   if (timeline.kind === 'user') return showsOnProfile([ownerId, entry.row.author.id], view);
-  if (timeline.kind === 'public') return showsInPublic(entry, timeline.tag, view, namespace);
-  if (view.owners.has(ownerId) && showsInHome(entry, view, namespace)) return true;
-  return view.tags !== undefined && !entry.row.limited && hasFollowedTag(entry, view.tags, view, namespace);
+  if (timeline.kind === 'public') return showsInPublic(entry, timeline.tag, view);
+  if (view.owners.has(ownerId) && showsInHome(entry, view)) return true;
+  return view.tags !== undefined && !entry.row.limited && hasFollowedTag(entry, view.tags, view);
 }
 
 function showsLimited(author: UserId, { kind }: Timeline, { viewerId, owners, followees }: AudienceView): boolean {
@@ -55,10 +51,10 @@ function showsLimited(author: UserId, { kind }: Timeline, { viewerId, owners, fo
 }
 
 /** Does an entry that waits for its subscriber still show, after how the viewer stands to others has changed? */
-export function stillShows(audience: Pick<Audience, 'timeline' | 'view'>, item: FeedItem, namespace: string): boolean {
+export function stillShows(audience: Pick<Audience, 'timeline' | 'view'>, item: FeedItem): boolean {
   if (!(item instanceof PostItem)) return true;
   const isOwned = !isHome(audience.timeline) || audience.view.owners.has(item.ownerId);
-  return (isOwned || audience.view.tags !== undefined) && shows(audience, item, namespace);
+  return (isOwned || audience.view.tags !== undefined) && shows(audience, item);
 }
 
 export function isHome({ kind }: Timeline): boolean {

@@ -1,0 +1,60 @@
+import type { LogId } from '../../../../events/ids.ts';
+import { positionOrNull } from '../../../../events/position.ts';
+import type { Position } from '../../../../events/position.ts';
+import { plainArray } from '../../../../projections/postgres/database.ts';
+import type { Session } from '../../../../projections/postgres/database.ts';
+import { live } from '../../../model/live-schema.ts';
+import type { PostId } from '../../../model/post-id.ts';
+import { postColumns, postRow } from '../../../model/rows.ts';
+import type { PostColumns } from '../../../model/rows.ts';
+import { isInactive, isLimited } from '../../../visibility/accounts-sql.ts';
+import { mentionsColumn, resolvedPost } from '../../../model/resolved-post.ts';
+import type { MentionsColumn, ResolvedPost } from '../../../model/resolved-post.ts';
+
+// These posts are read once for all viewers. The caller applies visibility/policy.ts for each of them.
+
+export interface ResolvedPosts {
+  /** The read model's position when they were read. */
+  readonly position: Position | null;
+  /** In the order of the ids, with null for a missing post. */
+  readonly posts: readonly (ResolvedPost | null)[];
+}
+
+/** Omits the posts of inactive authors, and marks those of limited authors. */
+export function findPostsToDeliver(session: Session, logId: LogId, ids: readonly PostId[]): Promise<ResolvedPosts> {
+  const [condition, limited] = [`not ${isInactive('post.author_id')}`, isLimited('post.author_id')];
+  return readPosts(session, logId, ids, { name: 'posts-to-push', condition, limited });
+}
+
+/** Ignores the status of authors, which the index tracks itself. */
+export function findPostsToIndex(session: Session, logId: LogId, ids: readonly PostId[]): Promise<ResolvedPosts> {
+  return readPosts(session, logId, ids, { name: 'posts-of-all', condition: 'true', limited: 'false' });
+}
+
+type Columns = PostColumns & MentionsColumn & { readonly limited: boolean };
+
+async function readPosts(
+  session: Session,
+  logId: LogId,
+  ids: readonly PostId[],
+  { name, condition, limited }: Record<'name' | 'condition' | 'limited', string>,
+): Promise<ResolvedPosts> {
+  const found = await session.query<{ read_at: string | null } & (Columns | { post_id: null })>({
+    name,
+    text: `
+      select always.read_at, rows.*
+      from (select (select place from starling.checkpoints where projection = '${live}') as read_at) always
+      left join (
+        select ${limited} as limited, ${postColumns}, ${mentionsColumn} from unnest($1::uuid[]) as wanted (id)
+        join ${live}.posts post on post.id = wanted.id join ${live}.users on users.id = post.author_id where ${condition}
+      ) rows on true`,
+    values: [plainArray(ids)],
+  });
+  const byId = new Map<PostId, ResolvedPost>();
+  for (const columns of found) {
+    if (columns.post_id === null) continue;
+    const row = postRow(logId, columns);
+    byId.set(row.id, resolvedPost(columns.limited ? { ...row, limited: true } : row, columns));
+  }
+  return { position: positionOrNull(logId, found[0]?.read_at ?? null), posts: ids.map((id) => byId.get(id) ?? null) };
+}

@@ -1,0 +1,29 @@
+import type { UserId } from '../../events/ids.ts';
+import { live } from './live-schema.ts';
+import type { PostRow } from './rows.ts';
+
+/**
+ * A post with the users it mentions, which visibility depends on. Never derive them from the text: a handle is only a mention if the account existed
+ * when the handle was written, and the `mentions` table is the one place that records this.
+ */
+export interface ResolvedPost {
+  readonly row: PostRow;
+  readonly mentionedIds: readonly UserId[];
+}
+
+/** Shared by all posts without mentions, to save memory. */
+export const noMentions: readonly UserId[] = [];
+
+/** Selects the mentions of the row with the alias `post`. Most texts have no at sign, and skip the lookup. */
+export const mentionsColumn = `case when strpos(post.text, '@') > 0 or strpos(post.text, '＠') > 0 then (
+    select json_agg(mentioned.id order by mentions.number) from ${live}.mentions join ${live}.users mentioned using (handle)
+    where mentions.post_id = post.id
+  ) end as mentioned_ids`;
+
+export interface MentionsColumn {
+  readonly mentioned_ids: readonly UserId[] | null;
+}
+
+export function resolvedPost(row: PostRow, { mentioned_ids }: MentionsColumn): ResolvedPost {
+  return { row, mentionedIds: mentioned_ids ?? noMentions };
+}

@@ -1,0 +1,154 @@
+export type Person = 'author' | 'viewer' | 'reposter' | 'other';
+
+/** One event. In a text, `@viewer` and `@other` stand for those users' handles. */
+export type Step =
+  | `${Person} ${'follows' | 'unfollows' | 'accepts' | 'blocks' | 'unblocks' | 'mutes'} ${Person}`
+  | `${Person} ${'registers' | 'locks' | 'is-limited' | 'is-suspended' | 'is-restored' | 'is-deleted' | 'reposts'}`
+  | `author ${'posts' | 'imports'} ${'public' | 'unlisted' | 'followers-only'}${'' | ` replying-to ${Person}`}${'' | `: ${string}`}`
+  | `author edits: ${string}`
+  | 'author deletes';
+
+/** `link` is the post requested by its id. `profile` is the author's profile. */
+export type Surface = 'link' | 'profile' | 'home' | 'public';
+
+export interface Case {
+  /** Everyone who does not register in a step is registered beforehand. */
+  readonly steps: readonly Step[];
+  /** Where the post is visible after the last step. */
+  readonly visible: readonly Surface[];
+  readonly as?: 'author' | 'anonymous';
+  /** What a subscription that was open all along delivers, if that differs: it does not go back for a post that became visible later. */
+  readonly live?: readonly Surface[];
+}
+
+const everywhere = ['link', 'profile', 'home', 'public'] as const;
+const exceptHome = ['link', 'profile', 'public'] as const;
+const exceptPublic = ['link', 'profile', 'home'] as const;
+const exceptFeeds = ['link', 'profile'] as const;
+const nowhere = [] as const;
+
+const following = 'viewer follows author';
+
+export const cases: Readonly<Record<string, Case>> = {
+  // Audiences.
+  'public post, anonymous': { steps: ['author posts public'], visible: exceptHome, as: 'anonymous' },
+  'public post, stranger': { steps: ['author posts public'], visible: exceptHome },
+  'public post, follower': { steps: [following, 'author posts public'], visible: everywhere },
+  'unlisted post, anonymous': { steps: ['author posts unlisted'], visible: exceptFeeds, as: 'anonymous' },
+  'unlisted post, follower': { steps: [following, 'author posts unlisted'], visible: exceptPublic },
+  'followers-only, anonymous': { steps: ['author posts followers-only'], visible: nowhere, as: 'anonymous' },
+  'followers-only, stranger': { steps: ['author posts followers-only'], visible: nowhere },
+  'followers-only, author': { steps: ['author posts followers-only'], visible: exceptPublic, as: 'author' },
+  'followers-only, follower': { steps: [following, 'author posts followers-only'], visible: exceptPublic },
+  'followers-only, later follower': { steps: ['author posts followers-only', following], visible: exceptPublic, live: nowhere },
+  'followers-only, former follower': { steps: [following, 'author posts followers-only', 'viewer unfollows author'], visible: nowhere },
+  'followers-only, followed by the author': { steps: ['author follows viewer', 'author posts followers-only'], visible: nowhere },
+  'followers-only, follow requested': { steps: ['author locks', following, 'author posts followers-only'], visible: nowhere },
+  'followers-only, request accepted': {
+    steps: ['author locks', following, 'author accepts viewer', 'author posts followers-only'],
+    visible: exceptPublic,
+  },
+  'followers-only, replied to': { steps: ['author posts followers-only replying-to viewer'], visible: exceptFeeds },
+  'followers-only, reply to someone else': { steps: ['author posts followers-only replying-to other'], visible: nowhere },
+
+  // Mentions.
+  mentioned: { steps: ['author posts followers-only: @viewer'], visible: exceptFeeds },
+  'someone else mentioned': { steps: ['author posts followers-only: @other'], visible: nowhere },
+  'mention added by an edit': { steps: ['author posts followers-only', 'author edits: @viewer'], visible: exceptFeeds, live: nowhere },
+  'mention kept by an edit': { steps: ['author posts followers-only: @viewer', 'author edits: hi @viewer'], visible: exceptFeeds },
+  'mention removed by an edit': { steps: ['author posts followers-only: @viewer', 'author edits: hi'], visible: nowhere },
+  'mention replaced by an edit': { steps: ['author posts followers-only: @viewer', 'author edits: @other'], visible: nowhere },
+  'mentioned in an imported post': { steps: ['author imports followers-only: @viewer'], visible: exceptFeeds },
+
+  // A handle that nobody had when it was written is only text.
+  'handle registered later': { steps: ['author posts followers-only: @viewer', 'viewer registers'], visible: nowhere },
+  'handle registered later, kept by an edit': {
+    steps: ['author posts followers-only: @viewer', 'viewer registers', 'author edits: hi @viewer'],
+    visible: nowhere,
+  },
+  'handle registered before the edit that adds it': {
+    steps: ['author posts followers-only', 'viewer registers', 'author edits: @viewer'],
+    visible: exceptFeeds,
+    live: nowhere,
+  },
+  'handle registered after the edit that adds it': {
+    steps: ['author posts followers-only', 'author edits: @viewer', 'viewer registers'],
+    visible: nowhere,
+  },
+  'handle registered after an import': { steps: ['author imports followers-only: @viewer', 'viewer registers'], visible: nowhere },
+  'handle registered later and muted': {
+    steps: [following, 'author posts public: @other', 'other registers', 'viewer mutes other'],
+    visible: everywhere,
+  },
+  'handle registered later and blocking': {
+    steps: [following, 'author posts public: @other', 'other registers', 'other blocks viewer'],
+    visible: everywhere,
+  },
+  'handle registered later and muted, edited': {
+    steps: [following, 'author posts public: @other', 'other registers', 'viewer mutes other', 'author edits: hi @other'],
+    visible: everywhere,
+  },
+  'handle registered later and muted, reposted': {
+    steps: ['viewer follows reposter', 'author posts public: @other', 'other registers', 'viewer mutes other', 'reposter reposts'],
+    visible: everywhere,
+  },
+
+  // Blocks hide a post everywhere. Mutes, and blocks with the other people involved, only hide it in feeds.
+  'author blocked': { steps: [following, 'author posts public', 'viewer blocks author'], visible: nowhere },
+  'blocked by the author': { steps: [following, 'author blocks viewer', 'author posts public'], visible: nowhere },
+  'blocked by the author, mentioned': { steps: ['author blocks viewer', 'author posts followers-only: @viewer'], visible: nowhere },
+  'unblocked, which does not restore the follow': {
+    steps: [following, 'author blocks viewer', 'author unblocks viewer', 'author posts public'],
+    visible: exceptHome,
+  },
+  'author muted': { steps: [following, 'viewer mutes author', 'author posts public'], visible: exceptFeeds },
+  'muted by the author': { steps: [following, 'author mutes viewer', 'author posts public'], visible: everywhere },
+  'mentions a muted user': { steps: [following, 'viewer mutes other', 'author posts public: @other'], visible: exceptFeeds },
+  'mentions a blocked user': { steps: [following, 'author posts public: @other', 'viewer blocks other'], visible: exceptFeeds },
+  'mentions a blocking user': { steps: [following, 'other blocks viewer', 'author posts public: @other'], visible: exceptFeeds },
+  'edit mentions a muted user': {
+    steps: [following, 'viewer mutes other', 'author posts public', 'author edits: @other'],
+    visible: exceptFeeds,
+  },
+  'edit removes a muted user': {
+    steps: [following, 'viewer mutes other', 'author posts public: @other', 'author edits: hi'],
+    visible: everywhere,
+    live: ['profile'],
+  },
+  'own post mentions a muted user': { steps: ['author mutes other', 'author posts public: @other'], visible: everywhere, as: 'author' },
+  'replies to a muted user': {
+    steps: [following, 'viewer follows other', 'viewer mutes other', 'author posts public replying-to other'],
+    visible: exceptFeeds,
+  },
+  'replies to a followed user': {
+    steps: [following, 'viewer follows other', 'author posts public replying-to other'],
+    visible: everywhere,
+  },
+  'replies to a stranger': { steps: [following, 'author posts public replying-to other'], visible: exceptHome },
+  'repost by a muted user': {
+    steps: ['viewer follows reposter', 'viewer mutes reposter', 'author posts public', 'reposter reposts'],
+    visible: exceptHome,
+  },
+  'repost mentions a muted user': {
+    steps: ['viewer follows reposter', 'viewer mutes other', 'author posts public: @other', 'reposter reposts'],
+    visible: exceptFeeds,
+  },
+
+  // Deletion and moderation.
+  'post deleted': { steps: [following, 'author posts public', 'author deletes'], visible: nowhere },
+  'author deleted': { steps: [following, 'author posts public', 'author is-deleted'], visible: nowhere },
+  'author suspended': { steps: [following, 'author posts public', 'author is-suspended'], visible: nowhere },
+  'author suspended, anonymous': { steps: ['author posts public', 'author is-suspended'], visible: nowhere, as: 'anonymous' },
+  'author restored': { steps: [following, 'author posts public', 'author is-suspended', 'author is-restored'], visible: everywhere },
+  'mentions a suspended user': { steps: [following, 'author posts public: @other', 'other is-suspended'], visible: everywhere },
+  'author limited, anonymous': { steps: ['author is-limited', 'author posts public'], visible: nowhere, as: 'anonymous' },
+  'author limited, stranger': { steps: ['author posts public', 'author is-limited'], visible: nowhere },
+  'author limited, mentioned': { steps: ['author is-limited', 'author posts followers-only: @viewer'], visible: nowhere },
+  'author limited, replied to': { steps: ['author is-limited', 'author posts public replying-to viewer'], visible: nowhere },
+  'author limited, follower': { steps: [following, 'author is-limited', 'author posts public'], visible: exceptPublic },
+  'author limited, author': { steps: ['author is-limited', 'author posts public'], visible: exceptPublic, as: 'author' },
+  'author limited, reposted': {
+    steps: ['viewer follows reposter', 'author posts public', 'reposter reposts', 'author is-limited'],
+    visible: nowhere,
+  },
+};

@@ -1,0 +1,88 @@
+import type { LogId } from '../../../src/events/ids.ts';
+import type { Position } from '../../../src/events/position.ts';
+import { findPosts } from '../../../src/network/content/posts/queries.ts';
+import { homePage, profilePage, publicPage } from '../../../src/network/feeds/timelines/memory/pages.ts';
+import type { IndexedPage } from '../../../src/network/feeds/timelines/memory/pages.ts';
+import type { TimelineIndex } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
+import { createTimelineReads } from '../../../src/network/feeds/timelines/reads.ts';
+import type { LiveFeed, PostStream } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
+import type { HydrationCache } from '../../../src/network/model/hydration.ts';
+import type { PostRow } from '../../../src/network/model/rows.ts';
+import type { Page } from '../../../src/projections/pages.ts';
+import type { Database } from '../../../src/projections/postgres/database.ts';
+import type { Surface } from './cases.ts';
+import type { Scenario } from './scenario.ts';
+
+// Each function returns the surfaces on which one read path shows the post of a scenario.
+
+/** Large enough for the posts of all cases. */
+const range = { take: 'first', count: 1_000 } as const;
+const wholeProfile = { replies: true, reposts: true };
+
+export async function visibleInSql(database: Database, logId: LogId, { postId, authorId, viewerId }: Scenario): Promise<Surface[]> {
+  const reads = createTimelineReads(database, logId);
+  const has = ({ rows }: Page<PostRow>) => rows.some(({ id }) => id === postId);
+  return surfaces({
+    link: (await findPosts(database, logId, [{ id: postId, viewer: viewerId }]))[0] !== null,
+    profile: (await reads.userTimelines(viewerId, [authorId], wholeProfile, range)).some(has),
+    home: viewerId !== null && has(await reads.homeTimeline(viewerId, range)),
+    public: has(await reads.publicTimeline(viewerId, range)),
+  });
+}
+
+/** There is no fallback here: a page that memory leaves to PostgreSQL counts as empty. */
+export async function visibleInMemory(
+  index: TimelineIndex,
+  cache: HydrationCache,
+  { postId, authorId, viewerId }: Scenario,
+): Promise<Surface[]> {
+  const has = (page: IndexedPage | undefined) => page?.entries.some((entry) => entry.postId === postId) ?? false;
+  return surfaces({
+    link: (await cache.post(viewerId, postId)) !== null,
+    profile: has(profilePage(index, viewerId, authorId, wholeProfile, range)),
+    home: viewerId !== null && has(homePage(index, viewerId, true, range)),
+    public: has(publicPage(index, viewerId, range)),
+  });
+}
+
+/** Subscribes as a slow client, which reads nothing until you call the returned function. */
+export async function subscribe(
+  feed: LiveFeed,
+  since: Position,
+  { postId, authorId, viewerId }: Scenario,
+): Promise<() => Promise<Surface[]>> {
+  const profile = await joined(feed.userTimeline(viewerId, authorId, since));
+  const home = viewerId && (await joined(feed.homeTimeline(viewerId, since)));
+  const everyone = await joined(feed.publicTimeline(viewerId, null, since));
+  const has = async (stream: PostStream | null) => stream !== null && (await drain(stream)).includes(postId);
+  return async () => surfaces({ link: false, profile: await has(profile), home: await has(home), public: await has(everyone) });
+}
+
+/** Resolves when the stream has caught up and is part of the live feed. */
+function joined(stream: PostStream): Promise<PostStream> {
+  const begin = stream.begin.bind(stream);
+  return new Promise((resolve) => {
+    stream.begin = (missed) => {
+      begin(missed);
+      resolve(stream);
+    };
+  });
+}
+
+/** Returns the ids of the queued posts that the stream delivers, and ends it. */
+function drain(stream: PostStream): Promise<string[]> {
+  const delivered: string[] = [];
+  const endMarker = { loaded: true, gone: false } as never;
+  stream.push(endMarker);
+  return new Promise((resolve, reject) => {
+    stream.attach({
+      room: () => undefined,
+      deliver: (item) => void (item === endMarker ? stream.end() : delivered.push(item.postId)),
+      ended: (error) => (error ? reject(error) : resolve(delivered)),
+    });
+  });
+}
+
+function surfaces(shown: Record<Surface, boolean>): Surface[] {
+  return (['link', 'profile', 'home', 'public'] as const).filter((surface) => shown[surface]);
+}

@@ -1,0 +1,90 @@
+import type { DomainEvent } from '../../../src/events/event-types.ts';
+import { userStreamOf } from '../../../src/events/ids.ts';
+import type { UserId } from '../../../src/events/ids.ts';
+import type { Position } from '../../../src/events/position.ts';
+import type { PostDetails } from '../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
+import { entitiesOf } from '../../../src/text/entities.ts';
+import { handleOf, postIdOf } from '../../integration/projections/writer.ts';
+import type { Writer } from '../../integration/projections/writer.ts';
+import type { Case, Person, Step } from './cases.ts';
+
+const people: readonly Person[] = ['author', 'viewer', 'reposter', 'other'];
+
+/** Writes the steps of one case to the log. Each case has its own users and posts, so that all cases can share a database. */
+export class Scenario {
+  readonly postId: PostId;
+  readonly authorId: UserId;
+  readonly viewerId: UserId | null;
+  readonly #writer: Writer;
+  readonly #steps: readonly Step[];
+  readonly #firstNumber: number;
+  #content: { text: string; details?: PostDetails } = { text: '' };
+  #edits = 0;
+
+  constructor(writer: Writer, caseNumber: number, { steps, as }: Case) {
+    this.#writer = writer;
+    this.#steps = steps;
+    this.#firstNumber = 10 * caseNumber;
+    this.postId = postIdOf(this.#firstNumber + people.length);
+    this.authorId = this.#idOf('author');
+    this.viewerId = as === 'anonymous' ? null : this.#idOf(as ?? 'viewer');
+  }
+
+  /** Registers the users, each with one post that can be replied to. */
+  async prepare(): Promise<Position> {
+    for (const person of people.filter((each) => !this.#steps.includes(`${each} registers`))) {
+      const number = this.#numberOf(person);
+      await this.#writer.register(number);
+      await this.#writer.post(number, number);
+    }
+    return (await this.#writer.log.tail())!.position;
+  }
+
+  write(step: Step): Promise<Position> {
+    const [action = '', template = 'hello'] = step.split(': ');
+    const [person, verb, ...rest] = action.split(' ');
+    if (verb === 'registers') return this.#writer.register(this.#numberOf(person));
+    const text = template.replaceAll(/(?<=@)\w+/g, (name) => handleOf(this.#numberOf(name)));
+    return this.#writer.append(userStreamOf(this.#idOf(person)), [this.#eventOf(verb!, rest, text)]);
+  }
+
+  #eventOf(verb: string, [object, , repliedTo]: readonly string[], text: string): DomainEvent {
+    const { postId, authorId } = this;
+    if (verb === 'posts' || verb === 'imports') {
+      this.#content = { text, ...(object !== 'public' && { details: { visibility: object === 'unlisted' ? object : 'followers' } }) };
+      const inReplyTo = repliedTo && { postId: postIdOf(this.#numberOf(repliedTo)), authorId: this.#idOf(repliedTo) };
+      return { type: 'PostCreated', postId, ...this.#content, ...(inReplyTo && { inReplyTo }), ...(verb === 'imports' && { history: {} }) };
+    }
+    if (verb === 'edits') {
+      const formerHandles = entitiesOf(this.#content.text).handles;
+      this.#content.text = text;
+      return { type: 'PostEdited', postId, number: ++this.#edits, ...this.#content, formerHandles };
+    }
+    const target = this.#idOf(object);
+    const events: Record<string, DomainEvent> = {
+      follows: { type: 'UserFollowed', followeeId: target },
+      unfollows: { type: 'UserUnfollowed', followeeId: target },
+      accepts: { type: 'FollowerAccepted', followerId: target },
+      blocks: { type: 'UserBlocked', blockedId: target },
+      unblocks: { type: 'UserUnblocked', blockedId: target },
+      mutes: { type: 'UserMuted', mutedId: target },
+      locks: { type: 'AccountLocked' },
+      reposts: { type: 'PostReposted', postId, authorId },
+      deletes: { type: 'PostDeleted', postId },
+      'is-limited': { type: 'AccountLimited' },
+      'is-suspended': { type: 'AccountSuspended' },
+      'is-restored': { type: 'AccountRestored' },
+      'is-deleted': { type: 'AccountDeleted' },
+    };
+    return events[verb]!;
+  }
+
+  #numberOf(person: string | undefined): number {
+    return this.#firstNumber + people.findIndex((each) => each === person);
+  }
+
+  #idOf(person: string | undefined): UserId {
+    return this.#writer.userId(this.#numberOf(person));
+  }
+}
