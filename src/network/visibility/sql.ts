@@ -1,26 +1,50 @@
-import { isBlocked } from './accounts-sql.ts';
-import type { UserSql } from './accounts-sql.ts';
 import { live } from '../model/live-schema.ts';
-import { isWithheld } from './withheld.ts';
+import { isBlocked, isInHidden, isInactive, isLimited } from './accounts-sql.ts';
+import type { UserSql } from './accounts-sql.ts';
 
-// WHO MAY SEE A POST, as SQL. `timelines/entry.ts` says the same for memory and pushes.
-// `viewer` is null for nobody. `post`: the name under which the statement reads a row of `posts`.
+// Post visibility in SQL. policy.ts explains the rules, and has the same functions in the same order.
+//
+// Each function returns a boolean SQL expression. `viewer` evaluates to null for an anonymous viewer, and `post` is the alias of a row of `posts`.
+// `offset 0` keeps a subquery a single index lookup. Without it, PostgreSQL may first collect all of the viewer's follows or mentions.
 
-/** The whole rule: no block stands between the two, the author is there, and the post is meant for the viewer. */
 export function maySee(viewer: UserSql, post = 'posts'): string {
   return `(not ${isBlocked(viewer, `${post}.author_id`)} and ${isMeantFor(viewer, post)})`;
 }
 
-/** For statements that look after blocks themselves. */
 export function isMeantFor(viewer: UserSql, post = 'posts'): string {
   return `(not ${isWithheld(viewer, `${post}.author_id`)} and ${isInAudience(viewer, post)})`;
 }
 
-/** A closed post is for its author, for who follows the author now, and for whom it answers or mentions. */
+export function isWithheld(viewer: string, author: UserSql): string {
+  return `(${isLimited(author)} and ${author} is distinct from ${viewer}
+    and not exists (select from ${live}.follows reads where reads.follower = ${viewer} and reads.followee = ${author}))`;
+}
+
 export function isInAudience(viewer: UserSql, post: string): string {
-  // With `offset 0` each is one look into an index. Otherwise PostgreSQL may first gather all follows and mentions of the viewer.
-  return `(not ${post}.closed or coalesce(${viewer} in (${post}.author_id, ${post}.parent_author_id), false)
-    or exists (select from ${live}.follows reads where reads.follower = ${viewer} and reads.followee = ${post}.author_id offset 0)
+  return `(${isInBaseAudience(viewer, post)}
     or exists (select from ${live}.mentions named join ${live}.users reader using (handle)
       where named.post_id = ${post}.id and reader.id = ${viewer} offset 0))`;
+}
+
+export function isInBaseAudience(viewer: UserSql, post: string): string {
+  return `(not ${post}.closed or coalesce(${viewer} in (${post}.author_id, ${post}.parent_author_id), false)
+    or exists (select from ${live}.follows reads where reads.follower = ${viewer} and reads.followee = ${post}.author_id offset 0))`;
+}
+
+// The rules for feeds read the row `posts`, and need `hiddenFrom(viewer)` in the statement's `with` clause.
+
+export function showsNobodyUnwanted(viewer: string): string {
+  // Most viewers hide nobody. The count is evaluated once per statement.
+  return `((select count(*) from hidden) = 0 or posts.author_id = ${viewer} or not (
+    ${isInHidden('posts.author_id')} or ${isInHidden('posts.parent_author_id')}
+    or exists (select from ${live}.mentions join ${live}.users on users.handle = mentions.handle
+      where mentions.post_id = posts.id and ${isInHidden('users.id')})))`;
+}
+
+export function showsNobodyHidden(viewer: string): string {
+  return `(${showsNobodyUnwanted(viewer)} and not ${isInactive('posts.author_id')})`;
+}
+
+export function isListedFor(viewer: string): string {
+  return `(not posts.unlisted and ${showsNobodyHidden(viewer)} and not ${isLimited('posts.author_id')})`;
 }

@@ -4,7 +4,7 @@ import type { UserId } from '../../../src/events/ids.ts';
 import { placeOf } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { Entry } from '../../../src/network/feeds/timelines/entry.ts';
-import { showsInHome, showsInPublic } from '../../../src/network/feeds/timelines/rules.ts';
+import { showsInHome } from '../../../src/network/feeds/timelines/rules.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';
 import { users, writeHistory } from './history.ts';
@@ -12,6 +12,7 @@ import { bothProjections, usePostgres } from './setup.ts';
 import { postIdOf } from './writer.ts';
 import { compareWithModel } from '../../support/model/verify-with-model.ts';
 import { sized } from '../../support/soak.ts';
+import { isListedFor } from '../../../src/network/visibility/policy.ts';
 
 const postgres = usePostgres();
 
@@ -41,16 +42,16 @@ it.each(sized([1], { soak: [1, 2, 3] }))(
     for (let user = 0; user < users; user += 1) {
       const viewerId = writer.userId(user);
       const { followees, blocked, blockedBy, muted } = await readModel.homeCatchUp(viewerId, undefined, 1);
-      const sets = { blocked: new Set(blocked), blockedBy: new Set(blockedBy), muted: new Set(muted) };
+      const sets = { followees: new Set(followees), blocked: new Set(blocked), blockedBy: new Set(blockedBy), muted: new Set(muted) };
       const view = { viewerId, owners: new Set([viewerId, ...followees]), ...sets };
-      const pushed = entries.filter(({ post, owner }) => view.owners.has(owner) && showsInHome(post, view));
+      const pushed = entries.filter(({ post, owner }) => view.owners.has(owner) && showsInHome(view, post, 'active'));
       const home = await readModel.homeTimeline(viewerId, { take: 'first', count: 1_000 });
       expect(home.rows.map(({ position, entry }) => placeOf(entry?.position ?? position))).toEqual(
         pushed.map(({ position }) => placeOf(position)),
       );
       shown += pushed.length;
 
-      const everybody = entries.filter(({ post }) => post.repost === null && showsInPublic(post, null, view));
+      const everybody = entries.filter(({ post }) => post.repost === null && isListedFor(view, post, 'active'));
       const places = everybody.map(({ position }) => placeOf(position));
       const listed = await readModel.publicTimeline(viewerId, { take: 'first', count: 1_000 });
       expect(listed.rows.map(({ position }) => placeOf(position))).toEqual(places);

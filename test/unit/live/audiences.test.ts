@@ -12,6 +12,7 @@ const postOf = (ownerId: UserId) => ({ ownerId, repost: null });
 const viewOf = (owners: UserId[]) => ({
   viewerId: ann!,
   owners: new Set(owners),
+  followees: new Set(owners),
   blocked: new Set<UserId>(),
   blockedBy: new Set<UserId>(),
   muted: new Set<UserId>(),

@@ -1,11 +1,11 @@
 import type { UserId } from '../../../events/ids.ts';
 import { comparePositions } from '../../../events/position.ts';
 import type { Connection } from '../../../gateway/connections.ts';
-import { hiddenFrom, showsNobodyHidden } from '../../visibility/accounts-sql.ts';
+import { hiddenFrom } from '../../visibility/accounts-sql.ts';
+import { showsNobodyHidden, isMeantFor } from '../../visibility/sql.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { isMeantFor } from '../../visibility/sql.ts';
 import { postColumns, postRow } from '../../model/rows.ts';
 import type { PostColumns, PostRow } from '../../model/rows.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';

@@ -3,9 +3,9 @@ import type { PostId } from '../../model/post-id.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { PostRow } from '../../model/rows.ts';
 import { findPosts as readPosts } from '../posts/queries.ts';
-import { hiddenFrom, showsNobodyHidden } from '../../visibility/accounts-sql.ts';
+import { hiddenFrom } from '../../visibility/accounts-sql.ts';
+import { showsNobodyHidden, isMeantFor, maySee } from '../../visibility/sql.ts';
 import { live } from '../../model/live-schema.ts';
-import { isMeantFor, maySee } from '../../visibility/sql.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { threadOf } from './rules.ts';
 

@@ -3,11 +3,10 @@ import { readPage } from '../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../projections/pages.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { PostRow } from '../../model/rows.ts';
-import { hiddenFrom, isInHidden, isInactive, showsNobodyUnwanted, showsNobodyHidden } from '../../visibility/accounts-sql.ts';
+import { hiddenFrom, isInHidden, isInactive } from '../../visibility/accounts-sql.ts';
+import { showsNobodyUnwanted, showsNobodyHidden, isWithheld, isListedFor } from '../../visibility/sql.ts';
 import { entryRows } from '../../model/rows.ts';
 import { live } from '../../model/live-schema.ts';
-import { isWithheld } from '../../visibility/withheld.ts';
-import { isListedFor } from './queries.ts';
 
 // THE RULES OF THE HOME TIMELINE. Whether an entry shows depends on the entry, and on whom the viewer follows, mutes and blocks; never on other
 // entries. `entry.ts` says the same for memory and pushes, and a test holds the two against each other.

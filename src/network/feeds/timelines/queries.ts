@@ -4,12 +4,13 @@ import { readPage, readPages } from '../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../projections/pages.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { PostColumns, PostRow } from '../../model/rows.ts';
-import { hiddenFrom, isBlocked, showsNobodyHidden, isLimited } from '../../visibility/accounts-sql.ts';
+import { hiddenFrom, isBlocked } from '../../visibility/accounts-sql.ts';
 import { entryRows, postColumns, postRow } from '../../model/rows.ts';
 import { live } from '../../model/live-schema.ts';
 import { isMeantFor, maySee } from '../../visibility/sql.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { readPagesWithHistory } from './history-pages.ts';
+import { isListedFor } from '../../visibility/sql.ts';
 
 // Lists of entries: (place, post_id, reposted_by). A post stands at its own place, a repost, like or bookmark at that of its event.
 
@@ -20,16 +21,13 @@ export interface ProfileFilter {
   readonly reposts: boolean;
 }
 
-/** SQL of a boolean over a row of `posts`: may it stand in a public list? */
-export const isListedFor = (viewer: string): string => `(${showsNobodyHidden(viewer)} and not ${isLimited('posts.author_id')})`;
-
 /** `$3` is who looks; null when nobody is signed in. */
 const everybody: List = {
   name: 'public-timeline',
   schema: live,
   with: `${hiddenFrom('$3::uuid')},`,
   entries: (condition) => `
-    select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and not history and ${isListedFor('$3::uuid')} and ${condition}`,
+    select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not history and ${isListedFor('$3::uuid')} and ${condition}`,
 };
 
 export function readPublicTimeline(session: Session, logId: LogId, viewer: UserId | null, range: PageRange): Promise<Page<PostRow>> {

@@ -1,76 +1,47 @@
 import type { UserId } from '../../../events/ids.ts';
-import { freshMs } from './home.ts';
 import type { ReplyPolicy } from '../lists/events.ts';
-import { Entry } from './entry.ts';
+import type { Entry } from './entry.ts';
+import { freshMs } from './home.ts';
+import { isBlocked, isMutedOrBlocked } from '../../visibility/accounts-policy.ts';
+import type { AccountState, Viewer } from '../../visibility/accounts-policy.ts';
+import { canViewPost, isListedFor, isWithheld, passesFeedRules } from '../../visibility/policy.ts';
 
-/** How a viewer stands to others. */
-export interface TimelineView {
-  /** Null when nobody is signed in. */
-  readonly viewerId: UserId | null;
-  /** Whose entries the timeline shows. For a home: the viewer, and whom the viewer follows. */
+// Which entries belong in each timeline, for pages from memory and for subscriptions. home.ts and queries.ts select the same entries in SQL.
+// The caller picks the entries of the right owners, and leaves out those of inactive owners.
+
+export interface TimelineView extends Viewer {
+  /** The users whose entries the timeline shows. For a home timeline, they are the viewer and the viewer's followees. */
   readonly owners: Pick<ReadonlySet<UserId>, 'has'>;
-  /** Of the viewer of a profile or a list. In a home they are the owners. */
-  readonly followees?: ReadonlySet<UserId>;
-  /** Of a list. */
+  /** Only lists have one. */
   readonly replyPolicy?: ReplyPolicy;
-  readonly blocked: ReadonlySet<UserId>;
-  readonly blockedBy: ReadonlySet<UserId>;
-  readonly muted: ReadonlySet<UserId>;
 }
 
-/** As in `posts/may-see.ts`, for a viewer who was there when the post was written. */
-export function isInAudience(post: Entry, viewerId: UserId | null, followees: TimelineView['owners']): boolean {
-  return !post.row.closed || (viewerId !== null && (followees.has(post.row.author.id) || peopleOf(post).includes(viewerId)));
+/** Also for lists. The audience needs no check: the viewer follows every owner, and followers-only posts cannot be reposted. */
+export function showsInHome(view: TimelineView, entry: Entry, authorState: AccountState): boolean {
+  const { row, repost } = entry;
+  if (!passesFeedRules(view, entry, authorState) || isWithheld(view, row.author.id, authorState)) return false;
+  if (repost === null) return belongsInHome(view, entry);
+  if (isMutedOrBlocked(view, repost.by)) return false;
+  const wasJustShown = repost.at - row.createdAt < freshMs && belongsInHome(view, entry) && view.owners.has(row.author.id);
+  return !wasJustShown;
 }
 
-export function showsInHome(post: Entry, view: TimelineView): boolean {
-  const { row, repost } = post;
-  const original = postShows(post, view);
-  if (repost === null) return original;
-  if (isHidden(repost.by, view) || !hidesNobodyOf(post, view)) return false;
-  // The original was there a moment ago.
-  return !(original && view.owners.has(row.author.id) && repost.at - row.createdAt < freshMs);
+/** Whether one of the followed hashtags adds the entry to the home timeline. */
+export function showsByFollowedTag(viewer: Viewer, entry: Entry, authorState: AccountState, tags: ReadonlySet<string>): boolean {
+  return entry.repost === null && entry.hashtags.some(({ key }) => tags.has(key)) && isListedFor(viewer, entry, authorState);
 }
 
-/** Does one of the followed hashtags bring it home? */
-export function hasFollowedTag(post: Entry, tags: ReadonlySet<string>, view: TimelineView): boolean {
-  return post.repost === null && post.hashtags.some(({ key }) => tags.has(key)) && showsInPublic(post, null, view);
+/** Mutes do not apply, because the viewer chose to open the profile. */
+export function showsOnProfile(viewer: Viewer, entry: Entry, authorState: AccountState): boolean {
+  return canViewPost(viewer, entry, authorState) && !isBlocked(viewer, entry.ownerId, 'active');
 }
 
-/** On a profile only blocks hide: who is muted has chosen nothing, and whoever looks at a profile wants to see it. */
-export function showsOnProfile(people: readonly UserId[], { blocked, blockedBy }: TimelineView): boolean {
-  return !people.some((id) => blocked.has(id) || blockedBy.has(id));
-}
-
-/** `tag`: the key of a hashtag; null for posts with any text. */
-export function showsInPublic(post: Entry, tag: string | null, view: TimelineView): boolean {
-  if (post.row.unlisted || (tag !== null && !post.hashtags.some(({ key }) => key === tag))) return false;
-  return hidesNobodyOf(post, view);
-}
-
-function postShows(post: Entry, view: TimelineView): boolean {
-  const { author, parentAuthorId, history } = post.row;
+function belongsInHome(view: TimelineView, { row: { author, parentAuthorId, history } }: Entry): boolean {
   if (history) return false;
-  if (author.id === view.viewerId) return true;
-  const answersStranger = parentAuthorId !== null && parentAuthorId !== author.id && !isReplyTarget(parentAuthorId, view);
-  return !answersStranger && hidesNobodyOf(post, view);
+  return parentAuthorId === null || parentAuthorId === author.id || author.id === view.viewerId || isReplyTarget(view, parentAuthorId);
 }
 
-function isReplyTarget(user: UserId, { replyPolicy, viewerId, followees, owners }: TimelineView): boolean {
-  if (replyPolicy === 'followed') return user === viewerId || followees?.has(user) === true;
+function isReplyTarget({ replyPolicy, viewerId, followees, owners }: TimelineView, user: UserId): boolean {
+  if (replyPolicy === 'followed') return user === viewerId || followees.has(user);
   return replyPolicy !== 'none' && owners.has(user);
-}
-
-function hidesNobodyOf(post: Entry, view: TimelineView): boolean {
-  if (post.row.author.id === view.viewerId) return true;
-  if (view.blocked.size + view.blockedBy.size + view.muted.size === 0) return true;
-  return !peopleOf(post).some((id) => isHidden(id, view));
-}
-
-export function isHidden(id: UserId, { blocked, blockedBy, muted }: TimelineView): boolean {
-  return blocked.has(id) || blockedBy.has(id) || muted.has(id);
-}
-
-function peopleOf({ row, mentionedIds }: Entry): UserId[] {
-  return [row.author.id, ...(row.parentAuthorId === null ? [] : [row.parentAuthorId]), ...mentionedIds];
 }

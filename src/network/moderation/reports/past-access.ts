@@ -5,6 +5,9 @@ import type { UserId } from '../../../events/ids.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { VersionRange } from './events.ts';
+import type { Viewer } from '../../visibility/accounts-policy.ts';
+import { canViewPost, isInBaseAudience } from '../../visibility/policy.ts';
+import type { PostAccess } from '../../visibility/policy.ts';
 
 // A block, an edit or a deletion must not protect a followers-only post from a report. Nor may a report reveal text that the reporter never had access to.
 // The read model only knows who has access now, and a history of all follows would slow every follow and replay. This question is rare and counts against
@@ -40,6 +43,8 @@ type Change = (state: State) => void;
 
 /** Returns undefined if the reader never had access to this followers-only post. */
 export async function findPastAccess(log: Pick<EventLog, 'read'>, query: AccessQuery): Promise<PastAccess | undefined> {
+  // Users cannot report their own posts.
+  if (query.readerId === query.authorId) return undefined;
   const streams = await Promise.all([
     readChanges(log, query.readerId, (event) => readerChange(event, query)),
     readChanges(log, query.authorId, (event) => postChange(event, query) ?? audienceChange(event, query)),
@@ -60,18 +65,31 @@ export async function findPastAccess(log: Pick<EventLog, 'read'>, query: AccessQ
   for (const { change } of streams.flat().toSorted((a, b) => a.commit - b.commit)) {
     change(state);
     if (state.blocksAuthor || state.blockedByAuthor) state.follow = 'none';
-    else if (state.postExists && isInAudience(state)) versions = withCurrentVersion(versions, state);
+    if (!state.postExists) continue;
+    const [reader, post] = [readerAt(state, query), postAt(state, query)];
+    if (!canViewPost(reader, post, state.limited ? 'limited' : 'active')) continue;
+    // A mention alone gives no access to the versions before it.
+    versions = { first: isInBaseAudience(reader, post) ? 0 : (versions?.first ?? state.version), last: state.version };
   }
   return versions && { versions, coversAllVersions: versions.first === 0 && versions.last === state.version };
 }
 
-/** A mention alone gives no access to the versions before it. */
-function withCurrentVersion(known: VersionRange | undefined, { follow, repliedTo, version }: State): VersionRange {
-  return { first: follow === 'active' || repliedTo ? 0 : (known?.first ?? version), last: version };
+function readerAt({ follow, blocksAuthor, blockedByAuthor }: State, { readerId, authorId }: AccessQuery): Viewer {
+  const authorIf = (applies: boolean) => new Set(applies ? [authorId] : []);
+  return {
+    viewerId: readerId,
+    followees: authorIf(follow === 'active'),
+    blocked: authorIf(blocksAuthor),
+    blockedBy: authorIf(blockedByAuthor),
+    muted: new Set(),
+  };
 }
 
-function isInAudience({ follow, limited, repliedTo, mention }: State): boolean {
-  return follow === 'active' || (!limited && (repliedTo || mention === 'resolved'));
+function postAt({ repliedTo, mention }: State, { readerId, authorId }: AccessQuery): PostAccess {
+  return {
+    row: { author: { id: authorId }, parentAuthorId: repliedTo ? readerId : null, closed: true, unlisted: true },
+    mentionedIds: mention === 'resolved' ? [readerId] : [],
+  };
 }
 
 async function readChanges(log: Pick<EventLog, 'read'>, user: UserId, changeOf: (event: DomainEvent) => Change | undefined) {

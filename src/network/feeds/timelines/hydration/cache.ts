@@ -22,6 +22,8 @@ import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { AccountDeletions } from './deletions.ts';
 import { RowCache } from './row-cache.ts';
 import { noMentions } from '../../../model/resolved-post.ts';
+import { isBlocked, isHidden } from '../../../visibility/accounts-policy.ts';
+import { canViewPost, isMeantFor, passesFeedRules } from '../../../visibility/policy.ts';
 
 const noCounts: PostCounts = { replyCount: 0, repostCount: 0, likeCount: 0 };
 
@@ -135,25 +137,29 @@ export class IndexedHydrationCache implements HydrationCache {
     return this.#posts.get(id);
   }
 
-  /** As `maySee` in SQL. */
-  post(viewer: UserId | null, id: PostId): MaybePromise<PostRow | null> {
+  post(viewerId: UserId | null, id: PostId): MaybePromise<PostRow | null> {
+    const { relations } = this.#index;
     return when(this.known(id), (post) =>
-      post && !this.#isBlocked(viewer, post.row.author.id) && this.#isMeantFor(viewer, post) ? this.counted(post.row) : null,
+      post && canViewPost(relations.viewer(viewerId), post, relations.stateOf(post.row.author.id)) ? this.counted(post.row) : null,
     );
   }
 
-  /** May an answer bring it along? As `aboveSql`. */
-  showsAbove(viewer: UserId | null, post: KnownPost): boolean {
-    const { author, parentAuthorId } = post.row;
-    if (post.isHiddenAnswer || this.#index.relations.isInactive(author.id) || !this.#isMeantFor(viewer, post)) return false;
-    return author.id === viewer || ![author.id, parentAuthorId, ...post.mentionedIds].some((id) => id !== null && this.#hides(viewer, id));
+  /** Mirrors `aboveSql`. */
+  showsAbove(viewerId: UserId | null, post: KnownPost): boolean {
+    const { relations } = this.#index;
+    const viewer = relations.viewer(viewerId);
+    const authorState = relations.stateOf(post.row.author.id);
+    return !post.isHiddenAnswer && passesFeedRules(viewer, post, authorState) && isMeantFor(viewer, post, authorState);
   }
 
-  /** As `findQuoteStates`. */
-  quoteState(viewer: UserId | null, id: PostId): MaybePromise<QuoteState> {
+  /** Mirrors `findQuoteStates`. */
+  quoteState(viewerId: UserId | null, id: PostId): MaybePromise<QuoteState> {
+    const { relations } = this.#index;
     return when(this.known(id), (post): QuoteState => {
       if (!post?.quotedAuthorId) return 'REVOKED';
-      return this.#isBlocked(post.row.author.id, post.quotedAuthorId) || this.#hides(viewer, post.quotedAuthorId) ? 'UNAVAILABLE' : 'SHOWN';
+      const state = relations.stateOf(post.quotedAuthorId);
+      const isCutOff = isBlocked(relations.viewer(post.row.author.id), post.quotedAuthorId, state);
+      return isCutOff || isHidden(relations.viewer(viewerId), post.quotedAuthorId, state) ? 'UNAVAILABLE' : 'SHOWN';
     });
   }
 
@@ -196,29 +202,6 @@ export class IndexedHydrationCache implements HydrationCache {
     return when(this.#users.get(followee), (cached) =>
       cached?.hasFollowRequests && !this.#index.relations.follows(follower, followee) ? undefined : false,
     );
-  }
-
-  #isMeantFor(viewer: UserId | null, { row, mentionedIds }: KnownPost): boolean {
-    const { relations } = this.#index;
-    const isLimited = relations.limited.has(row.author.id);
-    if (!isLimited && !row.closed) return true;
-    if (viewer === null) return false;
-    if (viewer === row.author.id || relations.follows(viewer, row.author.id)) return true;
-    return !isLimited && (viewer === row.parentAuthorId || mentionedIds.includes(viewer));
-  }
-
-  /** Also where the other is away. */
-  #isBlocked(viewer: UserId | null, other: UserId): boolean {
-    return this.#index.relations.isInactive(other) || (viewer !== null && this.#hasBlock(viewer, other));
-  }
-
-  #hides(viewer: UserId | null, other: UserId): boolean {
-    return viewer !== null && (this.#hasBlock(viewer, other) || this.#index.relations.muted.get(viewer).has(other));
-  }
-
-  #hasBlock(one: UserId, other: UserId): boolean {
-    const { blocked, blockedBy } = this.#index.relations;
-    return blocked.get(one).has(other) || blockedBy.get(one).has(other);
   }
 }
 

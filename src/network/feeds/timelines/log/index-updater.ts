@@ -154,7 +154,7 @@ export class IndexUpdater {
       const entry = new Entry(index.withSharedAuthor(row), posted.repost, mentionedIds);
       index.add(entry);
       index.addPublic(entry);
-      if (!index.relations.isInactive(row.author.id) && !index.relations.limited.has(row.author.id)) enriched.entry = entry;
+      if (index.relations.stateOf(row.author.id) === 'active') enriched.entry = entry;
     }
     index.shrinkTo(index.roomWithin(this.#ports.bytesMax, this.#ports.postsBytesMax));
     index.position = end;

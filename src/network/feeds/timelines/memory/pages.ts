@@ -1,32 +1,28 @@
 import type { UserId } from '../../../../events/ids.ts';
 import type { ProfileFilter } from '../queries.ts';
 import type { PageRange } from '../../../../projections/pages.ts';
-import { hasFollowedTag, isInAudience, showsInHome, showsInPublic, showsOnProfile } from '../rules.ts';
+import { showsByFollowedTag, showsInHome, showsOnProfile } from '../rules.ts';
 import type { Entry } from '../entry.ts';
 import type { TimelineView } from '../rules.ts';
 import { everybody } from './timeline-index.ts';
 import { placeOf, placeOfEntry } from './entry-lists.ts';
 import type { EntryLists, Shows } from './entry-lists.ts';
 import type { TimelineIndex } from './timeline-index.ts';
+import type { AccountState } from '../../../visibility/accounts-policy.ts';
+import { isListedFor } from '../../../visibility/policy.ts';
 
-// The way of a page of a home, a profile or the public timeline:
-//
-// 1. Who: how the viewer stands to others (`viewOf`).
-// 2. Which rows: the newest entries of some owners, merged (`homePage`, `profilePage`, `publicPage`).
-// 3. Rules: nobody who is away, and only what the viewer may see, as with pushes.
-// 4. Shape: edges that all viewers share, with the counts of now if they are asked for (`TimelinePages`).
-//
-// Where memory is behind or has dropped entries of the page, it gives undefined, and PostgreSQL answers.
+// Builds timeline pages from the index, by merging the newest entries of the timeline's owners and filtering them with ../rules.ts.
+// A function returns undefined if the index lacks entries that the page may need. The caller then queries PostgreSQL.
 
-/** `own`: with what the viewer wrote and reposted. */
+/** `own` includes the viewer's own posts and reposts. */
 export function homePage(index: TimelineIndex, viewer: UserId, own: boolean, range: IndexedRange): IndexedPage | undefined {
-  const view = viewOf(index, viewer);
-  const shows = (entry: Entry) => isThere(index, entry, view) && showsInHome(entry, view);
+  const view = homeView(index, viewer);
+  const shows = (entry: Entry) => hasActiveOwner(index, entry) && showsInHome(view, entry, authorState(index, entry));
   const page = mergePage(index.entries, ownersOfHome(index, viewer, own), shows, range);
   const tags = index.relations.tags.get(viewer);
   if (page === undefined || tags.size === 0) return page;
   const isAdded = (entry: Entry) =>
-    hasFollowedTag(entry, tags, view) && isThere(index, entry, signedOut) && !(view.owners.has(entry.ownerId) && shows(entry));
+    showsByFollowedTag(view, entry, authorState(index, entry), tags) && !(view.owners.has(entry.ownerId) && shows(entry));
   return withPublicPosts(page, index, isAdded, range);
 }
 
@@ -50,14 +46,10 @@ export function profilePage(
   { replies, reposts }: ProfileFilter,
   range: IndexedRange,
 ): IndexedPage | undefined {
-  const view = viewOf(index, viewer);
+  const view = index.relations.viewer(viewer);
   const isWanted = ({ row, repost }: Entry) =>
     repost === null ? replies === true || row.inReplyTo === null || (replies === 'to-self' && row.parentAuthorId === user) : reposts;
-  const shows = (entry: Entry) =>
-    isThere(index, entry, view) &&
-    isWanted(entry) &&
-    isInAudience(entry, viewer, view.owners) &&
-    showsOnProfile([user, entry.row.author.id], view);
+  const shows = (entry: Entry) => hasActiveOwner(index, entry) && isWanted(entry) && showsOnProfile(view, entry, authorState(index, entry));
   const page = mergePage(index.entries, Int32Array.of(index.relations.numberOf(user)), shows, range);
   const mayReachHistory =
     index.authorsWithHistory.has(user) && (range.after !== undefined || range.before !== undefined || !page?.hasNextPage);
@@ -65,23 +57,14 @@ export function profilePage(
 }
 
 export function publicPage(index: TimelineIndex, viewer: UserId | null, range: IndexedRange): IndexedPage | undefined {
-  const view = viewOf(index, viewer);
-  const shows = (entry: Entry) => isThere(index, entry, signedOut) && showsInPublic(entry, null, view);
+  const view = index.relations.viewer(viewer);
+  const shows = (entry: Entry) => isListedFor(view, entry, authorState(index, entry));
   return mergePage(index.publicEntries, Int32Array.of(everybody), shows, range);
 }
 
-const nobody: ReadonlySet<never> = new Set();
-const signedOut: TimelineView = { viewerId: null, owners: nobody, blocked: nobody, blockedBy: nobody, muted: nobody };
-
-function viewOf({ relations }: TimelineIndex, viewerId: UserId | null): TimelineView {
-  if (viewerId === null) return signedOut;
-  return {
-    viewerId,
-    owners: { has: (other) => other === viewerId || relations.follows(viewerId, other) },
-    blocked: relations.blocked.get(viewerId),
-    blockedBy: relations.blockedBy.get(viewerId),
-    muted: relations.muted.get(viewerId),
-  };
+function homeView({ relations }: TimelineIndex, viewerId: UserId): TimelineView {
+  const { followees, blocked, blockedBy, muted } = relations.viewer(viewerId);
+  return { viewerId, followees, blocked, blockedBy, muted, owners: { has: (other) => other === viewerId || followees.has(other) } };
 }
 
 function ownersOfHome({ relations }: TimelineIndex, viewer: UserId, own: boolean): Int32Array {
@@ -93,10 +76,12 @@ function ownersOfHome({ relations }: TimelineIndex, viewer: UserId, own: boolean
   return owners;
 }
 
-/** A limited account is there for its followers alone, and in no public list. */
-function isThere({ relations }: TimelineIndex, { ownerId, row }: Entry, { owners }: TimelineView): boolean {
-  if (relations.limited.size > 0 && relations.limited.has(row.author.id) && !owners.has(row.author.id)) return false;
-  return !relations.isInactive(ownerId) && !relations.isInactive(row.author.id);
+function hasActiveOwner({ relations }: TimelineIndex, { ownerId }: Entry): boolean {
+  return !relations.isInactive(ownerId);
+}
+
+function authorState({ relations }: TimelineIndex, { row }: Entry): AccountState {
+  return relations.stateOf(row.author.id);
 }
 
 /** Entries of a page, the newest first. */

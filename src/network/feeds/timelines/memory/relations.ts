@@ -4,6 +4,8 @@ import { LargeSet, SetsByKey } from '../../../../platform/collections/large-coll
 import { keyOfTag } from '../../../graph/followed-tags/events.ts';
 import { NumberSets } from './number-sets.ts';
 import { bytesPerId, UserNumbers } from './user-numbers.ts';
+import { anonymousViewer } from '../../../visibility/accounts-policy.ts';
+import type { AccountState, Viewer } from '../../../visibility/accounts-policy.ts';
 
 /** The id and eight figures, in arrays that have just grown. */
 const bytesPerUser = 130;
@@ -52,6 +54,23 @@ export class Relations {
       muted: [...this.muted.get(user)],
       ...(this.tags.get(user).size > 0 && { tags: [...this.tags.get(user)] }),
     };
+  }
+
+  /** Valid until the next event is applied. */
+  viewer(viewerId: UserId | null): Viewer {
+    if (viewerId === null) return anonymousViewer;
+    return {
+      viewerId,
+      followees: { has: (other) => this.follows(viewerId, other) },
+      blocked: this.blocked.get(viewerId),
+      blockedBy: this.blockedBy.get(viewerId),
+      muted: this.muted.get(viewerId),
+    };
+  }
+
+  stateOf(user: UserId): AccountState {
+    if (this.isInactive(user)) return 'inactive';
+    return this.limited.size > 0 && this.limited.has(user) ? 'limited' : 'active';
   }
 
   isInactive(user: UserId): boolean {

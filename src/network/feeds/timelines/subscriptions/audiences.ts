@@ -4,7 +4,7 @@ import { comparePositions } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import { PostItem } from './post-item.ts';
-import { hasFollowedTag, isHidden } from '../rules.ts';
+import { showsByFollowedTag } from '../rules.ts';
 import type { Entry } from '../entry.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { changedHandles } from '../../../content/edits/events.ts';
@@ -17,6 +17,7 @@ import { changesPreferences } from './delivery-event.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
 import { shows, stillShows, isHome, keyOf } from './timeline.ts';
 import type { Timeline, FeedStream, AudienceView, Audience } from './timeline.ts';
+import { isMutedOrBlocked } from '../../../visibility/accounts-policy.ts';
 
 interface OpenAudience extends Audience {
   readonly view: OpenView;
@@ -25,7 +26,7 @@ interface OpenAudience extends Audience {
 
 interface OpenView extends AudienceView {
   readonly owners: Set<UserId>;
-  readonly followees?: Set<UserId>;
+  readonly followees: Set<UserId>;
   tags?: Set<string>;
   replyPolicy?: ReplyPolicy;
   readonly blocked: Set<UserId>;
@@ -70,7 +71,7 @@ export class Audiences {
         // A post goes from a home, or comes, with the mention of somebody who is hidden there.
         const named = changedHandles(event).map((handle) => userIdOf(handle as Handle, namespace));
         for (const audience of this.#byOwner.get(user))
-          if (audience.timeline.kind === 'changes' && named.some((id) => isHidden(id, audience.view))) yield [item, audience];
+          if (audience.timeline.kind === 'changes' && named.some((id) => isMutedOrBlocked(audience.view, id))) yield [item, audience];
       } else if (changesAccount(event)) {
         // Reposts bring people to those who do not follow them. Accounts go so rarely that everybody may look again.
         for (const audience of [...this.#byTimeline.values()]) if (audience.timeline.kind === 'changes') yield [item, audience];
@@ -96,13 +97,15 @@ export class Audiences {
     let audience = this.#byTimeline.get(key);
     if (audience === undefined) {
       const { viewerId, blocked, blockedBy, muted, followees, replyPolicy } = view;
+      const owners = new Set<UserId>();
       const sets = {
         blocked: new Set(blocked),
         blockedBy: new Set(blockedBy),
         muted: new Set(muted),
-        ...(followees && { followees: new Set(followees) }),
+        // A home timeline's owners are its followees and the viewer, so one set serves as both.
+        followees: isHome(timeline) ? owners : new Set(followees),
       };
-      audience = { timeline, view: { viewerId, owners: new Set(), ...sets, ...(replyPolicy && { replyPolicy }) }, streams: new Map() };
+      audience = { timeline, view: { viewerId, owners, ...sets, ...(replyPolicy && { replyPolicy }) }, streams: new Map() };
       this.#byTimeline.set(key, audience);
       if (viewerId !== null) this.#byViewer.add(viewerId, audience);
       for (const ownerId of view.owners) this.#addOwner(audience, ownerId);
@@ -139,9 +142,9 @@ export class Audiences {
     for (const audience of this.#byViewer.get(from)) {
       const { timeline, view } = audience;
       const follows = event.type === 'UserFollowed' && !view.blocked.has(to) && !view.blockedBy.has(to);
-      if (follows) view.followees?.add(to);
+      if (follows) view.followees.add(to);
       if (follows && isHome(timeline)) this.#addOwner(audience, to);
-      if (event.type === 'UserUnfollowed') view.followees?.delete(to);
+      if (event.type === 'UserUnfollowed') view.followees.delete(to);
       if (event.type === 'UserUnfollowed' && timeline.kind !== 'user') this.#removeOwner(audience, to);
       if (event.type === 'UserBlocked') this.#block(audience, view.blocked, to);
       if (event.type === 'UserUnblocked') view.blocked.delete(to);
@@ -162,7 +165,7 @@ export class Audiences {
   /** A block also ends the follow. */
   #block(audience: OpenAudience, blocks: Set<UserId>, otherId: UserId): void {
     blocks.add(otherId);
-    audience.view.followees?.delete(otherId);
+    audience.view.followees.delete(otherId);
     if (audience.timeline.kind !== 'user') this.#removeOwner(audience, otherId);
   }
 
@@ -172,7 +175,7 @@ export class Audiences {
     if (event.type === 'TagFollowed') this.#addTag(audience, keyOfTag(event.tag));
     if (event.type === 'TagUnfollowed') this.#removeTag(audience, keyOfTag(event.tag));
     if (timeline.kind !== 'list' || !('listId' in event) || event.listId !== timeline.listId) return;
-    if (event.type === 'ListMemberAdded' && (event.memberId === view.viewerId || view.followees?.has(event.memberId)))
+    if (event.type === 'ListMemberAdded' && (event.memberId === view.viewerId || view.followees.has(event.memberId)))
       this.#addOwner(audience, event.memberId);
     if (event.type === 'ListMemberRemoved') this.#removeOwner(audience, event.memberId);
     if (event.type === 'ListReplyPolicyChanged') view.replyPolicy = event.replyPolicy;
@@ -180,7 +183,9 @@ export class Audiences {
   }
 
   #broughtByTag(post: Entry): OpenAudience[] {
-    return post.hashtags.flatMap(({ key }) => [...this.#byTag.get(key)]).filter(({ view }) => hasFollowedTag(post, view.tags!, view));
+    return post.hashtags
+      .flatMap(({ key }) => [...this.#byTag.get(key)])
+      .filter(({ view }) => showsByFollowedTag(view, post, 'active', view.tags!));
   }
 
   #addTag(audience: OpenAudience, tag: string): void {

@@ -9,8 +9,7 @@ import { homeEntries, homeWith } from '../home.ts';
 import { entryRows } from '../../../model/rows.ts';
 import type { EntryColumns } from '../../../model/rows.ts';
 import { live } from '../../../model/live-schema.ts';
-import { isMeantFor, maySee } from '../../../visibility/sql.ts';
-import { isListedFor } from '../queries.ts';
+import { isMeantFor, maySee, isListedFor } from '../../../visibility/sql.ts';
 import { mentionsColumn, resolvedPost } from '../../../model/resolved-post.ts';
 import type { MentionsColumn, ResolvedPost } from '../../../model/resolved-post.ts';
 
@@ -103,7 +102,7 @@ const ofUser: Timeline = {
 const everybody: Timeline = {
   name: 'public-hand-over',
   with: hiddenFrom('$1::uuid'),
-  entries: `select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not unlisted and not history and ${isListedFor('$1::uuid')} and ${afterCursor}`,
+  entries: `select place, id as post_id, null::uuid as reposted_by from ${live}.posts where not history and ${isListedFor('$1::uuid')} and ${afterCursor}`,
 };
 
 /** `$4` is the tag. */

@@ -74,7 +74,14 @@ function viewOf(
   owners: Iterable<UserId>,
   { blocked, blockedBy, muted }: ViewerRelations = { blocked: [], blockedBy: [], muted: [] },
 ): AudienceView {
-  return { viewerId, owners: new Set(owners), blocked: new Set(blocked), blockedBy: new Set(blockedBy), muted: new Set(muted) };
+  return {
+    viewerId,
+    owners: new Set(owners),
+    followees: new Set(),
+    blocked: new Set(blocked),
+    blockedBy: new Set(blockedBy),
+    muted: new Set(muted),
+  };
 }
 
 function inOrder(items: readonly FeedItem[]): FeedItem[] {

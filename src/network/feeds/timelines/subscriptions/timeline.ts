@@ -2,10 +2,11 @@ import type { UserId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import { PostItem } from './post-item.ts';
-import { hasFollowedTag, isInAudience, showsInHome, showsInPublic, showsOnProfile } from '../rules.ts';
+import { showsByFollowedTag, showsInHome, showsOnProfile } from '../rules.ts';
 import type { TimelineView } from '../rules.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import type { ListId } from '../../lists/events.ts';
+import { isListedFor, isMeantFor } from '../../../visibility/policy.ts';
 
 /** What a subscription shows. `viewerId` is null when nobody is signed in. */
 export type Timeline =
@@ -23,6 +24,8 @@ export type FeedStream = LiveStream<FeedItem>;
 /** All owners are known, so that each finds its subscriptions. */
 export interface AudienceView extends TimelineView {
   readonly owners: ReadonlySet<UserId>;
+  /** Not loaded for public timelines and notifications, whose rules do not depend on follows. */
+  readonly followees: ReadonlySet<UserId>;
   /** Keys of the hashtags that the viewer of a home follows. */
   readonly tags?: ReadonlySet<string>;
 }
@@ -38,16 +41,13 @@ export interface Audience {
 /** Does the timeline show the entry? A deleted post shows nowhere. One that has not been read is asked for again when it has been. */
 export function shows({ timeline, view }: Pick<Audience, 'timeline' | 'view'>, { entry, loaded, ownerId }: PostItem): boolean {
   if (!entry) return !loaded;
-  if (!isInAudience(entry, view.viewerId, view.followees ?? view.owners)) return false;
-  if (entry.row.limited && !showsLimited(entry.row.author.id, timeline, view)) return false;
-  if (timeline.kind === 'user') return showsOnProfile([ownerId, entry.row.author.id], view);
-  if (timeline.kind === 'public') return showsInPublic(entry, timeline.tag, view);
-  if (view.owners.has(ownerId) && showsInHome(entry, view)) return true;
-  return view.tags !== undefined && !entry.row.limited && hasFollowedTag(entry, view.tags, view);
-}
-
-function showsLimited(author: UserId, { kind }: Timeline, { viewerId, owners, followees }: AudienceView): boolean {
-  return kind !== 'public' && (author === viewerId || (followees ?? owners).has(author));
+  // The posts of inactive authors are never loaded.
+  const authorState = entry.row.limited ? 'limited' : 'active';
+  if (timeline.kind === 'user') return showsOnProfile(view, entry, authorState);
+  if (timeline.kind === 'public')
+    return isListedFor(view, entry, authorState) && (timeline.tag === null || entry.hashtags.some(({ key }) => key === timeline.tag));
+  if (view.owners.has(ownerId) && isMeantFor(view, entry, authorState) && showsInHome(view, entry, authorState)) return true;
+  return view.tags !== undefined && showsByFollowedTag(view, entry, authorState, view.tags);
 }
 
 /** Does an entry that waits for its subscriber still show, after how the viewer stands to others has changed? */

@@ -1,0 +1,65 @@
+import type { UserId } from '../../events/ids.ts';
+import type { PostRow } from '../model/rows.ts';
+import { isBlocked, isMutedOrBlocked } from './accounts-policy.ts';
+import type { AccountState, Viewer } from './accounts-policy.ts';
+
+// Post visibility in TypeScript, for pages from memory, cached posts, subscriptions and reports. sql.ts has the same functions in the same order.
+// Change both together, and add a row to test/network/visibility/cases.ts.
+//
+// These functions run for every entry of a timeline page, so they do not allocate.
+
+/** The part of a `ResolvedPost` that visibility depends on. `closed` means followers-only. */
+export interface PostAccess {
+  readonly row: Pick<PostRow, 'parentAuthorId' | 'closed' | 'unlisted'> & { readonly author: { readonly id: UserId } };
+  readonly mentionedIds: readonly UserId[];
+}
+
+/** Whether the viewer may read the post at all. Use this unless you have a reason to use one of its parts. */
+export function canViewPost(viewer: Viewer, post: PostAccess, authorState: AccountState): boolean {
+  return !isBlocked(viewer, post.row.author.id, authorState) && isMeantFor(viewer, post, authorState);
+}
+
+/** `canViewPost` for callers that have already excluded blocked and inactive authors. */
+export function isMeantFor(viewer: Viewer, post: PostAccess, authorState: AccountState): boolean {
+  return !isWithheld(viewer, post.row.author.id, authorState) && isInAudience(viewer, post);
+}
+
+/** The posts of a limited account are withheld from everyone but its followers and itself. */
+export function isWithheld(viewer: Viewer, authorId: UserId, authorState: AccountState): boolean {
+  return authorState === 'limited' && authorId !== viewer.viewerId && !viewer.followees.has(authorId);
+}
+
+/** The audience that the author chose: the base audience, plus the users whom the current version mentions. */
+export function isInAudience(viewer: Viewer, post: PostAccess): boolean {
+  return isInBaseAudience(viewer, post) || (viewer.viewerId !== null && post.mentionedIds.includes(viewer.viewerId));
+}
+
+/**
+ * The part of the audience that edits cannot change, and that may therefore read every version. For a followers-only post, that is the author, the
+ * user it replies to and the author's current followers. For other posts it is everyone.
+ */
+export function isInBaseAudience({ viewerId, followees }: Viewer, { row }: PostAccess): boolean {
+  if (!row.closed) return true;
+  return viewerId !== null && (viewerId === row.author.id || viewerId === row.parentAuthorId || followees.has(row.author.id));
+}
+
+// Feeds, threads and search leave out some posts that the viewer may read.
+
+/** The post is the viewer's own, or no mute or block concerns its author, the user it replies to or a user it mentions. */
+export function passesMutesAndBlocks(viewer: Viewer, { row, mentionedIds }: PostAccess): boolean {
+  if (viewer.blocked.size + viewer.blockedBy.size + viewer.muted.size === 0 || row.author.id === viewer.viewerId) return true;
+  if (isMutedOrBlocked(viewer, row.author.id)) return false;
+  if (row.parentAuthorId !== null && isMutedOrBlocked(viewer, row.parentAuthorId)) return false;
+  for (const id of mentionedIds) if (isMutedOrBlocked(viewer, id)) return false;
+  return true;
+}
+
+/** Also excludes inactive authors. It does not check the audience: combine it with `isMeantFor`. */
+export function passesFeedRules(viewer: Viewer, post: PostAccess, authorState: AccountState): boolean {
+  return passesMutesAndBlocks(viewer, post) && authorState !== 'inactive';
+}
+
+/** The complete rule for public and hashtag timelines. Followers-only posts are always unlisted. */
+export function isListedFor(viewer: Viewer, post: PostAccess, authorState: AccountState): boolean {
+  return !post.row.unlisted && passesFeedRules(viewer, post, authorState) && authorState !== 'limited';
+}
