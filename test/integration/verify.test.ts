@@ -288,7 +288,7 @@ describe('read models', () => {
     ['insert into network5.blocks select muter, muted, place from network5.mutes', { marks: 1, lists: 3 }],
     [`delete from network5.notifications where kind = 'LIKE'`, { rows: 1, notifications: 1 }],
     ['update network5.notifications set undone = true', { rows: 3, notifications: 3 }],
-    ['delete from network5.mentions', { rows: 1, notifications: 1, entriesForeign: 1, entriesInMemory: 2 }],
+    ['delete from network5.mentions', { rows: 1, notifications: 1, entriesForeign: 1 }],
   ];
   const copyOfMarked = postgres.copiesOf(async () => {
     const writer = createWriter();
