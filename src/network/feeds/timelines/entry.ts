@@ -11,10 +11,7 @@ import { isOpen, isPublic } from '../../content/posts/events.ts';
 import { postEdge, OnceEdge } from '../../model/edges.ts';
 import type { ResolvedPost } from '../../model/resolved-post.ts';
 
-// An entry of timelines, for pages from memory and for pushes alike: its row, who sees it, and its edges.
-// `home.ts` and `queries.ts` have the same rules in SQL, and a test holds the two against each other.
-
-/** The row of a new post, as the read model has it but for the counts. Not for history, which is only read from PostgreSQL. */
+/** The row that the read model will have for a new post, with zero counts. Not for imported history, which is only read from PostgreSQL. */
 export function rowOfNewPost(
   { postId, text, inReplyTo, details }: PostCreated,
   author: UserRow,
@@ -43,7 +40,7 @@ export function rowOfNewPost(
   };
 }
 
-/** What changes in the row of a user. */
+/** The fields of the user's row that the event changes. */
 export function changesOfProfile(event: Extract<DomainEvent, { type: 'ProfileChanged' }>): Partial<UserRow> {
   const { type: _, ...changed } = event;
   return changed;
@@ -53,19 +50,19 @@ export function withCounts(row: PostRow, { post, author }: CountsOfPost): PostRo
   return countedRow(row, post, { ...row.author, ...author });
 }
 
-/** Who reposted a post, and when, in milliseconds since the epoch. */
+/** `at` is in milliseconds since the epoch. */
 export interface Repost {
   readonly by: UserId;
   readonly at: number;
 }
 
-/** A post as it stands in timelines: by itself, or because somebody reposted it. What its text names and its edges are made once, for all who ask. */
+/** A post or repost in a timeline. Pages from memory and subscriptions share entries, so hashtags and edges are computed once for all viewers. */
 export class Entry implements ResolvedPost {
   readonly row: PostRow;
   readonly mentionedIds: readonly UserId[];
   readonly repost: Repost | null;
   readonly postId: PostId;
-  /** Who put it into timelines: the author, or who reposted it. */
+  /** The author, or the user who reposted it. */
   readonly ownerId: UserId;
   readonly position: Position;
   #hashtags: readonly Hashtag[] | undefined;
@@ -99,5 +96,5 @@ export class Entry implements ResolvedPost {
   }
 }
 
-/** What the log says of an entry. */
+/** The part of an entry that its event contains. */
 export type Posted = Pick<Entry, 'postId' | 'ownerId' | 'position' | 'repost'>;

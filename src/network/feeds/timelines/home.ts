@@ -8,14 +8,14 @@ import { showsNobodyUnwanted, showsNobodyHidden, isWithheld, isListedFor } from 
 import { entryRows } from '../../model/rows.ts';
 import { live } from '../../model/live-schema.ts';
 
-// THE RULES OF THE HOME TIMELINE. Whether an entry shows depends on the entry, and on whom the viewer follows, mutes and blocks; never on other
-// entries. `entry.ts` says the same for memory and pushes, and a test holds the two against each other.
-// Closed posts need no rule here: the viewer follows every owner, and nobody reposts them.
+// The home timeline in SQL. rules.ts selects the same entries for memory and subscriptions. Whether an entry appears depends on the
+// viewer's relationships, and never on other entries. Followers-only posts need no check: the viewer follows every owner, and they cannot
+// be reposted.
 //
-// Entries are merged when they are read: first the newest of each whom the viewer follows, from an index, then the newest of these, and only then
-// their rows. The cost depends on how many the viewer follows, and on nothing else.
+// Timelines are merged on read: the query takes each followee's newest entries from an index, picks the newest of those, and only then
+// reads their rows. Its cost depends only on the number of followees.
 
-/** A post that was older than this when it was reposted shows once more. A newer one was seen a moment ago. */
+/** A repost is left out if the same timeline showed the original less than this long before. */
 export const freshMs = 24 * 3_600_000;
 
 export const viewerAndFollowees = (viewer: string): string =>

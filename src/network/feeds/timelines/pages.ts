@@ -24,35 +24,35 @@ import type { IndexedPage } from './memory/pages.ts';
 import type { TimelineReads } from './reads.ts';
 
 /**
- * The index is mostly a few milliseconds behind the read model, and more on a busy gateway. Pages wait long for it: those from PostgreSQL cost several
- * times as much, which would keep the gateway busy and the index behind.
+ * How long a page waits for the index to catch up with the read model, which usually takes milliseconds. The limit is generous because
+ * pages from PostgreSQL cost several times as much, which would keep a busy gateway's index behind.
  */
 export const indexBehindMs = 1_000;
 
-/** While a projection is at work elsewhere its news may be on their way. So often PostgreSQL is asked all the same. */
+/** When the projection runs on another node, its announcements may be in transit. The checkpoint is then queried at this interval. */
 const askAgainMs = 20;
 
-/** Whether counts of posts and their authors are looked at; otherwise they may be old. An operation that gives its loaders gets them, and the facts. */
+/** Pass false if stale counts are acceptable. Passing a request's loaders asks for current counts, and also attaches the cache to them. */
 export type Counts = boolean | CacheConsumer;
 
 type EdgeOf = (entry: Entry) => Connection<PostRow>['edges'][number];
 
 interface FromMemory {
-  /** Undefined for a page that memory does not know. */
+  /** Returns undefined for a page that the index cannot serve. */
   readonly find: (index: TimelineIndex) => readonly (IndexedPage | undefined)[];
-  /** All viewers share it. */
+  /** Returns an edge that all viewers share. */
   readonly edgeOf: EdgeOf;
 }
 
-/** Timelines: from memory, or from the read model where memory does not know the answer. They are never older than what the read model has told. */
+/** Serves timeline pages from memory, and falls back to PostgreSQL. A page is never older than the read model's last announced position. */
 export class TimelinePages implements Hydration {
   readonly #ports: TimelinePorts;
   readonly #memory: IndexUpdater;
   readonly #counts: FreshCounts;
   readonly #checkpoint: SharedRead<Checkpoint | undefined>;
-  /** The index did not get there in time. Until it does, no page waits for it. */
+  /** A position that the index failed to reach in time. Pages do not wait again until it has. */
   #overdue: Position | undefined;
-  /** PostgreSQL had all rows of this index then. That holds as long as `told` stays the same map. */
+  /** The last check that PostgreSQL has everything in this index. It stays valid while `told` is the same map. */
   #checked: { readonly index: TimelineIndex; readonly told: unknown; readonly position: Position; readonly at: number } | undefined;
 
   constructor(ports: TimelinePorts, memory: IndexUpdater) {
@@ -62,7 +62,7 @@ export class TimelinePages implements Hydration {
     this.#checkpoint = new SharedRead(() => findCheckpoint(ports.database, live));
   }
 
-  /** `own`: with what the viewer wrote and reposted. */
+  /** `own` includes the viewer's own posts and reposts. */
   async home(viewer: UserId, own: boolean, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
     const { readModel, log } = this.#ports;
     const found = await this.#fromMemory(range, counts, {
@@ -72,7 +72,6 @@ export class TimelinePages implements Hydration {
     return found?.[0] ?? connectionOf(await readModel.homeTimeline(viewer, range, own), log.id, (row) => postEdge('home', row));
   }
 
-  /** `viewer`: null when nobody is signed in. */
   async public(viewer: UserId | null, range: PageRange, counts: Counts): Promise<Connection<PostRow>> {
     const { readModel, log } = this.#ports;
     const found = await this.#fromMemory(range, counts, {
@@ -82,7 +81,7 @@ export class TimelinePages implements Hydration {
     return found?.[0] ?? connectionOf(await readModel.publicTimeline(viewer, range), log.id, (row) => postEdge('public', row));
   }
 
-  /** What `users` wrote and reposted, in their order. */
+  /** One page for each user, in the same order. */
   async profiles(
     viewer: UserId | null,
     users: readonly UserId[],
@@ -100,7 +99,6 @@ export class TimelinePages implements Hydration {
     return pages.map((page, index) => connectionOf(page, log.id, (row) => postEdge(`user/${users[index]!}`, row)));
   }
 
-  /** For an operation that begins with one post or person. It waits for memory as a page does, and gets no facts where a page would not. */
   async attachCache(loaders: CacheConsumer): Promise<void> {
     if (this.#ports.caughtUp.told === undefined) return;
     const index = await this.#currentIndex();
@@ -110,7 +108,7 @@ export class TimelinePages implements Hydration {
     if (cache) loaders.useCache(cache, position!);
   }
 
-  /** What subscriptions begin with, as the read model gives it. */
+  /** Drop-in replacements for two catch-up queries, which try memory first. */
   readonly catchUps: Pick<TimelineReads, 'homeCatchUp' | 'homeChangesCatchUp'> = {
     homeCatchUp: async (...args) => (await this.#catchUp(...args)) ?? this.#ports.readModel.homeCatchUp(...args),
     homeChangesCatchUp: async (...args) => {
@@ -119,7 +117,7 @@ export class TimelinePages implements Hydration {
     },
   };
 
-  /** Undefined if memory does not know all of the pages. */
+  /** Undefined unless the index can serve all of the pages. */
   async #fromMemory(range: PageRange, counts: Counts, { find, edgeOf }: FromMemory): Promise<readonly Connection<PostRow>[] | undefined> {
     if (range.take === 'last' || range.count === 0) return undefined;
     const index = await this.#currentIndex();
@@ -133,7 +131,7 @@ export class TimelinePages implements Hydration {
     return toEdge && pages.map(({ entries, ...page }) => connectionOf({ rows: entries, position, ...page }, this.#ports.log.id, toEdge));
   }
 
-  /** The index, if it knows all that the read model knows. It changes with the log, so take what you need at once. */
+  /** The index, if it has caught up with the read model. It keeps changing, so read it before your next `await`. */
   async #currentIndex(): Promise<TimelineIndex | undefined> {
     const memory = this.#memory;
     const { index } = memory;
@@ -160,7 +158,7 @@ export class TimelinePages implements Hydration {
     return position && comparePositions(position, checked.position) > 0 ? position : checked.position;
   }
 
-  /** Undefined if a replay has swapped other rows in, or a crash of the database has taken rows back. */
+  /** Undefined if a replay has replaced the tables, or a database crash has lost rows. */
   async #queryPosition(index: TimelineIndex): Promise<Position | undefined> {
     const {
       caughtUp: { told },
@@ -176,7 +174,7 @@ export class TimelinePages implements Hydration {
     return this.#checked?.position;
   }
 
-  /** Undefined unless every change of them would be heard of. */
+  /** Undefined if the cache could miss an invalidation. */
   async #cacheOf(index: TimelineIndex): Promise<IndexedHydrationCache | undefined> {
     const { database, log, clock } = this.#ports;
     const memory = this.#memory;
@@ -186,7 +184,7 @@ export class TimelinePages implements Hydration {
     return cache;
   }
 
-  /** Edges with the counts of now. Undefined if one of the posts is gone by now. */
+  /** Edges with current counts. Undefined if any of the posts was deleted. */
   async #countedEdges(
     edgeOf: EdgeOf,
     pages: readonly IndexedPage[],

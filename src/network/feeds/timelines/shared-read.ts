@@ -1,4 +1,4 @@
-/** Answers many who ask at the same time with one read. It begins after all of them have asked, so that none gets an old answer. */
+/** Lets concurrent callers share one read. The read starts after all of them have called, so none receives a stale result. */
 export class SharedRead<Value> {
   readonly #read: () => Promise<Value>;
   #running: Promise<Value> | undefined;

@@ -4,8 +4,14 @@ import { TimelinePages } from './pages.ts';
 import { LiveFeed } from './subscriptions/live-feed.ts';
 import type { LiveFeedPorts } from './subscriptions/live-feed.ts';
 
-/** Pages and pushes of one gateway, behind one subscriber of the log. */
-export function startTimelines(ports: TimelinePorts & LiveFeedPorts) {
+export interface Timelines {
+  readonly timelinePages: TimelinePages;
+  readonly liveFeed: LiveFeed;
+  readonly close: () => Promise<void>;
+}
+
+/** Starts a gateway's timeline pages and live feed, which share one subscription to the log. */
+export function startTimelines(ports: TimelinePorts & LiveFeedPorts): Timelines {
   const subscriber = new LogSubscriber(ports);
   const timelinePages = new TimelinePages(ports, subscriber.memory);
   const liveFeed = new LiveFeed({ ...ports, readModel: { ...ports.readModel, ...timelinePages.catchUps } }, subscriber);

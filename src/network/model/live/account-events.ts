@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 
-/** Who is followed, blocked or muted, or is so no more. */
+/** The target of a follow, block or mute, or of its reversal. */
 export function otherUserOf(event: DomainEvent): UserId | undefined {
   if (event.type === 'UserFollowed' || event.type === 'UserUnfollowed') return event.followeeId;
   if (event.type === 'UserBlocked' || event.type === 'UserUnblocked') return event.blockedId;

@@ -1,19 +1,20 @@
 import type { Position } from '../../../events/position.ts';
 import type { Pushed } from '../../../gateway/live/live-stream.ts';
 
-/** What events have taken back: posts, reposts, likes, and how users stand to each other. */
+/** The changes in a batch of events that may affect queued items. */
 export interface Invalidations {
   /**
-   * Did that happen after `position`? A post is named by its id, a repost by the post and who reposted it, a like in the same way behind "like", a relation
-   * by the two users, an account by its user, and what an edit replaces by the post behind "text".
+   * Whether a change happened after `position`. The keys are `(postId)` for a deletion, `('text', postId)` for an edit, `(postId, userId)`
+   * for an undone repost, `('like', postId, userId)` for an undone like, `(userId, otherId)` for a relationship, and `(userId)` for an
+   * account's state.
    */
   since(position: Position, ...ids: readonly string[]): boolean;
 }
 
-/** What the live feed pushes. It has a property for each field of the Subscription type that may give it. */
+/** An item that the live feed delivers. It has a property for each field of the Subscription type that can return it. */
 export interface FeedItem extends Pushed {
-  /** The event that brings it. */
+  /** The position of the event that caused it. */
   readonly position: Position;
-  /** Something was taken back while it waited for a slow subscriber. */
+  /** Called while the item is queued for a slow subscriber. */
   invalidate?(taken: Invalidations): void;
 }

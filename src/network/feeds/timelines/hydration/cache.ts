@@ -27,6 +27,10 @@ import { canViewPost, isMeantFor, passesFeedRules } from '../../../visibility/po
 
 const noCounts: PostCounts = { replyCount: 0, repostCount: 0, likeCount: 0 };
 
+/**
+ * Each row is read from PostgreSQL once, and dropped when an event changes it. No row is specific to a pair of viewer and post, so even a page that a
+ * viewer has never seen usually needs no query. Visibility is checked per request, with the relationships in the timeline index.
+ */
 export class IndexedHydrationCache implements HydrationCache {
   readonly deletions: AccountDeletions;
   readonly #index: TimelineIndex;
@@ -44,7 +48,10 @@ export class IndexedHydrationCache implements HydrationCache {
     this.#marks = new RowCache((ids) => readNewestMarks(database, ids), this.deletions);
   }
 
-  /** An event that the read model has applied, and the index has not. False: it may have changed anything. */
+  /**
+   * Invalidates what the event changes. Call it after the read model has applied the event, and before the index does. Returns false for an
+   * unknown event, after which the whole cache must be discarded.
+   */
   take(event: DomainEvent, user: UserId, position: Position, time: number): boolean {
     // oxlint-disable-next-line typescript/switch-exhaustiveness-check -- a new event is safe without a case
     switch (event.type) {
@@ -54,7 +61,7 @@ export class IndexedHydrationCache implements HydrationCache {
         return true;
       case 'PostDeleted': {
         const entry = this.#index.entries.find(event.postId);
-        // The event does not say which post has an answer less.
+        // The event does not name the parent whose reply count changes.
         if (entry === undefined) this.#counts.forgetAll();
         else if (entry.row.inReplyTo) this.#counts.forget(entry.row.inReplyTo);
         this.#posts.forget(event.postId);
@@ -101,11 +108,11 @@ export class IndexedHydrationCache implements HydrationCache {
     }
   }
 
-  /** The next pages will show it. If they have shown its author before, they need no statement for that. */
+  /** Pages will soon show the new post. If its author is cached, they need no query for it. */
   #takePost(post: PostCreated, user: UserId, position: Position, time: number): void {
     const { postId, text, details } = post;
     const [author, place] = [this.#users.peek(user), placeOf(position)];
-    // An import may bring a post after its answers.
+    // An import may add a post after its replies.
     if (!author || author.upTo >= place || post.history || !isJustWritten(postId, time)) {
       this.#counts.forget(postId);
       this.#posts.forget(postId);
@@ -113,18 +120,17 @@ export class IndexedHydrationCache implements HydrationCache {
     }
     this.#users.replace(user, { ...author, row: { ...author.row, postCount: author.row.postCount + 1 }, upTo: place });
     this.#counts.prime(postId, noCounts);
-    // Only the read model knows who is mentioned, and whether a quote holds.
+    // Only the read model can resolve mentions and quotes.
     if (details?.quote || entitiesOf(text).handles.length > 0) return this.#posts.forget(postId);
     const row = rowOfNewPost(post, author.row, position, time);
     this.#posts.prime(postId, { row, mentionedIds: noMentions, isHiddenAnswer: false, quotedAuthorId: null });
   }
 
-  /** The posts of entries as they are now. Undefined if one of them is gone. */
+  /** The entries' posts with current counts. Undefined if any of them was deleted. */
   rowsOf(entries: readonly { readonly row: PostRow }[]): MaybePromise<readonly PostRow[] | undefined> {
     return when(all(entries.map(({ row }) => this.counted(row))), (rows) => (rows.every((row) => row !== null) ? rows : undefined));
   }
 
-  /** With the counts and the author of now. Null if it is gone. */
   counted(row: PostRow): MaybePromise<PostRow | null> {
     const counts = this.#counts.get(row.id);
     const author = this.#users.get(row.author.id);
@@ -132,7 +138,6 @@ export class IndexedHydrationCache implements HydrationCache {
     return rowOf(row, counts, author);
   }
 
-  /** Whoever may see it. */
   known(id: PostId): MaybePromise<KnownPost | null> {
     return this.#posts.get(id);
   }
@@ -167,7 +172,7 @@ export class IndexedHydrationCache implements HydrationCache {
     return this.#index.relations.isInactive(id) ? null : when(this.#users.get(id), (cached) => cached?.row ?? null);
   }
 
-  /** Undefined: the post is older than the marks that are known. */
+  /** Undefined if the post is older than the viewer's cached reactions. */
   mark(viewer: UserId, { id, position }: PostRow, name: keyof Marks): MaybePromise<boolean | undefined> {
     return when(this.#marks.get(viewer), (marks) => {
       const { posts, since } = marks![name];
@@ -175,7 +180,6 @@ export class IndexedHydrationCache implements HydrationCache {
     });
   }
 
-  /** Undefined: only PostgreSQL knows. */
   relation(viewer: UserId | null, other: UserId, name: keyof Relation): MaybePromise<boolean | undefined> {
     if (name === 'locked') return when(this.#users.get(other), (cached) => cached?.locked);
     if (viewer === null) return false;
@@ -205,7 +209,7 @@ export class IndexedHydrationCache implements HydrationCache {
   }
 }
 
-/** Only frequent ones need to stand here. Who blocks and mutes whom is no fact: the index knows it. */
+/** Only frequent events need to be listed. Blocks and mutes are read from the index, so they are not cached here. */
 const leavesCacheValid: ReadonlySet<EventType> = new Set([
   ...(['FilterSaved', 'FilterDeleted', 'FilterKeywordSaved', 'FilterKeywordRemoved'] as const),
   ...(['CommandNoted', 'UserUnblocked', 'UserMuted', 'UserUnmuted', 'MuteTimed', 'WordMuted', 'WordUnmuted'] as const),

@@ -2,29 +2,29 @@ import DataLoader from 'dataloader';
 import type { Clock } from '../../../../platform/clock.ts';
 import { sharedByRequests } from '../../../model/shared-statement.ts';
 
-/** For `shortMs` each request looks whether the rows are gone, and later only so often. */
+/** Every request checks during the first `shortMs` of a deletion. After that, checks are throttled. */
 const polling = { shortMs: 1_000, lookEveryMs: 200, roundMs: 30_000 };
 
-/** More than a quiet gateway is asked for, and a few per cent of the work of a busy one. */
+/** More than a quiet gateway needs, and a few percent of a busy gateway's work. */
 export const renewalsPerSecond = 1_000;
 
 /**
- * The rows of a deleted account go without events, and for somebody famous that takes minutes. So a new round begins with the deletion, now and then,
- * and when the rows are gone. Facts of earlier rounds are read again, but only so many in a second: all at once would overload a busy gateway.
- * No fact shows the account itself meanwhile, since the index knows that it is away.
+ * Expires cached rows during an account deletion, which changes counts without events and can take minutes. A new round starts when the
+ * deletion begins, periodically while it runs, and when it ends. Rows from earlier rounds are reloaded at a limited rate, to avoid
+ * overloading a busy gateway. The account itself is hidden immediately, because the index marks it as inactive.
  */
 export class AccountDeletions {
   round = 0;
   readonly #clock: Pick<Clock, 'monotonicMs'>;
   readonly #isInProgress: DataLoader<true, boolean>;
-  /** Undefined while nobody leaves. */
+  /** Undefined while no deletion is running. */
   #times: { readonly begun: number; round: number; look: number } | undefined;
   #renewals = { left: 0, since: -Infinity };
 
   constructor(isInProgress: () => Promise<boolean>, clock: Pick<Clock, 'monotonicMs'>) {
     this.#clock = clock;
     this.#isInProgress = new DataLoader((askers) => isInProgress().then((is) => askers.map(() => is)), sharedByRequests);
-    // Somebody may be leaving already.
+    // A deletion may already be running.
     this.begin();
   }
 
@@ -34,7 +34,7 @@ export class AccountDeletions {
     this.round += 1;
   }
 
-  /** Before a request uses facts. @throws {DatabaseUnavailable} */
+  /** Call this before a request uses the cache. @throws {DatabaseUnavailable} */
   async look(): Promise<void> {
     const times = this.#times;
     if (times === undefined) return;
@@ -48,7 +48,7 @@ export class AccountDeletions {
     if (!goesOn) this.#times = undefined;
   }
 
-  /** May one more fact of an earlier round be read again? */
+  /** Whether the rate limit allows reloading one more row from an earlier round. */
   mayRenew(): boolean {
     const now = this.#clock.monotonicMs();
     if (now - this.#renewals.since >= 1_000) this.#renewals = { left: renewalsPerSecond, since: now };

@@ -5,10 +5,10 @@ import type { Entry } from '../entry.ts';
 import { SharedRead } from '../shared-read.ts';
 import type { TimelineReads } from '../reads.ts';
 
-/** The counts of posts where there are no facts: read in one statement for all pages that ask at the same time. */
+/** Reads the counts of posts when the cache is unavailable. Concurrent pages share one statement. */
 export class FreshCounts {
   readonly #read: SharedRead<ReadonlyMap<PostId, CountsOfPost>>;
-  /** Whose counts the next statement reads. */
+  /** The posts that the next statement will read. */
   #wanted = new Set<PostId>();
 
   constructor({ countsOfPosts }: Pick<TimelineReads, 'countsOfPosts'>) {
@@ -19,7 +19,7 @@ export class FreshCounts {
     });
   }
 
-  /** The posts of entries as they are now. Undefined if one of them is gone. */
+  /** The entries' posts with current counts. Undefined if any of them was deleted. */
   async rowsOf(entries: readonly Entry[]): Promise<readonly PostRow[] | undefined> {
     if (entries.length === 0) return [];
     for (const { postId } of entries) this.#wanted.add(postId);

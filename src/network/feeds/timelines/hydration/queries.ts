@@ -41,9 +41,8 @@ export async function readPosts(session: Session, logId: LogId, ids: readonly Po
 export interface CachedUser {
   readonly row: UserRow;
   readonly locked: boolean;
-  /** Somebody waits to follow. */
   readonly hasFollowRequests: boolean;
-  /** It holds all events up to this place. */
+  /** The row reflects all events up to this place in the log. */
   readonly upTo: number;
 }
 
@@ -64,10 +63,10 @@ export async function readUsers(session: Session, ids: readonly UserId[]): Promi
   );
 }
 
-/** Of each kind, for one viewer. */
+/** How many reactions of each kind are cached per viewer. */
 export const newestMarksMax = 50;
 
-/** `posts`: their ids in one text. A mark is younger than its post, so none is missing of the posts from the place `since` on. */
+/** `posts` contains the ids in one string. A reaction is newer than its post, so the list is complete for posts from the place `since` onwards. */
 export type NewestMarks = Readonly<Record<keyof Marks, { readonly posts: string; readonly since: number }>>;
 
 const newest = (table: string) => `(
@@ -85,7 +84,7 @@ export async function readNewestMarks(session: Session, ids: readonly UserId[]):
   return new Map(found.map(({ id, ...marks }) => [id, marks]));
 }
 
-/** The rows of a deleted account go in steps, and no event tells of those. */
+/** A deleted account's rows are removed in batches, without events. */
 export async function isDeletionInProgress(session: Session): Promise<boolean> {
   return (
     (await session.query({ name: 'anybody-leaving', text: `select from ${live}.absences where state = 'leaving' limit 1` })).length > 0

@@ -4,18 +4,13 @@ import { sharedByRequests } from '../../../model/shared-statement.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import { AccountDeletions } from './deletions.ts';
 
-// What a page shows around its entries: counts, marks, people, and the posts that are answered or quoted. Each fact is read from PostgreSQL once, and
-// forgotten when the follower of the log brings an event that changes it. Only a new post brings its own. None is about a viewer and a post together,
-// so a page that somebody sees for the first time needs no statement either.
-// Who may see what is decided for each request; a test holds these rules against those in SQL.
-
-/** Room for each of the four kinds. What was not asked for longest goes first. */
+/** The size limit for each of the hydration cache's four kinds of rows. */
 const kindBytesMax = 12 * 1024 ** 2;
 
-/** What a fact takes besides twice the length of its JSON. */
+/** A row's estimated size is this plus twice the length of its JSON. */
 const bytesPerRow = 200;
 
-/** One kind of facts. What all requests miss in one turn is read together. Null: there is no such row. */
+/** A read-through LRU cache. All misses in one turn of the event loop share a query. A missing row is cached as null. */
 export class RowCache<Id extends string, Row extends object> {
   readonly #known: LRUCache<Id, { readonly row: Row | null; readonly round: number }>;
   readonly #reading = new Map<Id, Promise<Row | null>>();
@@ -40,18 +35,18 @@ export class RowCache<Id extends string, Row extends object> {
     return this.#read(id);
   }
 
-  /** Reads nothing. */
+  /** Never queries the database. */
   peek(id: Id): Row | null | undefined {
     return this.#known.peek(id)?.row;
   }
 
-  /** Only a fact that is known. It stays in its round. */
+  /** Updates a row only if it is cached, and keeps its round. */
   replace(id: Id, row: Row): void {
     const known = this.#known.peek(id);
     if (known) this.#known.set(id, { row, round: known.round });
   }
 
-  /** Keeps the first value of a new row. If the row was read already, that may be newer, so both are dropped. */
+  /** Caches the initial value of a new row. If the row has already been read, that value may be newer, so both are dropped. */
   prime(id: Id, row: Row): void {
     if (this.#known.has(id) || this.#reading.has(id)) this.forget(id);
     else this.#known.set(id, { row, round: this.#rounds.round });
@@ -65,7 +60,7 @@ export class RowCache<Id extends string, Row extends object> {
   }
 
   forgetAll(): void {
-    // It takes its time also where it is empty, and deletions come in thousands.
+    // Clearing is slow even when the cache is empty, and deletions arrive in thousands.
     if (this.#known.size > 0) this.#known.clear();
     this.#reading.clear();
   }
@@ -74,7 +69,7 @@ export class RowCache<Id extends string, Row extends object> {
     const { round } = this.#rounds;
     const reading = this.#loader.load(id);
     this.#reading.set(id, reading);
-    // What was forgotten while it was read may be old already.
+    // A row that was invalidated during its query may be stale, so it is not cached.
     const end = () => this.#reading.get(id) === reading && this.#reading.delete(id);
     reading.then((row) => end() && this.#known.set(id, { row, round }), end);
     return reading;

@@ -1,8 +1,8 @@
 import type { RecordedCommit } from '../../../../events/event-log.ts';
 import { userOfStream } from '../../../../events/ids.ts';
-import type { LogId, UserId } from '../../../../events/ids.ts';
+import type { LogId } from '../../../../events/ids.ts';
 import type { Position } from '../../../../events/position.ts';
-import type { DomainEvent, EventType } from '../../../../events/event-types.ts';
+import type { EventType } from '../../../../events/event-types.ts';
 import { changesMutedWords } from '../../../graph/filters/events.ts';
 import { changesTags } from '../../../graph/followed-tags/events.ts';
 import { changesPost } from '../../../content/edits/events.ts';
@@ -11,20 +11,18 @@ import type { Posted } from '../entry.ts';
 import type { UserFollowed } from '../../../graph/follows/events.ts';
 import { changesListTimeline } from '../../lists/events.ts';
 import { changesFollowers } from '../../../graph/follow-requests/in-force.ts';
+import type { FeedEvent } from '../../../model/live/watchers.ts';
 
-/** An event that matters here, and who did it. */
-export interface EnrichedEvent {
-  readonly event: DomainEvent;
-  readonly user: UserId;
-  readonly position: Position;
+/** An event that affects timelines, subscriptions or sessions, with what has been looked up for it. */
+export interface EnrichedEvent extends FeedEvent {
   readonly time: number;
-  /** Of a new post or repost. */
+  /** Set for a new post or repost. */
   readonly posted: Posted | undefined;
-  /** What the index has made of that, unless the author is away or limited. */
+  /** The entry that the index built for it, if the author is neither inactive nor limited. */
   entry: Entry | undefined;
-  /** The post that it deletes, if the index had it. Nothing else knows its hashtags any more. */
+  /** The deleted post, if the index had it. This is the only remaining source of its hashtags. */
   deleted?: Entry | undefined;
-  /** A follow that has to wait. It tells who is asked, and `event` is one that changes nothing. */
+  /** A follow that needs approval. It causes a notification, and `event` is replaced by one that changes nothing. */
   readonly request?: UserFollowed;
 }
 
@@ -32,7 +30,7 @@ export interface Batch {
   readonly commits: readonly RecordedCommit[];
   readonly events: readonly EnrichedEvent[];
   readonly end: Position;
-  /** When it came from the log, and when it could be read. */
+  /** When the batch arrived from the log, and when the read model had applied it. */
   readonly committedAt: number;
   readonly projectedAt: number;
 }

@@ -16,25 +16,25 @@ import type { ResolvedPost } from '../../../model/resolved-post.ts';
 import { entitiesOf } from '../../../../text/entities.ts';
 import type { Posted } from '../entry.ts';
 
-/** Events that are kept while the index loads. With more, it loads again. */
+/** The most events that are buffered while the index loads. If more arrive, loading restarts. */
 const missedEventsMax = 500_000;
 
-/** Of those, so many are taken in before requests have a turn. */
+/** How many buffered events are applied before yielding to requests. */
 const missedEventsPerTurn = 2_000;
 
-/** Keeps the index up to date. It begins with what the tables hold, and then takes what the subscriber has passed in the meantime. */
+/** Keeps the index up to date. It loads a snapshot of the tables, applies the events that arrived meanwhile, and then applies each new batch. */
 export class IndexUpdater {
   /** Undefined while it is being loaded. */
   index: TimelineIndex | undefined;
-  /** The first page that wants them puts them here. */
+  /** Created by the first request that needs it. */
   cache: IndexedHydrationCache | undefined;
-  /** The log has more, and the read model may have applied it a moment ago. */
+  /** A batch is waiting for the read model, which may have applied it a moment ago. */
   isWaiting = false;
   readonly #ports: TimelinePorts;
   readonly #reader: RetryingReader;
   readonly #logPosition: () => Position;
   readonly #waiters = new Set<{ readonly position: Position; readonly settle: (reached: boolean) => void }>();
-  /** Undefined unless it is being loaded. */
+  /** Events that arrived while the index loads. Undefined at other times. */
   #missed: EnrichedEvent[] | undefined;
   #onDropped: (() => void) | undefined;
   #isPaused = false;
@@ -53,7 +53,7 @@ export class IndexUpdater {
     }
   }
 
-  /** Does nothing if another index has taken the place of `outdated` already. */
+  /** Does nothing if `outdated` has already been replaced. */
   reload(outdated: TimelineIndex | undefined): void {
     if (this.index !== outdated) return;
     this.index = undefined;
@@ -62,7 +62,7 @@ export class IndexUpdater {
     this.#onDropped?.();
   }
 
-  /** No batch comes before `work` has ended. Nobody waits for one meanwhile. */
+  /** No batch will arrive until `work` finishes, so pages do not wait for one. */
   async pauseUntil(work: Promise<void>): Promise<void> {
     this.#isPaused = true;
     this.#releaseWaiters();
@@ -74,7 +74,7 @@ export class IndexUpdater {
     for (const waiter of this.#waiters) waiter.settle(false);
   }
 
-  /** False after `timeoutMs`, or as soon as waiting is of no use. */
+  /** Resolves to false after `timeoutMs`, or as soon as the index is paused or discarded. */
   waitFor(position: Position, timeoutMs: number): Promise<boolean> {
     if (this.#isPaused) return Promise.resolve(false);
     return new Promise((resolve) => {
@@ -95,7 +95,7 @@ export class IndexUpdater {
     }
   }
 
-  /** Never rejects: pushes go on without an index. */
+  /** Never rejects, because subscriptions work without an index. */
   async take(events: readonly EnrichedEvent[], end: Position): Promise<void> {
     const { index } = this;
     if (index === undefined) {
@@ -127,7 +127,7 @@ export class IndexUpdater {
     while (missed.length > 0 && !reader.isClosed) {
       await nextTurn();
       const events = missed.splice(0, missedEventsPerTurn);
-      // The follows that an unlocking begins share its position.
+      // Unlocking an account starts several follows at one position. They must be applied together.
       while (missed[0]?.position === events.at(-1)!.position) events.push(missed.shift()!);
       await this.#apply(index, events, events.at(-1)!.position);
     }

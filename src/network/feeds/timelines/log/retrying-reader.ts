@@ -7,7 +7,7 @@ import { checkNotBehind } from '../reads.ts';
 import type { TimelinePorts } from './ports.ts';
 import type { ResolvedPost } from '../../../model/resolved-post.ts';
 
-/** Pauses after a failure of the log or the database: the first, and the longest. */
+/** The bounds of the exponential backoff. */
 const firstPauseMs = 50;
 const longestPauseMs = 2_000;
 
@@ -30,19 +30,19 @@ export class RetryingReader {
     while (!this.isClosed && !(await this.#ports.caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs, true)));
   }
 
-  /** So that a stop does not wait for long work. */
+  /** A session that fails once the gateway closes, so that shutdown does not wait for a long load. */
   whileOpen(session: Session): Session {
     return { query: (statement) => (this.isClosed ? Promise.reject(new Error('the follower has closed')) : session.query(statement)) };
   }
 
-  /** Rows that no event gives. What is gone by now is left out. */
+  /** Reads the posts of entries. Deleted posts and undone reposts are omitted. */
   async readRows(wanted: readonly Posted[], query: 'postsAsOf' | 'postsOfAllAsOf'): Promise<ReadonlyMap<Posted, ResolvedPost>> {
     const { readModel } = this.#ports;
     const rows = new Map<Posted, ResolvedPost>();
     if (wanted.length === 0) return rows;
     await this.retry('read the posts of a batch', async () => {
       const reposts = wanted.filter(({ repost }) => repost !== null);
-      // Both at once, since pages wait meanwhile.
+      // In parallel, because pages are waiting.
       const [standing, found] = await Promise.all([
         reposts.length > 0 ? readModel.repostsAsOf(reposts.map(({ position }) => position)) : undefined,
         readModel[query](wanted.map(({ postId }) => postId)),
@@ -53,13 +53,13 @@ export class RetryingReader {
         const [post, { position, repost }] = [found.posts[at], posted];
         if (post) rows.set(posted, repost ? { ...post, row: asEntry(post.row, position, repost.by) } : post);
       }
-      // Who reposts a post again puts nothing into timelines.
+      // A repeated repost adds no entry.
       for (const [at, posted] of reposts.entries()) if (!standing?.inForce[at]) rows.delete(posted);
     });
     return rows;
   }
 
-  /** Does `work` again and again until it succeeds or the follower closes. Never rejects. */
+  /** Retries `work` until it succeeds or the gateway closes. Never rejects. */
   async retry(what: string, work: () => Promise<void>): Promise<void> {
     const { clock, logger } = this.#ports;
     const signal = this.#closing;
@@ -72,7 +72,7 @@ export class RetryingReader {
         if (signal.aborted) return;
         logger.warn({ err: error, waitMs: pauseMs }, `the live feed could not ${what}; it tries again`);
       }
-      // Work that went well for a while begins with the short pause again.
+      // Reset the backoff if the work ran for a while before it failed.
       if (clock.monotonicMs() - began > longestPauseMs) pauseMs = firstPauseMs;
       await clock.sleep(pauseMs, signal);
       pauseMs = Math.min(pauseMs * 2, longestPauseMs);

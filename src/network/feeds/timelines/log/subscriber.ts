@@ -12,6 +12,15 @@ import type { TimelinePorts } from './ports.ts';
 import { IndexUpdater } from './index-updater.ts';
 import { RetryingReader } from './retrying-reader.ts';
 
+// Each gateway subscribes to the log once, starting at its end. For each batch, the subscriber:
+//
+// 1. Waits until the read model has applied it, so that queries can find whatever is shown, and reads which follows took effect.
+// 2. Revalidates the sessions that it may have ended.
+// 3. Invalidates the hydration cache, and updates the timeline index.
+// 4. Passes it to the live feed. Later batches queue up during a long fan-out, so pages do not wait for it.
+//
+// A failed step is retried from the same position, so no event is lost or repeated.
+
 interface Feed {
   begin(position: Position): void;
   /** One call at a time. */
@@ -19,7 +28,7 @@ interface Feed {
   fail(damage: LogCorrupt): void;
 }
 
-/** With so many commits waiting for the live feed, the log is read no further. */
+/** Backpressure: reading the log pauses when this many commits are waiting for the live feed. */
 const unpushedCommitsMax = 1_000;
 
 export class LogSubscriber {
@@ -53,7 +62,7 @@ export class LogSubscriber {
     });
     this.#running = started.then(() =>
       Promise.all([
-        // Sessions may have been looked up before the read model knew that something from before the start had ended them.
+        // Sessions may have been cached before the read model applied an earlier event that ended them.
         this.reader.waitForReadModel(this.#position).then(() => sessions?.checkAgain()),
         this.memory.keepLoaded(),
         this.reader
@@ -72,7 +81,7 @@ export class LogSubscriber {
     await this.#pushing;
   }
 
-  /** Returns when it closes, or when the log is damaged: to try again would not mend it. */
+  /** Returns on close, or when the log is corrupt, which a retry cannot fix. */
   async #follow(feed: Feed): Promise<void> {
     const { log, throughput, logger } = this.#ports;
     try {
@@ -82,7 +91,7 @@ export class LogSubscriber {
         if (this.reader.isClosed) return;
       }
     } catch (error) {
-      // One that has lost its end may get it back.
+      // A log that has lost its latest commits may recover them, so that is retried.
       if (!(error instanceof LogCorrupt) || error instanceof LogEndLost) throw error;
       await this.#pushing;
       logger.error({ err: error }, 'the log is damaged: the live feed has stopped');

@@ -27,7 +27,7 @@ export function homePage(index: TimelineIndex, viewer: UserId, own: boolean, ran
 }
 
 function withPublicPosts(page: IndexedPage, index: TimelineIndex, shows: Shows, range: IndexedRange): IndexedPage | undefined {
-  // What is older than a full page cannot come into it.
+  // A full page cannot gain entries that are older than its last one.
   const before = page.hasNextPage ? page.entries.at(-1)?.position : undefined;
   const added = mergePage(index.publicEntries, Int32Array.of(everybody), shows, { ...range, ...(before && { before }) });
   if (added === undefined) return undefined;
@@ -93,7 +93,7 @@ export interface IndexedPage {
 
 type IndexedRange = Omit<PageRange, 'take'>;
 
-/** What some owners have, as one timeline. Undefined if dropped entries would be part of it, or if it lies too far back. */
+/** Merges the owners' entries. Undefined if the page would need evicted entries, or lies too far back. */
 function mergePage(lists: EntryLists, owners: Int32Array, shows: Shows, { count, after, before }: IndexedRange): IndexedPage | undefined {
   const below = after === undefined ? Infinity : placeOf(after);
   const end = before === undefined ? -1 : placeOf(before);

@@ -13,26 +13,24 @@ import { noMentions } from '../../../model/resolved-post.ts';
 import type { ResolvedPost } from '../../../model/resolved-post.ts';
 import { asEntry } from '../../../model/rows.ts';
 
-// What a gateway keeps in memory: the newest entries of all (`EntryLists`), and how users stand to each other (`Relations`).
-
-/** The one owner of all public posts. */
+/** The owner under which all public posts are listed. */
 export const everybody = 0;
 
-/** What all timelines are made of, as it was after one event of the log. */
+/** The recent entries and all relationships, as of one position in the log. Each gateway keeps one in memory. */
 export class TimelineIndex {
   readonly relations = new Relations();
   readonly #store = new EntryStore((user) => this.relations.numberOf(user));
   readonly #authors = this.#store.authors;
   readonly entries = new EntryLists(this.#store, (owner) => this.relations.isInactiveByNumber(owner));
-  /** The newest of all, without reposts. They are few, so their room is not counted. */
+  /** The newest public posts. There are few, so they do not count towards the memory limit. */
   readonly publicEntries = new EntryLists(this.#store);
   /** History is not kept in memory, so PostgreSQL serves the ends of these users' profiles. */
   readonly authorsWithHistory = new Set<UserId>();
-  /** Of the tables that it was loaded from. It changes when other rows take their place. */
+  /** The generation of the tables that it was loaded from. A replay starts a new one. */
   readonly generation: string | undefined;
-  /** Everything up to there is in it; null before the first event. */
+  /** The last event applied, or null before the first. */
   position: Position | null;
-  /** Where something else than a new post or repost came last. */
+  /** The place of the last change other than a new post or repost. */
   #changedAt: number;
 
   constructor(position: Position | null, generation: string | undefined) {
@@ -92,7 +90,7 @@ export class TimelineIndex {
     } else this.relations.apply(event, user);
   }
 
-  /** Undefined while no post of that user is here. The counts are old. */
+  /** Undefined if the index has no post by this user. The counts are stale. */
   author(user: UserId): UserRow | undefined {
     return this.#authors.get(this.relations.numberOf(user));
   }
@@ -103,12 +101,12 @@ export class TimelineIndex {
     return known === undefined || known === row.author ? row : { ...row, author: known };
   }
 
-  /** The bytes that it may take, where entries have a bound of their own. */
+  /** The effective memory limit, given a separate limit for entries. */
   roomWithin(bytesMax: number, postsBytesMax = Infinity): number {
     return Math.min(bytesMax, this.relations.bytes + postsBytesMax);
   }
 
-  /** Drops the oldest entries. Relations have to stay. */
+  /** Evicts the oldest entries. Relationships are never evicted. */
   shrinkTo(bytesMax: number): void {
     while (this.entries.count > 0 && this.bytes > bytesMax) this.entries.dropOldest();
     this.#authors.sweep();

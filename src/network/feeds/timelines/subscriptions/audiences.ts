@@ -35,8 +35,8 @@ interface OpenView extends AudienceView {
 }
 
 /**
- * Finds the subscriptions that may show what a user puts into timelines. It keeps how their viewers stand to others, as of the event that is pushed. The index
- * cannot say that: it may be off or ahead, and it does not know who follows a user.
+ * Routes items to subscriptions. It tracks each viewer's relationships as of the event being delivered. The index cannot provide those: it
+ * may be disabled or ahead, and it cannot list a user's followers.
  */
 export class Audiences {
   readonly #byTimeline = new Map<string, OpenAudience>();
@@ -45,14 +45,14 @@ export class Audiences {
   readonly #public = new Set<OpenAudience>();
   readonly #byTag = new SetsByKey<string, OpenAudience>();
 
-  /** Without public timelines the set is live: it changes when subscriptions or follows do. */
+  /** The audiences that may show a post. The result can be a live set, which changes with subscriptions and follows. */
   of({ ownerId, repost }: Pick<PostItem, 'ownerId' | 'repost'>, tags: readonly string[] = []): ReadonlySet<Audience> {
     const own = this.#byOwner.get(ownerId);
     const tagged = tags.flatMap((tag) => [...this.#byTag.get(tag)]);
     return repost === null && this.#public.size + tagged.length > 0 ? new Set([...own, ...this.#public, ...tagged]) : own;
   }
 
-  /** What an event pushes, and to whom. Relations between users change here. */
+  /** Applies the event to the viewers' relationships, and yields each item with each audience that receives it. */
   *deliveriesOf({ event, user, position, items, deleted }: DeliveryEvent, namespace: string): Generator<readonly [FeedItem, Audience]> {
     const viewers = this.relate(event, user);
     for (const viewerId of viewers) for (const audience of this.#byViewer.get(viewerId)) dropHidden(audience, position);
@@ -68,12 +68,12 @@ export class Audiences {
         for (const audience of tagged.length > 0 ? new Set([...own, ...tagged]) : own)
           if (audience.timeline.kind === 'changes' && !audience.view.muted.has(ownerId)) yield [item, audience];
       } else if (event.type === 'PostEdited') {
-        // A post goes from a home, or comes, with the mention of somebody who is hidden there.
+        // Adding or removing a mention of a muted or blocked user can hide or reveal the post. An unnecessary reset is harmless.
         const named = changedHandles(event).map((handle) => userIdOf(handle as Handle, namespace));
         for (const audience of this.#byOwner.get(user))
           if (audience.timeline.kind === 'changes' && named.some((id) => isMutedOrBlocked(audience.view, id))) yield [item, audience];
       } else if (changesAccount(event)) {
-        // Reposts bring people to those who do not follow them. Accounts go so rarely that everybody may look again.
+        // Reposts can put any account into any timeline. These events are rare, so all timelines are reset.
         for (const audience of [...this.#byTimeline.values()]) if (audience.timeline.kind === 'changes') yield [item, audience];
       } else {
         for (const viewerId of viewers) for (const audience of this.#watching('changes', viewerId)) yield [item, audience];
@@ -81,7 +81,7 @@ export class Audiences {
     }
   }
 
-  /** May somebody here need the fields of the item? */
+  /** Whether any subscriber may need the item, so that it is worth loading. */
   want(item: FeedItem): boolean {
     if (item instanceof NotificationItem) return this.#watching('notifications', item.recipient).length > 0;
     if (item instanceof PostItem && item.tags.some((tag) => this.#byTag.get(tag).size > 0)) return true;
@@ -89,8 +89,8 @@ export class Audiences {
   }
 
   /**
-   * Adds a stream, which has everything up to `from`. `view` counts for the first stream of a timeline; later ones share what is there. It may be
-   * newer than what the feed has delivered: the relations that it holds already then come again, and change nothing.
+   * Adds a stream that has everything up to `from`. Only the first stream of a timeline supplies the view. The view may be ahead of the
+   * feed, which is safe because applying a relationship again changes nothing.
    */
   join(timeline: Timeline, stream: FeedStream, from: Position, view: AudienceView): void {
     const key = keyOf(timeline);
@@ -131,7 +131,7 @@ export class Audiences {
     return this.#byTimeline.get(keyOf(timeline));
   }
 
-  /** Returns whose timelines the event of `from` has changed. */
+  /** Applies an event of the user `from`, and returns the viewers whose timelines it changed. */
   relate(event: DomainEvent, from: UserId): UserId[] {
     if (changesPreferences(event) || 'listId' in event) {
       for (const audience of this.#byViewer.get(from)) this.#applyPreference(audience, event);
@@ -210,7 +210,7 @@ export class Audiences {
   }
 }
 
-/** What waits for a slow subscriber goes where it does not show any more. */
+/** Removes queued items that a slow subscriber may no longer see. */
 function dropHidden(audience: Audience, changedAt: Position): void {
   for (const [stream, from] of audience.streams) {
     if (comparePositions(changedAt, from) > 0) stream.drop((item) => !stillShows(audience, item));

@@ -33,16 +33,15 @@ import type { ResolvedPost } from '../../../model/resolved-post.ts';
 //
 // Nothing here reads the log, so a thousand clients that resume at once cost it nothing.
 
-/** Hand-overs that read the database at the same time. Clients that resume must leave connections to other requests. */
+/** The limit on concurrent catch-ups, so that resuming clients leave database connections for other requests. */
 export const catchUpsMax = 8;
 
-/** How many events are kept for hand-overs that run. A hand-over that needs more begins again. */
+/** How many events are recorded during a catch-up. If more arrive, it restarts. */
 export const catchUpEventsMax = 50_000;
 
-/** Entries of the newest state that resuming clients share. Without it a thousand of them would cost a thousand executions for each entry. */
+/** How many entries resuming clients share. Without sharing, a thousand clients would cost a thousand executions per entry. */
 const sharedEntriesMax = 10_000;
 
-/** What a hand-over needs of the live feed. */
 export interface CatchUpServices {
   readonly log: Pick<EventLog, 'id' | 'namespace' | 'tail'>;
   readonly readModel: TimelineReads;
@@ -63,12 +62,12 @@ export class CatchUps {
     this.#services = services;
   }
 
-  /** `since`: undefined means from now, which is the end of the log at this moment. Returns when the stream is part of the feed, or has ended. */
+  /** Without `since`, the stream starts at the current end of the log. Resolves when the stream has joined the feed, or has ended. */
   async run(timeline: Timeline, stream: LiveStream<FeedItem>, since: Position | undefined): Promise<void> {
     const { log } = this.#services;
     const start = since ?? (await log.tail())?.position ?? startOfLog(log.id);
     while (!(await this.#hasReached(start))) {
-      // A client that names a position may be wrong and is told so. "Now" is never wrong, however far the read model is behind.
+      // A client's position may be invalid, so it times out. The end of the log is always valid, however far the read model lags.
       if (since !== undefined) stream.fail(apiError('NOT_CAUGHT_UP'));
       if (stream.ended) return;
     }
@@ -77,7 +76,7 @@ export class CatchUps {
     });
   }
 
-  /** False: begin again. */
+  /** Returns false if the catch-up must restart. */
   async #try(timeline: Timeline, stream: LiveStream<FeedItem>, start: Position): Promise<boolean> {
     const { readModel, recordings, position } = this.#services;
     const from = position();
@@ -87,7 +86,7 @@ export class CatchUps {
       const snapshot = await readSnapshot(readModel, (post, readAt) => this.#postOf(post, readAt), timeline, start);
       const readAt = snapshot.position ?? { ...start, commit: 0, index: 0 };
       if (isAfter(from, readAt) || isAfter(start, readAt)) {
-        // The read model had been there. While a replay swaps it, it can be a moment behind.
+        // The read model can briefly move backwards when a replay replaces its tables.
         if (!(await this.#hasReached(later(from, start)))) stream.fail(apiError('NOT_CAUGHT_UP'));
         return false;
       }
@@ -102,7 +101,7 @@ export class CatchUps {
     }
   }
 
-  /** Nothing waits in here, so that the feed stands still. `readAt`: the subscriber has what the snapshot says up to there. */
+  /** Synchronous, so that the feed cannot advance meanwhile. The snapshot covers everything up to `readAt`. */
   #join(timeline: Timeline, stream: LiveStream<FeedItem>, readAt: Position, { view, missed }: Snapshot, recording: Recording): boolean {
     const { audiences, log, position } = this.#services;
     const delivered = recording.events?.filter((event) => isAfter(event.position, readAt));
@@ -123,7 +122,7 @@ export class CatchUps {
     return true;
   }
 
-  /** The entry of a row that a hand-over read at `readAt`. Clients that resume at the same state share it. */
+  /** Clients whose snapshots have the same position share their items. */
   #postOf({ row, mentionedIds }: ResolvedPost, readAt: Position): PostItem {
     if (this.#newest === undefined || comparePositions(readAt, this.#newest.readAt) > 0) this.#newest = { readAt, byPlace: new Map() };
     const shared = comparePositions(readAt, this.#newest.readAt) === 0 ? this.#newest.byPlace : undefined;
@@ -132,7 +131,7 @@ export class CatchUps {
     const known = shared?.get(place);
     if (known !== undefined) return known;
     const by = row.entry?.repostedBy;
-    // The query has found that it shows, as a repost does that came long after its post.
+    // The query has already selected this repost. `Infinity` keeps the rule about recent originals from dropping it.
     const entry = new Entry(row, by ? { by, at: Infinity } : null, mentionedIds);
     const post = new PostItem(entry, entry);
     if (shared !== undefined && shared.size < sharedEntriesMax) shared.set(place, post);
@@ -152,9 +151,9 @@ function isAfter(a: Position, b: Position): boolean {
   return comparePositions(a, b) > 0;
 }
 
-/** What the feed has delivered since a hand-over began. */
+/** The events that the feed has delivered since a catch-up began. */
 export class Recording {
-  /** Undefined when there were too many: begin again. */
+  /** Undefined after an overflow. */
   events: DeliveryEvent[] | undefined = [];
 
   add(delivered: readonly DeliveryEvent[]): void {

@@ -15,10 +15,7 @@ import { entitiesOf } from '../../../../text/entities.ts';
 import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
 import type { FeedEvent } from '../../../model/live/watchers.ts';
 
-// An event brings items (`deliveryEventOf`). Each goes to the subscriptions whose timeline shows it (`Audiences.deliveriesOf`), by the same rules as pages.
-// What is hidden or undone while it waits for a slow client is not sent (`dropHidden`, `invalidationsOf`).
-
-/** An event, with what it may push. Removals are added once they have been read. */
+/** An event with the items that it may deliver. `ItemLoader` adds those that need a query. */
 export interface DeliveryEvent extends FeedEvent, Pick<EnrichedEvent, 'deleted'> {
   readonly items: FeedItem[];
 }
@@ -32,7 +29,7 @@ export function deliveryEventOf({ event, user, position, posted, request, delete
   return { event, user, position, items, deleted };
 }
 
-/** Whom the event may tell something. The read model knows whether it does. */
+/** Candidate notifications. The read model decides which of them exist. */
 function notificationsOf(event: DomainEvent, userId: UserId, position: Position, namespace: string): NotificationItem[] {
   const tell = (recipients: readonly UserId[], postId: PostId | null) =>
     recipients.flatMap((recipient) => (recipient === userId ? [] : [new NotificationItem(recipient, userId, postId, position)]));
@@ -63,5 +60,5 @@ export function addresseesOf({ text, inReplyTo, details, history }: PostCreated,
   ];
 }
 
-/** Of words and hashtags. */
-export const changesPreferences = ({ type }: DomainEvent) => changesMutedWords.includes(type) || changesTags.includes(type);
+/** Whether the event changes muted words or followed hashtags. */
+export const changesPreferences = ({ type }: DomainEvent): boolean => changesMutedWords.includes(type) || changesTags.includes(type);

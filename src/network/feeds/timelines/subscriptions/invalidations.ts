@@ -4,7 +4,7 @@ import type { Invalidations } from '../../../model/live/feed-item.ts';
 import { otherUserOf, changesAccount } from '../../../model/live/account-events.ts';
 import type { DeliveryEvent } from './delivery-event.ts';
 
-/** Undefined if the events, which are in the order of the log, take nothing back. */
+/** Collects the changes that may affect queued items. `events` must be in log order. Undefined if there are none. */
 export function invalidationsOf(events: readonly DeliveryEvent[]): Invalidations | undefined {
   const last = new Map<string, Position>();
   const note = (position: Position, ...ids: readonly string[]) => void last.set(ids.join(' '), position);

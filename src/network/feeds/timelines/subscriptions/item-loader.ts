@@ -11,7 +11,7 @@ import type { DeliveryEvent } from './delivery-event.ts';
 import { newlyMentioned } from '../../../content/edits/events.ts';
 import type { RetryingReader } from '../log/retrying-reader.ts';
 
-/** A post that comes later than this may be deleted or hidden by events that the subscriber has not seen yet. So the read model is asked. */
+/** A post that arrives later than this may have been deleted or hidden by events that are still unread, so it is loaded from the read model. */
 export const lateMs = 500;
 
 type Ports = Pick<TimelinePorts, 'log' | 'readModel' | 'clock'>;
@@ -26,7 +26,7 @@ export class ItemLoader {
     this.#reader = reader;
   }
 
-  /** Whom an edit or the end of a poll tells, the read model knows. */
+  /** Only the read model knows who is notified about an edit or the end of a poll. */
   async addPostNotifications(events: readonly DeliveryEvent[]): Promise<void> {
     const { log, readModel } = this.#ports;
     for (const { event, user, position, items } of events) {
@@ -37,7 +37,7 @@ export class ItemLoader {
     }
   }
 
-  /** Gives posts the entries that the index has made. Those that get none are read. */
+  /** Gives posts the entries that the index has built. `load` reads the others. */
   async reuseIndexEntries(
     items: readonly FeedItem[],
     enriched: readonly EnrichedEvent[],
@@ -51,7 +51,7 @@ export class ItemLoader {
     for (const { position, time, entry } of enriched) if (entry && Math.abs(now - time) <= lateMs) made.set(position, entry);
     const posts = items.filter((item) => item instanceof PostItem).filter(({ position }) => made.has(position));
     if (posts.length === 0) return;
-    // If this fails, `#load` tries until the database is back.
+    // If this fails, `load` retries until the database is available.
     const counts = needsCounts ? await readModel.countsOfPosts(posts.map(({ postId }) => postId)).catch(() => undefined) : undefined;
     for (const post of posts) {
       const [entry, found] = [made.get(post.position)!, counts?.get(post.postId)];
@@ -60,20 +60,20 @@ export class ItemLoader {
     }
   }
 
-  /** Reads the fields of those that have none. What is deleted or hidden by then is `gone`. */
+  /** Loads the items that are not loaded yet. An item that was deleted or hidden becomes `gone`. */
   async load(items: readonly FeedItem[]): Promise<void> {
     const posts = items.filter((item) => item instanceof PostItem).filter(({ loaded }) => !loaded);
     const rows = await this.#reader.readRows(posts, 'postsAsOf');
     for (const post of posts) {
       const found = rows.get(post);
-      // It may have been deleted while the statement ran: that is for ever.
+      // Do not overwrite a deletion that arrived during the query.
       if (!post.loaded) post.entry = found ? new Entry(found.row, post.repost, found.mentionedIds) : null;
     }
     await this.#loadNotifications(items.filter((item) => item instanceof NotificationItem));
   }
 
   async #loadNotifications(entries: readonly NotificationItem[]): Promise<void> {
-    // Something that concerns them may happen while the statement runs.
+    // An item can be invalidated during the query, and is then read again.
     for (let unread = entries; unread.length > 0 && !this.#reader.isClosed; unread = unread.filter(({ loaded }) => !loaded)) {
       await this.#reader.retry('read the notifications of a batch', async () => {
         const fills = unread.map((entry) => entry.reading());
@@ -84,7 +84,7 @@ export class ItemLoader {
     }
   }
 
-  /** Which entries the events have taken out of timelines. */
+  /** Adds an item for each entry that the events removed from timelines. */
   async addRemovals(events: readonly DeliveryEvent[]): Promise<void> {
     const deletions = events.flatMap(({ event, position, items }) =>
       event.type === 'PostDeleted' || event.type === 'RepostUndone' ? { postId: event.postId, position, items } : [],

@@ -9,9 +9,9 @@ import type { NotificationRow } from '../../notifications/queries.ts';
 import { OnceEdge } from '../../../model/edges.ts';
 import type { FeedItem, Invalidations } from '../../../model/live/feed-item.ts';
 
-// What is pushed besides posts: notifications, and what else changes a home.
+// The items other than posts: notifications, and changes to a home timeline.
 
-/** What an event may tell one user. Whether it does, the read model says: by the rules of the list of notifications. */
+/** A candidate notification for one user. Loading it applies the same rules as the list of notifications. */
 export class NotificationItem implements FeedItem {
   readonly recipient: UserId;
   readonly actorId: UserId;
@@ -19,7 +19,7 @@ export class NotificationItem implements FeedItem {
   readonly postId: PostId | null;
   readonly position: Position;
   #row: NotificationRow | null | undefined;
-  /** How often something was taken back that may concern it. What was read before that does not count. */
+  /** Counts invalidations, so that the result of an earlier query is ignored. */
   #changes = 0;
   #edge: OnceEdge<NotificationRow> | undefined;
 
@@ -44,7 +44,7 @@ export class NotificationItem implements FeedItem {
     return this.#row === null;
   }
 
-  /** Call it before a row is read. The function that it returns takes the row; null: nobody is told. */
+  /** Call this before the query, and pass the row to the returned function. Null means that there is no notification. */
   reading(): (row: NotificationRow | null) => void {
     const changes = this.#changes;
     return (row) => {
@@ -52,7 +52,7 @@ export class NotificationItem implements FeedItem {
     };
   }
 
-  /** It may be hidden or undone, or not any more: it is read again. */
+  /** Reloads this queued notification if a later event may have changed its visibility. */
   invalidate(invalidations: Invalidations): void {
     const { position, recipient, actorId, postId } = this;
     const isConcerned =
@@ -75,7 +75,7 @@ export class NotificationItem implements FeedItem {
   }
 }
 
-/** An entry went. */
+/** An entry was removed from the timeline. */
 export class Removal implements FeedItem {
   readonly loaded = true;
   readonly gone = false;
@@ -96,8 +96,8 @@ export class Removal implements FeedItem {
 }
 
 /**
- * In the order in which they went. A post that is deleted takes its reposts with it: only the last of them names the place of that event, so that a client
- * which is cut off in between gets all of them again.
+ * Sorted by the time of removal. Deleting a post also removes its reposts. Only the last of those removals carries the event's position,
+ * so a client that disconnects in between receives all of them again.
  */
 export function removalsOf(entries: readonly GoneEntry[]): Removal[] {
   const sorted = entries.toSorted((a, b) => Number(placeOf(a.endedAt) - placeOf(b.endedAt) || placeOf(a.position) - placeOf(b.position)));
@@ -109,7 +109,7 @@ export function removalsOf(entries: readonly GoneEntry[]): Removal[] {
   });
 }
 
-/** What the viewer sees has changed in more than single entries. */
+/** Tells the client to reload the timeline, because more than single entries changed. */
 export class Reset implements FeedItem {
   readonly loaded = true;
   readonly gone = false;

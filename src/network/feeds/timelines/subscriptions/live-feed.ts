@@ -25,12 +25,14 @@ import { PostWatchers } from '../../../content/edits/watchers.ts';
 import type { LiveUpdates, Watchers } from '../../../model/live/watchers.ts';
 import { ItemLoader } from './item-loader.ts';
 
-// The subscriptions of one gateway. For each batch of the subscriber:
+// The subscriptions of one gateway. For each batch from the log, the feed:
 //
-// 1. Posts that somebody here may see take the entries that the index has made. All else is read, in one statement for each kind.
-// 2. Each item goes to its subscribers (who-gets-a-push.ts), in the order of the log.
+// 1. Turns events into items (delivery-event.ts).
+// 2. Loads the items that any subscriber may need (item-loader.ts).
+// 3. Delivers each item to its subscribers in log order (audiences.ts).
 //
-// A new subscriber first gets what it has missed (hand-over.ts). A slow one has a line of its own (live-stream.ts).
+// A new subscriber first receives what it missed (catch-up.ts). A slow subscriber has its own queue, in which later events can invalidate
+// items.
 
 export type PostStream = LiveStream<PostItem>;
 
@@ -47,20 +49,20 @@ export class LiveFeed implements LiveUpdates {
   readonly #ports: LiveFeedPorts;
   readonly #subscriber: LogSubscriber;
   readonly #items: ItemLoader;
-  /** All open subscriptions. They join the audiences once they have got what they missed. */
+  /** All open subscriptions, including those that are still catching up. */
   readonly #streams = new Set<LiveStream<FeedItem>>();
   readonly #audiences = new Audiences();
   /** With the number of their subscriptions. */
   readonly #watchers = new Map<Watchers, number>();
   readonly #catchUps: CatchUps;
   readonly #recordings = new Set<Recording>();
-  /** Read after they were pushed, perhaps anew after an edit. Subscribers share them, so each must be checked, whoever had them read. */
+  /** Items that were loaded after being queued, for example after an edit. Every subscriber that shares one must check its visibility again. */
   readonly #readLate = new WeakSet<FeedItem>();
   #streamsWithCounts = 0;
   #position: Position;
   #damage: LogCorrupt | undefined;
 
-  /** Starts the subscriber. */
+  /** Starts the log subscriber. */
   constructor(ports: LiveFeedPorts, subscriber: LogSubscriber) {
     this.#ports = ports;
     this.#subscriber = subscriber;
@@ -78,15 +80,14 @@ export class LiveFeed implements LiveUpdates {
     });
   }
 
-  // `since`: first everything after it. Undefined: from now. `viewerId` is null when nobody is signed in.
-  // `counts` false: the subscriber does not look at the counts of posts and their authors, so they may be old.
+  // A subscription starts after `since`, or now if that is undefined. Pass `counts` as false if stale counts are acceptable.
 
   /** Posts of the viewer and of users whom the viewer follows. */
   homeTimeline(viewerId: UserId, since: Position | undefined, counts = true): PostStream {
     return this.#subscribe('homeTimeline', { kind: 'home', viewerId }, since, counts);
   }
 
-  /** The same, and also what goes. */
+  /** Also delivers removals and resets. */
   homeTimelineChanges(viewerId: UserId, since: Position | undefined, counts = true): LiveStream<FeedItem> {
     return this.#subscribe('homeTimelineChanges', { kind: 'changes', viewerId }, since, counts);
   }
@@ -105,7 +106,6 @@ export class LiveFeed implements LiveUpdates {
     return this.#subscribe(tag === null ? 'publicTimeline' : 'hashtagTimeline', { kind: 'public', tag, viewerId }, since, counts);
   }
 
-  /** What others do that concerns the viewer. */
   notifications(viewerId: UserId, since: Position | undefined): LiveStream<NotificationItem> {
     return this.#subscribe('notifications', { kind: 'notifications', viewerId }, since, false);
   }
@@ -116,7 +116,7 @@ export class LiveFeed implements LiveUpdates {
     join: (stream: LiveStream<FeedItem>, position: Position) => () => void,
   ): Promise<LiveStream<FeedItem>> {
     await this.started;
-    // What came before the feed began is never pushed, so it must be there to be read.
+    // Events from before the feed started are never delivered, so queries must already reflect them.
     await this.#subscriber.reader.waitForReadModel(this.#position);
     if (this.#damage !== undefined) throw this.#damage;
     const { subscribers } = this.#ports.metrics;
@@ -141,17 +141,17 @@ export class LiveFeed implements LiveUpdates {
     else this.#watchers.delete(watchers);
   }
 
-  /** What subscribers have been handed, or are handed now. */
+  /** The last event that was delivered, or is being delivered. */
   get position(): Position {
     return this.#position;
   }
 
-  /** Why nothing is pushed any more; null while all is well. */
+  /** The reason the feed stopped, or null while it is running. */
   get stoppedBy(): string | null {
     return this.#damage?.message ?? null;
   }
 
-  /** Ends all subscriptions, and the subscriber. */
+  /** Ends all subscriptions, and closes the log subscriber. */
   async close(): Promise<void> {
     for (const stream of [...this.#streams, ...this.posts.streams]) stream.end();
     await this.#subscriber.close();
@@ -197,7 +197,7 @@ export class LiveFeed implements LiveUpdates {
   async #push(batches: readonly Batch[]): Promise<void> {
     const { log, clock, metrics, posts } = this.#ports;
     const { end } = batches.at(-1)!;
-    // An earlier try has failed half-way: nothing may come twice.
+    // An earlier attempt failed during delivery. Nothing may be delivered twice.
     if (comparePositions(end, this.#position) <= 0) return;
     const enriched = batches.flatMap((batch) => batch.events);
     const changed = enriched.flatMap(({ event }) => (changesPost.includes(event.type) && 'postId' in event && event.postId) || []);
@@ -213,10 +213,10 @@ export class LiveFeed implements LiveUpdates {
       for (const watchers of [...this.#watchers.keys()]) await watchers.hear(events);
       if (this.#subscriber.reader.isClosed) return;
     }
-    // From here on the events count as delivered. A hand-over that ends in a pause of `#deliver` takes all of them from its recording.
+    // From here on, the events count as delivered. A catch-up that finishes while `#deliver` is paused takes them from its recording.
     this.#position = end;
     for (const recording of this.#recordings) recording.add(events);
-    // What is deleted or undone may still wait for a slow subscriber.
+    // Slow subscribers may still have affected items in their queues.
     if (invalidations !== undefined)
       for (const stream of this.#streams) for (const item of stream.waiting()) item.invalidate?.(invalidations);
     await this.#deliver(events);

@@ -7,7 +7,10 @@ import type { Invalidations, FeedItem } from '../../../model/live/feed-item.ts';
 import { Entry } from '../entry.ts';
 import type { Repost, Posted } from '../entry.ts';
 
-/** An entry on its way to subscribers. The index keeps the entry alone, since messages stay in memory as long as this does. */
+/**
+ * An entry being delivered. It is separate from `Entry` because serialized messages live as long as this object, and the index must not
+ * retain them.
+ */
 export class PostItem implements FeedItem {
   readonly postId: PostId;
   readonly ownerId: UserId;
@@ -38,7 +41,7 @@ export class PostItem implements FeedItem {
     const { position, postId, repost } = this;
     if (invalidations.since(position, postId) || (repost && invalidations.since(position, postId, repost.by))) this.entry = null;
     else if (this.entry && invalidations.since(position, 'text', postId)) this.entry = undefined;
-    // Who was suspended may be there again.
+    // Reloaded rather than dropped, because a suspended account may have been restored.
     else if (this.entry && (invalidations.since(position, this.ownerId) || invalidations.since(position, this.entry.row.author.id)))
       this.entry = undefined;
   }

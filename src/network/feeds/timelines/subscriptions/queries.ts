@@ -13,21 +13,20 @@ import { isMeantFor, maySee, isListedFor } from '../../../visibility/sql.ts';
 import { mentionsColumn, resolvedPost } from '../../../model/resolved-post.ts';
 import type { MentionsColumn, ResolvedPost } from '../../../model/resolved-post.ts';
 
-/** A post or a repost that stands in timelines no more. */
+/** A deleted post or an undone repost. */
 export interface GoneEntry {
   readonly postId: PostId;
-  /** Who posted or reposted it. */
+  /** The author, or the user who reposted it. */
   readonly ownerId: UserId;
-  /** Where it stood. */
   readonly position: Position;
   readonly endedAt: Position;
 }
 
-/** What a live subscription starts from, read in one snapshot (see "hand-over" in gateway/live). */
+/** The state that a subscription starts from, read in one snapshot. See catch-up.ts. */
 export interface CatchUp {
   /** R: the position of the read model in this snapshot. */
   readonly position: Position | null;
-  /** How the viewer stood to others. */
+  /** The viewer's relationships. */
   readonly followees: readonly UserId[];
   readonly blocked: readonly UserId[];
   readonly blockedBy: readonly UserId[];
@@ -39,9 +38,9 @@ export interface CatchUp {
 }
 
 export interface ChangesCatchUp extends CatchUp {
-  /** What went after the cursor, up to R; at most `limit + 1`. */
+  /** The entries removed between the cursor and R; at most `limit + 1`. */
   readonly gone: readonly GoneEntry[];
-  /** Has anything changed since the cursor in whom the viewer follows, mutes or blocks, or is blocked by, or in who is there at all? */
+  /** Whether the viewer's relationships, or the state of any account, changed after the cursor. */
   readonly reset: boolean;
 }
 
@@ -63,7 +62,7 @@ const home: Timeline = {
   entries: `select * from (${homeEntries('$1', afterCursor)}) entries order by place limit $3`,
 };
 
-/** With what went from it, and whether it may be another one altogether. Any deleted post may have had a followed hashtag. */
+/** Adds removals and the reset flag. Any deleted post may have had a followed hashtag, so deletions reset viewers who follow one. */
 const homeChanges: Timeline = {
   ...home,
   name: 'home-changes-hand-over',
@@ -139,8 +138,12 @@ export async function readHomeChangesCatchUp(
   return { ...catchUp, gone, reset: more?.reset ?? false };
 }
 
-/** Entries of these posts that went, with the position that they were read at. */
-export async function findGoneEntries(session: Session, logId: LogId, posts: readonly PostId[]) {
+/** The removed entries of these posts, with the read model's position. */
+export async function findGoneEntries(
+  session: Session,
+  logId: LogId,
+  posts: readonly PostId[],
+): Promise<{ position: Position | null; entries: GoneEntry[] }> {
   const found = await session.query<{ read_at: string | null } & (GoneColumns | { post_id: null })>({
     name: 'gone-entries',
     text: `

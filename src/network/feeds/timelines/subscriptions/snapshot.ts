@@ -14,7 +14,6 @@ import type { ResolvedPost } from '../../../model/resolved-post.ts';
 export interface Snapshot {
   /** Null before the first event. */
   readonly position: Position | null;
-  /** How the viewer stood to others. */
   readonly view: AudienceView;
   /** What came after the cursor, oldest first. More than `resumeEntriesMax` of them means that there were too many. */
   readonly missed: readonly FeedItem[];
@@ -47,7 +46,7 @@ export async function readSnapshot(
     case 'changes': {
       const found = await readModel.homeChangesCatchUp(timeline.viewerId, after, limit);
       const owners = [timeline.viewerId, ...found.followees];
-      // Whoever begins anew needs no single changes.
+      // A reset makes individual changes unnecessary.
       if (found.reset && found.position !== null) return { ...snapshotOf(found, owners), missed: [new Reset(found.position)] };
       return snapshotOf(found, owners, removalsOf(found.gone));
     }

@@ -10,7 +10,7 @@ import { isListedFor, isMeantFor } from '../../../visibility/policy.ts';
 
 /** What a subscription shows. `viewerId` is null when nobody is signed in. */
 export type Timeline =
-  /** The home of a viewer; `changes`: also what goes from it. */
+  /** `changes` also receives removals and resets. */
   | { readonly kind: 'home' | 'changes'; readonly viewerId: UserId }
   | { readonly kind: 'list'; readonly listId: ListId; readonly viewerId: UserId }
   /** The profile of one user as a viewer sees it. */
@@ -21,7 +21,7 @@ export type Timeline =
 
 export type FeedStream = LiveStream<FeedItem>;
 
-/** All owners are known, so that each finds its subscriptions. */
+/** The owners can be listed, so that subscriptions can be indexed by them. */
 export interface AudienceView extends TimelineView {
   readonly owners: ReadonlySet<UserId>;
   /** Not loaded for public timelines and notifications, whose rules do not depend on follows. */
@@ -38,7 +38,7 @@ export interface Audience {
   readonly streams: ReadonlyMap<FeedStream, Position>;
 }
 
-/** Does the timeline show the entry? A deleted post shows nowhere. One that has not been read is asked for again when it has been. */
+/** Whether the timeline shows the item. An item that is not loaded yet passes, and is checked again after loading. */
 export function shows({ timeline, view }: Pick<Audience, 'timeline' | 'view'>, { entry, loaded, ownerId }: PostItem): boolean {
   if (!entry) return !loaded;
   // The posts of inactive authors are never loaded.
@@ -50,7 +50,7 @@ export function shows({ timeline, view }: Pick<Audience, 'timeline' | 'view'>, {
   return view.tags !== undefined && showsByFollowedTag(view, entry, authorState, view.tags);
 }
 
-/** Does an entry that waits for its subscriber still show, after how the viewer stands to others has changed? */
+/** Whether a queued item is still visible after the viewer's relationships changed. */
 export function stillShows(audience: Pick<Audience, 'timeline' | 'view'>, item: FeedItem): boolean {
   if (!(item instanceof PostItem)) return true;
   const isOwned = !isHome(audience.timeline) || audience.view.owners.has(item.ownerId);
