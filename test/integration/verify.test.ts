@@ -289,6 +289,8 @@ describe('read models', () => {
     [`delete from network5.notifications where kind = 'LIKE'`, { rows: 1, notifications: 1 }],
     ['update network5.notifications set undone = true', { rows: 3, notifications: 3 }],
     ['delete from network5.mentions', { rows: 1, notifications: 1, entriesForeign: 1 }],
+    // Memory looks up mentions only for texts with an at sign, so it now disagrees with the queries.
+    [`update network5.posts set text = 'with a #tag'`, { posts: 1, entriesInMemory: 2 }],
   ];
   const copyOfMarked = postgres.copiesOf(async () => {
     const writer = createWriter();
