@@ -89,7 +89,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     liveFeed,
     liveUpdates: liveFeed,
     postWatchers: liveFeed.posts,
-    threadWatchers: new ThreadWatchers({ ...ports, readModel }),
+    threadWatchers: new ThreadWatchers(ports),
     hydration: timelinePages,
     mail,
     messageWatchers,

@@ -15,12 +15,12 @@ import { suggestions } from '../../network/feeds/suggestions/resolvers.ts';
 import { follows } from '../../network/graph/follows/resolvers.ts';
 import { locks } from '../../network/graph/follow-requests/resolvers.ts';
 import { node, typeOfNode } from './node.ts';
-import { edits } from '../../network/content/edits/resolvers.ts';
-import { polls } from '../../network/content/polls/resolvers.ts';
-import { quotes } from '../../network/content/quotes/resolvers.ts';
-import { posts } from '../../network/content/posts/resolvers.ts';
+import { resolvers as edits, evidence as editsInEvidence } from '../../network/content/edits/resolvers.ts';
+import { resolvers as polls } from '../../network/content/polls/resolvers.ts';
+import { resolvers as quotes } from '../../network/content/quotes/resolvers.ts';
+import { resolvers as posts } from '../../network/content/posts/resolvers.ts';
 import { notifications } from '../../network/feeds/notifications/resolvers.ts';
-import { reactions } from '../../network/content/reactions/resolvers.ts';
+import { resolvers as reactions } from '../../network/content/reactions/resolvers.ts';
 import { decisions } from '../../network/moderation/cases/decisions-resolvers.ts';
 import { standing } from '../../network/moderation/account-status/resolvers.ts';
 import { moderation } from '../../network/moderation/cases/resolvers.ts';
@@ -29,7 +29,7 @@ import { reports } from '../../network/moderation/reports/resolvers.ts';
 import { search, typeOfFound } from '../../network/feeds/search/resolvers.ts';
 import { sessions } from '../../network/identity/accounts/sessions-resolvers.ts';
 import { resolvers as statistics } from '../../network/reporting/statistics/resolvers.ts';
-import { threads } from '../../network/content/threads/resolvers.ts';
+import { resolvers as threads } from '../../network/content/threads/resolvers.ts';
 import { resolvers as timelines } from '../../network/feeds/timelines/resolvers.ts';
 import type { Api, Resolvers } from '../../gateway/graphql/schema.ts';
 import { webPush } from '../../network/feeds/web-push/resolvers.ts';
@@ -41,8 +41,8 @@ import { addresses } from '../../network/identity/email/resolvers.ts';
 import { mail } from '../../network/instance/mail/resolvers.ts';
 import { reset } from '../../network/identity/password-reset/resolvers.ts';
 import { resolvers as messages } from '../../network/messaging/direct-messages/resolvers.ts';
-import { media } from '../../network/instance/media/resolvers.ts';
-import { pins } from '../../network/content/pins/resolvers.ts';
+import { resolvers as media } from '../../network/instance/media/resolvers.ts';
+import { resolvers as pins } from '../../network/content/pins/resolvers.ts';
 
 /** One file for each concern, with all its queries, mutations, subscriptions and fields of types. A new concern is a file and a line here. */
 const resolvers: readonly Resolvers[] = [
@@ -70,6 +70,7 @@ const resolvers: readonly Resolvers[] = [
   pins,
   posts,
   edits,
+  editsInEvidence,
   polls,
   quotes,
   privacy,

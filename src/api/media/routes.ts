@@ -14,10 +14,11 @@ import { createFileServer } from '../../media/serve.ts';
 import { isMediaKey, MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { createRarely } from '../../platform/rarely.ts';
 import { asEvidence } from '../../network/moderation/evidence/posts.ts';
-import { forRedraft, parseCaption } from '../../network/instance/media/resolvers.ts';
+import { forRedraft } from '../../network/instance/media/urls.ts';
+import { parseCaption } from '../../network/instance/media/caption.ts';
 import { crops, isPictureId } from '../../network/model/picture.ts';
 import type { Purpose } from '../../network/model/picture.ts';
-import { takeUpload } from '../../network/instance/media/take-upload.ts';
+import { takeUpload } from '../../network/instance/media/service/uploads.ts';
 
 type ClientInfoOf = Parameters<Routes>[1]['clientInfoOf'];
 

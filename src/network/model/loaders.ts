@@ -81,14 +81,6 @@ export class Loaders {
     return this.once('marks', () => new FlagLoader((posts) => this.#readModel.marks(this.#viewer(), posts)));
   }
 
-  get mentions(): DataLoader<PostId, UserRow[]> {
-    return this.once('mentions', () => new DataLoader((posts) => this.#readModel.mentions(this.#viewerId, posts)));
-  }
-
-  get replies(): PageLoader<PostId, Page<PostRow>> {
-    return this.once('replies', () => createPageLoader((posts, range) => this.#readModel.replies(this.#viewerId, posts, range)));
-  }
-
   userLists(list: UserList): PageLoader<UserId | PostId, Page<RelatedUserRow>> {
     return this.once(list, () => createPageLoader((owners, range) => this.#readModel.userLists(this.#viewerId, list, owners, range)));
   }

@@ -1,7 +1,8 @@
 import { users } from '../../../network/identity/accounts/users-resolvers.ts';
-import { posts } from '../../../network/content/posts/resolvers.ts';
 import { route } from '../route.ts';
 import { found } from '../transport/refusal.ts';
+import { postUrl } from '../../../network/content/posts/presentation.ts';
+import { getPost } from '../../../network/content/posts/service/read.ts';
 
 /** PNG: a head and shoulders, and a plain grey. */
 const missing = {
@@ -27,7 +28,7 @@ export const linkRoutes = [
     return reply.redirect(users.User.url(user, null, context));
   }),
   route('GET /objects/:id', null, async ({ params, context, reply }) => {
-    const post = found(await posts.Query.post(null, { id: params.required('id') }, context));
-    return reply.redirect(posts.Post.url(post, null, context));
+    const post = found(await getPost(context, { id: params.required('id') }));
+    return reply.redirect(postUrl(context, post));
   }),
 ];

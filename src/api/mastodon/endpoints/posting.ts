@@ -1,7 +1,5 @@
 import type { Position } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { edits } from '../../../network/content/edits/resolvers.ts';
-import { posts } from '../../../network/content/posts/resolvers.ts';
 import type { PostRow } from '../../../network/model/rows.ts';
 import type { PostCreated } from '../../../network/content/posts/events.ts';
 import { rowOfNewPost } from '../../../network/feeds/timelines/entry.ts';
@@ -13,12 +11,17 @@ import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { found, invalid, lacking, notFound } from '../transport/refusal.ts';
-import { commandIdOf, write } from '../write.ts';
+import { commandIdOf, commit } from '../write.ts';
 import { mediaIn } from './media.ts';
 import { defaultsOf, loadOwnUser } from './profile.ts';
 import { sendDirect } from './sending.ts';
+import { editPost } from '../../../network/content/edits/service/edit.ts';
+import type { EditPostInput } from '../../../network/content/edits/service/edit.ts';
+import type { PostVisibility } from '../../../network/content/posts/input.ts';
+import { createPost } from '../../../network/content/posts/service/create.ts';
+import type { CreatePostInput } from '../../../network/content/posts/service/create.ts';
 
-const visibilities = new Map<unknown, 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS'>([
+const visibilities = new Map<unknown, PostVisibility>([
   ['public', 'PUBLIC'],
   ['unlisted', 'UNLISTED'],
   ['private', 'FOLLOWERS'],
@@ -32,7 +35,7 @@ async function create(call: Call) {
   const [answered, quoted] = [params.text('in_reply_to_id'), params.text('quoted_status_id')];
   const parent = answered ? found((await postAt(answered, context)) ?? (await messageAt(answered, context))) : undefined;
   if (params.text('visibility') === 'direct' || (parent && 'sender' in parent)) return sendDirect(call, contentIn(params).text, parent);
-  const { postId, position, isLate } = await write(context, posts.Mutation.createPost, {
+  const input: CreatePostInput = {
     ...contentIn(params),
     inReplyTo: parent?.id ?? null,
     visibility: await visibilityOf(params.text('visibility'), parent, context),
@@ -40,8 +43,9 @@ async function create(call: Call) {
     quote: quoted ? found(await postAt(quoted, context)).id : null,
     poll: pollIn(params),
     commandId: commandIdOf(call),
-  });
-  return originalOf(isLate ? await postInLog(position!, context) : found(await context.loaders.posts.load(postId!)), context);
+  };
+  const { postId, position, isLate } = await commit(context, createPost(context, input));
+  return originalOf(isLate ? await postInLog(position!, context) : found(await context.loaders.posts.load(postId)), context);
 }
 
 /** Apps send the whole post, so what they leave out goes. */
@@ -56,7 +60,7 @@ async function edit(call: Call) {
   if (Boolean(poll) !== Boolean(post.poll) || Boolean(poll?.multiple) !== Boolean(post.poll?.multiple))
     throw lacking('way to add or remove a poll, or to change its type: delete and redraft');
   const { language, ...content } = contentIn(params);
-  const { isLate } = await write(context, edits.Mutation.editPost, {
+  const input: EditPostInput = {
     ...content,
     // The app was not told the region.
     ...(language && language !== before.language && { language }),
@@ -64,7 +68,8 @@ async function edit(call: Call) {
     media: await mediaIn(call, post.media),
     ...(poll && { poll: { options: poll.options, seconds: poll.seconds, repeatsDuration: true } }),
     commandId: commandIdOf(call),
-  });
+  };
+  const { isLate } = await commit(context, editPost(context, input));
   const { text, contentWarning } = content;
   return originalOf(isLate ? { ...post, text, contentWarning } : found(await context.loaders.posts.load(post.id)), context);
 }

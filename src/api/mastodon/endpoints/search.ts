@@ -3,7 +3,6 @@ import { limits } from '../../../config/limits.ts';
 import { readHandle } from '../../../network/model/lookups.ts';
 import { users } from '../../../network/identity/accounts/users-resolvers.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { posts } from '../../../network/content/posts/resolvers.ts';
 import type { PostRow, UserRow } from '../../../network/model/rows.ts';
 import { search } from '../../../network/feeds/search/resolvers.ts';
 import { accountOf } from '../entities/account.ts';
@@ -17,6 +16,7 @@ import type { Call } from '../route.ts';
 import { found, Refusal } from '../transport/refusal.ts';
 import { withoutHost } from './accounts.ts';
 import type { Connection } from '../../../gateway/connections.ts';
+import { getPost, getPostByUrl } from '../../../network/content/posts/service/read.ts';
 
 /** All before an offset is read, so the results end there. */
 const offsetMax = 1_000;
@@ -74,7 +74,7 @@ async function findPosts(typed: string, count: number, call: Call): Promise<read
   if (isUrl(typed)) {
     const url = ownPathOf(typed, context);
     const [, id] = /^\/objects\/(.+)/.exec(url) ?? [];
-    const post = await (id ? posts.Query.post(null, { id }, context) : posts.Query.postByUrl(null, { url }, context));
+    const post = await (id ? getPost(context, { id }) : getPostByUrl(context, { url }));
     return post && !isOutsideScopes(post, context) ? [post] : [];
   }
   const author = params.text('account_id');

@@ -1,6 +1,5 @@
 import type { Position } from '../../../events/position.ts';
-import { posts } from '../../../network/content/posts/resolvers.ts';
-import { normalizeText } from '../../../network/content/posts/typed-text.ts';
+import { normalizeText } from '../../../network/content/posts/input.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
 import { loadConversationOf } from '../../../network/messaging/direct-messages/service/conversations.ts';
 import { loadMessage, loadOwnMessageFromLog } from '../../../network/messaging/direct-messages/service/read.ts';
@@ -16,6 +15,7 @@ import { found, invalid, lacking } from '../transport/refusal.ts';
 import { commandIdOf, commit } from '../write.ts';
 import { mediaIn } from './media.ts';
 import { loadOwnUser } from './profile.ts';
+import { postUrl } from '../../../network/content/posts/presentation.ts';
 
 /** A status with the visibility `direct`. */
 export async function sendDirect(call: Call, typed: string, parent: PostRow | MessageRow | undefined) {
@@ -26,7 +26,7 @@ export async function sendDirect(call: Call, typed: string, parent: PostRow | Me
   const { handles } = entitiesOf(normalizeText(typed, context));
   const recipients = await (parent && 'sender' in parent ? recipientsOfReply(handles, parent, context) : mentioned(handles, context));
   // A message is not part of a thread, so it links to the post that it replies to.
-  const text = parent && 'author' in parent ? `${typed}\n\n${posts.Post.url(parent, null, context)}` : typed;
+  const text = parent && 'author' in parent ? `${typed}\n\n${postUrl(context, parent)}` : typed;
   const sending = sendMessage(context, {
     ...recipients,
     text,

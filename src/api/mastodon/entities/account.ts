@@ -4,12 +4,12 @@ import { translatorOf } from '../../../i18n/catalogue.ts';
 import { blocks } from '../../../network/graph/blocks/resolvers.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { live } from '../../../network/model/live-schema.ts';
-import { media } from '../../../network/instance/media/resolvers.ts';
 import type { UserRow } from '../../../network/model/rows.ts';
 import { numberOfHex, numberOfPlace } from '../ids.ts';
 import { htmlOf } from './html.ts';
 import { dayOf, timeOrNull } from './time.ts';
 import { sharedStatement } from '../../../network/model/shared-statement.ts';
+import { pictureUrl } from '../../../network/instance/media/urls.ts';
 
 export type Account = ReturnType<typeof shape>;
 
@@ -89,8 +89,8 @@ function shape(user: UserRow, facts: HydrationCache, context: Context) {
 
 /** Apps know the ending `missing.png` as "none". */
 function linksTo(face: 'avatar' | 'header', { [face]: picture }: UserRow, context: Context): [whole: string, still: string] {
-  const url = picture ? media.Media.url(picture, null, context) : `${context.clientInfo.publicUrl}/${face}s/original/missing.png`;
-  return [url, picture?.animated ? media.Media.previewUrl(picture, null, context) : url];
+  const url = picture ? pictureUrl(context, picture, 'original') : `${context.clientInfo.publicUrl}/${face}s/original/missing.png`;
+  return [url, picture?.animated ? pictureUrl(context, picture, 'small') : url];
 }
 
 export async function relationshipOf(user: UserRow, context: Context) {

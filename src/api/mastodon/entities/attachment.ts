@@ -1,21 +1,21 @@
 import type { Context } from '../../../network/model/context.ts';
-import { forRedraft, media } from '../../../network/instance/media/resolvers.ts';
+import { forRedraft, pictureUrl } from '../../../network/instance/media/urls.ts';
 import type { Picture } from '../../../network/model/picture.ts';
 import { numberOfHex } from '../ids.ts';
+import type { Attachment } from '../../../network/instance/media/urls.ts';
 
 /** Pixels on the longer side of `Media.previewUrl`. */
 const previewSideMax = 640;
 
-/** `signed`: not everybody may see it. */
-export function attachmentOf(picture: Picture & { readonly signed?: true }, context: Context) {
+export function attachmentOf(picture: Attachment, context: Context) {
   const { id, width, height, description = null, focus = { x: 0, y: 0 }, blurhash } = picture;
   const shrunk = (side: number) => Math.max(1, Math.round(side * Math.min(1, previewSideMax / Math.max(width, height))));
   return {
     id: numberOfHex(id),
     // Also one that moves: `gifv` would be a video.
     type: 'image',
-    url: media.Media.url(picture, null, context),
-    preview_url: media.Media.previewUrl(picture, null, context),
+    url: pictureUrl(context, picture, 'original'),
+    preview_url: pictureUrl(context, picture, 'small'),
     remote_url: null,
     meta: { original: sizeOf(width, height), small: sizeOf(shrunk(width), shrunk(height)), focus },
     description,

@@ -1,12 +1,12 @@
 import { numberOf } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { polls } from '../../../network/content/polls/resolvers.ts';
 import type { PostRow } from '../../../network/model/rows.ts';
 import { timeOf } from './time.ts';
+import { getPollResults } from '../../../network/content/polls/service.ts';
 
 /** It has the id of its post. */
 export async function pollOf(post: PostRow, context: Context) {
-  const poll = await polls.Post.poll(post, null, context);
+  const poll = await getPollResults(context, post);
   if (!poll) return null;
   const votes = poll.options.reduce((sum, { voteCount }) => sum + (voteCount ?? 0), 0);
   return {

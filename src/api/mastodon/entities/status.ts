@@ -5,12 +5,10 @@ import { entitiesOf } from '../../../text/entities.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { matchingFilters } from '../../../network/graph/filters/matches.ts';
 import { live } from '../../../network/model/live-schema.ts';
-import { posts } from '../../../network/content/posts/resolvers.ts';
 import { maySee } from '../../../network/visibility/sql.ts';
-import { quotes } from '../../../network/content/quotes/resolvers.ts';
 import type { PostRow, UserRow } from '../../../network/model/rows.ts';
 import { threadOf } from '../../../network/content/threads/rules.ts';
-import { loaderOfPosts } from '../../../network/content/threads/standing.ts';
+import { loaderOfPosts } from '../../../network/model/post-loader.ts';
 import { numberOfPlace } from '../ids.ts';
 import { toMastodonLanguage } from '../languages.ts';
 import { accountOf } from './account.ts';
@@ -22,6 +20,10 @@ import { timeOf, timeOrNull } from './time.ts';
 import { tagLinkOf } from './words.ts';
 import { sharedStatement } from '../../../network/model/shared-statement.ts';
 import type { PostId } from '../../../network/model/post-id.ts';
+import { attachmentsOf, postUrl } from '../../../network/content/posts/presentation.ts';
+import { listMentionedUsers } from '../../../network/content/posts/service/read.ts';
+import { getQuote } from '../../../network/content/quotes/service.ts';
+import { timeOfPost } from '../../../network/model/post-id.ts';
 
 /** A post that the viewer may see, or the repost that its `entry` names. Null if who reposted has gone. The rows of a page share their statements. */
 export function statusOf(row: PostRow, context: Context): Promise<object | null> {
@@ -29,13 +31,13 @@ export function statusOf(row: PostRow, context: Context): Promise<object | null>
 }
 
 export async function originalOf(post: PostRow, context: Context, isQuoted = false) {
-  const { viewerId, loaders, clientInfo } = context;
+  const { viewerId, clientInfo } = context;
   const { handles, hashtags } = entitiesOf(post.text);
   const [account, facts, parent, mentions, filters, poll, quoted] = await Promise.all([
     accountOf(post.author, context),
     loadFacts(post.id, context),
     post.inReplyTo && loadParent(post.inReplyTo, context),
-    handles.length === 0 ? [] : loaders.mentions.load(post.id).then((users) => mentionsOf(users, context)),
+    handles.length === 0 ? [] : listMentionedUsers(context, post).then((users) => mentionsOf(users, context)),
     matchingFilters(post, context),
     post.poll ? pollOf(post, context) : null,
     post.quotedId ? quoteOf(post, context, isQuoted) : null,
@@ -44,7 +46,7 @@ export async function originalOf(post: PostRow, context: Context, isQuoted = fal
   const id = numberOf(post.position);
   return {
     id,
-    created_at: timeOf(posts.Post.createdAt(post)),
+    created_at: timeOf(timeOfPost(post.id, post.createdAt)),
     edited_at: timeOrNull(post.edited?.at),
     account,
     content: htmlOf(post.text, clientInfo.publicUrl, (handle) => mentions.some(({ acct }) => acct === handle)) + (quoted?.line ?? ''),
@@ -66,7 +68,7 @@ export async function originalOf(post: PostRow, context: Context, isQuoted = fal
     quote: quoted?.quote ?? null,
     quote_approval: post.closed ? notQuotable : quotable,
     application: null,
-    media_attachments: posts.Post.media(post).map((picture) => attachmentOf(picture, context)),
+    media_attachments: attachmentsOf(post).map((picture) => attachmentOf(picture, context)),
     emojis: [],
     mentions,
     tags: hashtags.map(({ name }) => tagLinkOf(name, context)),
@@ -101,10 +103,10 @@ const notQuotable = { automatic: [], manual: [], current_user: 'denied' };
 
 /** A quote in a quote is `shallow`: it has the id alone. */
 async function quoteOf(post: PostRow, context: Context, shallow: boolean): Promise<{ readonly quote: object; readonly line?: string }> {
-  const { state, post: quoted } = (await quotes.Post.quote(post, null, context))!;
+  const { state, post: quoted } = (await getQuote(context, post))!;
   if (!quoted) return { quote: { state: state === 'REVOKED' ? 'revoked' : 'deleted', quoted_status: null } };
   const shown = shallow ? { quoted_status_id: numberOf(quoted.position) } : { quoted_status: await originalOf(quoted, context, true) };
-  return { quote: { state: 'accepted', ...shown }, line: quoteLineOf(posts.Post.url(quoted, null, context)) };
+  return { quote: { state: 'accepted', ...shown }, line: quoteLineOf(postUrl(context, quoted)) };
 }
 
 export async function mentionsOf(users: readonly UserRow[], context: Context) {

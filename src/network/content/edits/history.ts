@@ -4,6 +4,7 @@ import { live } from '../../model/live-schema.ts';
 import type { PostRow } from '../../model/rows.ts';
 import { readVersions } from './versions.ts';
 import type { Version } from './versions.ts';
+import { withPolls } from './versions.ts';
 
 /** Returns up to `count` of the versions that the viewer may read, newest first. The viewer must be allowed to see the post. */
 export async function readHistory(post: PostRow, count: number, context: Context): Promise<Version[]> {
@@ -25,14 +26,6 @@ function importedVersion({ text, contentWarning, sensitive, language, poll, medi
     ...(sensitive && { sensitive }),
     ...(language && { language }),
   };
-}
-
-/** Fills in the poll of the edits that left it unchanged. `versions` are ordered newest first. */
-export function withPolls(versions: readonly Version[]): Version[] {
-  return versions.map((version, at) => {
-    const poll = versions.slice(at).find((each) => each.poll)?.poll;
-    return poll ? { ...version, poll } : version;
-  });
 }
 
 /** Someone who can see a followers-only post only because it mentions them may read it from the version that added the mention. */

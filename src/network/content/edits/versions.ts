@@ -5,6 +5,8 @@ import { live } from '../../model/live-schema.ts';
 import { timeOfPost } from '../../model/post-id.ts';
 import type { PostDetails } from '../posts/events.ts';
 import type { PostId } from '../../model/post-id.ts';
+import type { Attachment } from '../../instance/media/urls.ts';
+import type { PostRow } from '../../model/rows.ts';
 
 // Former texts stand in the log alone. So nothing is stored twice, and a copy that forgets a post forgets them all.
 
@@ -44,5 +46,33 @@ async function versionAt({ evidenceLog: log }: Sources, place: string): Promise<
     ...event.details,
     text: event.text,
     createdAt: event.type === 'PostEdited' ? (event.history?.editedAt ?? commit.time) : timeOfPost(event.postId, commit.time),
+  };
+}
+
+/** Fills in the poll of the edits that left it unchanged. `versions` are ordered newest first. */
+export function withPolls(versions: readonly Version[]): Version[] {
+  return versions.map((version, at) => {
+    const poll = versions.slice(at).find((each) => each.poll)?.poll;
+    return poll ? { ...version, poll } : version;
+  });
+}
+
+/** A version as it is displayed. */
+export interface PostVersion extends Omit<Version, 'sensitive' | 'media'> {
+  readonly sensitive: boolean;
+  readonly pollOptions: readonly string[];
+  readonly media: readonly Attachment[];
+  readonly removedMediaCount: number;
+}
+
+/** Leaves out the pictures that the `current` post no longer has, because their files are no longer served. */
+export function toPostVersion({ media = [], sensitive, ...version }: Version, current: Pick<PostRow, 'media' | 'closed'>): PostVersion {
+  const kept = media.filter(({ id }) => current.media?.some((each) => each.id === id));
+  return {
+    ...version,
+    sensitive: sensitive ?? false,
+    pollOptions: version.poll?.options ?? [],
+    media: kept.map((picture) => ({ ...picture, signed: current.closed })),
+    removedMediaCount: media.length - kept.length,
   };
 }

@@ -2,16 +2,16 @@ import type { UserId } from '../../../events/ids.ts';
 import { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { Metrics } from '../../../platform/metrics.ts';
 import type { PostId } from '../../model/post-id.ts';
-import type { ReadModel } from '../../read-model.ts';
 import type { PostRow } from '../../model/rows.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
+import type { WantedPost } from '../../model/viewer-state.ts';
 
 // A push names a post, which is read for each viewer when it is sent. So it is the newest text, and only for who may see that.
 
 /** So many changed posts are remembered, for who begins to watch later. To watch any others costs no statement. */
 const latelyMax = 10_000;
 
-interface Change {
+export interface PostChange {
   readonly postId: PostId;
   loaded: boolean;
   gone: boolean;
@@ -19,10 +19,17 @@ interface Change {
   postChanges?: PostRow;
 }
 
-type Stream = LiveStream<Change>;
+type Stream = LiveStream<PostChange>;
+
+interface PostReader {
+  postsById(wanted: readonly WantedPost[]): Promise<readonly (PostRow | null)[]>;
+}
 
 interface Ports {
-  readonly readModel: Pick<ReadModel, 'lastEdited' | 'homesWith'>;
+  readonly readModel: {
+    lastEdited(count: number): Promise<PostId[]>;
+    homesWith(post: PostId, viewers: readonly UserId[]): Promise<UserId[]>;
+  };
   readonly metrics: Metrics;
 }
 
@@ -41,11 +48,11 @@ export class PostWatchers {
   }
 
   /** Without `ids`: the posts of the viewer's home. `reads`: gathers what many viewers ask at once. */
-  async watch(viewer: UserId | null, ids: readonly PostId[] | undefined, reads: Pick<ReadModel, 'postsById'>): Promise<Stream> {
+  async watch(viewer: UserId | null, ids: readonly PostId[] | undefined, reads: PostReader): Promise<Stream> {
     if (ids) await (this.#recalling ??= this.#recall());
     const { subscribers } = this.#ports.metrics;
     const watched = [...new Set(ids)];
-    const stream: Stream = new LiveStream<Change>({
+    const stream: Stream = new LiveStream<PostChange>({
       // Only the next one: what waits for a slow client may be hidden before its turn.
       async load([next]) {
         const [row] = await reads.postsById([{ id: next!.postId, viewer }]);
@@ -90,4 +97,4 @@ export class PostWatchers {
   }
 }
 
-const changeOf = (postId: PostId): Change => ({ postId, loaded: false, gone: false });
+const changeOf = (postId: PostId): PostChange => ({ postId, loaded: false, gone: false });

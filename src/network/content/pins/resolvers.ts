@@ -3,7 +3,7 @@ import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { isPinned, listPinnedPosts, pinPost, unpinPost } from './service.ts';
 
-export const pins = {
+export const resolvers = {
   Mutation: {
     pin: (_, { input }, context) => toPayload(pinPost(context, input)),
     unpin: (_, { input }, context) => toPayload(unpinPost(context, input)),

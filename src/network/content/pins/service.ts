@@ -5,21 +5,16 @@ import type { Context } from '../../model/context.ts';
 import { findPost } from '../../model/lookups.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { fail, resultOf } from '../../model/result.ts';
-import type { Idempotent, Result } from '../../model/result.ts';
 import type { PostRow } from '../../model/rows.ts';
 import { findPins } from './queries.ts';
+import type { PostActionInput } from '../posts/input.ts';
+import type { PostResult } from '../posts/result.ts';
 
-export interface PinInput extends Idempotent {
-  readonly id: string;
-}
-
-type PinResult = Result<{ readonly postId: PostId }>;
-
-export function pinPost(context: Context, input: PinInput): Promise<PinResult> {
+export function pinPost(context: Context, input: PostActionInput): Promise<PostResult> {
   return changePin(context, 'PinPost', input);
 }
 
-export function unpinPost(context: Context, input: PinInput): Promise<PinResult> {
+export function unpinPost(context: Context, input: PostActionInput): Promise<PostResult> {
   return changePin(context, 'UnpinPost', input);
 }
 
@@ -33,7 +28,7 @@ export async function isPinned(context: Context, post: PostRow): Promise<boolean
   return (await loadPins(context, post.author.id)).includes(post.id);
 }
 
-async function changePin(context: Context, type: 'PinPost' | 'UnpinPost', { id, commandId }: PinInput): Promise<PinResult> {
+async function changePin(context: Context, type: 'PinPost' | 'UnpinPost', { id, commandId }: PostActionInput): Promise<PostResult> {
   viewerOf(context);
   const post = await findPost(id, context);
   if (post === undefined) return fail('post-not-found', 'id');

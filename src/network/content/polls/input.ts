@@ -1,3 +1,4 @@
+import type { Clock } from '../../../platform/clock.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
 import { isFitPoll, pollSecondsMax, pollSecondsMin } from '../../model/poll.ts';
@@ -18,4 +19,23 @@ export function parseDuration(seconds: number, now: number): Pick<Poll, 'endsAt'
   if (seconds < pollSecondsMin || seconds > pollSecondsMax)
     throw badUserInput(`"seconds" is ${pollSecondsMin} to ${pollSecondsMax}, 31 days.`);
   return { endsAt: Math.round(now) + seconds * 1_000, seconds };
+}
+
+export interface PollInput {
+  readonly options: readonly string[];
+  readonly seconds: number;
+  readonly multiple?: boolean | null;
+  readonly hidesTotals?: boolean | null;
+}
+
+export function parseChoices(typed: readonly number[], { options, multiple }: Poll): number[] {
+  const choices = [...options.keys()].filter((at) => typed.includes(at));
+  if (choices.length === typed.length && (multiple ? choices.length > 0 : choices.length === 1)) return choices;
+  throw badUserInput(`"choices" takes ${multiple ? 'one or more different numbers' : 'one number'} from 0 to ${options.length - 1}.`);
+}
+
+/** Of a new post. @throws BAD_USER_INPUT */
+export function parsePoll({ options, seconds, multiple, hidesTotals }: PollInput, clock: Clock): Poll {
+  const end = parseDuration(seconds, clock.now());
+  return { options: parseOptions(options), ...end, ...(multiple && { multiple }), ...(hidesTotals && { hidesTotals }) };
 }

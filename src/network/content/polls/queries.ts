@@ -36,7 +36,21 @@ export async function findTallies(session: Session, viewer: UserId | null, posts
 
 export const isChosen = (choices: number | null, option: number): boolean => (((choices ?? 0) >> option) & 1) === 1;
 
-export function resultOf({ options, endsAt, multiple, hidesTotals, imported }: Poll, { ended, ballots, own, hasEarlierVotes }: Tally) {
+export interface PollResults {
+  /** `voteCount` is null while the totals are hidden. */
+  readonly options: readonly { readonly text: string; readonly voteCount: number | null }[];
+  readonly multiple: boolean;
+  readonly endsAt: number;
+  readonly ended: boolean;
+  readonly voterCount: number;
+  readonly changedAfterVoting: boolean;
+  readonly viewerChoices: readonly number[];
+}
+
+export function toPollResults(
+  { options, endsAt, multiple, hidesTotals, imported }: Poll,
+  { ended, ballots, own, hasEarlierVotes }: Tally,
+): PollResults {
   const count = (counts: (choices: number) => boolean, before = 0) =>
     (ballots ?? []).reduce((sum, alike) => sum + (counts(alike.choices) ? alike.count : 0), before);
   return {

@@ -1,12 +1,12 @@
 import { isRecord } from '../../../platform/json.ts';
 import type { Poll } from '../../model/poll.ts';
-import { resultOf } from './queries.ts';
+import { toPollResults } from './queries.ts';
 import type { Tally } from './queries.ts';
 
 // A poll in archives: a `Question` of ActivityPub.
 
 export function questionOf(poll: Poll, tally: Tally): object {
-  const { options, multiple, endsAt, ended, voterCount } = resultOf(poll, tally);
+  const { options, multiple, endsAt, ended, voterCount } = toPollResults(poll, tally);
   const endTime = new Date(endsAt).toISOString();
   const notes = options.map(({ text, voteCount }) => ({
     type: 'Note',

@@ -4,7 +4,8 @@ import type { Picture } from '../../model/picture.ts';
 import { timeOfPost } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Poll } from '../../model/poll.ts';
-import { resultOf, tallyOf } from '../polls/queries.ts';
+import { toPollResults } from '../polls/queries.ts';
+import { tallyOf } from '../polls/queries.ts';
 import type { Tally } from '../polls/queries.ts';
 import { questionOf } from '../polls/question.ts';
 import { html } from '../../../platform/html.ts';
@@ -75,7 +76,9 @@ function shown(source: ExportSource, post: Post, dates: Intl.DateTimeFormat): Co
     post.content_warning && html`<p dir="auto"><strong>${post.content_warning}</strong></p>`,
     html`<p dir="auto">${linkedText(post.text, source.publicUrl)}</p>`,
     post.tally &&
-      resultOf(post.poll!, post.tally).options.map(({ text, voteCount }) => html`<p dir="auto">${text}: ${String(voteCount ?? '?')}</p>`),
+      toPollResults(post.poll!, post.tally).options.map(
+        ({ text, voteCount }) => html`<p dir="auto">${text}: ${String(voteCount ?? '?')}</p>`,
+      ),
     post.quoted &&
       html`<p>
         ❝ <a href="${urlOf(source, ...post.quoted)}"><bdi>@${post.quoted[0]}</bdi></a>

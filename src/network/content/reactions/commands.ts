@@ -14,7 +14,7 @@ interface Reaction<Type extends string> {
   readonly postId: PostId;
   readonly authorId: UserId;
 }
-type ReactionType = 'LikePost' | 'UnlikePost' | 'Repost' | 'UndoRepost' | 'BookmarkPost' | 'RemoveBookmark';
+export type ReactionType = 'LikePost' | 'UnlikePost' | 'Repost' | 'UndoRepost' | 'BookmarkPost' | 'RemoveBookmark';
 
 function reaction<const Type extends ReactionType>(
   type: Type,

@@ -1,3 +1,8 @@
+import { readPage } from '../../../projections/pages.ts';
+import type { List, Page, PageRange } from '../../../projections/pages.ts';
+import type { PostRow } from '../../model/rows.ts';
+import { entryRows } from '../../model/rows.ts';
+import { maySee } from '../../visibility/sql.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Position } from '../../../events/position.ts';
@@ -34,4 +39,25 @@ export async function findReposts(session: Session, logId: LogId, reposts: reado
   });
   const inForce = new Set(found?.places?.split(','));
   return { position: positionOrNull(logId, found?.read_at ?? null), inForce: places.map((place) => inForce.has(place)) };
+}
+
+/** What `$3` likes, or has bookmarked. */
+const marked = (table: 'likes' | 'bookmarks'): List => ({
+  name: table,
+  schema: live,
+  entries: (condition) => `
+    select place, post_id, null::uuid as reposted_by from ${live}.${table}
+    where user_id = $3 and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$3')})
+      and ${condition}`,
+});
+const markedLists = { likes: marked('likes'), bookmarks: marked('bookmarks') };
+
+export function readMarkedPosts(
+  session: Session,
+  logId: LogId,
+  table: keyof typeof markedLists,
+  user: UserId,
+  range: PageRange,
+): Promise<Page<PostRow>> {
+  return readPage(session, logId, markedLists[table], entryRows, range, [user]);
 }

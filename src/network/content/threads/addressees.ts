@@ -7,7 +7,7 @@ import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { isInAudience } from '../../visibility/sql.ts';
 import type { PostRow } from '../../model/rows.ts';
-import { loaderOfPosts } from './standing.ts';
+import { loaderOfPosts } from '../../model/post-loader.ts';
 
 // Who was told of a post is told of its answers. Who has left the thread stays in these lists, so that nobody sees it.
 

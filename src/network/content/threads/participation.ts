@@ -1,19 +1,10 @@
 import { limits } from '../../../config/limits.ts';
-import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
 import { isInAudience } from '../../visibility/sql.ts';
-import { loadStanding, loaderOfPosts } from './standing.ts';
-
-/** Finds out whether the viewer wrote a post in a thread, or was mentioned in or notified about one. */
-export async function takesPartInThread(post: PostId, context: Context): Promise<boolean> {
-  if (context.viewerId === null) return false;
-  const { threadId } = await loadStanding(post, context);
-  return (await loadParticipation(threadId, context)).takesPart;
-}
+import { loaderOfPosts } from '../../model/post-loader.ts';
 
 /** Keyed by thread, so that all posts of a thread share one search. */
-const loadParticipation = loaderOfPosts<{ readonly takesPart: boolean }>(
+export const loadParticipation = loaderOfPosts<{ readonly takesPart: boolean }>(
   'thread-participation',
   `select exists (
       select from (select thread.id union all (

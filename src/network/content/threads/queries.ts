@@ -1,3 +1,6 @@
+import { readPages } from '../../../projections/pages.ts';
+import type { List, Page, PageRange } from '../../../projections/pages.ts';
+import { entryRows } from '../../model/rows.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
@@ -136,4 +139,24 @@ async function findPosts(session: Session, logId: LogId, viewer: UserId | null, 
   );
   // One that was deleted in between is gone.
   return posts.filter((post) => post !== null);
+}
+
+/** Direct answers to the post `owner`, as `$4` sees them. */
+const answers: List = {
+  name: 'replies',
+  schema: live,
+  entries: (condition) => `
+    select place, post_id, null::uuid as reposted_by from ${live}.replies
+    where parent_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$4::uuid')})
+      and ${condition}`,
+};
+
+export function readReplies(
+  session: Session,
+  logId: LogId,
+  viewer: UserId | null,
+  posts: readonly PostId[],
+  range: PageRange,
+): Promise<Page<PostRow>[]> {
+  return readPages(session, logId, answers, entryRows, range, posts, [viewer]);
 }

@@ -1,14 +1,12 @@
-import DataLoader from 'dataloader';
 import type { UserId } from '../../../events/ids.ts';
-import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { isHidden } from '../../visibility/accounts-sql.ts';
-import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { isInAudience } from '../../visibility/sql.ts';
 import type { AnswerRule } from './events.ts';
 import { isHiddenAnswer, mayHide, ruleAdmits, starterOf, threadOf } from './rules.ts';
+import { loaderOfPosts } from '../../model/post-loader.ts';
 
 /** The thread of a post, for one viewer. */
 export interface ThreadStanding {
@@ -32,14 +30,6 @@ export interface ThreadLine {
 }
 
 const wanted = 'unnest($1::uuid[]) with ordinality as wanted (id, number)';
-
-/** Reads one row for each post that an operation asks about. In `text`, `$1` are the posts, and `$2` is the viewer. */
-export function loaderOfPosts<Row extends object>(name: string, text: string) {
-  return (post: PostId, { loaders, services, viewerId }: Context): Promise<Row> => {
-    const read = (posts: readonly PostId[]) => services.database.query<Row>({ name, text, values: [plainArray(posts), viewerId] });
-    return loaders.once(name, () => new DataLoader(read)).load(post);
-  };
-}
 
 export const loadStanding = loaderOfPosts<ThreadStanding>(
   'thread-standing',

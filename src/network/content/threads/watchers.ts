@@ -4,11 +4,12 @@ import type { Clock } from '../../../platform/clock.ts';
 import { TimeSlice } from '../../../gateway/live/live-stream.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { PostId } from '../../model/post-id.ts';
-import type { ReadModel } from '../../read-model.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import { changesAccount, otherUserOf } from '../../model/live/account-events.ts';
 import type { FeedEvent, LiveUpdates } from '../../model/live/watchers.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { findClosedAnswers, findThreadIds } from './queries.ts';
 
 // A push names a post, and its line is read for each viewer when it is sent. So it is never out of date, and does no harm when it comes twice.
 
@@ -21,7 +22,7 @@ export interface ThreadChange {
 type Stream = LiveStream<FeedItem>;
 
 interface Ports {
-  readonly readModel: Pick<ReadModel, 'threadIds' | 'closedAnswers'>;
+  readonly database: Session;
   readonly clock: Clock;
 }
 
@@ -60,10 +61,10 @@ export class ThreadWatchers {
 
   /** What the events push, and to whom. */
   async #pushesOf(events: readonly FeedEvent[]): Promise<[FeedItem, ReadonlySet<Stream>][]> {
-    const { readModel } = this.#ports;
+    const { database } = this.#ports;
     const posts = events.flatMap((each) => changedPost(each) ?? []);
     const [threadIds, closed] =
-      posts.length === 0 ? [[], []] : await Promise.all([readModel.threadIds(posts), readModel.closedAnswers(posts)]);
+      posts.length === 0 ? [[], []] : await Promise.all([findThreadIds(database, posts), findClosedAnswers(database, posts)]);
     const threadOf = new Map(posts.map((post, at) => [post, threadIds[at]!]));
     return events.flatMap((each) => {
       const postId = changedPost(each);

@@ -1,5 +1,4 @@
 import type { LogId, UserId } from '../../../events/ids.ts';
-import type { PostId } from '../../model/post-id.ts';
 import { readPage, readPages } from '../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../projections/pages.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
@@ -54,27 +53,6 @@ export function readHashtagTimeline(
   return readPage(session, logId, withHashtag, entryRows, range, [viewer, tag]);
 }
 
-/** What `$3` likes, or has bookmarked. */
-const marked = (table: 'likes' | 'bookmarks'): List => ({
-  name: table,
-  schema: live,
-  entries: (condition) => `
-    select place, post_id, null::uuid as reposted_by from ${live}.${table}
-    where user_id = $3 and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$3')})
-      and ${condition}`,
-});
-const markedLists = { likes: marked('likes'), bookmarks: marked('bookmarks') };
-
-export function readMarkedPosts(
-  session: Session,
-  logId: LogId,
-  table: keyof typeof markedLists,
-  user: UserId,
-  range: PageRange,
-): Promise<Page<PostRow>> {
-  return readPage(session, logId, markedLists[table], entryRows, range, [user]);
-}
-
 /** SQL of a boolean over a row of `posts`: does `$4` see it on the profile of `owner`? */
 function isOnProfile(replies: ProfileFilter['replies']): string {
   const isTopLevel = 'in_reply_to is null and not parent_unavailable';
@@ -122,24 +100,4 @@ export function readUserTimelines(
       return users.map((user) => found.filter(({ user_id }) => user_id === user).map((columns) => postRow(logId, columns)));
     },
   });
-}
-
-/** Direct answers to the post `owner`, as `$4` sees them. */
-const answers: List = {
-  name: 'replies',
-  schema: live,
-  entries: (condition) => `
-    select place, post_id, null::uuid as reposted_by from ${live}.replies
-    where parent_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$4::uuid')})
-      and ${condition}`,
-};
-
-export function readReplies(
-  session: Session,
-  logId: LogId,
-  viewer: UserId | null,
-  posts: readonly PostId[],
-  range: PageRange,
-): Promise<Page<PostRow>[]> {
-  return readPages(session, logId, answers, entryRows, range, posts, [viewer]);
 }

@@ -11,7 +11,7 @@ import { demandProof } from './proof.ts';
 import { sendSecurityNotice } from './security-notices.ts';
 import { isLongEnough } from '../../../gateway/sessions/passwords.ts';
 import type { SessionPayload } from './sessions-resolvers.ts';
-import { claimPicture } from '../../instance/media/resolvers.ts';
+import { claimPicture } from '../../instance/media/service/claim.ts';
 import { faces, facesOf } from './events.ts';
 import type { Faces } from './events.ts';
 

@@ -1,6 +1,6 @@
 import { isRecord } from '../../../platform/json.ts';
 import { limits } from '../../../config/limits.ts';
-import { parseCaption } from '../../../network/instance/media/resolvers.ts';
+import { parseCaption } from '../../../network/instance/media/caption.ts';
 import { type Caption, isFocus } from '../../../network/model/picture.ts';
 import { isFitPoll, type Poll } from '../../../network/model/poll.ts';
 import type { LeftOut } from '../left-out.ts';

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { limits } from '../../../config/limits.ts';
-import { parseCaption } from '../../../network/instance/media/resolvers.ts';
+import { parseCaption } from '../../../network/instance/media/caption.ts';
 import { type Layout, readRows, wholeName } from '../text/layout.ts';
 import { isMissing } from '../text/missing.ts';
 import type { Row } from '../text/rows.ts';

@@ -4,10 +4,8 @@ import { newTimedId } from '../../../../events/ids.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
-import { detailsOf } from '../../../content/posts/resolvers.ts';
-import { normalizeText } from '../../../content/posts/typed-text.ts';
-import { claimForPost } from '../../../instance/media/resolvers.ts';
-import type { MediaInput } from '../../../instance/media/resolvers.ts';
+import { normalizeText, parsePostOptions } from '../../../content/posts/input.ts';
+import type { MediaInput } from '../../../instance/media/service/claim.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, resultOf } from '../../../model/result.ts';
@@ -22,6 +20,7 @@ import type { ConversationRow } from '../queries/conversations.ts';
 import { findMessage } from '../queries/messages.ts';
 import type { MessageRow } from '../queries/messages.ts';
 import { getConversation } from './conversations.ts';
+import { claimAttachments } from '../../../instance/media/service/claim.ts';
 
 /** Needs either `to` or `conversationId`. */
 export interface SendMessageInput extends Idempotent {
@@ -49,8 +48,9 @@ export async function sendMessage(context: Context, input: SendMessageInput): Pr
   const conversation = await findDestination(context, input);
   if (conversation === undefined) return fail(input.to ? 'user-not-found' : 'conversation-not-found', recipientField);
   if ((input.media?.length ?? 0) > limits.mediaPerPostMax) throw badUserInput(`A message has at most ${limits.mediaPerPostMax} pictures.`);
-  const media = await claimForPost(context, input.media ?? []);
-  if (!media.every((picture) => picture !== undefined)) return fail('media-not-found', 'media', String(media.indexOf(undefined)));
+  const attached = await claimAttachments(context, input.media ?? []);
+  if (!attached.ok) return attached;
+  const { media } = attached;
 
   const command: SendMessage = {
     type: 'SendMessage',
@@ -110,7 +110,7 @@ function parseDetails(
 ): MessageDetails {
   // Older nodes cannot store the parent. That must not hold up a reply during an upgrade.
   const canStoreParent = services.cluster.understands?.(messageEvents.MessageSent.generation);
-  return { ...detailsOf({ text, contentWarning, sensitive }), ...(inReplyTo && canStoreParent && { inReplyTo: inReplyTo.id }) };
+  return { ...parsePostOptions({ contentWarning, sensitive }), ...(inReplyTo && canStoreParent && { inReplyTo: inReplyTo.id }) };
 }
 
 function statusOf(conversation: ConversationRow, viewerId: UserId): SendMessage['standing'] {

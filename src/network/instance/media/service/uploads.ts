@@ -1,7 +1,7 @@
-import { viewerOf } from '../../../gateway/context.ts';
-import type { Context } from '../../model/context.ts';
-import type { Picture } from '../../model/picture.ts';
-import type { Sender } from './pictures.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
+import type { Context } from '../../../model/context.ts';
+import type { Picture } from '../../../model/picture.ts';
+import type { Sender } from '../pictures.ts';
 
 /** Stores a picture that the viewer sends through any API. @throws RATE_LIMITED @throws {MediaRefused} @throws {MediaStoreUnavailable} */
 export async function takeUpload(context: Context, sender: Sender): Promise<Picture> {

@@ -1,0 +1,112 @@
+import { hash } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
+import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { entitiesOf } from '../../../../text/entities.ts';
+import { claimAttachments } from '../../../instance/media/service/claim.ts';
+import type { MediaInput } from '../../../instance/media/service/claim.ts';
+import type { Context } from '../../../model/context.ts';
+import { parsePostId } from '../../../model/post-id.ts';
+import type { PostId } from '../../../model/post-id.ts';
+import { waitForLogTail } from '../../../model/read-your-writes.ts';
+import { fail, resultOf } from '../../../model/result.ts';
+import type { Result } from '../../../model/result.ts';
+import type { PostRow } from '../../../model/rows.ts';
+import { checkStorable } from '../../../model/storable.ts';
+import { editPoll } from '../../polls/edit.ts';
+import type { PollEditInput } from '../../polls/edit.ts';
+import { normalizeText, parsePostOptions } from '../../posts/input.ts';
+import type { PostActionInput, PostOptions } from '../../posts/input.ts';
+import { visibilityOf } from '../../posts/presentation.ts';
+import type { PostResult } from '../../posts/result.ts';
+import type { EditPost } from '../commands.ts';
+import { rowAfterEdit } from '../events.ts';
+
+/** An omitted field keeps its value, and null removes it. */
+export interface EditPostInput extends PostActionInput, Omit<PostOptions, 'visibility'> {
+  readonly text?: string | null;
+  readonly media?: readonly MediaInput[] | null;
+  /** A poll cannot be removed, so null leaves it unchanged. */
+  readonly poll?: PollEditInput | null;
+}
+
+type Content = Pick<EditPost, 'text' | 'details'>;
+
+/** When several devices edit a post at once, one of them succeeds in each round. */
+const attemptsMax = 5;
+
+/** Applies the input to the latest version of one of the viewer's posts, and starts over if another edit gets there first. */
+export async function editPost(context: Context, input: EditPostInput): Promise<PostResult> {
+  viewerOf(context);
+  checkStorable(input.text ?? '', 'text');
+  const postId = parsePostId(input.id);
+  if (postId === undefined) return fail('post-not-found', 'id');
+  for (let attempt = 1; ; attempt += 1) {
+    const result = await tryEdit(context, postId, input);
+    if (result.ok || result.error.code !== 'edited-meanwhile' || attempt === attemptsMax) return result;
+  }
+}
+
+async function tryEdit(context: Context, postId: PostId, input: EditPostInput): Promise<PostResult> {
+  await waitForLogTail(context.services);
+  const post = await context.loaders.posts.clear(postId).load(postId);
+  if (post && post.author.id !== context.viewerId) return fail('cannot-edit-others', 'id');
+  // The command is sent even if the post is gone, because only the actor can recognize a retry.
+  const content: Result<Content> = post ? await mergeContent(context, post, input) : { ok: true, text: '', details: {} };
+  if (!content.ok) return content;
+  const edit = {
+    postId,
+    text: content.text,
+    details: content.details,
+    number: post ? (post.edited?.count ?? 0) + 1 : 0,
+    formerHandles: entitiesOf(post?.text ?? '').handles,
+    ...(post?.poll && post.poll.endsAt <= context.services.clock.now() && { isPollOver: true as const }),
+    ...(content.text === post?.text && { keepsText: true as const }),
+  };
+  const changesNothing = post === null || hasContent(post, content);
+  const outcome = await sendCommand(context, { type: 'EditPost', ...edit, changesNothing, asked: hashOf(input) }, input.commandId);
+  const isTextRejected = !outcome.accepted && (outcome.rejection === 'post-empty' || outcome.rejection === 'post-too-long');
+  return resultOf(outcome, isTextRejected ? 'text' : 'id', { postId });
+}
+
+async function mergeContent(context: Context, post: PostRow, input: EditPostInput): Promise<Result<Content>> {
+  const { text = post.text, contentWarning = post.contentWarning, language = post.language } = input;
+  // A content warning makes a post sensitive, so removing the warning also removes the flag.
+  const { sensitive = post.sensitive && post.contentWarning === null } = input;
+  const options = parsePostOptions({ contentWarning, sensitive, language, visibility: visibilityOf(post) });
+  const attached = input.media === undefined ? undefined : await claimAttachments(context, input.media ?? [], post.media);
+  if (attached && !attached.ok) return attached;
+  const { media = [] } = attached ?? post;
+  if (input.poll && !post.poll) return fail('no-poll', 'poll');
+  const poll = input.poll && post.poll && editPoll(post.poll, input.poll, context.services);
+  return {
+    ok: true,
+    text: text === post.text ? text : normalizeText(text ?? '', context),
+    details: { ...options, ...(poll && { poll }), ...(media.length > 0 && { media }) },
+  };
+}
+
+function hasContent(post: PostRow, { text, details }: Content): boolean {
+  const after = rowAfterEdit(post, { type: 'PostEdited', postId: post.id, number: 0, text, details }, 0);
+  return isDeepStrictEqual({ ...post, edited: null }, { ...after, edited: null });
+}
+
+/** The input's keys at every depth. The hash is part of stored fingerprints, so their order must not change. */
+const hashedKeys = [
+  'text',
+  'contentWarning',
+  'sensitive',
+  'language',
+  'media',
+  'id',
+  'description',
+  'focus',
+  'x',
+  'y',
+  'poll',
+  'options',
+  'seconds',
+];
+
+function hashOf(input: EditPostInput): string {
+  return hash('sha256', JSON.stringify(input, hashedKeys), 'base64url');
+}

@@ -1,0 +1,45 @@
+import DataLoader from 'dataloader';
+import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import type { MaybePromise } from '../../../platform/maybe-promise.ts';
+import type { Context } from '../../model/context.ts';
+import { findPost } from '../../model/lookups.ts';
+import type { PostId } from '../../model/post-id.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import { fail, resultOf } from '../../model/result.ts';
+import type { PostRow } from '../../model/rows.ts';
+import type { PostActionInput } from '../posts/input.ts';
+import type { PostResult } from '../posts/result.ts';
+import { parseChoices } from './input.ts';
+import { findTallies, toPollResults } from './queries.ts';
+import type { PollResults, Tally } from './queries.ts';
+
+export interface VoteInput extends PostActionInput {
+  /** Indexes of options, counted from 0. */
+  readonly choices: readonly number[];
+}
+
+export async function voteInPoll(context: Context, input: VoteInput): Promise<PostResult> {
+  viewerOf(context);
+  const post = await findPost(input.id, context);
+  if (!post?.poll) return fail(post ? 'no-poll' : 'post-not-found', 'id');
+  const choices = parseChoices(input.choices, post.poll);
+  const isLate = context.services.clock.now() >= post.poll.endsAt;
+  const outcome = await sendCommand(context, { type: 'Vote', postId: post.id, choices, isLate }, input.commandId);
+  const result = resultOf(outcome, 'id', { postId: post.id });
+  if (!result.ok) return result;
+  // The vote counts only if it precedes the end of the poll in the log, which the voter's actor cannot know.
+  await waitForAtLeast(context, ['network'], result.position);
+  const wasCounted = (await loadTally(context, post.id))?.own;
+  return wasCounted ? result : { ...fail('poll-ended', 'id'), commandId: result.commandId };
+}
+
+/** Returns null, synchronously, if the post has no poll. */
+export function getPollResults(context: Context, { id, poll }: PostRow): MaybePromise<PollResults | null> {
+  return poll ? loadTally(context, id).then((tally) => tally && toPollResults(poll, tally)) : null;
+}
+
+function loadTally({ loaders, services, viewerId }: Context, id: PostId): Promise<Tally | null> {
+  return loaders
+    .once('tallies', () => new DataLoader((posts: readonly PostId[]) => findTallies(services.database, viewerId, posts)))
+    .load(id);
+}

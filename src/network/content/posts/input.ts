@@ -1,0 +1,62 @@
+import { shortenLocalMentions } from '../../../text/local-mentions.ts';
+import type { Context } from '../../model/context.ts';
+import { limits } from '../../../config/limits.ts';
+import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
+import { badUserInput } from '../../../gateway/errors.ts';
+import { checkStorable } from '../../model/storable.ts';
+import type { Idempotent } from '../../model/result.ts';
+import type { PostDetails } from './events.ts';
+
+export type PostVisibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
+
+export interface PostOptions {
+  readonly contentWarning?: string | null;
+  /** Implied by a content warning. */
+  readonly sensitive?: boolean | null;
+  /** A BCP 47 tag. */
+  readonly language?: string | null;
+  /** Defaults to FOLLOWERS for a locked account and for a reply to a followers-only post, and otherwise to PUBLIC. */
+  readonly visibility?: PostVisibility | null;
+}
+
+/** Returns only the options that differ from their defaults. @throws BAD_USER_INPUT */
+export function parsePostOptions({ contentWarning, sensitive, language, visibility }: PostOptions): PostDetails {
+  const warning = typeof contentWarning === 'string' ? parseContentWarning(contentWarning) : undefined;
+  return {
+    ...(warning !== undefined && { contentWarning: warning }),
+    ...((sensitive || warning !== undefined) && { sensitive: true }),
+    ...(typeof language === 'string' && { language: parseLanguage(language) }),
+    ...(visibility === 'UNLISTED' && { visibility: 'unlisted' }),
+    ...(visibility === 'FOLLOWERS' && { visibility: 'followers' }),
+  };
+}
+
+function parseContentWarning(typed: string): string {
+  checkStorable(typed, 'contentWarning');
+  const warning = typed.trim();
+  if (isVisible(warning) && Buffer.byteLength(warning) <= limits.postBytesMax && !hasMoreGraphemes(warning, limits.postGraphemesMax))
+    return warning;
+  throw badUserInput(`A content warning has 1 to ${limits.postGraphemesMax} characters, and at most ${limits.postBytesMax} bytes.`);
+}
+
+/** Returns the canonical form of a BCP 47 tag. */
+function parseLanguage(typed: string): string {
+  try {
+    const [language] = typed.length <= 35 ? Intl.getCanonicalLocales(typed) : [];
+    if (language !== undefined) return language;
+  } catch {
+    // Not a tag.
+  }
+  throw badUserInput('A language is a tag of BCP 47, such as "en" or "pt-BR".');
+}
+
+/** The text to store for what a user typed into a post, an edit or a direct message. */
+export function normalizeText(typed: string, { clientInfo }: Pick<Context, 'clientInfo'>): string {
+  // A longer text is refused, so it is not worth parsing.
+  return typed.length > limits.postBytesMax ? typed : shortenLocalMentions(typed, clientInfo.publicUrl);
+}
+
+/** The input of a use case that acts on an existing post. */
+export interface PostActionInput extends Idempotent {
+  readonly id: string;
+}

@@ -1,0 +1,17 @@
+import { numberOf } from '../../../events/position.ts';
+import type { Attachment } from '../../instance/media/urls.ts';
+import type { Context } from '../../model/context.ts';
+import type { PostRow } from '../../model/rows.ts';
+import type { PostVisibility } from './input.ts';
+
+export function postUrl({ clientInfo }: Context, { author, position }: PostRow): string {
+  return `${clientInfo.publicUrl}/@${author.handle}/${numberOf(position)}`;
+}
+
+export function visibilityOf({ closed, unlisted }: PostRow): PostVisibility {
+  return closed ? 'FOLLOWERS' : unlisted ? 'UNLISTED' : 'PUBLIC';
+}
+
+export function attachmentsOf({ media = [], closed }: PostRow): readonly Attachment[] {
+  return closed ? media.map((picture) => ({ ...picture, signed: true })) : media;
+}

@@ -1,0 +1,91 @@
+import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import { claimAttachments } from '../../../instance/media/service/claim.ts';
+import type { MediaInput } from '../../../instance/media/service/claim.ts';
+import type { Context } from '../../../model/context.ts';
+import { newPostId } from '../../../model/post-id.ts';
+import { resultOf } from '../../../model/result.ts';
+import type { Idempotent } from '../../../model/result.ts';
+import { checkStorable } from '../../../model/storable.ts';
+import { parsePoll } from '../../polls/input.ts';
+import type { PollInput } from '../../polls/input.ts';
+import type { AnswerRule } from '../../threads/events.ts';
+import type { CreatePost } from '../commands.ts';
+import type { PostDetails } from '../events.ts';
+import { normalizeText, parsePostOptions } from '../input.ts';
+import type { PostOptions } from '../input.ts';
+import type { PostResult } from '../result.ts';
+import { resolveQuoteTarget, resolveReplyTarget } from '../targets.ts';
+
+export interface CreatePostInput extends PostOptions, Idempotent {
+  readonly text: string;
+  /** The id of the post to reply to. */
+  readonly inReplyTo?: string | null;
+  /** The ids of thread participants who should not be notified about this reply. */
+  readonly without?: readonly string[] | null;
+  /** Who can reply in the thread that this post starts. Defaults to everybody. */
+  readonly replyRule?: AnswerRule | null;
+  readonly poll?: PollInput | null;
+  /** The id of the post to quote. */
+  readonly quote?: string | null;
+  readonly media?: readonly MediaInput[] | null;
+}
+
+/**
+ * Publishes a post as the viewer.
+ *
+ * An actor knows only its own user, so this function looks up everything else that the post refers to and puts it into the command. `sendCommand`
+ * applies the rate limits. The author's actor then checks the text and records `PostCreated` (see `../commands.ts`).
+ *
+ * @throws UNAUTHENTICATED, BAD_USER_INPUT, RATE_LIMITED
+ */
+export async function createPost(context: Context, input: CreatePostInput): Promise<PostResult> {
+  viewerOf(context);
+  const { clock, random } = context.services;
+
+  checkStorable(input.text, 'text');
+  const text = normalizeText(input.text, context);
+  const replyRestriction = parseReplyRestriction(input);
+  const options = parsePostOptions(input);
+
+  const parent = await resolveReplyTarget(context, input, text);
+  if (!parent.ok) return parent;
+  const poll = input.poll && parsePoll(input.poll, clock);
+  const quoted = await resolveQuoteTarget(context, input.quote);
+  if (!quoted.ok) return quoted;
+  const attached = await claimAttachments(context, input.media ?? []);
+  if (!attached.ok) return attached;
+
+  const details: PostDetails = {
+    ...options,
+    ...(replyRestriction && { answers: replyRestriction }),
+    ...(parent.addressees && { to: parent.addressees }),
+    ...(poll && { poll }),
+    ...(quoted.reference && { quote: quoted.reference }),
+    ...(attached.media.length > 0 && { media: attached.media }),
+  };
+  const followersOnly = input.visibility === 'PUBLIC' ? false : parent.followersOnly;
+  const command: CreatePost = {
+    type: 'CreatePost',
+    postId: newPostId(clock, random),
+    text,
+    ...(parent.reference && { inReplyTo: parent.reference }),
+    ...(Object.keys(details).length > 0 && { details }),
+    ...(followersOnly !== undefined && { closed: followersOnly }),
+    ...(quoted.failureUnlessRetry && { quotesNothing: true }),
+  };
+
+  const outcome = await sendCommand(context, command, input.commandId);
+  const targetFailure = parent.failureUnlessRetry ?? quoted.failureUnlessRetry;
+  if (targetFailure && !outcome.accepted && outcome.rejection === 'post-not-found')
+    return { ...targetFailure, commandId: outcome.commandId };
+  // For a retry, the actor returns the id of the original post.
+  const { postId = command.postId } = outcome.accepted ? outcome : command;
+  return resultOf(outcome, 'text', { postId });
+}
+
+function parseReplyRestriction({ replyRule, inReplyTo }: CreatePostInput): PostDetails['answers'] {
+  if (!replyRule || replyRule === 'everybody') return undefined;
+  if (typeof inReplyTo === 'string') throw badUserInput('The first post of a thread says who may answer: leave that out of an answer.');
+  return replyRule;
+}

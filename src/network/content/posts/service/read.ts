@@ -1,0 +1,38 @@
+import DataLoader from 'dataloader';
+import { parseHandle } from '../../../../events/ids.ts';
+import { positionOfNumber } from '../../../../events/position.ts';
+import type { Context } from '../../../model/context.ts';
+import { parsePostId } from '../../../model/post-id.ts';
+import type { PostId } from '../../../model/post-id.ts';
+import { waitForAtLeast } from '../../../model/read-your-writes.ts';
+import type { AtLeast } from '../../../model/read-your-writes.ts';
+import type { PostRow, UserRow } from '../../../model/rows.ts';
+import { findMentions, findPostIdAt } from '../queries.ts';
+
+/** Returns null if the post does not exist or the viewer may not see it. */
+export async function getPost(context: Context, { id, atLeast }: { readonly id: string } & AtLeast): Promise<PostRow | null> {
+  await waitForAtLeast(context, ['network'], atLeast);
+  const postId = parsePostId(id);
+  if (postId === undefined) return null;
+  await context.services.hydration.attachCache(context.loaders);
+  return context.loaders.shownPost(postId);
+}
+
+/** Accepts the URL of a post's page, or just its path. */
+export async function getPostByUrl(context: Context, { url, atLeast }: { readonly url: string } & AtLeast): Promise<PostRow | null> {
+  await waitForAtLeast(context, ['network'], atLeast);
+  const { services, loaders } = context;
+  const { publicUrl } = context.clientInfo;
+  const path = url.startsWith(`${publicUrl}/`) ? url.slice(publicUrl.length) : url;
+  const [, handle = '', number = ''] = /^\/@(\w+)\/(\d+)$/.exec(path) ?? [];
+  const position = positionOfNumber(services.logId, number);
+  const postId = position && (await findPostIdAt(services.database, position));
+  const post = postId ? await loaders.posts.load(postId) : null;
+  return post?.author.handle === parseHandle(handle) ? post : null;
+}
+
+export function listMentionedUsers({ loaders, services, viewerId }: Context, post: PostRow): Promise<UserRow[]> {
+  return loaders
+    .once('mentions', () => new DataLoader((posts: readonly PostId[]) => findMentions(services.database, viewerId, posts)))
+    .load(post.id);
+}

@@ -1,0 +1,69 @@
+import type { UserId } from '../../../events/ids.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import type { Context } from '../../model/context.ts';
+import { parsePostId } from '../../model/post-id.ts';
+import { loadOrWait } from '../../model/read-your-writes.ts';
+import { fail } from '../../model/result.ts';
+import type { Failure, Idempotent, Result } from '../../model/result.ts';
+import { addresseesOfAnswer } from '../threads/addressees.ts';
+import { loadStanding } from '../threads/standing.ts';
+import type { CreatePost } from './commands.ts';
+import type { PostDetails } from './events.ts';
+
+/** A post that a new post replies to or quotes. It has no fields if the new post does neither. */
+interface Target<Reference> {
+  readonly reference?: Reference;
+  /**
+   * Set if the post is unavailable. A retry must still return its original result, and only the actor can recognize one. So the command is sent
+   * anyway, in a form that the actor rejects with `post-not-found` unless it is a retry.
+   */
+  readonly failureUnlessRetry?: Failure;
+}
+
+interface ReplyTarget extends Target<CreatePost['inReplyTo']> {
+  /** The other participants of the thread to notify, if there are any. */
+  readonly addressees?: readonly UserId[];
+  readonly followersOnly?: true | undefined;
+}
+
+interface ReplyInput extends Idempotent {
+  readonly inReplyTo?: string | null;
+  readonly without?: readonly string[] | null;
+}
+
+/** Checks that the viewer can see the parent post and may reply in its thread. */
+export async function resolveReplyTarget(
+  context: Context,
+  { inReplyTo, without, commandId }: ReplyInput,
+  text: string,
+): Promise<Result<ReplyTarget>> {
+  if (typeof inReplyTo !== 'string') return { ok: true };
+  const postId = parsePostId(inReplyTo);
+  if (postId === undefined) return fail('post-not-found', 'inReplyTo');
+  const unlessRetry = (failure: Failure): Result<ReplyTarget> =>
+    typeof commandId === 'string' ? { ok: true, reference: { postId }, failureUnlessRetry: failure } : failure;
+
+  const parent = await loadOrWait(context, context.loaders.posts, postId);
+  if (parent === null) return unlessRetry(fail('post-not-found', 'inReplyTo'));
+  const [thread, addressees] = await Promise.all([loadStanding(postId, context), addresseesOfAnswer(parent, text, without ?? [], context)]);
+  if (!thread.mayAnswer) return unlessRetry(fail('answers-closed', 'inReplyTo'));
+  return {
+    ok: true,
+    reference: { postId, authorId: parent.author.id },
+    followersOnly: parent.closed,
+    ...(addressees.length > 0 && { addressees }),
+  };
+}
+
+/** Checks that the viewer can see the post, and that it is not followers-only. */
+export async function resolveQuoteTarget(context: Context, id: string | null | undefined): Promise<Result<Target<PostDetails['quote']>>> {
+  if (typeof id !== 'string') return { ok: true };
+  const postId = parsePostId(id);
+  if (postId === undefined) return fail('post-not-found', 'quote');
+
+  const post = await loadOrWait(context, context.loaders.posts, postId);
+  // The command needs some author, but this one is never recorded.
+  if (post === null)
+    return { ok: true, reference: { postId, authorId: viewerOf(context) }, failureUnlessRetry: fail('post-not-found', 'quote') };
+  return post.closed ? fail('post-closed', 'quote') : { ok: true, reference: { postId, authorId: post.author.id } };
+}

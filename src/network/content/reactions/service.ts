@@ -1,0 +1,82 @@
+import { connectionOf, pageRange } from '../../../gateway/connections.ts';
+import type { Connection, PageArguments } from '../../../gateway/connections.ts';
+import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import type { MaybePromise } from '../../../platform/maybe-promise.ts';
+import { userConnection } from '../../identity/accounts/users-resolvers.ts';
+import type { Context } from '../../model/context.ts';
+import { postEdge } from '../../model/edges.ts';
+import { findPost } from '../../model/lookups.ts';
+import type { PostId } from '../../model/post-id.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import type { AtLeast } from '../../model/read-your-writes.ts';
+import { fail, resultOf } from '../../model/result.ts';
+import type { PostRow, UserRow } from '../../model/rows.ts';
+import type { Marks } from '../../model/viewer-state.ts';
+import type { PostActionInput } from '../posts/input.ts';
+import type { PostResult } from '../posts/result.ts';
+import type { ReactionType } from './commands.ts';
+import { readMarkedPosts } from './queries.ts';
+
+export function likePost(context: Context, input: PostActionInput): Promise<PostResult> {
+  return react(context, 'LikePost', input);
+}
+
+export function unlikePost(context: Context, input: PostActionInput): Promise<PostResult> {
+  return react(context, 'UnlikePost', input);
+}
+
+export function repost(context: Context, input: PostActionInput): Promise<PostResult> {
+  return react(context, 'Repost', input);
+}
+
+export function undoRepost(context: Context, input: PostActionInput): Promise<PostResult> {
+  return react(context, 'UndoRepost', input);
+}
+
+export function bookmarkPost(context: Context, input: PostActionInput): Promise<PostResult> {
+  return react(context, 'BookmarkPost', input);
+}
+
+export function removeBookmark(context: Context, input: PostActionInput): Promise<PostResult> {
+  return react(context, 'RemoveBookmark', input);
+}
+
+export function listLikedPosts(context: Context, args: PageArguments & AtLeast): Promise<Connection<PostRow>> {
+  return listReactedPosts(context, 'likes', args);
+}
+
+export function listBookmarkedPosts(context: Context, args: PageArguments & AtLeast): Promise<Connection<PostRow>> {
+  return listReactedPosts(context, 'bookmarks', args);
+}
+
+export function listLikers(context: Context, postId: PostId, args: PageArguments): Promise<Connection<UserRow>> {
+  return userConnection('likedBy', postId, args, context);
+}
+
+export function listReposters(context: Context, postId: PostId, args: PageArguments): Promise<Connection<UserRow>> {
+  return userConnection('repostedBy', postId, args, context);
+}
+
+export function hasReacted({ viewerId, loaders }: Context, post: PostRow, reaction: keyof Marks): MaybePromise<boolean> {
+  return viewerId !== null && loaders.shownMark(post, reaction);
+}
+
+async function react(context: Context, type: ReactionType, { id, commandId }: PostActionInput): Promise<PostResult> {
+  viewerOf(context);
+  const post = await findPost(id, context);
+  if (post === undefined) return fail('post-not-found', 'id');
+  if (type === 'Repost' && post.closed) return fail('post-closed', 'id');
+  return resultOf(await sendCommand(context, { type, postId: post.id, authorId: post.author.id }, commandId), 'id', { postId: post.id });
+}
+
+async function listReactedPosts(
+  context: Context,
+  kind: 'likes' | 'bookmarks',
+  args: PageArguments & AtLeast,
+): Promise<Connection<PostRow>> {
+  const { database, logId } = context.services;
+  const viewerId = viewerOf(context);
+  const range = pageRange(args, kind, logId);
+  await waitForAtLeast(context, ['network'], args.atLeast);
+  return connectionOf(await readMarkedPosts(database, logId, kind, viewerId, range), logId, (row) => postEdge(kind, row));
+}

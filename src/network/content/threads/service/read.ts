@@ -1,0 +1,112 @@
+import type { UserId } from '../../../../events/ids.ts';
+import { connectionOf, pageRange } from '../../../../gateway/connections.ts';
+import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
+import { apiError, badUserInput } from '../../../../gateway/errors.ts';
+import { LiveStream } from '../../../../gateway/live/live-stream.ts';
+import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
+import type { Context } from '../../../model/context.ts';
+import { postEdge } from '../../../model/edges.ts';
+import type { FeedItem } from '../../../model/live/feed-item.ts';
+import { findPost } from '../../../model/lookups.ts';
+import { createPageLoader } from '../../../model/page-loader.ts';
+import type { PostId } from '../../../model/post-id.ts';
+import type { PostRow, UserRow } from '../../../model/rows.ts';
+import { loadAddressees, othersInTalk } from '../addressees.ts';
+import { loadParticipation } from '../participation.ts';
+import { readAncestors, readIdsAbove, readIdsBelow, readReplies, readThread } from '../queries.ts';
+import { loadLine, loadStanding } from '../standing.ts';
+import type { ThreadLine, ThreadStanding } from '../standing.ts';
+
+/** The most ancestors or descendants that one call returns. */
+const postsMax = 4_096;
+
+/** The same limit for lines, which include placeholders for posts that are deleted or hidden from the viewer. */
+const linesMax = 500;
+
+/** The direct replies to a post, newest first. */
+export async function listReplies(context: Context, { id }: PostRow, args: PageArguments): Promise<Connection<PostRow>> {
+  const { database, logId } = context.services;
+  const kind = `replies/${id}`;
+  const pages = context.loaders.once('replies', () =>
+    createPageLoader((posts: readonly PostId[], range) => readReplies(database, logId, context.viewerId, posts, range)),
+  );
+  return connectionOf(await pages.load(id, pageRange(args, kind, logId)), logId, (row) => postEdge(kind, row));
+}
+
+/** The nearest ancestors of a post, ending with its parent. */
+export function listAncestors({ services, viewerId }: Context, post: PostRow, count = postsMax): MaybePromise<readonly PostRow[]> {
+  return post.inReplyTo === null ? [] : readAncestors(services.database, services.logId, viewerId, post.id, count);
+}
+
+/** All replies below a post, depth first, with older replies before newer ones. */
+export async function listDescendants(
+  { services, loaders, viewerId }: Context,
+  post: PostRow,
+  { first, skip }: { readonly first?: number | null; readonly skip?: number | null },
+): Promise<readonly PostRow[]> {
+  if (!first || first < 1 || first > postsMax) throw badUserInput(`"first" is 1 to ${postsMax}, not ${first}.`);
+  if (skip && skip < 0) throw badUserInput(`"skip" is 0 or more, not ${skip}.`);
+  // Most posts have no replies.
+  if ((await loaders.facts?.counted(post))?.replyCount === 0) return [];
+  return readThread(services.database, services.logId, viewerId, post.id, skip ?? 0, first);
+}
+
+export async function listAncestorLines(context: Context, { id, inReplyTo }: PostRow): Promise<ThreadLine[]> {
+  const ids = inReplyTo === null ? [] : await readIdsAbove(context.services.database, id, linesMax);
+  return Promise.all(ids.map((each) => loadLine(each, context)));
+}
+
+export async function listDescendantLines(
+  context: Context,
+  { id }: PostRow,
+  { first, after }: { readonly first: number; readonly after?: string | null },
+): Promise<ThreadLine[]> {
+  if (first < 1 || first > linesMax) throw badUserInput(`"first" is 1 to ${linesMax}, not ${first}.`);
+  const ids = await readIdsBelow(context.services.database, context.viewerId, id);
+  const start = ids.findIndex((each) => each === after) + 1;
+  if (typeof after === 'string' && start === 0) throw apiError('CURSOR_INVALID', '"after" is the id of a line below this post.');
+  return Promise.all(ids.slice(start, start + first).map((each) => loadLine(each, context)));
+}
+
+export function getLine(context: Context, postId: PostId): Promise<ThreadLine> {
+  return loadLine(postId, context);
+}
+
+/** Returns null if the line is a placeholder. */
+export function getPostOfLine({ loaders }: Context, { id, deleted, unwanted }: ThreadLine): MaybePromise<PostRow | null> {
+  return deleted || unwanted ? null : loaders.posts.load(id);
+}
+
+export function getThread(context: Context, { id }: PostRow): Promise<ThreadStanding> {
+  return loadStanding(id, context);
+}
+
+/** The participants who were notified about a reply without being mentioned or replied to. */
+export async function listAddressees(context: Context, { id }: PostRow): Promise<UserRow[]> {
+  return loadUsers(context, (await loadAddressees(id, context)).ids);
+}
+
+/** The users whom the viewer's reply would notify, besides the post's author. */
+export async function listOtherParticipants(context: Context, post: PostRow): Promise<UserRow[]> {
+  return loadUsers(context, await othersInTalk(post, context));
+}
+
+/** Whether the viewer wrote a post in the thread, or was mentioned in or notified about one. */
+export async function isParticipant(context: Context, post: PostRow): Promise<boolean> {
+  if (context.viewerId === null) return false;
+  const { threadId } = await getThread(context, post);
+  return (await loadParticipation(threadId, context)).takesPart;
+}
+
+/** Subscribes to changes in the whole thread of a post. */
+export async function watchThread(context: Context, { id }: { readonly id: string }): Promise<LiveStream<FeedItem>> {
+  const post = await findPost(id, context);
+  if (post === undefined) throw badUserInput('There is no such post.');
+  const { threadId } = await getThread(context, post);
+  const { threadWatchers, liveUpdates } = context.services;
+  return threadWatchers.watch(liveUpdates, context.viewerId, threadId);
+}
+
+async function loadUsers({ loaders }: Context, ids: readonly UserId[]): Promise<UserRow[]> {
+  return (await Promise.all(ids.map((id) => loaders.users.load(id)))).filter((user) => user !== null);
+}

@@ -1,0 +1,23 @@
+import { badUserInput } from '../../../gateway/errors.ts';
+import { checkStorable } from '../../model/storable.ts';
+import { limits } from '../../../config/limits.ts';
+import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
+import { isFocus } from '../../model/picture.ts';
+import type { Caption } from '../../model/picture.ts';
+
+/** An omitted field keeps its value, and null removes it. */
+export interface CaptionInput {
+  readonly description?: string | null | undefined;
+  readonly focus?: Caption['focus'] | null;
+}
+
+/** @throws BAD_USER_INPUT */
+export function parseCaption({ description: typed, focus }: CaptionInput): Caption {
+  const description = typed?.trim() ?? '';
+  const { mediaDescriptionGraphemesMax: graphemesMax, mediaDescriptionBytesMax: bytesMax } = limits;
+  checkStorable(description, 'description');
+  if (Buffer.byteLength(description) > bytesMax || hasMoreGraphemes(description, graphemesMax))
+    throw badUserInput(`A description has at most ${graphemesMax} characters, and ${bytesMax} bytes.`);
+  if (focus && !isFocus(focus)) throw badUserInput('A focus is two numbers from -1 to 1, x and y: in a form "0.5,-0.25".');
+  return { ...(isVisible(description) && { description }), ...(focus && { focus: { x: focus.x, y: focus.y } }) };
+}

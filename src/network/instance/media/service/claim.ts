@@ -1,0 +1,48 @@
+import { limits } from '../../../../config/limits.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import type { Context } from '../../../model/context.ts';
+import { isPictureId } from '../../../model/picture.ts';
+import type { Picture, Purpose } from '../../../model/picture.ts';
+import { fail } from '../../../model/result.ts';
+import type { Result } from '../../../model/result.ts';
+import { parseCaption } from '../caption.ts';
+import type { CaptionInput } from '../caption.ts';
+
+// A use case claims an upload before it sends a command that refers to it, so that the sweeper does not delete the files in the meantime.
+
+export interface MediaInput extends CaptionInput {
+  readonly id: string;
+}
+
+/** Claims the `media` of a post or direct message. Pictures that are already `attached` need no upload. @throws BAD_USER_INPUT */
+export async function claimAttachments(
+  context: Context,
+  inputs: readonly MediaInput[],
+  attached: readonly Picture[] = [],
+): Promise<Result<{ readonly media: readonly Picture[] }>> {
+  if (inputs.length > limits.mediaPerPostMax) throw badUserInput(`A post has at most ${limits.mediaPerPostMax} pictures.`);
+  if (new Set(inputs.map(({ id }) => id)).size < inputs.length) throw badUserInput('A post has each picture once.');
+  const media = await Promise.all(
+    inputs.map(async (input) => {
+      const kept = attached.find(({ id }) => id === input.id);
+      return kept ? withCaption(kept, input) : claimPicture(context, 'post', input);
+    }),
+  );
+  if (media.every((picture) => picture !== undefined)) return { ok: true, media };
+  return fail('media-not-found', 'media', String(media.indexOf(undefined)));
+}
+
+/** Returns undefined if the viewer has no such upload. @throws BAD_USER_INPUT */
+export async function claimPicture(context: Context, purpose: Purpose, input: MediaInput): Promise<Picture | undefined> {
+  const found = isPictureId(input.id) ? await context.services.pictures.uploads.claim(viewerOf(context), input.id) : undefined;
+  if (found === undefined) return undefined;
+  if (found.purpose !== purpose)
+    throw badUserInput(`This picture was uploaded with the purpose "${found.purpose}". Upload it with "${purpose}".`);
+  return withCaption(found.picture, input);
+}
+
+function withCaption({ description: oldDescription, focus: oldFocus, ...picture }: Picture, input: CaptionInput): Picture {
+  const { description = oldDescription, focus = oldFocus } = input;
+  return { ...picture, ...parseCaption({ description, focus }) };
+}

@@ -1,0 +1,15 @@
+import type { Variant } from '../../../media/picture.ts';
+import type { Context } from '../../model/context.ts';
+import type { Picture } from '../../model/picture.ts';
+
+export interface Attachment extends Picture {
+  /** The picture is not public, so its URLs need a signature. */
+  readonly signed?: true | undefined;
+}
+
+export function pictureUrl({ services: { pictures }, clientInfo }: Context, { id, signed }: Attachment, variant: Variant): string {
+  return pictures.urlOf(id, variant, clientInfo.publicUrl) + (signed ? `?signature=${pictures.signatures.sign(id)}` : '');
+}
+
+/** The text to sign for a URL that shows owners a picture of their deleted post, so that they can post it again. */
+export const forRedraft = (pictureId: string): string => `${pictureId} for a redraft`;
