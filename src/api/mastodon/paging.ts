@@ -5,7 +5,8 @@ import type { Connection, CursorKind, PageArguments } from '../../gateway/connec
 import { limits } from '../../config/limits.ts';
 import type { Page, PageRange } from '../../projections/pages.ts';
 import type { Call } from './route.ts';
-import { lastPositionBefore, timeOfId } from './time-ids.ts';
+import { lastPositionBefore } from '../../network/content/posts/service/positions.ts';
+import { timeOfId } from './time-ids.ts';
 import { Refusal } from './transport/refusal.ts';
 
 /** What was read of a list, newest first. */

@@ -1,11 +1,9 @@
-import DataLoader from 'dataloader';
 import type { FastifyInstance, FastifyPluginAsync, FastifyReply } from 'fastify';
 import type { Context, NetworkServices } from '../../network/model/context.ts';
 import { createContext } from '../../gateway/context.ts';
 import type { Routes } from '../../gateway/http/server.ts';
 import { apiError, statusOf } from '../../gateway/errors.ts';
 import { publicUrlOf } from '../../gateway/http/client-info.ts';
-import { waitForLogTail } from '../../network/model/read-your-writes.ts';
 import { findSession } from '../../gateway/sessions/sessions-postgres.ts';
 import { MediaRefused } from '../../media/picture.ts';
 import type { Variant } from '../../media/picture.ts';
@@ -13,12 +11,11 @@ import { receiveForm } from '../../media/receive.ts';
 import { createFileServer } from '../../media/serve.ts';
 import { isMediaKey, MediaStoreUnavailable } from '../../media/store/media-store.ts';
 import { createRarely } from '../../platform/rarely.ts';
-import { asEvidence } from '../../network/moderation/evidence/posts.ts';
-import { forRedraft } from '../../network/instance/media/urls.ts';
 import { parseCaption } from '../../network/instance/media/caption.ts';
-import { crops, isPictureId } from '../../network/model/picture.ts';
+import { crops } from '../../network/model/picture.ts';
 import type { Purpose } from '../../network/model/picture.ts';
 import { takeUpload } from '../../network/instance/media/service/uploads.ts';
+import { createDownloadAuthorizer } from '../../network/instance/media/service/download.ts';
 
 type ClientInfoOf = Parameters<Routes>[1]['clientInfoOf'];
 
@@ -30,7 +27,7 @@ export function mediaRoutes(services: NetworkServices, clientInfoOf: ClientInfoO
     // The route reads the body itself, once it knows who sends it.
     app.removeAllContentTypeParsers();
     app.addContentTypeParser('*', (_, __, done) => done(null));
-    answerRefusals(app, services);
+    handleErrors(app, services);
     addUpload(app, services, clientInfoOf);
     addFiles(app, services);
   };
@@ -68,39 +65,24 @@ function parseFields(fields: ReadonlyMap<string, string>) {
 function addFiles(app: FastifyInstance, services: NetworkServices): void {
   const { pictures } = services;
   const serve = createFileServer(() => pictures.requireStorage().store);
-  // Nothing is remembered, so a deletion holds at once. Requests that come together share a statement.
-  const accesses = new DataLoader((ids: readonly string[]) => pictures.uploads.accessTo(ids), {
-    cache: false,
-    batchScheduleFn: setImmediate,
-  });
+  const authorize = createDownloadAuthorizer(services);
 
-  async function isAllowed(id: string, isSigned: boolean, isRedraft: boolean): Promise<boolean> {
-    const access = await accesses.load(id);
-    if (access === 'redraft') return isRedraft;
-    if (isSigned) return access !== 'none';
-    if (access !== 'claimed') return access === 'public';
-    await waitForLogTail(services);
-    return (await accesses.load(id)) === 'public';
-  }
-
-  type Asked = { Params: { id: string; variant: string }; Querystring: { signature?: unknown } };
-  app.route<Asked>({
+  type Download = { Params: { id: string; variant: string }; Querystring: { signature?: unknown } };
+  app.route<Download>({
     method: ['GET', 'HEAD'],
     url: '/media/:id/:variant',
     async handler({ params: { id, variant }, query, raw }, reply) {
       const key = `${id}.${variant}`;
-      const isEvidence = pictures.signatures.holds(asEvidence(id), query.signature);
-      const isRedraft = pictures.signatures.holds(forRedraft(id), query.signature);
-      const isSigned = isEvidence || isRedraft || pictures.signatures.holds(id, query.signature);
-      if (!isPictureId(id) || !isMediaKey(key) || !(isEvidence || (await isAllowed(id, isSigned, isRedraft))))
-        throw new MediaRefused('media-not-found');
-      const { status, headers, body } = await serve(key, raw, isSigned ? 'private' : 'public');
+      if (!isMediaKey(key)) throw new MediaRefused('media-not-found');
+      const caching = await authorize(id, query.signature);
+      if (caching === undefined) throw new MediaRefused('media-not-found');
+      const { status, headers, body } = await serve(key, raw, caching);
       return reply.code(status).headers(headers).send(body);
     },
   });
 }
 
-function answerRefusals(app: FastifyInstance, { clock, logger, metrics, maskError }: NetworkServices): void {
+function handleErrors(app: FastifyInstance, { clock, logger, metrics, maskError }: NetworkServices): void {
   const rarely = createRarely(clock);
 
   function describe(error: Error & { code?: string }): {

@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
-import { isReportedProfilePicture } from '../../../src/network/moderation/reports/queries.ts';
+import { isReportedProfilePicture } from '../../../src/network/instance/media/sweeper.ts';
 import { password } from '../../support/lived-in/people.ts';
 import { quietJob, useModeratedSite } from '../../support/moderated-site.ts';
 import type { Member } from '../../support/moderated-site.ts';

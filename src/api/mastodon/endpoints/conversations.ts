@@ -24,7 +24,7 @@ import type { Call, Route } from '../route.ts';
 import { allows } from '../transport/access.ts';
 import { found, lacking, notFound } from '../transport/refusal.ts';
 import { commit } from '../write.ts';
-import { keepForRedraft } from './media.ts';
+import { attachmentsForRedraft } from './media.ts';
 
 export const conversationRoutes = [
   route('GET conversations', 'read:statuses', list),
@@ -137,5 +137,5 @@ async function remove(message: MessageRow, context: Context) {
   if (message.sender.id !== context.viewerId) throw notFound();
   const status = await directStatusOf(message, context);
   await commit(context, deleteMessage(context, { id: message.id }));
-  return { ...status, text: message.text, media_attachments: await keepForRedraft(message.media, context) };
+  return { ...status, text: message.text, media_attachments: await attachmentsForRedraft(message.media, context) };
 }

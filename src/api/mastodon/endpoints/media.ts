@@ -1,26 +1,23 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
-import { viewerOf } from '../../../gateway/context.ts';
 import { limits } from '../../../config/limits.ts';
 import { MediaRefused } from '../../../media/picture.ts';
 import { diskFailure } from '../../../media/store/in-files.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { parseCaption } from '../../../network/instance/media/caption.ts';
 import type { MediaInput } from '../../../network/instance/media/service/claim.ts';
 import { isPictureId } from '../../../network/model/picture.ts';
 import type { Picture, Purpose } from '../../../network/model/picture.ts';
-import { wasUsed } from '../../../network/instance/media/uploads.ts';
-import { takeUpload } from '../../../network/instance/media/service/uploads.ts';
-import { live } from '../../../network/model/live-schema.ts';
-import { userErrorMessages } from '../../../network/errors.ts';
+import { takeUpload, deleteUpload, describeUpload, getUpload, keepForRedraft } from '../../../network/instance/media/service/uploads.ts';
 import { attachmentOf, redraftAttachmentOf } from '../entities/attachment.ts';
 import { hexOfNumber, numberOfHex } from '../ids.ts';
 import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { found, invalid } from '../transport/refusal.ts';
-import { validating } from '../write.ts';
+import { commit } from '../write.ts';
 import { idsIn } from './accounts.ts';
+import { mediaErrors } from '../../../network/instance/media/errors.ts';
+import type { Upload } from '../../../network/instance/media/uploads.ts';
 
 export const mediaRoutes = [
   ...['v1', 'v2'].map((version) => ({
@@ -30,9 +27,7 @@ export const mediaRoutes = [
   route('GET media/:id', 'write:media', async (call) => showUpload(await uploadIn(call), call.context)),
   route('PUT media/:id', 'write:media', async (call) => describe(await uploadIn(call), call)),
   route('DELETE media/:id', 'write:media', async (call) => {
-    const text = `update starling.uploads set state = 'going' where id = $1 and state = 'new' returning id`;
-    const gone = await call.context.services.database.query({ text, values: [(await uploadIn(call)).picture.id] });
-    if (gone.length === 0) throw invalid('This picture was posted. It goes with its post.');
+    await commit(call.context, deleteUpload(call.context, await uploadIn(call)));
     return {};
   }),
 ];
@@ -51,13 +46,13 @@ export function takePictures(purposes: Readonly<Record<string, Purpose>>): NonNu
   };
 }
 
-/** The pictures that `media_ids` names. `had`: those of the post that is edited. @throws {Refusal} */
-export function mediaIn(call: Call, had: readonly Picture[] = []): Promise<MediaInput[]> {
+/** The pictures that `media_ids` names. `attached` are those of the post that is being edited. @throws {Refusal} */
+export function mediaIn(call: Call, attached: readonly Picture[] = []): Promise<MediaInput[]> {
   const captions = call.params.records('media_attributes');
   return Promise.all(
     idsIn(call, limits.mediaPerPostMax, 'media_ids').map(async (number) => {
-      const picture = had.find(({ id }) => numberOfHex(id) === number) ?? (await uploadAt(number, call.context))?.picture;
-      if (picture === undefined) throw invalid(userErrorMessages['media-not-found']);
+      const picture = attached.find(({ id }) => numberOfHex(id) === number) ?? (await uploadAt(number, call.context))?.picture;
+      if (picture === undefined) throw invalid(mediaErrors['media-not-found']);
       const caption = captions.find((each) => each.text('id') === number);
       return { id: picture.id, ...(caption && captionIn(caption, picture)) };
     }),
@@ -70,29 +65,14 @@ async function upload(call: Call) {
   return describe(found(await uploadAt(numberOfHex(id), call.context)), call);
 }
 
-interface Upload {
-  readonly picture: Picture;
-  readonly isShown: boolean;
-  readonly wasShown: boolean;
+async function describe(before: Upload, { params, context }: Call) {
+  return showUpload(await commit(context, describeUpload(context, before, captionIn(params, before.picture))), context);
 }
 
-async function describe({ picture, isShown, wasShown }: Upload, { params, context }: Call) {
-  if (isShown) throw invalid('This picture was posted. Edit the post to describe it anew.');
-  const { description, focus } = await validating(() => parseCaption(captionIn(params, picture)));
-  const described = { ...picture, description, focus };
-  await saveCaption(described, context);
-  return showUpload({ picture: described, isShown, wasShown }, context);
-}
-
-/** Makes the pictures of a deleted status ready to be posted again, with the description and focus that they had last. */
-export async function keepForRedraft(pictures: readonly Picture[], context: Context): Promise<object[]> {
-  await Promise.all(pictures.map((picture) => saveCaption(picture, context)));
+/** The attachments of a deleted status, ready to be posted again. */
+export async function attachmentsForRedraft(pictures: readonly Picture[], context: Context): Promise<object[]> {
+  await keepForRedraft(context, pictures);
   return pictures.map((picture) => redraftAttachmentOf(picture, context));
-}
-
-async function saveCaption(picture: Picture, context: Context): Promise<void> {
-  const text = 'update starling.uploads set picture = $2 where id = $1';
-  await context.services.database.query({ name: 'describe-upload', text, values: [picture.id, JSON.stringify(picture)] });
 }
 
 function showUpload({ picture, isShown, wasShown }: Upload, context: Context): object {
@@ -107,12 +87,6 @@ function captionIn(params: Params, before: Picture) {
 const uploadIn = async ({ params, context }: Call) => found(await uploadAt(params.required('id'), context));
 
 async function uploadAt(number: string, context: Context): Promise<Upload | undefined> {
-  const [row] = await context.services.database.query<Upload>({
-    name: 'upload-at',
-    text: `select picture::json, exists (select from ${live}.picture_uses uses where uses.id = uploads.id and ended is null) as "isShown",
-        ${wasUsed} as "wasShown"
-      from starling.uploads where id between $1 and $1 || 'g' and owner = $2 and state <> 'going' and picture is not null`,
-    values: [hexOfNumber(number) ?? null, viewerOf(context)],
-  });
-  return row;
+  const idPrefix = hexOfNumber(number);
+  return idPrefix === undefined ? undefined : getUpload(context, idPrefix);
 }

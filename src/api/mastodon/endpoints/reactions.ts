@@ -1,6 +1,6 @@
 import { positionOfNumber } from '../../../events/position.ts';
 import { originalOf, repostOf } from '../entities/status.ts';
-import { positionOfOwnRepost, postAt, postIn } from '../ids.ts';
+import { postAt, postIn } from '../ids.ts';
 import { checkMayAddToList, redactStatus } from '../redaction.ts';
 import { route } from '../route.ts';
 import type { Call, Scope } from '../route.ts';
@@ -10,7 +10,15 @@ import { pinPost, unpinPost } from '../../../network/content/pins/service.ts';
 import type { PostActionInput } from '../../../network/content/posts/input.ts';
 import type { PostResult } from '../../../network/content/posts/result.ts';
 import { revokeQuote, revokeQuoteAt } from '../../../network/content/quotes/service.ts';
-import { bookmarkPost, likePost, removeBookmark, repost, undoRepost, unlikePost } from '../../../network/content/reactions/service.ts';
+import {
+  bookmarkPost,
+  likePost,
+  removeBookmark,
+  repost,
+  undoRepost,
+  unlikePost,
+  getOwnRepostPosition,
+} from '../../../network/content/reactions/service.ts';
 import { leaveThread, rejoinThread } from '../../../network/content/threads/service/settings.ts';
 import type { Context } from '../../../network/model/context.ts';
 
@@ -55,7 +63,7 @@ async function reblog(call: Call) {
   const { context, params } = call;
   if (!['public', 'unlisted'].includes(params.text('visibility') ?? 'public')) throw lacking('boosts for followers alone');
   const { post, position } = await change(repost, call);
-  const entry = { position: (await positionOfOwnRepost(post.id, context)) ?? position!, repostedBy: context.viewerId };
+  const entry = { position: (await getOwnRepostPosition(context, post)) ?? position!, repostedBy: context.viewerId };
   const status = found(await repostOf({ ...post, entry }, context));
   return { ...status, reblogged: true, reblog: { ...status.reblog, reblogged: true } };
 }

@@ -17,15 +17,15 @@ import type { Call } from '../route.ts';
 import { found, notFound } from '../transport/refusal.ts';
 import { commit } from '../write.ts';
 import { idsIn } from './accounts.ts';
-import { keepForRedraft } from './media.ts';
 import { answerStatuses } from './timelines.ts';
 import { listPostVersions } from '../../../network/content/edits/service/read.ts';
 import { deletePost } from '../../../network/content/posts/service/delete.ts';
 import { listQuotes } from '../../../network/content/quotes/service.ts';
 import { undoRepost } from '../../../network/content/reactions/service.ts';
 import { getLine, listAncestors, listDescendants } from '../../../network/content/threads/service/read.ts';
+import { attachmentsForRedraft } from './media.ts';
 
-/** Posts above and below, as many as Mastodon gives: apps do not page. */
+/** Mastodon's limits on ancestors and descendants. Apps do not paginate threads. */
 const threadMax = { signedIn: [4_096, 4_096], signedOut: [40, 60] } as const;
 
 export const statusRoutes = [
@@ -58,7 +58,7 @@ async function thread(call: Call) {
   return { ancestors, descendants };
 }
 
-/** A warning is the one way to make every app fold a hidden answer. */
+/** A content warning is the only way to make every app collapse a hidden reply. */
 async function lineOf(post: PostRow, context: Context) {
   const [status, { hidden }] = await Promise.all([originalOf(post, context), getLine(context, post.id)]);
   if (!hidden) return status;
@@ -99,5 +99,6 @@ async function remove({ params, context }: Call) {
     return { ...status, text: '' };
   }
   await commit(context, deletePost(context, { id: post.id }));
-  return redactStatus({ ...status, text: post.text, media_attachments: await keepForRedraft(post.media ?? [], context) }, post, context);
+  const { text, media = [] } = post;
+  return redactStatus({ ...status, text, media_attachments: await attachmentsForRedraft(media, context) }, post, context);
 }

@@ -6,7 +6,7 @@ import { maySee } from '../../visibility/sql.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Position } from '../../../events/position.ts';
-import { placeText, positionOrNull } from '../../../events/position.ts';
+import { placeText, positionOrNull, positionOf } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
@@ -60,4 +60,21 @@ export function readMarkedPosts(
   range: PageRange,
 ): Promise<Page<PostRow>> {
   return readPage(session, logId, markedLists[table], entryRows, range, [user]);
+}
+
+export async function findRepostPosition(session: Session, logId: LogId, user: UserId, post: PostId): Promise<Position | undefined> {
+  const text = `select place from ${live}.reposts where user_id = $1 and post_id = $2`;
+  const [found] = await session.query<{ place: string }>({ name: 'own-repost', text, values: [user, post] });
+  return found && positionOf(logId, found.place);
+}
+
+/** In the order of `places`. Null where there is no repost. */
+export async function findRepostTimes(session: Session, places: readonly string[]): Promise<(number | null)[]> {
+  const found = await session.query<{ at: number | null }>({
+    name: 'repost-times',
+    text: `select (select reacted_at::float8 from ${live}.reposts where place = wanted.place) as at
+      from unnest($1::bigint[]) with ordinality as wanted (place, number) order by number`,
+    values: [plainArray(places)],
+  });
+  return found.map(({ at }) => at);
 }

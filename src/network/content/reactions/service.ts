@@ -1,3 +1,4 @@
+import DataLoader from 'dataloader';
 import { connectionOf, pageRange } from '../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../gateway/connections.ts';
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
@@ -15,7 +16,9 @@ import type { Marks } from '../../model/viewer-state.ts';
 import type { PostActionInput } from '../posts/input.ts';
 import type { PostResult } from '../posts/result.ts';
 import type { ReactionType } from './commands.ts';
-import { readMarkedPosts } from './queries.ts';
+import { readMarkedPosts, findRepostPosition, findRepostTimes } from './queries.ts';
+import { placeText } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
 
 export function likePost(context: Context, input: PostActionInput): Promise<PostResult> {
   return react(context, 'LikePost', input);
@@ -59,6 +62,18 @@ export function listReposters(context: Context, postId: PostId, args: PageArgume
 
 export function hasReacted({ viewerId, loaders }: Context, post: PostRow, reaction: keyof Marks): MaybePromise<boolean> {
   return viewerId !== null && loaders.shownMark(post, reaction);
+}
+
+/** Returns undefined if the viewer has not reposted the post. */
+export async function getOwnRepostPosition(context: Context, post: PostRow): Promise<Position | undefined> {
+  return findRepostPosition(context.services.database, context.services.logId, viewerOf(context), post.id);
+}
+
+/** Returns null if the repost was undone, or has not reached the read model yet. */
+export function getRepostTime({ loaders, services }: Context, position: Position): Promise<number | null> {
+  return loaders
+    .once('repost times', () => new DataLoader((places: readonly string[]) => findRepostTimes(services.database, places)))
+    .load(placeText(position));
 }
 
 async function react(context: Context, type: ReactionType, { id, commandId }: PostActionInput): Promise<PostResult> {

@@ -5,7 +5,6 @@ import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { isFocus } from '../../model/picture.ts';
 import type { Caption } from '../../model/picture.ts';
 
-/** An omitted field keeps its value, and null removes it. */
 export interface CaptionInput {
   readonly description?: string | null | undefined;
   readonly focus?: Caption['focus'] | null;

@@ -1,10 +1,9 @@
 import type { DomainEvent } from '../../../events/event-types.ts';
-import { faces } from '../../identity/accounts/events.ts';
 import type { Picture } from '../../model/picture.ts';
 
 /** The pictures that an event attaches to a post, a direct message or a profile. */
 export function picturesInEvent(event: DomainEvent): readonly Picture[] {
   if (event.type === 'PostCreated' || event.type === 'PostEdited') return event.details?.media ?? [];
   if (event.type === 'MessageSent') return event.media ?? [];
-  return event.type === 'ProfileChanged' ? faces.flatMap((face) => event[face] ?? []) : [];
+  return event.type === 'ProfileChanged' ? [event.avatar, event.header].flatMap((picture) => picture ?? []) : [];
 }

@@ -12,7 +12,6 @@ import { repeat } from '../../../platform/repeat.ts';
 import type { Pictures } from './pictures.ts';
 import { insertMissingUploads, newLease, wasUsed } from './uploads.ts';
 import { live } from '../../model/live-schema.ts';
-import { isReportedProfilePicture } from '../../moderation/reports/queries.ts';
 
 // Deletes the files that nothing shows. A post may be on its way to the log, or from there to the read model. So:
 //
@@ -72,7 +71,12 @@ export async function sweep(
   await deleteMarked(ports, pictures.storage.store, signal);
 }
 
-/** SQL over a row of `picture_uses`. Who deletes a reported post does not destroy the evidence. */
+/** SQL over a row of `picture_uses`: was it the avatar or header image when a still open report about the profile was filed? */
+export const isReportedProfilePicture = `exists (select from ${live}.reports
+  where reports.user_id = picture_uses.shown_by and reports.post_id is null and closed_at is null
+    and reports.place between picture_uses.place and picture_uses.ended)`;
+
+/** SQL over a row of `picture_uses`. Deleting a reported post does not destroy the evidence. */
 const holds = `(ended is null or shown_by in (select post_id from ${live}.reports where closed_at is null) or ${isReportedProfilePicture})`;
 const isInUse = `exists (select from ${live}.picture_uses where picture_uses.id = uploads.id and ${holds})`;
 

@@ -48,6 +48,13 @@ export const insertMissingUploads = (condition: string): string => `insert into 
 /** The files are public, or need a signed link. `claimed` needs one too, but a post with it may be on its way to the read model. `redraft` is for the owner alone. */
 export type Access = 'public' | 'signed' | 'claimed' | 'redraft' | 'none';
 
+export interface Upload {
+  readonly picture: Picture;
+  /** A post, direct message or profile shows it now. */
+  readonly isShown: boolean;
+  readonly wasShown: boolean;
+}
+
 export type Uploads = ReturnType<typeof createUploads>;
 
 export function createUploads(database: Database) {
@@ -63,6 +70,24 @@ export function createUploads(database: Database) {
     /** Leaves it to the sweeper. */
     async giveUp(id: string): Promise<void> {
       await query('give-up-upload', `update starling.uploads set state = 'going' where id = $1`, id);
+    },
+
+    async findByPrefix(owner: UserId, idPrefix: string): Promise<Upload | undefined> {
+      const select = `select picture::json, ${wasUsed} as "wasShown",
+          exists (select from ${live}.picture_uses uses where uses.id = uploads.id and ended is null) as "isShown"
+        from starling.uploads where id between $1 and $1 || 'g' and owner = $2 and state <> 'going' and picture is not null`;
+      return (await query<Upload>('upload-at', select, idPrefix, owner))[0];
+    },
+
+    async saveCaption(owner: UserId, picture: Picture): Promise<void> {
+      const update = 'update starling.uploads set picture = $3 where id = $1 and owner = $2';
+      await query('describe-upload', update, picture.id, owner, JSON.stringify(picture));
+    },
+
+    /** Leaves the upload to the sweeper. Returns false if it has been claimed. */
+    async discardUnclaimed(owner: UserId, id: string): Promise<boolean> {
+      const update = `update starling.uploads set state = 'going' where id = $1 and owner = $2 and state = 'new' returning id`;
+      return (await query('discard-upload', update, id, owner)).length > 0;
     },
 
     async countUnused(owner: UserId): Promise<number> {

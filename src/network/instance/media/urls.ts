@@ -13,3 +13,6 @@ export function pictureUrl({ services: { pictures }, clientInfo }: Context, { id
 
 /** The text to sign for a URL that shows owners a picture of their deleted post, so that they can post it again. */
 export const forRedraft = (pictureId: string): string => `${pictureId} for a redraft`;
+
+/** The text to sign for a URL that shows a picture although its post or owner is gone. */
+export const asEvidence = (pictureId: string): string => `${pictureId} as evidence`;

@@ -144,6 +144,3 @@ export async function eventAt({ evidenceLog: log }: EvidenceServices, place: str
   const commit = await log.commitAt(position);
   return commit && { ...commit.events[position.index]!, time: commit.time };
 }
-
-/** What is signed for a link that shows a picture although its post or owner is gone. */
-export const asEvidence = (pictureId: string): string => `${pictureId} as evidence`;

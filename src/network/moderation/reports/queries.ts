@@ -33,11 +33,6 @@ export interface ReportRow {
 export const isDeleted = (user: string) =>
   `exists (select from ${live}.absences where absences.user_id = ${user} and state <> 'suspended')`;
 
-/** SQL over a row of `picture_uses`: was it the avatar or header image when a still open report about the profile was filed? */
-export const isReportedProfilePicture = `exists (select from ${live}.reports
-  where reports.user_id = picture_uses.shown_by and reports.post_id is null and closed_at is null
-    and reports.place between picture_uses.place and picture_uses.ended)`;
-
 /** A float8 arrives as a number, a bigint as text. */
 const reportColumns = `reports.id, reported_at::float8 as "reportedAt", closed_at::float8 as "closedAt", reason,
   reporter_id as "reporterId", reporter.handle as reporter, reported.handle as "user", ${isDeleted('reported.id')} as "userDeleted",

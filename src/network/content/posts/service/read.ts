@@ -8,6 +8,8 @@ import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
 import type { PostRow, UserRow } from '../../../model/rows.ts';
 import { findMentions, findPostIdAt } from '../queries.ts';
+import { readSummaries } from '../summary-queries.ts';
+import type { PostSummary } from '../summary-queries.ts';
 
 /** Returns null if the post does not exist or the viewer may not see it. */
 export async function getPost(context: Context, { id, atLeast }: { readonly id: string } & AtLeast): Promise<PostRow | null> {
@@ -34,5 +36,12 @@ export async function getPostByUrl(context: Context, { url, atLeast }: { readonl
 export function listMentionedUsers({ loaders, services, viewerId }: Context, post: PostRow): Promise<UserRow[]> {
   return loaders
     .once('mentions', () => new DataLoader((posts: readonly PostId[]) => findMentions(services.database, viewerId, posts)))
+    .load(post.id);
+}
+
+/** For APIs that return all of these fields with every post: one statement reads them for a whole page. */
+export function getPostSummary({ loaders, services, viewerId: viewer }: Context, post: PostRow): Promise<PostSummary> {
+  return loaders
+    .once('post summaries', () => new DataLoader((ids: readonly PostId[]) => readSummaries(services.database, { viewer, ids })))
     .load(post.id);
 }

@@ -11,6 +11,7 @@ import type { CaptionInput } from '../caption.ts';
 
 // A use case claims an upload before it sends a command that refers to it, so that the sweeper does not delete the files in the meantime.
 
+/** An omitted field keeps the value that it was uploaded with, and null removes it. */
 export interface MediaInput extends CaptionInput {
   readonly id: string;
 }

@@ -1,0 +1,42 @@
+import { live } from '../../model/live-schema.ts';
+import type { LogId, UserId } from '../../../events/ids.ts';
+import { placeText, positionOf } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import type { PostId } from '../../model/post-id.ts';
+
+const upperHalf = 'place >= (low + high) / 2 and place < high order by place limit 1';
+
+/** A binary search, since times rise with places and have no index. Everything up to `low` is older than `$1`, and nothing from `high` on. */
+const lastPlaceBefore = `
+  with recursive bounds (low, high) as (
+    select 0::bigint, greatest((select max(place) from ${live}.posts), (select max(place) from ${live}.reposts)) + 1
+    union all
+    select case when probe.at < $1 then probe.place else low end, case when probe.at < $1 then high else (low + high) / 2 end
+    from bounds left join lateral (
+      (select place, created_at as at from ${live}.posts where not history and ${upperHalf})
+      union all (select place, reacted_at from ${live}.reposts where ${upperHalf})
+      order by place limit 1) probe on true
+    where high - low > 1)
+  select max(low) as place from bounds`;
+
+export async function findLastPositionBefore(session: Session, logId: LogId, time: number): Promise<Position> {
+  const [found] = await session.query<{ place: string }>({ name: 'last-place-before', text: lastPlaceBefore, values: [time] });
+  return positionOf(logId, found!.place);
+}
+
+interface EntryIds {
+  readonly postId: PostId;
+  readonly repostedBy: UserId | null;
+}
+
+/** The post or repost that was recorded at a position. Does not check visibility. */
+export async function findEntryAt(session: Session, position: Position): Promise<EntryIds | undefined> {
+  const [found] = await session.query<EntryIds>({
+    name: 'entry-at',
+    text: `select id as "postId", null::uuid as "repostedBy" from ${live}.posts where place = $1
+      union all select post_id, user_id from ${live}.reposts where place = $1`,
+    values: [placeText(position)],
+  });
+  return found;
+}

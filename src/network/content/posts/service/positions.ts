@@ -1,0 +1,36 @@
+import { positionOf } from '../../../../events/position.ts';
+import type { Position } from '../../../../events/position.ts';
+import type { Context, NetworkServices } from '../../../model/context.ts';
+import type { PostId } from '../../../model/post-id.ts';
+import { asEntry } from '../../../model/rows.ts';
+import type { PostRow } from '../../../model/rows.ts';
+import { findEntryAt, findLastPositionBefore } from '../position-queries.ts';
+import { loadPlaces } from '../summary-queries.ts';
+
+// For APIs that identify posts by their position in the log, as the Mastodon API does.
+
+/** The post or repost at a position, if the viewer may see it. A repost is the original post with an `entry`. */
+export async function getEntryAt({ services, loaders, viewerId }: Context, position: Position): Promise<PostRow | null> {
+  const entry = await findEntryAt(services.database, position);
+  if (entry === undefined) return null;
+  const { postId, repostedBy } = entry;
+  const post = await loaders.posts.load(postId);
+  if (!post || !repostedBy) return post;
+  const [reposter, relation] = await Promise.all([loaders.users.load(repostedBy), viewerId && loaders.relations.load(repostedBy)]);
+  return !reposter || relation?.blocks || relation?.blockedBy ? null : asEntry(post, position, repostedBy);
+}
+
+/** The position of the last post or repost before `time`, or the start of the log if there is none. */
+export function lastPositionBefore(time: number, { database, logId }: NetworkServices): Promise<Position> {
+  return findLastPositionBefore(database, logId, time);
+}
+
+/** Where a post was created and where its author registered. Returns null if the viewer may not see the post. */
+export async function getPostPositions(
+  context: Context,
+  id: PostId,
+): Promise<{ readonly post: Position; readonly author: Position } | null> {
+  const { place, author_place } = await loadPlaces(id, context);
+  const { logId } = context.services;
+  return place === null ? null : { post: positionOf(logId, place), author: positionOf(logId, author_place) };
+}

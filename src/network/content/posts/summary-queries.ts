@@ -1,0 +1,35 @@
+import { live } from '../../model/live-schema.ts';
+import { maySee } from '../../visibility/sql.ts';
+import { threadOf } from '../threads/rules.ts';
+import { loaderOfPosts } from '../../model/post-loader.ts';
+import { sharedStatement } from '../../model/shared-statement.ts';
+import type { Marks } from '../../model/viewer-state.ts';
+
+const wanted = 'unnest($1::uuid[]) with ordinality as wanted (id, number)';
+const has = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = wanted.id)`;
+
+/** What the viewer has done with a post, and how often it was quoted. */
+export interface PostSummary extends Marks {
+  readonly pinned: boolean;
+  /** The viewer has left its thread. */
+  readonly muted: boolean;
+  readonly quotes: number;
+}
+
+export const readSummaries = sharedStatement<PostSummary, 'ids'>(
+  'status-facts',
+  ['ids'],
+  `select ${has('likes')} as liked, ${has('reposts')} as reposted, ${has('bookmarks')} as bookmarked, ${has('pins')} as pinned,
+    (select count(*)::int from ${live}.quotes where quoted_id = wanted.id) as quotes,
+    exists (select from ${live}.left_threads where user_id = asked.viewer)
+      and exists (select from ${live}.left_threads where user_id = asked.viewer and thread_id = ${threadOf('wanted.id')}) as muted
+  from unnest(asked.ids::uuid[]) with ordinality as wanted (id, number) order by number`,
+);
+
+/** `place` is null if the viewer may not see the post. */
+export const loadPlaces = loaderOfPosts<{ place: string | null; author_place: string }>(
+  'status-parents',
+  `select parent.* from ${wanted} left join lateral (
+    select place, (select place from ${live}.users where id = posts.author_id) as author_place
+    from ${live}.posts where id = wanted.id and ${maySee('$2::uuid')} limit 1) parent on true order by number`,
+);

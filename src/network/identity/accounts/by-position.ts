@@ -1,0 +1,29 @@
+import { placeText } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import type { Context } from '../../model/context.ts';
+import { live } from '../../model/live-schema.ts';
+import type { UserRow } from '../../model/rows.ts';
+
+// For APIs that identify users by the log position of their registration, as the Mastodon API does.
+
+export async function getUserAt({ services, loaders }: Context, position: Position): Promise<UserRow | null> {
+  const user = await findUserAt(services.database, position);
+  return user ? loaders.users.load(user.id) : null;
+}
+
+/** For blocking, reporting and the like. A suspended or deleted account has an empty profile, and the use case decides whether it applies. */
+export async function getAnyUserAt({ services, loaders }: Context, position: Position): Promise<UserRow | null> {
+  const user = await findUserAt(services.database, position);
+  if (user === undefined) return null;
+  return (await loaders.users.load(user.id)) ?? { ...user, name: '', bio: '', postCount: 0, followerCount: 0, followingCount: 0 };
+}
+
+async function findUserAt(session: Session, position: Position) {
+  const [found] = await session.query<Pick<UserRow, 'id' | 'handle' | 'createdAt'>>({
+    name: 'user-at',
+    text: `select id, handle, created_at::float8 as "createdAt" from ${live}.users where place = $1`,
+    values: [placeText(position)],
+  });
+  return found;
+}

@@ -1,0 +1,29 @@
+import DataLoader from 'dataloader';
+import type { NetworkServices } from '../../../model/context.ts';
+import { isPictureId } from '../../../model/picture.ts';
+import { waitForLogTail } from '../../../model/read-your-writes.ts';
+import { asEvidence, forRedraft } from '../urls.ts';
+
+/** Returns how the response may be cached, or undefined if the URL does not give access to the picture. */
+export type AuthorizeDownload = (pictureId: string, signature: unknown) => Promise<'public' | 'private' | undefined>;
+
+/** Downloads have no session: a picture is either public or needs a signed URL. Create one authorizer for all requests. */
+export function createDownloadAuthorizer(services: NetworkServices): AuthorizeDownload {
+  const { uploads, signatures } = services.pictures;
+  // Concurrent requests share a statement. Nothing is cached, so a deletion takes effect at once.
+  const accesses = new DataLoader((ids: readonly string[]) => uploads.accessTo(ids), { cache: false, batchScheduleFn: setImmediate });
+
+  return async (id, signature) => {
+    if (!isPictureId(id)) return undefined;
+    if (signatures.holds(asEvidence(id), signature)) return 'private';
+    let access = await accesses.load(id);
+    if (signatures.holds(forRedraft(id), signature)) return access === 'none' ? undefined : 'private';
+    if (signatures.holds(id, signature)) return access === 'none' || access === 'redraft' ? undefined : 'private';
+    if (access === 'claimed') {
+      // Its post may not have reached the read model yet.
+      await waitForLogTail(services);
+      access = await accesses.load(id);
+    }
+    return access === 'public' ? 'public' : undefined;
+  };
+}
