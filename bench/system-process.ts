@@ -1,6 +1,6 @@
 import type { OwnNode } from '../src/cli/run-node.ts';
 import type { Page } from '../src/projections/pages.ts';
-import type { PostRow } from '../src/network/model/rows.ts';
+import type { PostRow } from '../src/network/model/post-row.ts';
 import type { UserId } from '../src/events/ids.ts';
 import { built } from './built.ts';
 import { serveCalls, tellProgress } from './calls.ts';

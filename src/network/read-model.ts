@@ -1,7 +1,8 @@
 import DataLoader from 'dataloader';
 import type { UserId, LogId } from '../events/ids.ts';
 import { sharedByRequests } from './model/shared-statement.ts';
-import type { PostRow, UserRow } from './model/rows.ts';
+import type { PostRow } from './model/post-row.ts';
+import type { UserRow } from './model/user-row.ts';
 import { readListCatchUp } from './feeds/lists/timeline.ts';
 import type { Database } from '../projections/postgres/database.ts';
 import {
@@ -14,7 +15,8 @@ import {
 import { readHomeTimeline } from './feeds/timelines/home.ts';
 import { countNotifications, findNotifications, readNotifications } from './feeds/notifications/queries.ts';
 import { findMarks, findReposts, readMarkedPosts } from './content/reactions/queries.ts';
-import { findMentions, findPostCounts, findPostIdAt, findPosts } from './content/posts/queries.ts';
+import { findMentions, findPostCounts, findPosts } from './content/posts/queries.ts';
+import { findPostIdAt } from './content/posts/position-queries.ts';
 import { findRelations, readUserLists } from './graph/follows/queries.ts';
 import { searchPosts } from './feeds/search/queries.ts';
 import { findNotificationWarning } from './graph/filters/queries.ts';

@@ -10,7 +10,7 @@ import { createRegistrationMode, startRegistrationSync } from '../network/identi
 import { startRebuildingUploads } from '../network/instance/media/rebuild-uploads.ts';
 import { startVisibilityMigration } from '../network/identity/privacy/default-visibility.ts';
 import { Dashboard } from '../network/reporting/dashboard/dashboard.ts';
-import { startEndingPolls } from '../network/content/polls/ends.ts';
+import { startEndingPolls } from '../network/content/polls/expiry.ts';
 import { AccountStatusWatchers } from '../network/moderation/account-status/watchers.ts';
 import { startMeasureExpiry } from '../network/moderation/decisions/expiry.ts';
 import { createReadMarks } from '../network/feeds/notifications/read-marks.ts';

@@ -3,7 +3,7 @@ import { createFindings } from '../../src/operations/verify/findings.ts';
 import { parseHandle, userIdOf } from '../../src/events/ids.ts';
 import type { UserId } from '../../src/events/ids.ts';
 import type { Page, PageRange } from '../../src/projections/pages.ts';
-import type { PostRow } from '../../src/network/model/rows.ts';
+import type { PostRow } from '../../src/network/model/post-row.ts';
 import type { ReadModel } from '../../src/network/read-model.ts';
 import type { UserList } from '../../src/network/graph/follows/queries.ts';
 import { fates } from '../support/lived-in/people.ts';

@@ -3,7 +3,8 @@ import type { FragmentDefinitionNode, GraphQLResolveInfo, SelectionNode } from '
 import { parsePostId } from '../../network/model/post-id.ts';
 import { parseRunId, parseUserId } from '../../events/ids.ts';
 import type { NotificationRow } from '../../network/feeds/notifications/queries.ts';
-import type { PostRow, UserRow } from '../../network/model/rows.ts';
+import type { PostRow } from '../../network/model/post-row.ts';
+import type { UserRow } from '../../network/model/user-row.ts';
 import type { ProjectionName } from '../../projections/projection.ts';
 import type { RunRow } from '../../projections/statistics/queries.ts';
 import type { TrackedMessage, TrackerRow } from '../../network/reporting/trackers/store.ts';

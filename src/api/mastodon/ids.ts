@@ -1,7 +1,8 @@
 import { hash } from 'node:crypto';
 import { numberOf, positionOf, positionOfNumber } from '../../events/position.ts';
 import type { Context } from '../../network/model/context.ts';
-import type { PostRow, UserRow } from '../../network/model/rows.ts';
+import type { PostRow } from '../../network/model/post-row.ts';
+import type { UserRow } from '../../network/model/user-row.ts';
 import type { Call } from './route.ts';
 import { found } from './transport/refusal.ts';
 import type { Position } from '../../events/position.ts';

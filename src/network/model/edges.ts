@@ -1,6 +1,6 @@
 import { Edge } from '../../gateway/connections.ts';
 import type { CursorKind } from '../../gateway/connections.ts';
-import type { PostRow } from './rows.ts';
+import type { PostRow } from './post-row.ts';
 
 /** The edge of a post, the same from a query and from a push. It stands where the post does, or where it was reposted, liked or bookmarked. */
 export function postEdge(kind: CursorKind, row: PostRow): Edge<PostRow> {

@@ -2,7 +2,8 @@ import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
 import type { MaybePromise } from '../../platform/maybe-promise.ts';
 import type { PostId } from './post-id.ts';
-import type { PostRow, UserRow } from './rows.ts';
+import type { PostRow } from './post-row.ts';
+import type { UserRow } from './user-row.ts';
 import type { Marks, Relation } from './viewer-state.ts';
 import type { ResolvedPost } from './resolved-post.ts';
 

@@ -2,7 +2,7 @@ import type { Handle, UserId } from '../../events/ids.ts';
 import { handleMeantBy } from '../../text/handles.ts';
 import { parsePostId } from './post-id.ts';
 import { userIdOf } from '../../events/ids.ts';
-import type { PostRow } from './rows.ts';
+import type { PostRow } from './post-row.ts';
 import type { Context } from './context.ts';
 import { loadOrWait } from './read-your-writes.ts';
 

@@ -1,6 +1,6 @@
 import type { UserId } from '../../events/ids.ts';
 import { live } from './live-schema.ts';
-import type { PostRow } from './rows.ts';
+import type { PostRow } from './post-row.ts';
 
 /**
  * A post with the users it mentions, which visibility depends on. Never derive them from the text: a handle is only a mention if the account existed

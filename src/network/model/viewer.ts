@@ -1,7 +1,7 @@
 import type { UserId } from '../../events/ids.ts';
 import { comparePositions, positionOf } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
-import type { UserRow } from './rows.ts';
+import type { UserRow } from './user-row.ts';
 import { limits } from '../../config/limits.ts';
 import { apiError } from '../../gateway/errors.ts';
 import type { Context } from './context.ts';

@@ -1,5 +1,5 @@
 import type { UserId } from '../../events/ids.ts';
-import type { PostRow } from '../model/rows.ts';
+import type { PostRow } from '../model/post-row.ts';
 import { isBlocked, isMutedOrBlocked } from './accounts-policy.ts';
 import type { AccountState, Viewer } from './accounts-policy.ts';
 

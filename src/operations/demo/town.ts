@@ -1,8 +1,8 @@
 import type { Command } from '../../actors/decider.ts';
 import { newTimedId, parseHandle, userIdOf } from '../../events/ids.ts';
 import type { UserId } from '../../events/ids.ts';
-import { isOpen } from '../../network/content/posts/events.ts';
-import type { PostDetails } from '../../network/content/posts/events.ts';
+import { isOpen } from '../../network/content/posts/details.ts';
+import type { PostDetails } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import type { Node } from '../../node/node.ts';
 import type { Random } from '../../platform/random.ts';

@@ -1,5 +1,5 @@
 import { limits } from '../../config/limits.ts';
-import { isOpen } from '../../network/content/posts/events.ts';
+import { isOpen } from '../../network/content/posts/details.ts';
 import { startReading } from './archive/reading.ts';
 import type { FollowsFile } from './follows-file.ts';
 import { openFollows } from './follows-format.ts';

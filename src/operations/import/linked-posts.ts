@@ -1,4 +1,4 @@
-import type { PostDetails } from '../../network/content/posts/events.ts';
+import type { PostDetails } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import { type AuthoredPost, importedPostId } from './authors.ts';
 import type { NamedPicture } from './pictures/files.ts';

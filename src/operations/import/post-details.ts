@@ -1,6 +1,6 @@
 import { isStorable } from '../../actors/decider.ts';
 import { limits } from '../../config/limits.ts';
-import type { PostDetails } from '../../network/content/posts/events.ts';
+import type { PostDetails } from '../../network/content/posts/details.ts';
 import { type Layout, wholeName } from './text/layout.ts';
 import { isMissing } from './text/missing.ts';
 import type { Row } from './text/rows.ts';

@@ -1,7 +1,7 @@
 import { isStorable } from '../../actors/decider.ts';
 import { limits } from '../../config/limits.ts';
-import { rejectionOfPostText } from '../../network/content/posts/commands.ts';
-import type { PostDetails } from '../../network/content/posts/events.ts';
+import { rejectionOfPostText } from '../../network/content/posts/text-rules.ts';
+import type { PostDetails } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import type { LeftOut } from './left-out.ts';
 import { type LinkColumns, type Links, parseLinks } from './links.ts';

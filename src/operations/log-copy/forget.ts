@@ -6,7 +6,7 @@ import type { ReportMade } from '../../network/moderation/reports/events.ts';
 import type { DecisionId } from '../../network/moderation/decisions/events.ts';
 import { asReported } from '../../network/messaging/direct-messages/events.ts';
 import { userStreamOf } from '../../events/ids.ts';
-import { isOpen } from '../../network/content/posts/events.ts';
+import { isOpen } from '../../network/content/posts/details.ts';
 import type { PostId } from '../../network/model/post-id.ts';
 import type { StreamName, UserId } from '../../events/ids.ts';
 import type { Picture } from '../../network/model/picture.ts';

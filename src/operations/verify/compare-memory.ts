@@ -9,7 +9,7 @@ import { readHomeTimeline } from '../../network/feeds/timelines/home.ts';
 import { readPublicTimeline, readUserTimelines } from '../../network/feeds/timelines/queries.ts';
 import { placeText } from '../../events/position.ts';
 import type { Page } from '../../projections/pages.ts';
-import type { PostRow } from '../../network/model/rows.ts';
+import type { PostRow } from '../../network/model/post-row.ts';
 import type { Comparing } from './compare-tables.ts';
 import type { Viewer } from './sample.ts';
 import { homePage, profilePage, publicPage } from '../../network/feeds/timelines/memory/pages.ts';

@@ -12,7 +12,7 @@ import type { Origins } from '../../../src/gateway/http/client-info.ts';
 import type { Sessions, SignedIn } from '../../../src/gateway/sessions/sessions.ts';
 import { attachWebSocket } from '../../../src/gateway/websocket/websocket.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
-import type { UserRow } from '../../../src/network/model/rows.ts';
+import type { UserRow } from '../../../src/network/model/user-row.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
 import { createWorld, postRow } from '../../unit/live/world.ts';
 import type { World } from '../../unit/live/world.ts';

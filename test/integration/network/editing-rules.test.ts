@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { systemClock } from '../../../src/platform/clock.ts';
-import { endDuePolls } from '../../../src/network/content/polls/ends.ts';
+import { endDuePolls } from '../../../src/network/content/polls/expiry.ts';
 import { verifySystem } from '../../../src/operations/verify/verify-system.ts';
 import { appAt } from '../../support/mastodon-app.ts';
 import { signUp } from '../../support/people-online.ts';

@@ -9,7 +9,7 @@ import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts'
 import { userIdOf } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/events/ids.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
-import { endDuePolls } from '../../../src/network/content/polls/ends.ts';
+import { endDuePolls } from '../../../src/network/content/polls/expiry.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { tableSql } from '../../../src/projections/projection.ts';

@@ -5,7 +5,7 @@ import { comparePositions } from '../../../src/events/position.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import { createMetrics } from '../../../src/platform/metrics.ts';
 import type { DomainEvent } from '../../../src/events/event-types.ts';
-import type { PostRow } from '../../../src/network/model/rows.ts';
+import type { PostRow } from '../../../src/network/model/post-row.ts';
 import { indexBehindMs } from '../../../src/network/feeds/timelines/pages.ts';
 import { lateMs } from '../../../src/network/feeds/timelines/subscriptions/item-loader.ts';
 import { startTimelines } from '../../../src/network/feeds/timelines/start.ts';

@@ -12,7 +12,7 @@ import { connectionOf } from '../../../src/gateway/connections.ts';
 import { postEdge } from '../../../src/network/model/edges.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import type { CatchUp } from '../../../src/network/feeds/timelines/subscriptions/queries.ts';
-import type { PostRow } from '../../../src/network/model/rows.ts';
+import type { PostRow } from '../../../src/network/model/post-row.ts';
 import type { ReadModel } from '../../../src/network/read-model.ts';
 import type { Page, PageRange } from '../../../src/projections/pages.ts';
 import { replay } from '../../../src/projections/replay/replay.ts';

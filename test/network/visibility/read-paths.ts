@@ -7,7 +7,7 @@ import type { TimelineIndex } from '../../../src/network/feeds/timelines/memory/
 import { createTimelineReads } from '../../../src/network/feeds/timelines/reads.ts';
 import type { LiveFeed, PostStream } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
 import type { HydrationCache } from '../../../src/network/model/hydration.ts';
-import type { PostRow } from '../../../src/network/model/rows.ts';
+import type { PostRow } from '../../../src/network/model/post-row.ts';
 import type { Page } from '../../../src/projections/pages.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
 import type { Surface } from './cases.ts';

@@ -2,7 +2,7 @@ import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import type { Position } from '../../../src/events/position.ts';
-import type { PostDetails } from '../../../src/network/content/posts/events.ts';
+import type { PostDetails } from '../../../src/network/content/posts/details.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import { entitiesOf } from '../../../src/text/entities.ts';
 import { handleOf, postIdOf } from '../../integration/projections/writer.ts';

@@ -4,7 +4,7 @@ import { comparePositions, placeOf } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { readHomeTimeline } from '../../../src/network/feeds/timelines/home.ts';
-import type { PostRow } from '../../../src/network/model/rows.ts';
+import type { PostRow } from '../../../src/network/model/post-row.ts';
 import type { Comparing } from './compare-rows.ts';
 import type { NetworkModel } from './network-model.ts';
 import type { ModelPost, ModelUser, When } from './model-rows.ts';

@@ -1,8 +1,10 @@
 import { expect, onTestFinished, test } from 'vitest';
 import type { Handle, LogId, UserId } from '../../../src/events/ids.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
-import type { PostRow, UserRow } from '../../../src/network/model/rows.ts';
-import { Entry, rowOfNewPost } from '../../../src/network/feeds/timelines/entry.ts';
+import type { PostRow } from '../../../src/network/model/post-row.ts';
+import type { UserRow } from '../../../src/network/model/user-row.ts';
+import { Entry } from '../../../src/network/feeds/timelines/entry.ts';
+import { rowOfNewPost } from '../../../src/network/content/posts/new-row.ts';
 import { unpacked } from '../../../src/network/feeds/timelines/memory/entry-store.ts';
 import { TimelineIndex } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
 import { placeOf, placeOfEntry, skippedMax } from '../../../src/network/feeds/timelines/memory/entry-lists.ts';

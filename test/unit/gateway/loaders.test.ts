@@ -4,7 +4,7 @@ import type { PostId } from '../../../src/network/model/post-id.ts';
 import type { UserId } from '../../../src/events/ids.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
 import { shareReads } from '../../../src/network/read-model.ts';
-import type { PostRow } from '../../../src/network/model/rows.ts';
+import type { PostRow } from '../../../src/network/model/post-row.ts';
 import type { ReadModel } from '../../../src/network/read-model.ts';
 import type { WantedPost } from '../../../src/network/model/viewer-state.ts';
 

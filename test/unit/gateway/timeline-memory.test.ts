@@ -6,7 +6,8 @@ import { defaultTimelineMemoryMb } from '../../../src/platform/machine-memory.ts
 import { MutedWords } from '../../../src/network/graph/filters/muted-words.ts';
 import type { PostId } from '../../../src/network/model/post-id.ts';
 import { Tally } from '../../../src/network/instance/rate-limits/tally.ts';
-import { Entry, rowOfNewPost } from '../../../src/network/feeds/timelines/entry.ts';
+import { Entry } from '../../../src/network/feeds/timelines/entry.ts';
+import { rowOfNewPost } from '../../../src/network/content/posts/new-row.ts';
 import { unpacked } from '../../../src/network/feeds/timelines/memory/entry-store.ts';
 import { NumberSets } from '../../../src/network/feeds/timelines/memory/number-sets.ts';
 import { entriesPerOwnerMax } from '../../../src/network/feeds/timelines/memory/entry-lists.ts';

@@ -15,7 +15,7 @@ import { createMetrics } from '../../../src/platform/metrics.ts';
 import type { CaughtUp } from '../../../src/projections/runner/caught-up.ts';
 import { DatabaseUnavailable } from '../../../src/projections/postgres/database.ts';
 import type { GoneEntry, CatchUp } from '../../../src/network/feeds/timelines/subscriptions/queries.ts';
-import type { PostRow } from '../../../src/network/model/rows.ts';
+import type { PostRow } from '../../../src/network/model/post-row.ts';
 import type { ReadModel } from '../../../src/network/read-model.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import type { Random } from '../../../src/platform/random.ts';

@@ -5,7 +5,7 @@ import { blocks } from '../../../network/graph/blocks/resolvers.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { UserList } from '../../../network/graph/follows/queries.ts';
 import type { PostId } from '../../../network/model/post-id.ts';
-import type { UserRow } from '../../../network/model/rows.ts';
+import type { UserRow } from '../../../network/model/user-row.ts';
 import { suggestions } from '../../../network/feeds/suggestions/resolvers.ts';
 import { accountOf, relationshipOf } from '../entities/account.ts';
 import { timeOrNull } from '../entities/time.ts';

@@ -1,8 +1,8 @@
 import type { Position } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
-import type { PostRow } from '../../../network/model/rows.ts';
+import type { PostRow } from '../../../network/model/post-row.ts';
 import type { PostCreated } from '../../../network/content/posts/events.ts';
-import { rowOfNewPost } from '../../../network/feeds/timelines/entry.ts';
+import { rowOfNewPost } from '../../../network/content/posts/new-row.ts';
 import { originalOf } from '../entities/status.ts';
 import { postAt, postIn } from '../ids.ts';
 import { fromMastodonLanguage } from '../languages.ts';

@@ -6,7 +6,7 @@ import { loadMessage, loadOwnMessageFromLog } from '../../../network/messaging/d
 import { sendMessage } from '../../../network/messaging/direct-messages/service/write.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { findOther } from '../../../network/model/lookups.ts';
-import type { PostRow } from '../../../network/model/rows.ts';
+import type { PostRow } from '../../../network/model/post-row.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import { directStatusOf } from '../entities/direct.ts';
 import { present } from '../paging.ts';

@@ -2,7 +2,7 @@ import { numberOf } from '../../../events/position.ts';
 import { limits } from '../../../config/limits.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import type { Context } from '../../../network/model/context.ts';
-import type { PostRow } from '../../../network/model/rows.ts';
+import type { PostRow } from '../../../network/model/post-row.ts';
 import { attachmentOf } from '../entities/attachment.ts';
 import { directStatusOf } from '../entities/direct.ts';
 import { htmlOf } from '../entities/html.ts';

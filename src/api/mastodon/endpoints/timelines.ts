@@ -1,7 +1,7 @@
 import { viewerOf } from '../../../gateway/context.ts';
 import { entitiesOf, parseHashtag } from '../../../text/entities.ts';
 import type { Hashtag } from '../../../text/entities.ts';
-import type { PostRow } from '../../../network/model/rows.ts';
+import type { PostRow } from '../../../network/model/post-row.ts';
 import { getHashtagTimeline, getHomeTimeline, getPublicTimeline, getUserTimeline } from '../../../network/feeds/timelines/service.ts';
 import { statusOf } from '../entities/status.ts';
 import { userIn } from '../ids.ts';

@@ -4,7 +4,7 @@ import { translatorOf } from '../../../i18n/catalogue.ts';
 import { blocks } from '../../../network/graph/blocks/resolvers.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { live } from '../../../network/model/live-schema.ts';
-import type { UserRow } from '../../../network/model/rows.ts';
+import type { UserRow } from '../../../network/model/user-row.ts';
 import { numberOfHex, numberOfPlace } from '../ids.ts';
 import { htmlOf } from './html.ts';
 import { dayOf, timeOrNull } from './time.ts';

@@ -1,6 +1,6 @@
 import { numberOf } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
-import type { PostRow } from '../../../network/model/rows.ts';
+import type { PostRow } from '../../../network/model/post-row.ts';
 import { timeOf } from './time.ts';
 import { getPollResults } from '../../../network/content/polls/service.ts';
 

@@ -2,9 +2,10 @@ import { accept, parsed, reject, storableText } from '../../../actors/decider.ts
 import type { Changes, CommandEntry } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import type { PollsState } from '../polls/commands.ts';
-import { parseDetails, rejectionOfHistoryText, rejectionOfPostText } from '../posts/commands.ts';
+import { parseDetails } from '../posts/commands.ts';
+import { rejectionOfHistoryText, rejectionOfPostText } from '../posts/text-rules.ts';
 import type { PostsState } from '../posts/commands.ts';
-import { isPostHistory } from '../posts/events.ts';
+import { isPostHistory } from '../posts/history.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostEdited } from './events.ts';

@@ -3,9 +3,10 @@ import type { EventType } from '../../../events/event-types.ts';
 import { userIdOf } from '../../../events/ids.ts';
 import type { Handle, UserId } from '../../../events/ids.ts';
 import { entitiesOf } from '../../../text/entities.ts';
-import { areDetails, isPostHistory } from '../posts/events.ts';
-import type { PostDetails } from '../posts/events.ts';
-import type { PostHistory, PostRow } from '../../model/rows.ts';
+import { areDetails } from '../posts/details.ts';
+import { isPostHistory } from '../posts/history.ts';
+import type { PostDetails } from '../posts/details.ts';
+import type { PostHistory, PostRow } from '../../model/post-row.ts';
 import type { PostId } from '../../model/post-id.ts';
 
 /** The whole new content. */

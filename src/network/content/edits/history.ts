@@ -1,7 +1,7 @@
 import { doesFollow } from '../../visibility/accounts-sql.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
 import { readVersions } from './versions.ts';
 import type { Version } from './versions.ts';
 import { withPolls } from './versions.ts';

@@ -3,10 +3,10 @@ import { positionOf } from '../../../events/position.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { timeOfPost } from '../../model/post-id.ts';
-import type { PostDetails } from '../posts/events.ts';
+import type { PostDetails } from '../posts/details.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Attachment } from '../../instance/media/urls.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
 
 // Former texts stand in the log alone. So nothing is stored twice, and a copy that forgets a post forgets them all.
 

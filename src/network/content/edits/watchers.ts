@@ -2,7 +2,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { Metrics } from '../../../platform/metrics.ts';
 import type { PostId } from '../../model/post-id.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import type { WantedPost } from '../../model/viewer-state.ts';
 

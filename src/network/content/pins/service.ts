@@ -5,7 +5,7 @@ import type { Context } from '../../model/context.ts';
 import { findPost } from '../../model/lookups.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { fail, resultOf } from '../../model/result.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
 import { findPins } from './queries.ts';
 import type { PostActionInput } from '../posts/input.ts';
 import type { PostResult } from '../posts/result.ts';

@@ -2,7 +2,7 @@ import { accept, parsed, reject } from '../../../actors/decider.ts';
 import type { Changes, CommandEntry } from '../../../actors/decider.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { limits } from '../../../config/limits.ts';
-import { changeIfPostHas } from '../posts/events.ts';
+import { changeIfPostHas } from '../posts/parts.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 

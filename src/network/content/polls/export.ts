@@ -5,7 +5,7 @@ import { urlOf } from '../posts/export-links.ts';
 import { live } from '../../model/live-schema.ts';
 import { maySee } from '../../visibility/sql.ts';
 import type { Poll } from '../../model/poll.ts';
-import { isChosen } from './queries.ts';
+import { isChosen } from './results.ts';
 
 type Vote = { place: string; choices: number; poll: Poll; handle: string; post_place: string };
 

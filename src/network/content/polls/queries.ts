@@ -3,7 +3,6 @@ import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
-import type { Poll } from '../../model/poll.ts';
 import { rewordingsOf } from './versions.ts';
 
 /** `choices` and `own` have one bit for each option. */
@@ -32,38 +31,4 @@ export async function findTallies(session: Session, viewer: UserId | null, posts
     values: [plainArray(posts), viewer],
   });
   return found.map(({ tally }) => tally);
-}
-
-export const isChosen = (choices: number | null, option: number): boolean => (((choices ?? 0) >> option) & 1) === 1;
-
-export interface PollResults {
-  /** `voteCount` is null while the totals are hidden. */
-  readonly options: readonly { readonly text: string; readonly voteCount: number | null }[];
-  readonly multiple: boolean;
-  readonly endsAt: number;
-  readonly ended: boolean;
-  readonly voterCount: number;
-  readonly changedAfterVoting: boolean;
-  readonly viewerChoices: readonly number[];
-}
-
-export function toPollResults(
-  { options, endsAt, multiple, hidesTotals, imported }: Poll,
-  { ended, ballots, own, hasEarlierVotes }: Tally,
-): PollResults {
-  const count = (counts: (choices: number) => boolean, before = 0) =>
-    (ballots ?? []).reduce((sum, alike) => sum + (counts(alike.choices) ? alike.count : 0), before);
-  return {
-    options: options.map((text, at) => ({
-      text,
-      voteCount: hidesTotals && !ended ? null : count((choices) => isChosen(choices, at), imported?.votes[at]),
-    })),
-    multiple: multiple ?? false,
-    endsAt,
-    ended,
-    voterCount: count(() => true, imported?.voters),
-    // Imported votes precede every edit.
-    changedAfterVoting: hasEarlierVotes !== null && (hasEarlierVotes || Boolean(imported?.voters)),
-    viewerChoices: [...options.keys()].filter((at) => isChosen(own, at)),
-  };
 }

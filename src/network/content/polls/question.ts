@@ -1,6 +1,6 @@
 import { isRecord } from '../../../platform/json.ts';
 import type { Poll } from '../../model/poll.ts';
-import { toPollResults } from './queries.ts';
+import { toPollResults } from './results.ts';
 import type { Tally } from './queries.ts';
 
 // A poll in archives: a `Question` of ActivityPub.

@@ -6,12 +6,14 @@ import { findPost } from '../../model/lookups.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { fail, resultOf } from '../../model/result.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
 import type { PostActionInput } from '../posts/input.ts';
 import type { PostResult } from '../posts/result.ts';
 import { parseChoices } from './input.ts';
-import { findTallies, toPollResults } from './queries.ts';
-import type { PollResults, Tally } from './queries.ts';
+import { findTallies } from './queries.ts';
+import { toPollResults } from './results.ts';
+import type { PollResults } from './results.ts';
+import type { Tally } from './queries.ts';
 
 export interface VoteInput extends PostActionInput {
   /** Indexes of options, counted from 0. */

@@ -1,5 +1,5 @@
 import { readModelTable } from '../../model/table.ts';
-import { rowsIfPostHas } from '../posts/events.ts';
+import { rowsIfPostHas } from '../posts/parts.ts';
 import { wasDeleted } from '../../identity/accounts/absences.ts';
 import { pollBefore, pollVersions } from './versions.ts';
 

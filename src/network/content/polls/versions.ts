@@ -1,6 +1,6 @@
 import { hash } from 'node:crypto';
 import { readModelTable } from '../../model/table.ts';
-import { rowsIfPostHas } from '../posts/events.ts';
+import { rowsIfPostHas } from '../posts/parts.ts';
 import type { PostContent } from '../posts/events.ts';
 
 const versionOf = ({ postId, text, details }: PostContent) => ({

@@ -4,7 +4,7 @@ import type { Handle, UserId } from '../../../events/ids.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import { bystanderCharge, chargeOf, directCharge } from '../../instance/rate-limits/charges.ts';
 import type { Charge } from '../../instance/rate-limits/charges.ts';
-import type { PostDetails } from './events.ts';
+import type { PostDetails } from './details.ts';
 
 interface ChargedPost {
   readonly text: string;

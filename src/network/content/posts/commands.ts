@@ -1,13 +1,13 @@
-import { areDetails, isOpen, isPostHistory } from './events.ts';
+import { areDetails, isOpen } from './details.ts';
+import { isPostHistory } from './history.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import { parseUserId } from '../../../events/ids.ts';
-import type { PostDetails } from './events.ts';
-import type { PostHistory } from '../../model/rows.ts';
+import type { PostDetails } from './details.ts';
+import type { PostHistory } from '../../model/post-row.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { Operated } from '../../model/operated.ts';
 import { limits } from '../../../config/limits.ts';
-import { isVisible } from '../../../text/visible-text.ts';
 import { accept, isStorable, parsed, reject, storableText } from '../../../actors/decider.ts';
 import type { Changes, CommandEntry } from '../../../actors/decider.ts';
 import { isRecord } from '../../../platform/json.ts';
@@ -16,8 +16,8 @@ import { isFitPoll, fingerprintFieldsOfPoll } from '../../model/poll.ts';
 import type { LockState } from '../../graph/follow-requests/commands.ts';
 import { IdSet } from '../../../actors/id-set.ts';
 import { fitIntoPost } from '../../model/picture.ts';
-import { isLongerThan } from '../../../text/text-length.ts';
 import { chargesOfPost, withoutBystanders } from './charges.ts';
+import { rejectionOfPostText, rejectionOfHistoryText } from './text-rules.ts';
 
 /** Characters of a language tag, which are 35 in the longest that BCP 47 asks programs to take. */
 const languageLengthMax = 35;
@@ -169,22 +169,6 @@ export function parseDetails(details: unknown): PostDetails | undefined {
 /** Events can say more than is carried out so far. To drop such a wish could make a closed post public. */
 function isBuilt(details: PostDetails): boolean {
   return isOpen(details) || details.visibility === 'followers';
-}
-
-/** Why a text cannot be a post, or undefined when it can. The cheap questions come first, so that a megabyte costs no more than a line. */
-export function rejectionOfPostText(text: string): 'post-empty' | 'post-too-long' | undefined {
-  if (text.length > limits.postBytesMax) return 'post-too-long';
-  if (!isVisible(text)) return 'post-empty';
-  if (text.length <= limits.postGraphemesMax && text.length * 3 <= limits.postBytesMax) return undefined;
-  if (Buffer.byteLength(text) > limits.postBytesMax || isLongerThan(text, limits.postGraphemesMax)) return 'post-too-long';
-  return undefined;
-}
-
-/** The same for history, which only had to fit where it was written. */
-export function rejectionOfHistoryText(text: string): 'post-empty' | 'post-too-long' | undefined {
-  // Commands travel as JSON, where a control character takes six bytes.
-  if (Buffer.byteLength(JSON.stringify(text).slice(1, -1)) > limits.historyPostBytesMax) return 'post-too-long';
-  return isVisible(text) ? undefined : 'post-empty';
 }
 
 const changes: Changes<PostsState> = {

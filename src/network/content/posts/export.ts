@@ -4,7 +4,7 @@ import type { Picture } from '../../model/picture.ts';
 import { timeOfPost } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Poll } from '../../model/poll.ts';
-import { toPollResults } from '../polls/queries.ts';
+import { toPollResults } from '../polls/results.ts';
 import { tallyOf } from '../polls/queries.ts';
 import type { Tally } from '../polls/queries.ts';
 import { questionOf } from '../polls/question.ts';

@@ -5,7 +5,7 @@ import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
 import { badUserInput } from '../../../gateway/errors.ts';
 import { checkStorable } from '../../model/storable.ts';
 import type { Idempotent } from '../../model/result.ts';
-import type { PostDetails } from './events.ts';
+import type { PostDetails } from './details.ts';
 
 export type PostVisibility = 'PUBLIC' | 'UNLISTED' | 'FOLLOWERS';
 

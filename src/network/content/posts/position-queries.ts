@@ -40,3 +40,13 @@ export async function findEntryAt(session: Session, position: Position): Promise
   });
   return found;
 }
+
+/** The post that was created there, whoever may see it. */
+export async function findPostIdAt(session: Session, position: Position): Promise<PostId | null> {
+  const [found] = await session.query<{ id: PostId }>({
+    name: 'post-at',
+    text: `select id from ${live}.posts where place = $1`,
+    values: [placeText(position)],
+  });
+  return found?.id ?? null;
+}

@@ -1,7 +1,7 @@
 import { numberOf } from '../../../events/position.ts';
 import type { Attachment } from '../../instance/media/urls.ts';
 import type { Context } from '../../model/context.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
 import type { PostVisibility } from './input.ts';
 
 export function postUrl({ clientInfo }: Context, { author, position }: PostRow): string {

@@ -1,21 +1,12 @@
 import type { PostId } from '../../model/post-id.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
-import type { Position } from '../../../events/position.ts';
-import { placeText } from '../../../events/position.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
-import type { CountsOfPost, PostColumns, PostCountColumns, PostRow, UserColumns, UserCountColumns, UserRow } from '../../model/rows.ts';
+import type { CountsOfPost, PostColumns, PostCountColumns, PostRow } from '../../model/post-row.ts';
+import type { UserColumns, UserCountColumns, UserRow } from '../../model/user-row.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { isBlocked } from '../../visibility/accounts-sql.ts';
-import {
-  postColumns,
-  postCountColumns,
-  postCounts,
-  postRow,
-  userColumns,
-  userCountColumns,
-  userCounts,
-  userRow,
-} from '../../model/rows.ts';
+import { postColumns, postCountColumns, postCounts, postRow } from '../../model/post-row.ts';
+import { userColumns, userCountColumns, userCounts, userRow } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
 import { maySee } from '../../visibility/sql.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
@@ -45,16 +36,6 @@ export async function findPostCounts(session: Session, ids: readonly PostId[]): 
     values: [plainArray(ids)],
   });
   return new Map(found.map((columns) => [columns.id, { post: postCounts(columns), author: userCounts(columns) }]));
-}
-
-/** The post that was created there, whoever may see it. */
-export async function findPostIdAt(session: Session, position: Position): Promise<PostId | null> {
-  const [found] = await session.query<{ id: PostId }>({
-    name: 'post-at',
-    text: `select id from ${live}.posts where place = $1`,
-    values: [placeText(position)],
-  });
-  return found?.id ?? null;
 }
 
 /** The users whom each post mentions, in the order of the text, without those whom a block hides from the viewer. */

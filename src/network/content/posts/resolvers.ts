@@ -5,7 +5,7 @@ import type { Payload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { timeOfPost } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
 import { replyRuleByName } from '../threads/reply-rule.ts';
 import { attachmentsOf, postUrl, visibilityOf } from './presentation.ts';
 import { createPost } from './service/create.ts';

@@ -5,7 +5,6 @@ import { loaderOfPosts } from '../../model/post-loader.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
 import type { Marks } from '../../model/viewer-state.ts';
 
-const wanted = 'unnest($1::uuid[]) with ordinality as wanted (id, number)';
 const has = (table: string) => `exists (select from ${live}.${table} where user_id = asked.viewer and post_id = wanted.id)`;
 
 /** What the viewer has done with a post, and how often it was quoted. */
@@ -29,7 +28,7 @@ export const readSummaries = sharedStatement<PostSummary, 'ids'>(
 /** `place` is null if the viewer may not see the post. */
 export const loadPlaces = loaderOfPosts<{ place: string | null; author_place: string }>(
   'status-parents',
-  `select parent.* from ${wanted} left join lateral (
+  `select parent.* from unnest($1::uuid[]) with ordinality as wanted (id, number) left join lateral (
     select place, (select place from ${live}.users where id = posts.author_id) as author_place
     from ${live}.posts where id = wanted.id and ${maySee('$2::uuid')} limit 1) parent on true order by number`,
 );

@@ -1,6 +1,7 @@
 import { readModelTable } from '../../model/table.ts';
 import { faces } from '../../identity/accounts/events.ts';
-import { createdAtOf, isOpen, isPublic } from './events.ts';
+import { createdAtOf } from './history.ts';
+import { isOpen, isPublic } from './details.ts';
 import type { PostContent } from './events.ts';
 import type { EventAbout } from '../../../projections/tables/table.ts';
 import { changedHandles } from '../edits/events.ts';

@@ -6,9 +6,9 @@ import { loadOrWait } from '../../model/read-your-writes.ts';
 import { fail } from '../../model/result.ts';
 import type { Failure, Idempotent, Result } from '../../model/result.ts';
 import { addresseesOfAnswer } from '../threads/addressees.ts';
-import { loadStanding } from '../threads/standing.ts';
+import { loadStanding } from '../threads/state.ts';
 import type { CreatePost } from './commands.ts';
-import type { PostDetails } from './events.ts';
+import type { PostDetails } from './details.ts';
 
 /** A post that a new post replies to or quotes. It has no fields if the new post does neither. */
 interface Target<Reference> {

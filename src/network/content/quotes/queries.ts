@@ -8,7 +8,7 @@ import { isBlocked, isHidden } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { maySee } from '../../visibility/sql.ts';
-import { entryRows } from '../../model/rows.ts';
+import { entryRows } from '../../model/entry-row.ts';
 
 export type QuoteState = 'SHOWN' | 'REVOKED' | 'UNAVAILABLE';
 

@@ -1,5 +1,5 @@
 import { readModelTable } from '../../model/table.ts';
-import { rowsIfPostHas } from '../posts/events.ts';
+import { rowsIfPostHas } from '../posts/parts.ts';
 
 /** Quotes that are not revoked, also of posts that are gone. */
 export const quotes = readModelTable({

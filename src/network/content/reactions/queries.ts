@@ -1,7 +1,7 @@
 import { readPage } from '../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../projections/pages.ts';
-import type { PostRow } from '../../model/rows.ts';
-import { entryRows } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
+import { entryRows } from '../../model/entry-row.ts';
 import { maySee } from '../../visibility/sql.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';

@@ -6,7 +6,7 @@ import { isBlocked } from '../../visibility/accounts-sql.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { isInAudience } from '../../visibility/sql.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
 import { loaderOfPosts } from '../../model/post-loader.ts';
 
 // Who was told of a post is told of its answers. Who has left the thread stays in these lists, so that nobody sees it.

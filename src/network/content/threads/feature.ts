@@ -2,7 +2,7 @@ import type { Feature } from '../../model/feature.ts';
 import { threadCommands } from './commands.ts';
 import { threadErrors } from './errors.ts';
 import { threadEvents } from './events.ts';
-import { replies, threadTables } from './table.ts';
+import { replies, threadTables } from './tables.ts';
 import type { ThreadWatchers } from './watchers.ts';
 
 export const threadsFeature: Feature<'threads'> = {

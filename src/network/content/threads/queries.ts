@@ -1,10 +1,10 @@
 import { readPages } from '../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../projections/pages.ts';
-import { entryRows } from '../../model/rows.ts';
+import { entryRows } from '../../model/entry-row.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
 import { findPosts as readPosts } from '../posts/queries.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
 import { showsNobodyHidden, isMeantFor, maySee } from '../../visibility/sql.ts';

@@ -1,6 +1,6 @@
 import { toPayload } from '../../model/graphql/payload.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
-import { isReply } from '../../model/rows.ts';
+import { isReply } from '../../model/post-row.ts';
 import { groupPage } from './grouping.ts';
 import { replyRuleByName, replyRuleNames } from './reply-rule.ts';
 import { hideRepliesOf, hideReply, unhideReply } from './service/hide.ts';
@@ -19,7 +19,7 @@ import {
   watchThread,
 } from './service/read.ts';
 import { leaveThread, rejoinThread, setReplyRule } from './service/settings.ts';
-import type { ThreadLine } from './standing.ts';
+import type { ThreadLine } from './lines.ts';
 import type { ThreadChange } from './watchers.ts';
 
 declare module '../../model/graphql/sources.ts' {

@@ -6,7 +6,7 @@ import type { List, PageRange } from '../../../projections/pages.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
-import { entryRows } from '../../model/rows.ts';
+import { entryRows } from '../../model/entry-row.ts';
 import { afterCursor, idsOf, readCatchUp } from '../timelines/subscriptions/queries.ts';
 import { entriesOfOwners, homeWith, viewerAndFollowees } from '../timelines/home.ts';
 import { defaultReplyPolicy } from './events.ts';

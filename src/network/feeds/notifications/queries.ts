@@ -8,8 +8,8 @@ import { plainArray, textArray } from '../../../projections/postgres/database.ts
 import type { Session } from '../../../projections/postgres/database.ts';
 import { doesFollow, hiddenFrom, isInHidden, isInactive, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
-import { userColumns, userRow } from '../../model/rows.ts';
-import type { UserColumns, UserRow } from '../../model/rows.ts';
+import { userColumns, userRow } from '../../model/user-row.ts';
+import type { UserColumns, UserRow } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
 import { isHushed } from '../../content/threads/rules.ts';
 import { Edge } from '../../../gateway/connections.ts';

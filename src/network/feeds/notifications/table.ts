@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { readModelTable } from '../../model/table.ts';
-import { othersToldOf, rowsIfPostHas } from '../../content/posts/events.ts';
+import { othersToldOf, rowsIfPostHas } from '../../content/posts/parts.ts';
 import { wasDeleted } from '../../identity/accounts/absences.ts';
 
 const notified = (recipient: UserId, kind: string, actor: UserId, about: string) => ({ recipient, kind, actor, about });

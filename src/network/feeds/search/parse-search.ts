@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { searchWordsOf } from '../../../text/search-words.ts';
-import { isReply } from '../../model/rows.ts';
-import type { PostRow } from '../../model/rows.ts';
+import { isReply } from '../../model/post-row.ts';
+import type { PostRow } from '../../model/post-row.ts';
 import type { PostSearch } from './queries.ts';
 import { authorWord, dayMs, languageTerm, periodTerms, propertyTerms } from './terms.ts';
 

@@ -3,10 +3,10 @@ import { plainArray, textArray } from '../../../projections/postgres/database.ts
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { Popular } from './popular.ts';
 import type { Best } from './queries.ts';
-import type { UserColumns, UserRow } from '../../model/rows.ts';
+import type { UserColumns, UserRow } from '../../model/user-row.ts';
 import { initialsOfUser, wordsOfUser } from './tables.ts';
 import { isInactive, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
-import { userColumns, userRow } from '../../model/rows.ts';
+import { userColumns, userRow } from '../../model/user-row.ts';
 import { bestMax, bestOf, readAt } from './queries.ts';
 import { live } from '../../model/live-schema.ts';
 

@@ -1,6 +1,7 @@
 import { readModelTable } from '../../model/table.ts';
 import type { EventAbout } from '../../../projections/tables/table.ts';
-import { createdAtOf, isPublic } from '../../content/posts/events.ts';
+import { createdAtOf } from '../../content/posts/history.ts';
+import { isPublic } from '../../content/posts/details.ts';
 import { timeOfPost } from '../../model/post-id.ts';
 import type { PostContent, PostCreated } from '../../content/posts/events.ts';
 import { wordsOf } from '../../../text/search-words.ts';

@@ -6,8 +6,8 @@ import { live } from '../../model/live-schema.ts';
 import { hasRequested } from '../../graph/follow-requests/queries.ts';
 import { record } from '../../moderation/record/table.ts';
 import { hasChosen } from '../../identity/privacy/table.ts';
-import { userColumns, userRow } from '../../model/rows.ts';
-import type { UserColumns, UserRow } from '../../model/rows.ts';
+import { userColumns, userRow } from '../../model/user-row.ts';
+import type { UserColumns, UserRow } from '../../model/user-row.ts';
 
 // Each source looks at a bounded number of rows, however large the network is. In all SQL `$1` is the viewer, or null.
 

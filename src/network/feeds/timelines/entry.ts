@@ -1,44 +1,14 @@
 import type { UserId } from '../../../events/ids.ts';
-import type { PostCreated } from '../../content/posts/events.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Position } from '../../../events/position.ts';
-import { countedRow } from '../../model/rows.ts';
-import type { CountsOfPost, PostRow, UserRow } from '../../model/rows.ts';
+import { countedRow } from '../../model/post-row.ts';
+import type { CountsOfPost, PostRow } from '../../model/post-row.ts';
+import type { UserRow } from '../../model/user-row.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import type { Hashtag } from '../../../text/entities.ts';
-import { isOpen, isPublic } from '../../content/posts/events.ts';
 import { postEdge, OnceEdge } from '../../model/edges.ts';
 import type { ResolvedPost } from '../../model/resolved-post.ts';
-
-/** The row that the read model will have for a new post, with zero counts. Not for imported history, which is only read from PostgreSQL. */
-export function rowOfNewPost(
-  { postId, text, inReplyTo, details }: PostCreated,
-  author: UserRow,
-  position: Position,
-  time: number,
-): PostRow {
-  return {
-    id: postId,
-    text,
-    createdAt: time,
-    position,
-    author,
-    inReplyTo: inReplyTo?.postId ?? null,
-    parentAuthorId: inReplyTo?.authorId ?? null,
-    contentWarning: details?.contentWarning ?? null,
-    sensitive: details?.sensitive ?? false,
-    language: details?.language ?? null,
-    unlisted: !isPublic(details),
-    replyCount: 0,
-    repostCount: 0,
-    likeCount: 0,
-    ...(!isOpen(details) && { closed: true }),
-    ...(details?.media && { media: details.media }),
-    ...(details?.quote && { quotedId: details.quote.postId }),
-    ...(details?.poll && { poll: details.poll }),
-  };
-}
 
 /** The fields of the user's row that the event changes. */
 export function changesOfProfile(event: Extract<DomainEvent, { type: 'ProfileChanged' }>): Partial<UserRow> {

@@ -2,10 +2,10 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { readPage } from '../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../projections/pages.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
 import { hiddenFrom, isInHidden, isInactive } from '../../visibility/accounts-sql.ts';
 import { showsNobodyUnwanted, showsNobodyHidden, isWithheld, isListedFor } from '../../visibility/sql.ts';
-import { entryRows } from '../../model/rows.ts';
+import { entryRows } from '../../model/entry-row.ts';
 import { live } from '../../model/live-schema.ts';
 
 // The home timeline in SQL. rules.ts selects the same entries for memory and subscriptions. Whether an entry appears depends on the

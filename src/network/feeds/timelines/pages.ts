@@ -3,7 +3,7 @@ import { comparePositions, positionOrNull } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import { connectionOf } from '../../../gateway/connections.ts';
 import type { Connection } from '../../../gateway/connections.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
 import type { CatchUp } from './subscriptions/queries.ts';
 import type { ProfileFilter } from './queries.ts';
 import type { PageRange } from '../../../projections/pages.ts';

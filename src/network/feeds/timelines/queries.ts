@@ -2,14 +2,14 @@ import type { LogId, UserId } from '../../../events/ids.ts';
 import { readPage, readPages } from '../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../projections/pages.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import type { PostColumns, PostRow } from '../../model/rows.ts';
+import type { PostColumns, PostRow } from '../../model/post-row.ts';
 import { hiddenFrom, isBlocked } from '../../visibility/accounts-sql.ts';
-import { entryRows, postColumns, postRow } from '../../model/rows.ts';
+import { entryRows } from '../../model/entry-row.ts';
+import { postColumns, postRow } from '../../model/post-row.ts';
 import { live } from '../../model/live-schema.ts';
-import { isMeantFor, maySee } from '../../visibility/sql.ts';
+import { isMeantFor, maySee, isListedFor } from '../../visibility/sql.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { readPagesWithHistory } from './history-pages.ts';
-import { isListedFor } from '../../visibility/sql.ts';
 
 // Lists of entries: (place, post_id, reposted_by). A post stands at its own place, a repost, like or bookmark at that of its event.
 

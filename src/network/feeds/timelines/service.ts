@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { ProfileFilter } from './queries.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
 import { connectionOf, pageRange, startOf } from '../../../gateway/connections.ts';
 import { postEdge } from '../../model/edges.ts';
 import type { Connection, CursorKind, PageArguments, Since } from '../../../gateway/connections.ts';

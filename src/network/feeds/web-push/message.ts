@@ -6,7 +6,7 @@ import { directionOf } from '../../../i18n/text.ts';
 import type { Language } from '../../../i18n/text.ts';
 import type { ReadMarks } from '../notifications/read-marks.ts';
 import type { ReadModel } from '../../read-model.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
 import type { Subscription } from './tables.ts';
 
 export interface PushMessage {

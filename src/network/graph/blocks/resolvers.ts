@@ -2,7 +2,7 @@ import DataLoader from 'dataloader';
 import type { Command } from '../../../actors/decider.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { UserList } from '../follows/queries.ts';
-import type { UserRow } from '../../model/rows.ts';
+import type { UserRow } from '../../model/user-row.ts';
 import type { PageArguments } from '../../../gateway/connections.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';

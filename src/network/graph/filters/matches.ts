@@ -1,6 +1,6 @@
 import { viewerOf } from '../../../gateway/context.ts';
 import type { Context } from '../../model/context.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
 import { when } from '../../../platform/maybe-promise.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
 import type { Filter } from './filter.ts';

@@ -7,7 +7,7 @@ import type { Position } from '../../../events/position.ts';
 import { LargeMap } from '../../../platform/collections/large-collections.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
 import { changesMutedWords } from './events.ts';
 import type { FilterContext } from './filter.ts';
 import { filterPage } from './filter-page.ts';

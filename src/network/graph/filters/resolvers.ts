@@ -2,7 +2,7 @@ import { viewerOf } from '../../../gateway/context.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
-import type { PostRow } from '../../model/rows.ts';
+import type { PostRow } from '../../model/post-row.ts';
 import { when } from '../../../platform/maybe-promise.ts';
 import type { FilterInput } from './apply-input.ts';
 import type { Filter, FilterAction, FilterContext } from './filter.ts';

@@ -1,6 +1,6 @@
 import { readModelTable } from '../../model/table.ts';
 import type { EventAbout } from '../../../projections/tables/table.ts';
-import { rowsIfPostHas } from '../../content/posts/events.ts';
+import { rowsIfPostHas } from '../../content/posts/parts.ts';
 import type { PostContent } from '../../content/posts/events.ts';
 import type { FilterKeywordSaved, FilterSaved } from './events.ts';
 import { patternOf, patternOfKeyword, patternOfPost } from './patterns.ts';

@@ -9,7 +9,7 @@ import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { ofRelation } from '../follows/resolvers.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
-import type { UserRow } from '../../model/rows.ts';
+import type { UserRow } from '../../model/user-row.ts';
 import { findActiveOrSuspended } from '../blocks/suspended.ts';
 
 interface Input {

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Position } from '../../../events/position.ts';
-import type { UserRow } from '../../model/rows.ts';
+import type { UserRow } from '../../model/user-row.ts';
 import type { PageArguments } from '../../../gateway/connections.ts';
 import type { Context } from '../../model/context.ts';
 import { findOther } from '../../model/lookups.ts';

@@ -3,7 +3,7 @@ import type { Position } from '../../../events/position.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
-import type { UserRow } from '../../model/rows.ts';
+import type { UserRow } from '../../model/user-row.ts';
 
 // For APIs that identify users by the log position of their registration, as the Mastodon API does.
 

@@ -1,9 +1,9 @@
 import type { Handle, UserId } from '../../../events/ids.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import type { UserColumns, UserRow } from '../../model/rows.ts';
+import type { UserColumns, UserRow } from '../../model/user-row.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import { userColumns, userRow } from '../../model/rows.ts';
+import { userColumns, userRow } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
 import type { KeptWays } from './ways-in.ts';
 

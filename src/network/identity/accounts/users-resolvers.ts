@@ -2,7 +2,7 @@ import { userIdOf } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { UserList } from '../../graph/follows/queries.ts';
-import type { UserRow } from '../../model/rows.ts';
+import type { UserRow } from '../../model/user-row.ts';
 import { Edge, connectionOf, pageRange } from '../../../gateway/connections.ts';
 import type { CursorKind, PageArguments } from '../../../gateway/connections.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';

@@ -4,7 +4,7 @@ import type { translatorOf } from '../../../i18n/catalogue.ts';
 import type { Language } from '../../../i18n/text.ts';
 import type { LogId } from '../../../events/ids.ts';
 import type { Picture } from '../picture.ts';
-import type { UserRow } from '../rows.ts';
+import type { UserRow } from '../user-row.ts';
 
 /** What a feature's `export.ts` adds to a user's archive. Never export credentials. */
 export interface Exporter {

@@ -5,9 +5,9 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import { readVersions } from '../../content/edits/versions.ts';
 import { live } from '../../model/live-schema.ts';
 import type { Picture } from '../../model/picture.ts';
-import { isOpen } from '../../content/posts/events.ts';
+import { isOpen } from '../../content/posts/details.ts';
 import { timeOfPost } from '../../model/post-id.ts';
-import type { PostDetails } from '../../content/posts/events.ts';
+import type { PostDetails } from '../../content/posts/details.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { isDeleted } from '../reports/queries.ts';
 

@@ -1,5 +1,5 @@
 import type { RecordedCommit } from '../../../events/event-log.ts';
-import { isOpen } from '../../content/posts/events.ts';
+import { isOpen } from '../../content/posts/details.ts';
 import type { PostId } from '../../model/post-id.ts';
 
 /** What became of one post, in milliseconds since the epoch. */

@@ -1,8 +1,8 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Database } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
-import { userColumns, userRow } from '../../model/rows.ts';
-import type { UserColumns, UserRow } from '../../model/rows.ts';
+import { userColumns, userRow } from '../../model/user-row.ts';
+import type { UserColumns, UserRow } from '../../model/user-row.ts';
 
 /** Unlike elsewhere, the suspended are found: their data is still theirs. */
 export async function findOwner(database: Database, id: UserId): Promise<UserRow | undefined> {

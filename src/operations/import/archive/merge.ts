@@ -1,8 +1,8 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { isStorable } from '../../../actors/decider.ts';
 import type { Handle } from '../../../events/ids.ts';
-import { rejectionOfHistoryText, rejectionOfPostText } from '../../../network/content/posts/commands.ts';
-import { isOpen } from '../../../network/content/posts/events.ts';
+import { rejectionOfHistoryText, rejectionOfPostText } from '../../../network/content/posts/text-rules.ts';
+import { isOpen } from '../../../network/content/posts/details.ts';
 import { textParts } from '../../../text/text-parts.ts';
 import { type LeftOut, leftOutItem } from '../left-out.ts';
 import { hasValidWarning } from '../post-details.ts';

@@ -1,6 +1,6 @@
 import { isRecord } from '../../../platform/json.ts';
 import { pollOfQuestion } from '../../../network/content/polls/question.ts';
-import type { PostDetails } from '../../../network/content/posts/events.ts';
+import type { PostDetails } from '../../../network/content/posts/details.ts';
 import { textOfHtml } from '../../../network/reporting/trackers/sources/html-text.ts';
 import { parseUrl } from '../../../text/parse-url.ts';
 import type { Folder } from '../folders/folder.ts';

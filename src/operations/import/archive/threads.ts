@@ -1,4 +1,4 @@
-import { isOpen } from '../../../network/content/posts/events.ts';
+import { isOpen } from '../../../network/content/posts/details.ts';
 import type { ArchivePost, PostsArchive } from '../posts-file.ts';
 
 /** Also ends the search in a damaged archive whose replies form a cycle. */

@@ -1,5 +1,5 @@
 import { live } from '../../../network/model/live-schema.ts';
-import { isOpen, isPublic } from '../../../network/content/posts/events.ts';
+import { isOpen, isPublic } from '../../../network/content/posts/details.ts';
 import { type PostId } from '../../../network/model/post-id.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { reasons } from '../archive/archived-post.ts';

@@ -10,7 +10,7 @@ import type { PostId } from '../../../model/post-id.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, resultOf } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
-import type { PostRow } from '../../../model/rows.ts';
+import type { PostRow } from '../../../model/post-row.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { editPoll } from '../../polls/edit.ts';
 import type { PollEditInput } from '../../polls/edit.ts';

@@ -6,7 +6,7 @@ import { badUserInput } from '../../../../gateway/errors.ts';
 import { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';
-import type { PostRow } from '../../../model/rows.ts';
+import type { PostRow } from '../../../model/post-row.ts';
 import { readHistory } from '../history.ts';
 import { toPostVersion } from '../versions.ts';
 import type { PostVersion } from '../versions.ts';

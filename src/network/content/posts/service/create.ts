@@ -11,7 +11,7 @@ import { parsePoll } from '../../polls/input.ts';
 import type { PollInput } from '../../polls/input.ts';
 import type { AnswerRule } from '../../threads/events.ts';
 import type { CreatePost } from '../commands.ts';
-import type { PostDetails } from '../events.ts';
+import type { PostDetails } from '../details.ts';
 import { normalizeText, parsePostOptions } from '../input.ts';
 import type { PostOptions } from '../input.ts';
 import type { PostResult } from '../result.ts';

@@ -2,8 +2,8 @@ import { positionOf } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { Context, NetworkServices } from '../../../model/context.ts';
 import type { PostId } from '../../../model/post-id.ts';
-import { asEntry } from '../../../model/rows.ts';
-import type { PostRow } from '../../../model/rows.ts';
+import { asEntry } from '../../../model/entry-row.ts';
+import type { PostRow } from '../../../model/post-row.ts';
 import { findEntryAt, findLastPositionBefore } from '../position-queries.ts';
 import { loadPlaces } from '../summary-queries.ts';
 

@@ -6,8 +6,10 @@ import { parsePostId } from '../../../model/post-id.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
-import type { PostRow, UserRow } from '../../../model/rows.ts';
-import { findMentions, findPostIdAt } from '../queries.ts';
+import type { PostRow } from '../../../model/post-row.ts';
+import type { UserRow } from '../../../model/user-row.ts';
+import { findMentions } from '../queries.ts';
+import { findPostIdAt } from '../position-queries.ts';
 import { readSummaries } from '../summary-queries.ts';
 import type { PostSummary } from '../summary-queries.ts';
 

@@ -10,7 +10,7 @@ import { fail, resultOf } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import type { PostActionInput } from '../../posts/input.ts';
 import type { PostResult } from '../../posts/result.ts';
-import { findAnswersToHide, loadLine } from '../standing.ts';
+import { findAnswersToHide, loadLine } from '../lines.ts';
 
 /** Some replies may have been hidden even if the result is a failure. */
 export type HideRepliesResult = Result & { readonly count: number; readonly position?: Position };

@@ -10,12 +10,15 @@ import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { findPost } from '../../../model/lookups.ts';
 import { createPageLoader } from '../../../model/page-loader.ts';
 import type { PostId } from '../../../model/post-id.ts';
-import type { PostRow, UserRow } from '../../../model/rows.ts';
+import type { PostRow } from '../../../model/post-row.ts';
+import type { UserRow } from '../../../model/user-row.ts';
 import { loadAddressees, othersInTalk } from '../addressees.ts';
 import { loadParticipation } from '../participation.ts';
 import { readAncestors, readIdsAbove, readIdsBelow, readReplies, readThread } from '../queries.ts';
-import { loadLine, loadStanding } from '../standing.ts';
-import type { ThreadLine, ThreadStanding } from '../standing.ts';
+import { loadLine } from '../lines.ts';
+import { loadStanding } from '../state.ts';
+import type { ThreadLine } from '../lines.ts';
+import type { ThreadStanding } from '../state.ts';
 
 /** The most ancestors or descendants that one call returns. */
 const postsMax = 4_096;

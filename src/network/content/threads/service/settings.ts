@@ -8,7 +8,7 @@ import { fail, resultOf } from '../../../model/result.ts';
 import type { PostActionInput } from '../../posts/input.ts';
 import type { PostResult } from '../../posts/result.ts';
 import type { AnswerRule } from '../events.ts';
-import { loadStanding } from '../standing.ts';
+import { loadStanding } from '../state.ts';
 
 // These use cases apply to a whole thread, and accept the id of any post in it.
 

@@ -1,5 +1,5 @@
 import type { PostId } from '../../../model/post-id.ts';
-import type { CountsOfPost, PostRow } from '../../../model/rows.ts';
+import type { CountsOfPost, PostRow } from '../../../model/post-row.ts';
 import { withCounts } from '../entry.ts';
 import type { Entry } from '../entry.ts';
 import { SharedRead } from '../shared-read.ts';

@@ -1,6 +1,6 @@
 import type { Position } from '../../../../events/position.ts';
 import { limits } from '../../../../config/limits.ts';
-import { asEntry } from '../../../model/rows.ts';
+import { asEntry } from '../../../model/entry-row.ts';
 import type { Posted } from '../entry.ts';
 import type { Session } from '../../../../projections/postgres/database.ts';
 import { checkNotBehind } from '../reads.ts';

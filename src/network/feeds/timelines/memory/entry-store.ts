@@ -1,5 +1,6 @@
 import type { LogId, UserId } from '../../../../events/ids.ts';
-import type { PostRow, UserRow } from '../../../model/rows.ts';
+import type { PostRow } from '../../../model/post-row.ts';
+import type { UserRow } from '../../../model/user-row.ts';
 import { Entry } from '../entry.ts';
 import { Figures, Records, none } from '../../../../platform/collections/large-collections.ts';
 import { noMentions } from '../../../model/resolved-post.ts';

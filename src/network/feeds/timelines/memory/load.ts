@@ -1,8 +1,8 @@
 import { positionOrNull } from '../../../../events/position.ts';
 import type { Session } from '../../../../projections/postgres/database.ts';
 import type { LogId, UserId } from '../../../../events/ids.ts';
-import { entryRows } from '../../../model/rows.ts';
-import type { EntryColumns } from '../../../model/rows.ts';
+import { entryRows } from '../../../model/entry-row.ts';
+import type { EntryColumns } from '../../../model/entry-row.ts';
 import { Entry } from '../entry.ts';
 import { TimelineIndex } from './timeline-index.ts';
 import { bytesPerEntryMin, entriesPerOwnerMax } from './entry-lists.ts';

@@ -2,7 +2,8 @@ import type { DomainEvent } from '../../../../events/event-types.ts';
 import type { Position } from '../../../../events/position.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { comparePositions } from '../../../../events/position.ts';
-import type { PostRow, UserRow } from '../../../model/rows.ts';
+import type { PostRow } from '../../../model/post-row.ts';
+import type { UserRow } from '../../../model/user-row.ts';
 import { rowAfterEdit } from '../../../content/edits/events.ts';
 import type { PostEdited } from '../../../content/edits/events.ts';
 import { Entry, changesOfProfile } from '../entry.ts';
@@ -11,7 +12,7 @@ import { Relations } from './relations.ts';
 import { placeOf, EntryLists } from './entry-lists.ts';
 import { noMentions } from '../../../model/resolved-post.ts';
 import type { ResolvedPost } from '../../../model/resolved-post.ts';
-import { asEntry } from '../../../model/rows.ts';
+import { asEntry } from '../../../model/entry-row.ts';
 
 /** The owner under which all public posts are listed. */
 export const everybody = 0;

@@ -8,7 +8,7 @@ import { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { changesMutedWords } from '../../../graph/filters/events.ts';
 import { changesTags } from '../../../graph/followed-tags/events.ts';
-import { publicTagsOf } from '../../../content/posts/events.ts';
+import { publicTagsOf } from '../../../content/posts/parts.ts';
 import type { EnrichedEvent } from '../log/events.ts';
 import { NotificationItem, Reset } from './items.ts';
 import { entitiesOf } from '../../../../text/entities.ts';

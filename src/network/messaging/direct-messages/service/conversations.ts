@@ -11,7 +11,7 @@ import type { Context } from '../../../model/context.ts';
 import { findOther } from '../../../model/lookups.ts';
 import { waitForAtLeast, waitForLogTail } from '../../../model/read-your-writes.ts';
 import type { AtLeast } from '../../../model/read-your-writes.ts';
-import type { UserRow } from '../../../model/rows.ts';
+import type { UserRow } from '../../../model/user-row.ts';
 import { parseConversationId } from '../events.ts';
 import type { ConversationId } from '../events.ts';
 import { conversationWith, countUnread, findConversation, findConversationId, readConversations } from '../queries/conversations.ts';

@@ -10,7 +10,7 @@ import type { Context } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, resultOf } from '../../../model/result.ts';
 import type { Idempotent, Result } from '../../../model/result.ts';
-import type { PostRow } from '../../../model/rows.ts';
+import type { PostRow } from '../../../model/post-row.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import type { SendMessage } from '../commands.ts';
 import { messageEvents, parseMessageId } from '../events.ts';

@@ -4,7 +4,7 @@ import { lastPositionOf, placeOf, positionOf } from '../../../../events/position
 import type { Position } from '../../../../events/position.ts';
 import { BatchBuilder } from '../message.ts';
 import type { Batch, Source } from '../message.ts';
-import { isPublic } from '../../../content/posts/events.ts';
+import { isPublic } from '../../../content/posts/details.ts';
 
 /**
  * The public posts of this system, out of its log. The cursor is a place, which a restored log has too. `untilReadable`: waits until the read models have

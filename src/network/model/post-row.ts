@@ -1,21 +1,11 @@
-import type { Handle, LogId, UserId } from '../../events/ids.ts';
+import type { LogId, UserId } from '../../events/ids.ts';
 import type { PostId } from './post-id.ts';
 import { positionOf } from '../../events/position.ts';
-import type { Rows } from '../../projections/pages.ts';
 import type { Picture } from './picture.ts';
 import type { Poll } from './poll.ts';
 import type { Position } from '../../events/position.ts';
-import { live } from './live-schema.ts';
-
-export interface UserRow extends UserCounts {
-  readonly id: UserId;
-  readonly handle: Handle;
-  readonly name: string;
-  readonly bio: string;
-  readonly avatar?: Picture | null;
-  readonly header?: Picture | null;
-  readonly createdAt: number;
-}
+import { userColumns, userRow } from './user-row.ts';
+import type { UserRow, UserColumns, UserCounts } from './user-row.ts';
 
 export interface PostRow extends PostCounts {
   readonly id: PostId;
@@ -50,17 +40,7 @@ export interface PostRow extends PostCounts {
 export function isReply({ inReplyTo, history }: PostRow): boolean {
   return inReplyTo !== null || history?.parentUnavailable === true;
 }
-
-// Counts and times come as text, like every 64-bit integer.
-
-export const userCountColumns = 'users.post_count, users.follower_count, users.following_count';
 export const postCountColumns = 'post.reply_count, post.repost_count, post.like_count';
-
-export interface UserCountColumns {
-  readonly post_count: string;
-  readonly follower_count: string;
-  readonly following_count: string;
-}
 
 export interface PostCountColumns {
   readonly reply_count: string;
@@ -68,43 +48,8 @@ export interface PostCountColumns {
   readonly like_count: string;
 }
 
-export function userCounts(found: UserCountColumns): UserCounts {
-  return {
-    postCount: Number(found.post_count),
-    followerCount: Number(found.follower_count),
-    followingCount: Number(found.following_count),
-  };
-}
-
 export function postCounts(found: PostCountColumns): PostCounts {
   return { replyCount: Number(found.reply_count), repostCount: Number(found.repost_count), likeCount: Number(found.like_count) };
-}
-
-/** Columns of a user as queries select them from `users`. */
-export const userColumns = `users.id as user_id, users.handle, users.name, users.bio, users.avatar, users.header,
-  users.created_at as user_created_at, ${userCountColumns}`;
-
-export interface UserColumns extends UserCountColumns {
-  readonly user_id: UserId;
-  readonly handle: Handle;
-  readonly name: string;
-  readonly bio: string;
-  readonly avatar: string | null;
-  readonly header: string | null;
-  readonly user_created_at: string;
-}
-
-export function userRow(found: UserColumns): UserRow {
-  return {
-    id: found.user_id,
-    handle: found.handle,
-    name: found.name,
-    bio: found.bio,
-    createdAt: Number(found.user_created_at),
-    ...userCounts(found),
-    ...(found.avatar !== null && { avatar: JSON.parse(found.avatar) as Picture }),
-    ...(found.header !== null && { header: JSON.parse(found.header) as Picture }),
-  };
 }
 
 export interface PostColumns extends UserColumns, PostCountColumns {
@@ -156,28 +101,6 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
   };
 }
 
-export interface EntryColumns extends PostColumns {
-  readonly place: string;
-  readonly reposted_by: UserId | null;
-}
-
-/** Entries (place, post_id, reposted_by) as posts with their authors. */
-export const entryRows: Rows<EntryColumns, PostRow> = {
-  columns: `entry.place, entry.reposted_by, ${postColumns}`,
-  from: `entry join ${live}.posts post on post.id = entry.post_id join ${live}.users on users.id = post.author_id`,
-  toRow(logId, found) {
-    const post = postRow(logId, found);
-    // Elsewhere than the post itself, where somebody reposted, liked or bookmarked it.
-    if (found.place === found.post_place) return post;
-    return asEntry(post, positionOf(logId, found.place), found.reposted_by);
-  },
-};
-
-/** Not `{ ...post, entry }`: V8 gives each object that begins with a spread and then grows a class of its own, which slows all who read it. */
-export function asEntry(post: PostRow, position: Position, repostedBy: UserId | null): PostRow {
-  return Object.assign({}, post, { entry: { position, repostedBy } });
-}
-
 /** Field by field, so that all rows of a page have one shape. */
 export function countedRow(row: PostRow, { replyCount, repostCount, likeCount }: PostCounts, author: UserRow): PostRow {
   const counted: Record<keyof PostRow, unknown> = {
@@ -205,14 +128,6 @@ export function countedRow(row: PostRow, { replyCount, repostCount, likeCount }:
     likeCount,
   };
   return counted as PostRow;
-}
-
-// What others change of users and posts all the time.
-
-export interface UserCounts {
-  readonly postCount: number;
-  readonly followerCount: number;
-  readonly followingCount: number;
 }
 
 export interface PostCounts {

@@ -1,5 +1,6 @@
 import { readModelTable } from '../../model/table.ts';
-import { isOpen, rowsIfPostHas } from '../posts/events.ts';
+import { isOpen } from '../posts/details.ts';
+import { rowsIfPostHas } from '../posts/parts.ts';
 
 /** Which post answers which; the parent may be gone. */
 export const replies = readModelTable({

@@ -1,0 +1,36 @@
+import type { Poll } from '../../model/poll.ts';
+import type { Tally } from './queries.ts';
+
+export const isChosen = (choices: number | null, option: number): boolean => (((choices ?? 0) >> option) & 1) === 1;
+
+export interface PollResults {
+  /** `voteCount` is null while the totals are hidden. */
+  readonly options: readonly { readonly text: string; readonly voteCount: number | null }[];
+  readonly multiple: boolean;
+  readonly endsAt: number;
+  readonly ended: boolean;
+  readonly voterCount: number;
+  readonly changedAfterVoting: boolean;
+  readonly viewerChoices: readonly number[];
+}
+
+export function toPollResults(
+  { options, endsAt, multiple, hidesTotals, imported }: Poll,
+  { ended, ballots, own, hasEarlierVotes }: Tally,
+): PollResults {
+  const count = (counts: (choices: number) => boolean, before = 0) =>
+    (ballots ?? []).reduce((sum, alike) => sum + (counts(alike.choices) ? alike.count : 0), before);
+  return {
+    options: options.map((text, at) => ({
+      text,
+      voteCount: hidesTotals && !ended ? null : count((choices) => isChosen(choices, at), imported?.votes[at]),
+    })),
+    multiple: multiple ?? false,
+    endsAt,
+    ended,
+    voterCount: count(() => true, imported?.voters),
+    // Imported votes precede every edit.
+    changedAfterVoting: hasEarlierVotes !== null && (hasEarlierVotes || Boolean(imported?.voters)),
+    viewerChoices: [...options.keys()].filter((at) => isChosen(own, at)),
+  };
+}

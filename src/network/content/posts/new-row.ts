@@ -1,0 +1,34 @@
+import type { PostCreated } from './events.ts';
+import type { Position } from '../../../events/position.ts';
+import type { PostRow } from '../../model/post-row.ts';
+import type { UserRow } from '../../model/user-row.ts';
+import { isOpen, isPublic } from './details.ts';
+
+/** The row that the read model will have for a new post, with zero counts. Not for imported history, which is only read from PostgreSQL. */
+export function rowOfNewPost(
+  { postId, text, inReplyTo, details }: PostCreated,
+  author: UserRow,
+  position: Position,
+  time: number,
+): PostRow {
+  return {
+    id: postId,
+    text,
+    createdAt: time,
+    position,
+    author,
+    inReplyTo: inReplyTo?.postId ?? null,
+    parentAuthorId: inReplyTo?.authorId ?? null,
+    contentWarning: details?.contentWarning ?? null,
+    sensitive: details?.sensitive ?? false,
+    language: details?.language ?? null,
+    unlisted: !isPublic(details),
+    replyCount: 0,
+    repostCount: 0,
+    likeCount: 0,
+    ...(!isOpen(details) && { closed: true }),
+    ...(details?.media && { media: details.media }),
+    ...(details?.quote && { quotedId: details.quote.postId }),
+    ...(details?.poll && { poll: details.poll }),
+  };
+}

@@ -1,0 +1,19 @@
+import { limits } from '../../../config/limits.ts';
+import { isVisible } from '../../../text/visible-text.ts';
+import { isLongerThan } from '../../../text/text-length.ts';
+
+/** Why a text cannot be a post, or undefined when it can. The cheap questions come first, so that a megabyte costs no more than a line. */
+export function rejectionOfPostText(text: string): 'post-empty' | 'post-too-long' | undefined {
+  if (text.length > limits.postBytesMax) return 'post-too-long';
+  if (!isVisible(text)) return 'post-empty';
+  if (text.length <= limits.postGraphemesMax && text.length * 3 <= limits.postBytesMax) return undefined;
+  if (Buffer.byteLength(text) > limits.postBytesMax || isLongerThan(text, limits.postGraphemesMax)) return 'post-too-long';
+  return undefined;
+}
+
+/** The same for history, which only had to fit where it was written. */
+export function rejectionOfHistoryText(text: string): 'post-empty' | 'post-too-long' | undefined {
+  // Commands travel as JSON, where a control character takes six bytes.
+  if (Buffer.byteLength(JSON.stringify(text).slice(1, -1)) > limits.historyPostBytesMax) return 'post-too-long';
+  return isVisible(text) ? undefined : 'post-empty';
+}

@@ -1,0 +1,26 @@
+import { live } from '../../model/live-schema.ts';
+import type { PostId } from '../../model/post-id.ts';
+import type { AnswerRule } from './events.ts';
+import { ruleAdmits, starterOf, threadOf } from './rules.ts';
+import { loaderOfPosts } from '../../model/post-loader.ts';
+
+/** The thread of a post, for one viewer. */
+export interface ThreadStanding {
+  readonly threadId: PostId;
+  readonly rule: AnswerRule;
+  readonly mayAnswer: boolean;
+  readonly began: boolean;
+  readonly left: boolean;
+}
+
+export const loadStanding = loaderOfPosts<ThreadStanding>(
+  'thread-standing',
+  `select thread.id as "threadId", coalesce(said.rule, 'everybody') as rule,
+    $2::uuid is not null and (said.rule is null
+      or ${ruleAdmits('$2', `exists (select from ${live}.follows where follower = said.starter and followee = $2)`)}) as "mayAnswer",
+    coalesce(${starterOf('wanted.id')} = $2, false) as began,
+    exists (select from ${live}.left_threads where user_id = $2 and thread_id = thread.id) as left
+  from unnest($1::uuid[]) with ordinality as wanted (id, number) cross join lateral (select ${threadOf('wanted.id')} as id offset 0) thread
+  left join lateral (select * from ${live}.answer_rules where thread_id = thread.id order by place desc limit 1) said on true
+  order by wanted.number`,
+);
