@@ -15,6 +15,7 @@ export { passkeysFeature } from './identity/passkeys/feature.ts';
 export { passwordResetFeature } from './identity/password-reset/feature.ts';
 export { privacyFeature } from './identity/privacy/feature.ts';
 export { registrationFeature } from './identity/registration/feature.ts';
+export { rolesFeature } from './identity/roles/feature.ts';
 
 export { blocksFeature } from './graph/blocks/feature.ts';
 export { filtersFeature } from './graph/filters/feature.ts';
@@ -32,7 +33,12 @@ export { threadsFeature } from './content/threads/feature.ts';
 
 export { directMessagesFeature } from './messaging/direct-messages/feature.ts';
 
+export { accountStatusFeature } from './moderation/account-status/feature.ts';
+export { administrationFeature } from './moderation/administration/feature.ts';
 export { casesFeature } from './moderation/cases/feature.ts';
+export { decisionsFeature } from './moderation/decisions/feature.ts';
+export { evidenceFeature } from './moderation/evidence/feature.ts';
+export { recordFeature } from './moderation/record/feature.ts';
 export { reportsFeature } from './moderation/reports/feature.ts';
 
 export { listsFeature } from './feeds/lists/feature.ts';

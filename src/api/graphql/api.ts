@@ -21,11 +21,8 @@ import { resolvers as quotes } from '../../network/content/quotes/resolvers.ts';
 import { resolvers as posts } from '../../network/content/posts/resolvers.ts';
 import { notifications } from '../../network/feeds/notifications/resolvers.ts';
 import { resolvers as reactions } from '../../network/content/reactions/resolvers.ts';
-import { decisions } from '../../network/moderation/cases/decisions-resolvers.ts';
-import { standing } from '../../network/moderation/account-status/resolvers.ts';
-import { moderation } from '../../network/moderation/cases/resolvers.ts';
 import { suspendedAccounts } from '../../network/graph/blocks/suspended-resolvers.ts';
-import { reports } from '../../network/moderation/reports/resolvers.ts';
+import { resolvers as reports } from '../../network/moderation/reports/resolvers.ts';
 import { search, typeOfFound } from '../../network/feeds/search/resolvers.ts';
 import { sessions } from '../../network/identity/accounts/sessions-resolvers.ts';
 import { resolvers as statistics } from '../../network/reporting/statistics/resolvers.ts';
@@ -43,6 +40,12 @@ import { reset } from '../../network/identity/password-reset/resolvers.ts';
 import { resolvers as messages } from '../../network/messaging/direct-messages/resolvers.ts';
 import { resolvers as media } from '../../network/instance/media/resolvers.ts';
 import { resolvers as pins } from '../../network/content/pins/resolvers.ts';
+import { resolvers as roles } from '../../network/identity/roles/resolvers.ts';
+import { resolvers as accountStatus } from '../../network/moderation/account-status/resolvers.ts';
+import { resolvers as administration } from '../../network/moderation/administration/resolvers.ts';
+import { resolvers as cases } from '../../network/moderation/cases/resolvers.ts';
+import { resolvers as evidence } from '../../network/moderation/evidence/resolvers.ts';
+import { resolvers as record } from '../../network/moderation/record/resolvers.ts';
 
 /** One file for each concern, with all its queries, mutations, subscriptions and fields of types. A new concern is a file and a line here. */
 const resolvers: readonly Resolvers[] = [
@@ -62,9 +65,12 @@ const resolvers: readonly Resolvers[] = [
   mail,
   media,
   messages,
-  moderation,
-  decisions,
-  standing,
+  roles,
+  accountStatus,
+  administration,
+  cases,
+  evidence,
+  record,
   node,
   notifications,
   pins,

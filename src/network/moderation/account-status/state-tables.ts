@@ -1,6 +1,6 @@
 import type { StateTableSql } from '../../../projections/migrate.ts';
 
-/** Up to where people have read what they are told; passes of the suspended; who looks at which case. Backups have the first alone. */
+/** Also creates `case_looks` of the cases feature, because a released migration cannot be split. */
 export const moderationStateTables: StateTableSql = {
   name: 'moderation',
   schema: 'starling',

@@ -1,35 +1,13 @@
 import type { Feature } from '../../model/feature.ts';
-import { moderationCommands } from '../decisions/commands.ts';
 import { caseErrors } from './errors.ts';
-import { moderationEvents } from '../decisions/events.ts';
-import type { AccountStatusWatchers } from '../account-status/watchers.ts';
-import { moderationTables } from '../decisions/tables.ts';
-import { moderationStateTables } from '../account-status/state-tables.ts';
 
+/** The moderators' work: reviewing reports and appeals, and deciding on them. */
 export const casesFeature: Feature<'cases'> = {
-  events: moderationEvents,
-  commands: [moderationCommands],
   errors: caseErrors,
-  tables: moderationTables,
   state: {
-    migrations: [moderationStateTables],
+    // The migration of `account-status` creates this table.
+    migrations: [],
     tables: [
-      {
-        name: 'starling.standing_marks',
-        description: 'read markers of moderation notices',
-        backup: 'all',
-        onAccountDeletion: { deleteBy: 'user_id' },
-        expiry: 'never',
-        dependsOnPositions: true,
-      },
-      {
-        name: 'starling.passes',
-        description: 'temporary access of suspended users to their account status',
-        backup: 'none',
-        onAccountDeletion: 'keep',
-        expiry: { timestamp: 'until' },
-        dependsOnPositions: true,
-      },
       {
         name: 'starling.case_looks',
         description: 'which moderator is viewing which case',
@@ -44,12 +22,6 @@ export const casesFeature: Feature<'cases'> = {
 
 declare module '../../model/feature.ts' {
   interface FeatureTypes {
-    cases: { events: typeof moderationEvents; commands: [typeof moderationCommands]; errors: typeof caseErrors };
-  }
-}
-
-declare module '../../model/context.ts' {
-  interface NetworkServices {
-    readonly accountStatusWatchers: AccountStatusWatchers;
+    cases: { errors: typeof caseErrors };
   }
 }

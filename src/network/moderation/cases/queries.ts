@@ -1,11 +1,9 @@
 import type { Handle, UserId } from '../../../events/ids.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
+import type { Database, Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
-import type { NetworkServices } from '../../model/context.ts';
-import { checkOpenAppeals } from './authority.ts';
-import { countApplications } from '../../identity/registration/applications.ts';
-import type { Case } from '../reports/open-reports.ts';
+import type { Case } from '../decisions/case.ts';
 
+/** One case for each post or account with open reports. Moderators never see cases about themselves, because reports name the reporter. */
 const queue = `from ${live}.reports where (closed_at is not null) = false and user_id <> $1 group by user_id, post_id`;
 
 /** What has waited longest comes first. */
@@ -16,17 +14,12 @@ export function readQueue(session: Session, viewer: UserId, count: number): Prom
   });
 }
 
-/** Counts what the viewer can act on: cases, appeals and requests to join. */
-export async function countWaiting(services: NetworkServices, viewer: UserId): Promise<number> {
-  const [found] = await services.database.query<{ count: string }>({
-    text: `select count(*) from (select ${queue}) cases`,
-    values: [viewer],
-  });
-  const appeals = await checkOpenAppeals(services, viewer);
-  return Number(found!.count) + appeals.filter(({ refusal }) => refusal === undefined).length + (await countApplications(services));
+export async function countCases(session: Session, viewer: UserId): Promise<number> {
+  const [found] = await session.query<{ count: string }>({ text: `select count(*) from (select ${queue}) cases`, values: [viewer] });
+  return Number(found!.count);
 }
 
-/** Notes for half a minute that the viewer looks at a case, and gives who else does. */
+/** Marks the case as open in front of the viewer for 30 seconds, and returns the other moderators who are viewing it. */
 export async function recordCaseView(session: Session, viewer: UserId, { userId, postId }: Case): Promise<Handle[]> {
   const others = await session.query<{ handle: Handle }>({
     text: `with noted as (
@@ -36,4 +29,12 @@ export async function recordCaseView(session: Session, viewer: UserId, { userId,
     values: [viewer, postId ?? userId],
   });
   return others.map(({ handle }) => handle);
+}
+
+/** Runs `work` under a lock that all gateways share. */
+export function withOperatorLock<Value>(database: Database, work: (session: Session) => Promise<Value>): Promise<Value> {
+  return database.transaction({}, async (session) => {
+    await session.query({ text: `select pg_advisory_xact_lock(hashtext('starling.operators'))` });
+    return work(session);
+  });
 }

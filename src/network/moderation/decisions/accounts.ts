@@ -1,11 +1,14 @@
+import { userIdOf } from '../../../events/ids.ts';
 import type { Handle, UserId } from '../../../events/ids.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
+import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
-import { isDeleted } from '../reports/queries.ts';
-import { isLimited } from '../../visibility/accounts-sql.ts';
+import { readHandle } from '../../model/lookups.ts';
 import type { Picture } from '../../model/picture.ts';
+import { isLimited } from '../../visibility/accounts-sql.ts';
+import { isDeleted } from '../reports/queries.ts';
 
-/** Somebody as moderators see them: also who is away, or blocks them. */
+/** An account as the staff sees it, even if it is suspended or deleted, or blocks them. */
 export interface ModeratedAccount {
   readonly id: UserId;
   readonly handle: Handle;
@@ -28,4 +31,12 @@ export async function findAccount(session: Session, id: UserId): Promise<Moderat
     values: [id],
   });
   return found;
+}
+
+export async function findAccountByHandle(
+  { database, namespace }: Pick<NetworkServices, 'database' | 'namespace'>,
+  text: string,
+): Promise<ModeratedAccount | undefined> {
+  const handle = readHandle(text);
+  return handle && findAccount(database, userIdOf(handle, namespace));
 }

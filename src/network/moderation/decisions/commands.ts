@@ -15,7 +15,7 @@ import { parseReportId } from '../../model/report-id.ts';
 import { areMeasures, byCommandLine, isStrike, parseDecisionId, removesPictures } from './events.ts';
 import type { Decided, DecisionId } from './events.ts';
 
-// Sent to the actor of whom they concern. That the sender may do so was checked by the gateway.
+// These commands go to the actor of the user they concern. The use case has already checked the sender's permission.
 
 interface Moderated {
   readonly isModerator?: boolean;
@@ -38,8 +38,13 @@ type Entry<Type extends string, Fields> = CommandEntry<{ readonly type: Type } &
 
 const common = { format: 6, conflictKey: () => undefined };
 
-/** `seen`: the last decision about the user that the sender knew of. */
-const decide: Entry<'Decide', Decided & { seen: DecisionId | null }> = {
+export interface Decide extends Decided {
+  readonly type: 'Decide';
+  /** The last decision about the user that the sender knew of. */
+  readonly seen: DecisionId | null;
+}
+
+const decide: Entry<'Decide', Decide> = {
   ...common,
   type: 'Decide',
   rateLimit: 'unlimited',
@@ -205,7 +210,7 @@ export const moderationCommands = {
   rejections,
   commands: [decide, endMeasures, appeal, answerAppeal, makeNote, setRole, recordResetLink, deleteSuspendedAccount],
   changes,
-  // These commands reach suspended and deleted accounts too, and know what to answer there.
+  // These commands reach suspended and deleted accounts too, and handle them themselves.
   refusalOf: (command: { readonly type: string }, state: AccountState) =>
     state.standing === 'active' ? refusalOf(command, state) : undefined,
 } as const;

@@ -4,7 +4,7 @@ import type { Branded, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { ReportId } from '../../model/report-id.ts';
 
-// All stand in the stream of whom they concern. What a decision, an answer or an end brings about follows it in the same commit.
+// These events are in the stream of the user they concern. The effects of a decision, an appeal or an expiry follow it in the same commit.
 
 export const allMeasures = [
   'MESSAGE',
@@ -51,9 +51,6 @@ export type AppealAnswered = {
   readonly granted: boolean;
   readonly words: string;
 };
-/** The role of a moderator. Operators are named by a setting. */
-export type RoleGiven = { readonly type: 'RoleGiven'; readonly by: UserId };
-export type RoleTaken = { readonly type: 'RoleTaken'; readonly by: UserId };
 /** A moderator was handed a link that sets the user's password. Null: the command line was. */
 export type ResetLinkGiven = { readonly type: 'ResetLinkGiven'; readonly by: UserId | null };
 
@@ -121,8 +118,6 @@ export const moderationEvents = {
   MeasuresEnded: eventAbout<MeasuresEnded>('MeasuresEnded', 'decisionId', 4),
   AccountLimited: bareEvent<AccountLimited>('AccountLimited', 4),
   AccountUnlimited: bareEvent<AccountUnlimited>('AccountUnlimited', 4),
-  RoleGiven: eventAbout<RoleGiven>('RoleGiven', 'by', 4),
-  RoleTaken: eventAbout<RoleTaken>('RoleTaken', 'by', 4),
 };
 
 export function areMeasures(value: unknown): value is readonly Measure[] {

@@ -8,7 +8,7 @@ import type { NotificationServices } from './notify.ts';
 
 type Services = NotificationServices & Pick<NetworkServices, 'database' | 'commands' | 'clock'>;
 
-/** Ends limits and suspensions whose time is up. Every gateway does: the actor takes the first. */
+/** Ends limits and suspensions that have expired. Every gateway runs this, and the actor ignores all but the first command. */
 export function startMeasureExpiry(services: Services): () => Promise<void> {
   const failure = 'limits and suspensions could not be ended: it is tried every minute';
   return repeat(services, { everyMs: 60_000, failure }, (signal) => endExpiredMeasures(services, signal));

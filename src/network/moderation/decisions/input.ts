@@ -1,30 +1,9 @@
-import { userIdOf } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
-import { viewerOf } from '../../../gateway/context.ts';
-import { badUserInput } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
+import { badUserInput } from '../../../gateway/errors.ts';
 import { hasMoreGraphemes, isVisible } from '../../../text/visible-text.ts';
-import { readHandle } from '../../model/lookups.ts';
-import { waitForLogTail } from '../../model/read-your-writes.ts';
-import type { Context } from '../../model/context.ts';
 import { checkStorable } from '../../model/storable.ts';
-import { findAccount } from './accounts.ts';
-import type { ModeratedAccount } from './accounts.ts';
 import { allMeasures, isStrike } from './events.ts';
-import type { Measure } from './events.ts';
-import { admitModerator } from '../../identity/roles/roles.ts';
-
-/** Moderators act on all that has happened, and not a moment longer than they have their role. */
-export async function admitUpToDate(context: Context): Promise<UserId> {
-  viewerOf(context);
-  await waitForLogTail(context.services);
-  return admitModerator(context);
-}
-
-export async function findAccountByHandle(typed: string, { services }: Context): Promise<ModeratedAccount | undefined> {
-  const handle = readHandle(typed);
-  return handle && findAccount(services.database, userIdOf(handle, services.namespace));
-}
+import type { Decided, Measure } from './events.ts';
 
 export interface MeasuresInput {
   readonly postId?: string | null;
@@ -35,7 +14,7 @@ export interface MeasuresInput {
 }
 
 /** @throws BAD_USER_INPUT for measures that do not fit each other, or leave the person without a reason. */
-export function parseMeasures(input: MeasuresInput, now: number) {
+export function parseMeasures(input: MeasuresInput, now: number): Pick<Decided, 'measures' | 'rule' | 'words' | 'until'> {
   const has = (measure: Measure) => input.measures.includes(measure);
   const measures = allMeasures.filter(has);
   const [rule, words, hours] = [parseWords(input.rule, 'rule'), parseWords(input.words), input.hours ?? null];
@@ -55,7 +34,7 @@ export function parseMeasures(input: MeasuresInput, now: number) {
   return { measures, rule, words, until: hours && Math.round(now) + hours * 3_600_000 };
 }
 
-/** Empty for what shows nothing. @throws BAD_USER_INPUT */
+/** Returns an empty string if the text has no visible characters. @throws BAD_USER_INPUT */
 export function parseWords(typed: string | null | undefined, field = 'words'): string {
   const { moderationWordsGraphemesMax: graphemesMax, moderationWordsBytesMax: bytesMax } = limits;
   const words = typed?.trim() ?? '';

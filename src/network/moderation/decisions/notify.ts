@@ -3,23 +3,22 @@ import type { Translate } from '../../../i18n/catalogue.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { outcomeOf } from './events.ts';
 import type { Measure } from './events.ts';
-import type { Evidence } from '../evidence/posts.ts';
 import { staffOf } from '../../identity/roles/roles.ts';
 import { headlineOf, outcomeSentences } from '../../../i18n/moderation.ts';
 import type { Happened } from '../../../i18n/moderation.ts';
 
-// Mails and pushes lead to a page, which has it all from the log. So what was decided holds, and is told there, also where they fail.
+// Emails and Web Push notifications only link to a page that is built from the log, so a failed delivery loses nothing.
 
 export interface NotificationServices extends Pick<NetworkServices, 'logger'> {
   readonly mail: Pick<NetworkServices['mail'], 'toUsers'>;
   readonly webPush: Pick<NetworkServices['webPush'], 'push'>;
 }
 
-/** Several measures are one message. */
+/** Sends one notification, however many measures were taken. */
 export async function notifyUser(
   services: NotificationServices,
   user: UserId,
-  notice: Happened & { rule?: string; words?: string; post?: Evidence | undefined },
+  notice: Happened & { rule?: string; words?: string; post?: { readonly isMessage?: boolean } | undefined },
 ): Promise<void> {
   const { kind, measures, rule, words } = notice;
   if (kind === 'DECISION' && measures?.length === 0) return;
@@ -34,7 +33,7 @@ export function notifyReporters(services: NotificationServices, reporters: reado
   return notify(services, [...new Set(reporters)], 'standing', (t) => [t(outcomeSentences[outcomeOf(measures)])]);
 }
 
-/** Without names and texts: those are not for a locked screen. `except`: who has a part in it. */
+/** Leaves out names and texts, which must not appear on a lock screen. `except` lists the users who are involved. */
 export async function notifyStaff(
   services: NetworkServices,
   sentence: 'A report is waiting.' | 'An appeal is waiting.',
@@ -46,12 +45,7 @@ export async function notifyStaff(
 
 type Paragraphs = (t: Translate) => [headline: string, ...more: string[]];
 
-async function notify(
-  { mail, webPush, logger }: NotificationServices,
-  users: readonly UserId[],
-  path: string,
-  paragraphs: Paragraphs,
-): Promise<void> {
+async function notify({ mail, webPush, logger }: NotificationServices, users: readonly UserId[], path: string, paragraphs: Paragraphs): Promise<void> {
   if (users.length === 0) return;
   const warn = (cause: unknown) => logger.warn({ error: String(cause) }, 'news of moderation could not be sent: the site shows them');
   await mail.toUsers(users, (t, site) => ({ subject: `${site}: ${paragraphs(t)[0]}`, text: paragraphs(t), path })).catch(warn);

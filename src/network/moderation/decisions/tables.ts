@@ -1,12 +1,8 @@
 import { readModelTable } from '../../model/table.ts';
 import { byCommandLine } from './events.ts';
-import { limitations } from '../cases/limited.ts';
-import { record } from '../record/table.ts';
-import { moderators } from '../../identity/roles/table.ts';
-import { profileChanges } from '../evidence/table.ts';
 
-/** Limits and suspensions that have an end, until it has come. */
-const terms = readModelTable({
+/** Temporary limits and suspensions that have not expired yet. */
+export const terms = readModelTable({
   name: 'terms',
   columns: {
     user_id: 'uuid not null',
@@ -31,8 +27,8 @@ const terms = readModelTable({
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-/** Appeals that wait for an answer. Their words stand in the record, at the same place. */
-const openAppeals = readModelTable({
+/** Undecided appeals. Their text is in the moderation record, at the same place. */
+export const openAppeals = readModelTable({
   name: 'open_appeals',
   columns: { user_id: 'uuid not null', decision_id: 'text not null', place: 'bigint not null' },
   key: ['user_id', 'decision_id'],
@@ -44,4 +40,14 @@ const openAppeals = readModelTable({
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-export const moderationTables = [moderators, limitations, terms, openAppeals, profileChanges, record];
+/** Accounts whose posts and notifications reach only their followers. */
+export const limitations = readModelTable({
+  name: 'limitations',
+  columns: { user_id: 'uuid not null', place: 'bigint not null' },
+  key: ['user_id'],
+  addedBy: { AccountLimited: (_, { user }) => ({ user_id: user }) },
+  removedBy: {
+    AccountUnlimited: (_, { user }) => ({ user_id: user }),
+  },
+  onAccountDeletion: { deleteBy: ['user_id'] },
+});

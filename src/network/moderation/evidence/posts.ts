@@ -10,6 +10,7 @@ import { timeOfPost } from '../../model/post-id.ts';
 import type { PostDetails } from '../../content/posts/details.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { isDeleted } from '../reports/queries.ts';
+import type { DomainEvent } from '../../../events/event-types.ts';
 
 // What was reported comes from the log, so that deleting or changing it destroys nothing.
 
@@ -52,7 +53,7 @@ export interface Evidence {
 
 const ancestorsMax = 3;
 
-/** This checks no permissions: `evidence-access.ts` decides what moderators may read. */
+/** This checks no permissions: `service.ts` decides what moderators may read. */
 export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff: Cutoff = cutoffAt(null)): Promise<Evidence | undefined> {
   const [found] = await sources.database.query<
     Pick<Evidence, 'authorId' | 'handle' | 'deleted' | 'place' | 'deletedPlace'> & { reported: boolean }
@@ -71,7 +72,7 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
   const versions = edits.length > 0 ? edits : [{ ...details, text: event.text }];
   const shown = versions[0]!;
   const text = [shown.text, ...(versions.find(({ poll }) => poll)?.poll?.options ?? [])].join('\n○ ');
-  // The sweeper spares no others.
+  // The pictures of a deleted post are kept only while a report is open.
   const pictures = found.deleted && !found.reported ? [] : await picturesOf(sources, id, versions, cutoff);
   return {
     ...found,
@@ -88,18 +89,13 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
 }
 
 /** Includes the pictures that edits added between the first report and the last. `versions`: the shown one and its predecessors. */
-async function picturesOf(
-  sources: EvidenceServices,
-  id: PostId,
-  versions: readonly PostDetails[],
-  { shown, history }: Cutoff,
-): Promise<Picture[]> {
+async function picturesOf(sources: EvidenceServices, id: PostId, versions: readonly PostDetails[], { shown, history }: Cutoff): Promise<Picture[]> {
   const later = history === null || history === shown ? [] : (await readVersions(sources, id, null, history)).slice(0, -versions.length);
   const all = [versions[0]!, ...later].flatMap(({ media = [] }) => media);
   return all.filter((picture, index) => all.findIndex((other) => other.id === picture.id) === index);
 }
 
-/** Only one that was reported, and nothing of what stands around it. */
+/** Finds a message only if it was reported, and reveals nothing else of its conversation. */
 async function findReportedMessage(sources: EvidenceServices, id: PostId): Promise<Evidence | undefined> {
   const [found] = await sources.database.query<Pick<Evidence, 'authorId' | 'handle' | 'deleted'> & { place: string; waits: boolean }>({
     text: `select sent.place, sender as "authorId", handle, not exists (select from ${live}.messages where id = $1) as deleted, closed_at is null as waits
@@ -125,7 +121,7 @@ async function findReportedMessage(sources: EvidenceServices, id: PostId): Promi
   };
 }
 
-/** The nearest posts of the talk, the oldest first. One that is deleted or closed ends it: nobody reported that. */
+/** The nearest ancestors, oldest first. The list stops at a deleted or followers-only post, which nobody reported. */
 export async function readAncestors(sources: EvidenceServices, post: Evidence, count = ancestorsMax): Promise<Evidence[]> {
   const parent = count > 0 && (await findRelated(sources, post, post.inReplyTo));
   return parent ? [...(await readAncestors(sources, parent, count - 1)), parent] : [];
@@ -139,7 +135,10 @@ export async function findRelated(sources: EvidenceServices, post: Evidence, id:
 
 export const isPubliclyReadable = ({ deleted, closed }: Evidence): boolean => !deleted && !closed;
 
-export async function eventAt({ evidenceLog: log }: EvidenceServices, place: string) {
+export async function eventAt(
+  { evidenceLog: log }: EvidenceServices,
+  place: string,
+): Promise<(DomainEvent & { readonly time: number }) | undefined> {
   const position = positionOf(log.id, place);
   const commit = await log.commitAt(position);
   return commit && { ...commit.events[position.index]!, time: commit.time };

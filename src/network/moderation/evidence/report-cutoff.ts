@@ -1,7 +1,7 @@
 import type { Session } from '../../../projections/postgres/database.ts';
-import type { Case } from '../reports/open-reports.ts';
-import type { Cutoff } from './posts.ts';
 import { live } from '../../model/live-schema.ts';
+import type { Case } from '../decisions/case.ts';
+import type { Cutoff } from './posts.ts';
 
 /** SQL over a row of `reports`: the reporter could read the versions of the post before this place in the log. */
 export const reportCutoff = `least(reports.place, (select edit.place from ${live}.post_edits edit

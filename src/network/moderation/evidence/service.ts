@@ -1,15 +1,23 @@
 import type { Context } from '../../model/context.ts';
-import type { Case } from '../reports/open-reports.ts';
+import type { Case } from '../decisions/case.ts';
+import type { Measure } from '../decisions/events.ts';
 import { cutoffAt, findEvidence, isPubliclyReadable } from './posts.ts';
 import type { Evidence } from './posts.ts';
-import type { RecordEntry } from '../record/queries.ts';
 import { findReportCutoff } from './report-cutoff.ts';
 
 // Moderators may read the version of a post that was reported, or that action was taken against. Beyond that, their role gives them no access to
 // followers-only or deleted text.
 
+/** The parts of a record entry that determine which version of its post may be shown. */
+interface RecordedAction extends Case {
+  /** The place of the entry in the log. */
+  readonly id: string;
+  readonly userDeleted: boolean;
+  readonly measures: readonly Measure[];
+}
+
 /** The post or message of a case, or undefined if the viewer may not read it. */
-export async function findCaseEvidence({ userId, postId }: Case, context: Context): Promise<Evidence | undefined> {
+export async function findCaseEvidence(context: Context, { userId, postId }: Case): Promise<Evidence | undefined> {
   if (postId === null) return undefined;
   const reported = await findReportCutoff(context.services.database, { userId, postId }, null);
   const post = await findEvidence(context.services, postId, reported);
@@ -19,7 +27,7 @@ export async function findCaseEvidence({ userId, postId }: Case, context: Contex
 }
 
 /** The post or message of an entry in the moderation record, or undefined if the viewer may not read it. */
-export async function findRecordEvidence(entry: RecordEntry, context: Context): Promise<Evidence | undefined> {
+export async function findRecordEvidence(context: Context, entry: RecordedAction): Promise<Evidence | undefined> {
   const { id: place, postId, userDeleted, measures } = entry;
   if (postId === null || userDeleted) return undefined;
   const reported = await findReportCutoff(context.services.database, entry, place);
@@ -37,9 +45,9 @@ export function readableVersions<Version>({ closed, cutoff: { firstVersion } }: 
 }
 
 /** Would a decision put a followers-only post on record that the viewer may not read? */
-export async function isHiddenFromModerator(about: Case, context: Context): Promise<boolean> {
+export async function isHiddenFromModerator(context: Context, about: Case): Promise<boolean> {
   const post = about.postId && (await findEvidence(context.services, about.postId));
-  return Boolean(post?.closed) && (await findCaseEvidence(about, context)) === undefined;
+  return Boolean(post?.closed) && (await findCaseEvidence(context, about)) === undefined;
 }
 
 /** Blocking a moderator does not put public posts out of their reach. */

@@ -1,33 +1,12 @@
-import type { Handle, UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
+import type { UserId } from '../../../events/ids.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { admissionKinds } from '../../identity/registration/events.ts';
 import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
-import { isDeleted } from '../reports/queries.ts';
 import { byCommandLine } from '../decisions/events.ts';
-import type { DecisionId, Measure } from '../decisions/events.ts';
-
-export interface RecordEntry {
-  /** Its place. */
-  readonly id: string;
-  readonly at: number;
-  readonly kind: string;
-  readonly userId: UserId;
-  readonly handle: Handle;
-  readonly userDeleted: boolean;
-  readonly by: Handle | null;
-  readonly decisionId: DecisionId | null;
-  readonly postId: PostId | null;
-  readonly measures: readonly Measure[];
-  readonly rule: string;
-  readonly words: string;
-  readonly until: number | null;
-  readonly people: number | null;
-  readonly appeal: 'OPEN' | 'GRANTED' | 'DECLINED' | null;
-  /** A suspension from the command line that is over. */
-  readonly isLifted: boolean;
-}
+import type { DecisionId } from '../decisions/events.ts';
+import { isDeleted } from '../reports/queries.ts';
+import type { RecordEntry } from './entry.ts';
 
 const later = `from ${live}.mod_record later
   where (later.user_id, later.decision_id) = (entry.user_id, entry.decision_id) and later.place > entry.place`;
@@ -38,7 +17,7 @@ const appealOfEntry = `select case later.kind when 'APPEAL_GRANTED' then 'GRANTE
   ${later} and entry.kind = 'DECISION' and later.kind like 'APPEAL%' and later.place < all (select later.place ${later} and later.kind = 'DECISION')
   order by later.place desc limit 1`;
 
-/** The newest first. `where`: SQL over `entry`, and `users` whom it concerns. */
+/** The newest first. `where`: SQL over `entry`, and over `users` for the account that it concerns. */
 function read(session: Session, where: string, values: readonly unknown[], count: number): Promise<RecordEntry[]> {
   return session.query({
     text: `select entry.place as id, at::float8, kind, users.id as "userId", users.handle, ${isDeleted('users.id')} as "userDeleted",
@@ -55,10 +34,10 @@ function read(session: Session, where: string, values: readonly unknown[], count
 
 const isAdmission = `entry.kind in ('${admissionKinds.join("', '")}')`;
 
-/** SQL over `entry`: is whom it concerns told of it? Not of notes, nor of reports that came to nothing. */
+/** SQL condition on `entry`. Users see the entries about them, except notes, admissions and dismissed reports. */
 export const isShownToUser = `(entry.kind not in ('NOTE', 'REPORT_CLOSED') and not ${isAdmission} and (entry.kind <> 'DECISION' or entry.measures <> '{}'))`;
 
-/** Of themselves moderators read no more than others are told. */
+/** Moderators see no more about themselves than any other user does. */
 export async function readRecord(session: Session, viewer: UserId, after: string | null, count: number): Promise<RecordEntry[]> {
   const where = `(users.id <> $1 or ${isShownToUser} or ${isAdmission}) and ($2::bigint is null or entry.place < $2)`;
   const entries = await read(session, where, [viewer, after], count);
@@ -96,7 +75,7 @@ export async function findAppealOutcome(session: Session, user: UserId, id: Deci
   )[0];
 }
 
-/** Those of others that have waited longest, the oldest first. */
+/** The oldest open appeals, except the viewer's own. */
 export async function readOpenAppeals(session: Session, viewer: UserId, count: number): Promise<RecordEntry[]> {
   const oldest = `select place from ${live}.open_appeals where user_id <> $1 order by place limit ${count}`;
   return (await read(session, `entry.place in (${oldest})`, [viewer], count)).toReversed();

@@ -3,7 +3,7 @@ import { readModelTable } from '../../model/table.ts';
 import type { EventAbout, Row } from '../../../projections/tables/table.ts';
 import { byCommandLine } from '../decisions/events.ts';
 
-/** All that was done about people, in the browser and on the command line. */
+/** Every staff action, whether it came from an API or from the command line. */
 export const record = readModelTable({
   name: 'mod_record',
   columns: {
@@ -56,7 +56,7 @@ function entry(kind: string, { user, time }: EventAbout, fields?: Row) {
   return { at: time, kind, user_id: user, people: null, ...nothing, ...fields };
 }
 
-/** Its events are the first of their commit. Further back they are the effect of something that has its own entry. */
+/** An event from the command line is the first of its commit. A later one is the effect of a decision, which has its own entry. */
 function fromCommandLine(kind: string, about: EventAbout, fields?: Row) {
   return about.place % limits.eventsPerCommitMax === 0 ? entry(kind, about, fields) : [];
 }

@@ -1,24 +1,17 @@
-import type { Handle, UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
+import type { Handle, UserId } from '../../../events/ids.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
-import type { PostId } from '../../model/post-id.ts';
 import type { ReportId } from '../../model/report-id.ts';
+import type { Case } from '../decisions/case.ts';
 import { isDeleted } from './queries.ts';
 
-// The queue has one case for each post or person with open reports. Nobody sees those about themselves: they name who reported.
-
-export interface Case {
-  readonly userId: UserId;
-  readonly postId: PostId | null;
-}
-
-interface Report {
+export interface Report {
   readonly id: ReportId;
   readonly at: number;
   readonly reason: string;
   readonly reporterId: UserId;
-  /** Null for who has left. */
+  /** Null if the reporter's account is deleted. */
   readonly by: Handle | null;
 }
 
@@ -38,7 +31,7 @@ export function readOpenReports(
   });
 }
 
-/** What else was said of the person, the newest first. */
+/** The other reports about the same account, newest first. */
 export function readOtherReports(session: Session, { userId, postId }: Case): Promise<Report[]> {
   return session.query({
     text: `select ${reportColumns} where user_id = $1 and (post_id is distinct from $2 or closed_at is not null) order by place desc limit $3`,

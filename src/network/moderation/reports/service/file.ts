@@ -1,51 +1,87 @@
+import { limits } from '../../../../config/limits.ts';
+import type { Position } from '../../../../events/position.ts';
 import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
-import { limits } from '../../../../config/limits.ts';
 import { hasMoreGraphemes, isVisible } from '../../../../text/visible-text.ts';
 import { allowAttempt } from '../../../identity/accounts/check-password.ts';
-import { findPost, readHandle } from '../../../model/lookups.ts';
-import { findActiveOrSuspended } from '../../../graph/blocks/suspended.ts';
 import type { Context } from '../../../model/context.ts';
-import { asReported, parseMessageId } from '../../../messaging/direct-messages/events.ts';
-import { findSentMessage } from '../../../messaging/direct-messages/queries/messages.ts';
-import { readOpenReports } from '../open-reports.ts';
-import { findEvidence } from '../../evidence/posts.ts';
-import { notifyStaff } from '../../decisions/notify.ts';
-import { checkStorable } from '../../../model/storable.ts';
-import { payloadOf, refused } from '../../../model/payloads.ts';
-import type { Payload } from '../../../model/graphql/payload.ts';
-import { parsePostId } from '../../../model/post-id.ts';
-import type { MakeReport } from '../commands.ts';
+import type { PostId } from '../../../model/post-id.ts';
 import { newReportId } from '../../../model/report-id.ts';
-import { reportEvents } from '../events.ts';
-import { findPastAccess } from '../past-access.ts';
+import { resultOf } from '../../../model/result.ts';
+import type { Idempotent, Result } from '../../../model/result.ts';
+import { checkStorable } from '../../../model/storable.ts';
+import { notifyStaff } from '../../decisions/notify.ts';
+import { readOpenReports } from '../open-reports.ts';
+import { findSubject } from '../subject.ts';
+import type { ReportTarget } from '../subject.ts';
 
-/** With the handle of its `author`, a post can be reported even if the reporter can no longer see it. */
-export type ReportTarget =
-  | { readonly handle: string }
-  | { readonly messageId: string }
-  | { readonly postId: string; readonly author: string | null };
+/** Needs exactly one of `postId`, `messageId` and `handle`. */
+export interface ReportInput extends Idempotent {
+  readonly postId?: string | null;
+  /** The handle of the post's author. With it, a post can be reported that the viewer can no longer see. */
+  readonly author?: string | null;
+  readonly messageId?: string | null;
+  readonly handle?: string | null;
+  readonly reason: string;
+}
 
-type Subject = Pick<MakeReport, 'userId' | 'postId' | 'versions'>;
+/** A post by its id, or the post or message that was written at a position in the log. */
+export type ReportedItem = PostId | Position;
 
-/** Files a report by the viewer. `reason` must come from `parseReason`. @throws RATE_LIMITED */
-export async function fileReport(context: Context, target: ReportTarget, reason: string, commandId?: string | null): Promise<Payload> {
+export interface ReportItemsInput {
+  readonly handle: string;
+  readonly items: readonly ReportedItem[];
+  readonly category: string;
+  readonly comment: string;
+}
+
+/** @throws BAD_USER_INPUT @throws RATE_LIMITED */
+export async function fileReport(context: Context, input: ReportInput): Promise<Result> {
+  viewerOf(context);
+  const reason = parseReason(input.reason);
+  return file(context, targetOf(input), reason, input.commandId);
+}
+
+/**
+ * Files one report for each item, and skips those that the viewer never had access to. If none remains, it reports the account, so that the
+ * complaint is not lost. The result has the position of the first report. @throws BAD_USER_INPUT @throws RATE_LIMITED
+ */
+export async function reportItems(
+  context: Context,
+  { handle, items, category, comment }: ReportItemsInput,
+): Promise<Result<{ readonly reported: readonly ReportedItem[] }>> {
+  viewerOf(context);
+  const reason = parseReason(comment, category);
+  const reported: ReportedItem[] = [];
+  let first: Result | undefined;
+  for (const item of items) {
+    const target = await findTarget(context, item, handle);
+    const result = target && (await file(context, target, reason));
+    if (!result?.ok) continue;
+    first ??= result;
+    reported.push(item);
+  }
+  first ??= await file(context, { handle }, reason);
+  return first.ok ? { ...first, reported } : first;
+}
+
+async function file(context: Context, target: ReportTarget, reason: string, commandId?: string | null): Promise<Result> {
   const viewerId = viewerOf(context);
   const { services } = context;
   // Failed attempts count too, because checking past access reads from the event log.
   allowAttempt(await services.attempts.report(viewerId));
   const subject = await findSubject(target, context);
-  if ('userErrors' in subject) return subject;
+  if ('error' in subject) return subject;
   const reportId = newReportId(services.clock, services.random);
   const [earlier] = await readOpenReports(services.database, { postId: null, ...subject }, 1);
-  const result = await sendCommand(context, { type: 'MakeReport', reportId, ...subject, reason }, commandId);
+  const reply = await sendCommand(context, { type: 'MakeReport', reportId, ...subject, reason }, commandId);
   // All reports about one post form one case, so only the first notifies the staff.
-  if (result.accepted && !result.repeated && !earlier) await notifyStaff(services, 'A report is waiting.', [viewerId, subject.userId]);
-  return payloadOf(result, 'commandId');
+  if (reply.accepted && !reply.repeated && !earlier) await notifyStaff(services, 'A report is waiting.', [viewerId, subject.userId]);
+  return resultOf(reply, 'commandId');
 }
 
 /** Validates what the reporter typed. A `category` is prepended and does not count as characters. @throws BAD_USER_INPUT */
-export function parseReason(text: string, category = ''): string {
+function parseReason(text: string, category = ''): string {
   const { reportReasonGraphemesMax: graphemesMax, reportReasonBytesMax: bytesMax } = limits;
   const comment = text.trim();
   const reason = [category, comment].filter((part) => part !== '').join(': ');
@@ -54,42 +90,20 @@ export function parseReason(text: string, category = ''): string {
   throw badUserInput(`The reason of a report has 1 to ${graphemesMax} characters, and at most ${bytesMax} bytes.`);
 }
 
-async function findSubject(target: ReportTarget, context: Context): Promise<Subject | Payload> {
-  if ('handle' in target) {
-    const userId = await findActiveOrSuspended(target.handle, context);
-    return userId ? { userId } : refused('user-not-found', 'input', 'handle');
+/** @throws BAD_USER_INPUT unless the input names exactly one target. */
+function targetOf({ postId, messageId, author = null, handle }: ReportInput): ReportTarget {
+  if (messageId != null) {
+    if ((postId ?? handle) != null) throw badUserInput('A report of a message has "messageId" alone, without "postId" and "handle".');
+    return { messageId };
   }
-  if ('messageId' in target) {
-    const id = parseMessageId(target.messageId);
-    const userId = id && (await findSentMessage(context.services.database, viewerOf(context), id))?.sender;
-    return id && userId ? { userId, postId: asReported(id) } : refused('message-not-found', 'input', 'messageId');
-  }
-  return (await findPostSubject(target.postId, target.author, context)) ?? refused('post-not-found', 'input', 'postId');
+  if (postId != null && handle == null) return { postId, author };
+  if (handle != null && postId == null) return { handle };
+  throw badUserInput('A report is about either a post or a user: give "postId" or "handle".');
 }
 
-async function findPostSubject(id: string, author: string | null, context: Context): Promise<Subject | undefined> {
-  const visible = await findPost(id, context);
-  if (visible) {
-    const subject = { userId: visible.author.id, postId: visible.id };
-    return (visible.closed && visible.edited && (await withReadableVersions(subject, context))) ?? subject;
-  }
-  const postId = parsePostId(id);
-  const post = postId && author && (await findEvidence(context.services, postId));
-  if (!post || post.isMessage || post.handle !== readHandle(author)) return undefined;
-  const subject = { userId: post.authorId, postId };
-  return post.closed ? withReadableVersions(subject, context) : subject;
-}
-
-/** For a followers-only post. Undefined if the viewer never had access to it. */
-async function withReadableVersions(subject: Required<Omit<Subject, 'versions'>>, context: Context): Promise<Subject | undefined> {
-  const { services, loaders } = context;
-  const reader = await loaders.users.load(viewerOf(context));
-  if (reader === null) return undefined;
-  const query = { postId: subject.postId, authorId: subject.userId, readerId: reader.id, readerHandle: reader.handle };
-  const access = await findPastAccess(services.evidenceLog, query);
-  if (access === undefined) return undefined;
-  if (access.coversAllVersions) return subject;
-  // During a rolling upgrade, older nodes cannot store the versions. Reporting the post would reveal all of them, so the account is reported.
-  const canStoreVersions = services.cluster.understands?.(reportEvents.ReportMade.generation) ?? true;
-  return canStoreVersions ? { ...subject, versions: access.versions } : { userId: subject.userId };
+async function findTarget({ services }: Context, item: ReportedItem, author: string): Promise<ReportTarget | undefined> {
+  if (typeof item === 'string') return { postId: item, author };
+  const event = (await services.evidenceLog.commitAt(item))?.events[item.index];
+  if (event?.type === 'MessageSent') return { messageId: event.messageId };
+  return event?.type === 'PostCreated' || event?.type === 'PostReposted' ? { postId: event.postId, author } : undefined;
 }

@@ -1,0 +1,16 @@
+import type { Feature } from '../../model/feature.ts';
+import { roleEvents } from './events.ts';
+import { moderators } from './table.ts';
+
+/** Who is a moderator or an operator. */
+export const rolesFeature: Feature<'roles'> = {
+  events: roleEvents,
+  tables: [moderators],
+  export: { noneBecause: "it is the staff's record" },
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    roles: { events: typeof roleEvents };
+  }
+}

@@ -1,0 +1,37 @@
+import type { Feature } from '../../model/feature.ts';
+import  { moderationStateTables } from './state-tables.ts';
+import  { AccountStatusWatchers } from './watchers.ts';
+
+
+
+/** What users see of decisions about them, and how they appeal. The API calls it `standing`. */
+export const accountStatusFeature: Feature = {
+  state: {
+    migrations: [moderationStateTables],
+    tables: [
+      {
+        name: 'starling.standing_marks',
+        description: 'read markers of moderation notices',
+        backup: 'all',
+        onAccountDeletion: { deleteBy: 'user_id' },
+        expiry: 'never',
+        dependsOnPositions: true,
+      },
+      {
+        name: 'starling.passes',
+        description: 'temporary access of suspended users to their account status',
+        backup: 'none',
+        onAccountDeletion: 'keep',
+        expiry: { timestamp: 'until' },
+        dependsOnPositions: true,
+      },
+    ],
+  },
+  export: { noneBecause: "it is the staff's record" },
+};
+
+declare module '../../model/context.ts' {
+  interface NetworkServices {
+    readonly accountStatusWatchers: AccountStatusWatchers;
+  }
+}

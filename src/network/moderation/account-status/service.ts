@@ -1,0 +1,104 @@
+import  { findAccount } from '../../../api/rest/people.ts';
+import type { UserId } from '../../../events/ids.ts';
+import  { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import  { apiError } from '../../../gateway/errors.ts';
+import  { LiveStream } from '../../../gateway/live/live-stream.ts';
+import type { Context } from '../../model/context.ts';
+import type { FeedItem } from '../../model/live/feed-item.ts';
+import  { waitForLogTail } from '../../model/read-your-writes.ts';
+import  { fail, resultOf } from '../../model/result.ts';
+import type { Idempotent, Result } from '../../model/result.ts';
+import type { ModeratedAccount } from '../decisions/accounts.ts';
+import  { parseDecisionId } from '../decisions/events.ts';
+import  { requireWords } from '../decisions/input.ts';
+import  { notifyStaff } from '../decisions/notify.ts';
+import type { RecordEntry } from '../record/entry.ts';
+import  { readNotices, readUnreadNotices } from '../record/queries.ts';
+import  { findPassOwner, storePass } from './passes.ts';
+import  { advanceReadMarker, readOwnReports, readUnreadCount } from './queries.ts';
+import type { OwnReport } from './queries.ts';
+
+
+
+export interface PassInput {
+  /** Authenticates a suspended user, in place of a session. */
+  readonly pass?: string | null;
+}
+
+export interface AppealInput extends PassInput, Idempotent {
+  readonly decisionId: string;
+  readonly words: string;
+}
+
+export interface DeleteSuspendedAccountInput extends Idempotent {
+  readonly pass: string;
+}
+
+/** The caller's own account. Only `getAccountStatus` creates one, so the functions that take it need no further check. */
+export interface AccountStatus extends ModeratedAccount {
+  readonly isOwn: true;
+}
+
+export async function getAccountStatus(context: Context, input: PassInput): Promise<AccountStatus> {
+  const account = await findAccount(context.services.database, await authenticate(context, input));
+  if (account === undefined) throw apiError('UNAUTHENTICATED');
+  return { ...account, isOwn: true };
+}
+
+export function listNotices({ services }: Context, { id }: AccountStatus): Promise<RecordEntry[]> {
+  return readNotices(services.database, id);
+}
+
+export function listUnreadNotices({ services }: Context, { id }: AccountStatus): Promise<RecordEntry[]> {
+  return readUnreadNotices(services.database, id);
+}
+
+export function listOwnReports({ services }: Context, { id }: AccountStatus): Promise<OwnReport[]> {
+  return readOwnReports(services.database, id);
+}
+
+export async function countUnreadNotices(context: Context): Promise<number> {
+  return readUnreadCount(context.services.database, viewerOf(context));
+}
+
+export async function markNoticesRead(context: Context): Promise<Result> {
+  await advanceReadMarker(context.services.database, viewerOf(context));
+  return { ok: true };
+}
+
+export function watchAccountStatus(context: Context): Promise<LiveStream<FeedItem>> {
+  const viewerId = viewerOf(context);
+  const { liveUpdates, accountStatusWatchers: watchers } = context.services;
+  return liveUpdates.watch('standingChanges', watchers, (stream, position) => watchers.join(viewerId, stream, position));
+}
+
+export async function appealDecision(context: Context, input: AppealInput): Promise<Result> {
+  const userId = await authenticate(context, input);
+  const words = requireWords(input.words);
+  const decisionId = parseDecisionId(input.decisionId);
+  if (decisionId === undefined) return fail('cannot-appeal', 'decisionId');
+  const reply = await sendCommand(context, { type: 'Appeal', decisionId, words }, input.commandId, userId);
+  if (reply.accepted && !reply.repeated) await notifyStaff(context.services, 'An appeal is waiting.', [userId]);
+  return resultOf(reply, 'decisionId');
+}
+
+export async function deleteSuspendedAccount(context: Context, input: DeleteSuspendedAccountInput): Promise<Result> {
+  const userId = await authenticate(context, input);
+  return resultOf(await sendCommand(context, { type: 'DeleteSuspendedAccount' }, input.commandId, userId), 'pass');
+}
+
+/** `suspendedId` must come from a login whose credentials were correct. */
+export async function issuePass({ services }: Context, suspendedId: UserId): Promise<string> {
+  const pass = Buffer.from(services.random.bytes(32)).toString('base64url');
+  await storePass(services.database, suspendedId, pass);
+  return pass;
+}
+
+/** @throws UNAUTHENTICATED */
+async function authenticate(context: Context, { pass }: PassInput): Promise<UserId> {
+  await waitForLogTail(context.services);
+  if (pass == null) return viewerOf(context);
+  const userId = await findPassOwner(context.services.database, pass);
+  if (userId === undefined) throw apiError('UNAUTHENTICATED', 'This pass has ended. Log in again.');
+  return userId;
+}

@@ -1,0 +1,30 @@
+import  { sendCommand } from '../../../../gateway/context.ts';
+import  { admitOperator } from '../../../identity/roles/roles.ts';
+import  { dropLinks } from '../../../instance/mail/links.ts';
+import type { Context } from '../../../model/context.ts';
+import  { waitForLogTail } from '../../../model/read-your-writes.ts';
+import  { fail, resultOf } from '../../../model/result.ts';
+import type { Idempotent, Result } from '../../../model/result.ts';
+import  { findAccountByHandle } from '../../decisions/accounts.ts';
+import  { notifyUser } from '../../decisions/notify.ts';
+
+
+
+export interface SetModeratorInput extends Idempotent {
+  readonly handle: string;
+  readonly moderator: boolean;
+}
+
+export async function setModerator(context: Context, { handle, moderator, commandId }: SetModeratorInput): Promise<Result> {
+  const { services } = context;
+  const by = admitOperator(context);
+  await waitForLogTail(services);
+  const account = await findAccountByHandle(services, handle);
+  if (account === undefined) return fail('user-not-found', 'handle');
+  if (account.id === by) return fail('not-your-own', 'handle');
+  // Another moderator may still hold a reset link for this account.
+  if (moderator) await dropLinks(services.database, account.id, ['reset']);
+  const reply = await sendCommand(context, { type: 'SetRole', by, moderator }, commandId, account.id);
+  if (reply.accepted && !reply.repeated) await notifyUser(services, account.id, { kind: moderator ? 'ROLE_GIVEN' : 'ROLE_TAKEN' });
+  return resultOf(reply, 'handle');
+}

@@ -1,0 +1,163 @@
+import  { newTimedId } from '../../../../events/ids.ts';
+import type { UserId } from '../../../../events/ids.ts';
+import  { sendCommand } from '../../../../gateway/context.ts';
+import type { CommandResult } from '../../../../gateway/context.ts';
+import  { badUserInput } from '../../../../gateway/errors.ts';
+import  { roleOf, staffOf } from '../../../identity/roles/roles.ts';
+import type { Context } from '../../../model/context.ts';
+import  { parsePostId } from '../../../model/post-id.ts';
+import  { waitForLogTail } from '../../../model/read-your-writes.ts';
+import  { fail, resultOf } from '../../../model/result.ts';
+import type { Failure, Idempotent, Result } from '../../../model/result.ts';
+import  { findAccountByHandle } from '../../decisions/accounts.ts';
+import type { Decide } from '../../decisions/commands.ts';
+import  { parseDecisionId } from '../../decisions/events.ts';
+import type { DecisionId } from '../../decisions/events.ts';
+import  { parseMeasures, parseWords, requireWords } from '../../decisions/input.ts';
+import type { MeasuresInput } from '../../decisions/input.ts';
+import  { notifyReporters, notifyUser } from '../../decisions/notify.ts';
+import  { findEvidence } from '../../evidence/posts.ts';
+import  { isHiddenFromModerator } from '../../evidence/service.ts';
+import type { RecordEntry } from '../../record/entry.ts';
+import  { findAppealOutcome, findLastDecision } from '../../record/queries.ts';
+import  { readOpenReports } from '../../reports/open-reports.ts';
+import  { findAppealRefusal, mayChangeSuspension } from '../authority.ts';
+import  { withOperatorLock } from '../queries.ts';
+import  { requireCurrentModerator } from './access.ts';
+
+
+
+export interface DecideInput extends MeasuresInput, Idempotent {
+  readonly handle: string;
+  /** The id of the last decision about the account that the moderator has seen. */
+  readonly seen?: string | null;
+}
+
+export interface DecideAppealInput extends Idempotent {
+  readonly handle: string;
+  readonly decisionId: string;
+  readonly granted: boolean;
+  readonly words?: string | null;
+}
+
+export interface NoteInput extends Idempotent {
+  readonly handle: string;
+  readonly words: string;
+}
+
+/** If it failed with `already-decided`, `earlier` is the decision that came first. */
+export type DecisionResult = Result & { readonly earlier?: RecordEntry | null };
+
+/** Closes all open reports about a post or an account, applies the measures, and notifies the user and the reporters. */
+export async function decideCase(context: Context, input: DecideInput): Promise<DecisionResult> {
+  const { services } = context;
+  const by = await requireCurrentModerator(context);
+  const action = parseMeasures(input, services.clock.now());
+  const seen = input.seen == null ? null : requireDecisionId(input.seen);
+  const postId = input.postId == null ? null : parsePostId(input.postId);
+  if (postId === undefined) return fail('post-not-found', 'postId');
+  const account = await findAccountByHandle(services, input.handle);
+  if (account === undefined) return fail('user-not-found', 'handle');
+
+  const decision = { by, postId, ...action, seen };
+  const refusal = (await checkRank(context, by, account.id)) ?? (await checkDecision(context, account.id, decision));
+  const reports = await readOpenReports(services.database, { userId: account.id, postId });
+  const decisionId = newTimedId(services.clock, services.random) as DecisionId;
+  const command: Decide = { type: 'Decide', decisionId, ...decision, reportIds: reports.map(({ id }) => id) };
+  // `last-operator` takes precedence over the other refusals.
+  const send = async () => refusal ?? sendCommand(context, command, input.commandId, account.id);
+  const suspends = action.measures.includes('SUSPEND');
+  const reply = await (suspends ? unlessLastOperator(context, account.id, send) : send());
+  if ('error' in reply) return reply;
+
+  if (reply.accepted && suspends) await services.sessions.endAll(account.id, reply.position);
+  if (reply.accepted && !reply.repeated) {
+    const reporterIds = reports.map(({ reporterId }) => reporterId);
+    await notifyUser(services, account.id, {
+      kind: 'DECISION',
+      ...action,
+      post: postId ? await findEvidence(services, postId) : undefined,
+    });
+    await notifyReporters(services, reporterIds, action.measures);
+  }
+  return decisionResultOf(context, reply, () => findLastDecision(services.database, account.id));
+}
+
+export async function decideAppeal(context: Context, input: DecideAppealInput): Promise<DecisionResult> {
+  const { services } = context;
+  const { granted } = input;
+  const by = await requireCurrentModerator(context);
+  const decisionId = requireDecisionId(input.decisionId);
+  const words = parseWords(input.words);
+  const account = await findAccountByHandle(services, input.handle);
+  if (account === undefined) return fail('user-not-found', 'handle');
+  const refusal = await checkRank(context, by, account.id);
+  if (refusal) return refusal;
+  const conflict = await findAppealRefusal(services, by, account.id, decisionId);
+  if (conflict) return fail(conflict, 'decisionId');
+
+  const reply = await sendCommand(context, { type: 'AnswerAppeal', decisionId, by, granted, words }, input.commandId, account.id);
+  if (reply.accepted && !reply.repeated)
+    await notifyUser(services, account.id, { kind: granted ? 'APPEAL_GRANTED' : 'APPEAL_DECLINED', words });
+  return decisionResultOf(context, reply, () => findAppealOutcome(services.database, account.id, decisionId));
+}
+
+/** Adds a note that only the staff can read. */
+export async function addStaffNote(context: Context, input: NoteInput): Promise<Result> {
+  const by = await requireCurrentModerator(context);
+  const words = requireWords(input.words);
+  const account = await findAccountByHandle(context.services, input.handle);
+  if (account === undefined) return fail('user-not-found', 'handle');
+  if (account.id === by) return fail('not-your-own', 'handle');
+  return resultOf(await sendCommand(context, { type: 'MakeNote', by, words }, input.commandId, account.id), 'handle');
+}
+
+/** Nobody decides about themselves, and only operators decide about the staff. */
+async function checkRank({ services }: Context, by: UserId, userId: UserId): Promise<Failure | undefined> {
+  if (by === userId) return fail('not-your-own', 'handle');
+  if (services.operators.named.includes(by) || (await roleOf(services, userId)) === null) return undefined;
+  return fail('operators-only', 'handle');
+}
+
+/** Refuses a decision that exceeds the moderator's access or authority. */
+async function checkDecision(
+  context: Context,
+  userId: UserId,
+  { by, postId, measures, seen }: Pick<Decide, 'by' | 'postId' | 'measures' | 'seen'>,
+): Promise<Failure | undefined> {
+  const { services } = context;
+  const changesSuspension = measures.includes('SUSPEND') || measures.includes('RESTORE');
+  if (changesSuspension && !(await mayChangeSuspension(services, by, userId))) return fail('suspended-by-operator', 'measures');
+  if (!(await isHiddenFromModerator(context, { userId, postId }))) return undefined;
+  // Closing the reports ends the access. A retry or a second moderator must still reach the actor, which records nothing for an outdated `seen`.
+  const last = (await findLastDecision(services.database, userId))?.decisionId ?? null;
+  return seen === last ? fail('post-not-found', 'postId') : undefined;
+}
+
+/** Two operators who suspend each other send commands to different actors, so only a lock can ensure that one of them remains. */
+async function unlessLastOperator<Reply>({ services }: Context, userId: UserId, suspend: () => Promise<Reply>): Promise<Reply | Failure> {
+  const { operators } = services;
+  if (!operators.named.includes(userId)) return suspend();
+  return withOperatorLock(services.database, async (database) => {
+    await waitForLogTail(services);
+    const isOneLeft = (await staffOf({ operators, database })).some((id) => id !== userId && operators.named.includes(id));
+    return isOneLeft ? suspend() : fail('last-operator', 'handle');
+  });
+}
+
+async function decisionResultOf(
+  { services }: Context,
+  reply: CommandResult,
+  findEarlier: () => Promise<RecordEntry | undefined>,
+): Promise<DecisionResult> {
+  const result = resultOf(reply, 'handle');
+  if (reply.accepted || reply.rejection !== 'already-decided') return result;
+  await waitForLogTail(services);
+  return { ...result, earlier: (await findEarlier()) ?? null };
+}
+
+function requireDecisionId(text: string): DecisionId {
+  const id = parseDecisionId(text);
+  if (id === undefined) throw badUserInput('This is not the id of a decision: hand back one that an answer contained.');
+  return id;
+}

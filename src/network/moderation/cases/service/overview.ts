@@ -1,0 +1,61 @@
+import  { findAccount } from '../../../../api/rest/people.ts';
+import  { pageRange } from '../../../../gateway/connections.ts';
+import  { apiError } from '../../../../gateway/errors.ts';
+import  { countApplications } from '../../../identity/registration/applications.ts';
+import  { staffOf } from '../../../identity/roles/roles.ts';
+import type { Context } from '../../../model/context.ts';
+import type { ModeratedAccount } from '../../decisions/accounts.ts';
+import type { Case } from '../../decisions/case.ts';
+import type { RecordEntry } from '../../record/entry.ts';
+import  { readOpenAppeals, readRecord } from '../../record/queries.ts';
+import  { checkOpenAppeals } from '../authority.ts';
+import  { countCases, readQueue } from '../queries.ts';
+import  { requireReviewer } from './access.ts';
+
+
+
+export interface ListInput {
+  readonly first: number | null;
+}
+
+export interface RecordInput extends ListInput {
+  /** The id of an entry. */
+  readonly after?: string | null;
+}
+
+/** Counts what the viewer can act on: cases, appeals and requests to join. */
+export async function countWaiting(context: Context): Promise<number> {
+  const { services } = context;
+  const viewerId = await requireReviewer(context);
+  const cases = await countCases(services.database, viewerId);
+  const appeals = await checkOpenAppeals(services, viewerId);
+  return cases + appeals.filter(({ refusal }) => refusal === undefined).length + (await countApplications(services));
+}
+
+export async function listCases(context: Context, input: ListInput): Promise<Case[]> {
+  const viewerId = await requireReviewer(context);
+  return readQueue(context.services.database, viewerId, pageSizeOf(context, input));
+}
+
+export async function listAppeals(context: Context, input: ListInput): Promise<RecordEntry[]> {
+  const viewerId = await requireReviewer(context);
+  return readOpenAppeals(context.services.database, viewerId, pageSizeOf(context, input));
+}
+
+export async function listRecord(context: Context, input: RecordInput): Promise<RecordEntry[]> {
+  const viewerId = await requireReviewer(context);
+  const { after = null } = input;
+  if (after !== null && !/^\d{1,18}$/.test(after)) throw apiError('CURSOR_INVALID');
+  return readRecord(context.services.database, viewerId, after, pageSizeOf(context, input));
+}
+
+export async function listStaff(context: Context): Promise<ModeratedAccount[]> {
+  const { services } = context;
+  await requireReviewer(context);
+  const accounts = await Promise.all((await staffOf(services)).map((id) => findAccount(services.database, id)));
+  return accounts.filter((account) => account !== undefined);
+}
+
+function pageSizeOf({ services }: Context, { first }: ListInput): number {
+  return pageRange({ first }, 'moderation', services.logId).count;
+}

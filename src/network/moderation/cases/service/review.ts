@@ -1,0 +1,119 @@
+import { findAccount } from '../../../../api/rest/people.ts';
+import type { Role } from '../../../../config/settings.ts';
+import type { Handle, UserId } from '../../../../events/ids.ts';
+import { readAncestors } from '../../../content/threads/queries.ts';
+import { roleOf } from '../../../identity/roles/roles.ts';
+import type { Context } from '../../../model/context.ts';
+import { parsePostId } from '../../../model/post-id.ts';
+import { findAccountByHandle } from '../../decisions/accounts.ts';
+import type { ModeratedAccount } from '../../decisions/accounts.ts';
+import type { Case } from '../../decisions/case.ts';
+import type { DecisionId } from '../../decisions/events.ts';
+import { findEvidence, findRelated } from '../../evidence/posts.ts';
+import type { Evidence } from '../../evidence/posts.ts';
+import { readReportedProfiles } from '../../evidence/profiles.ts';
+import type { ReportedProfile } from '../../evidence/profiles.ts';
+import { findCaseEvidence } from '../../evidence/service.ts';
+import type { RecordEntry } from '../../record/entry.ts';
+import { findDecision, findLastDecision, readHistory, readNotices } from '../../record/queries.ts';
+import { readOpenReports, readOtherReports } from '../../reports/open-reports.ts';
+import type { Report } from '../../reports/open-reports.ts';
+import { findAppealRefusal, mayChangeSuspension } from '../authority.ts';
+import { recordCaseView } from '../queries.ts';
+import { requireCurrentModerator, requireReviewer } from './access.ts';
+
+export interface CaseInput {
+  readonly handle: string;
+  readonly postId?: string | null;
+}
+
+/** A case needs no report. If the viewer may not read the post, this returns the case of its author. */
+export async function getCase(context: Context, input: CaseInput): Promise<Case | undefined> {
+  return findCase(context, await requireReviewer(context), input);
+}
+
+/** Announces that the viewer has the case open, and returns the other moderators who do. */
+export async function viewCase(context: Context, input: CaseInput): Promise<Handle[]> {
+  const viewerId = await requireCurrentModerator(context);
+  const found = await findCase(context, viewerId, input);
+  return found ? recordCaseView(context.services.database, viewerId, found) : [];
+}
+
+export async function getCaseAccount(context: Context, { userId }: Case): Promise<ModeratedAccount> {
+  await requireReviewer(context);
+  // Even a deleted account keeps its row.
+  return (await findAccount(context.services.database, userId))!;
+}
+
+export async function listOpenReports(context: Context, about: Case): Promise<Report[]> {
+  await requireReviewer(context);
+  return readOpenReports(context.services.database, about);
+}
+
+export async function listOtherReports(context: Context, about: Case): Promise<Report[]> {
+  await requireReviewer(context);
+  return readOtherReports(context.services.database, about);
+}
+
+export async function getCasePost(context: Context, about: Case): Promise<Evidence | undefined> {
+  await requireReviewer(context);
+  return findCaseEvidence(context, about);
+}
+
+export async function listCaseAncestors(context: Context, about: Case): Promise<Evidence[]> {
+  const post = await getCasePost(context, about);
+  return post ? readAncestors(context.services, post) : [];
+}
+
+export async function getCaseQuote(context: Context, about: Case): Promise<Evidence | undefined> {
+  const post = await getCasePost(context, about);
+  return post && findRelated(context.services, post, post.quotedId);
+}
+
+export async function listCaseProfiles(context: Context, { userId, postId }: Case, count?: number): Promise<ReportedProfile[]> {
+  await requireReviewer(context);
+  return postId ? [] : readReportedProfiles(context.services, userId, count);
+}
+
+export async function getAppealedDecision(context: Context, { userId, decisionId }: RecordEntry): Promise<RecordEntry> {
+  await requireReviewer(context);
+  return (await findDecision(context.services.database, userId, decisionId!))!;
+}
+
+export async function canDecideAppeal(context: Context, { userId, decisionId }: RecordEntry): Promise<boolean> {
+  const viewerId = await requireReviewer(context);
+  return (await findAppealRefusal(context.services, viewerId, userId, decisionId!)) === undefined;
+}
+
+export async function canChangeSuspension(context: Context, userId: UserId): Promise<boolean> {
+  const viewerId = await requireReviewer(context);
+  return mayChangeSuspension(context.services, viewerId, userId);
+}
+
+export async function getAccountRole(context: Context, userId: UserId): Promise<Role | null> {
+  await requireReviewer(context);
+  return roleOf(context.services, userId);
+}
+
+export async function getLastDecisionId(context: Context, userId: UserId): Promise<DecisionId | null> {
+  const viewerId = await requireReviewer(context);
+  return userId === viewerId ? null : ((await findLastDecision(context.services.database, userId))?.decisionId ?? null);
+}
+
+/** Moderators see no more of their own history than any other user does. */
+export async function listAccountHistory(context: Context, userId: UserId): Promise<RecordEntry[]> {
+  const viewerId = await requireReviewer(context);
+  return (userId === viewerId ? readNotices : readHistory)(context.services.database, userId);
+}
+
+async function findCase(context: Context, viewerId: UserId, input: CaseInput): Promise<Case | undefined> {
+  const account = await findAccountByHandle(context.services, input.handle);
+  if (account === undefined || account.id === viewerId) return undefined;
+  const accountCase = { userId: account.id, postId: null };
+  if (input.postId == null) return accountCase;
+  const postId = parsePostId(input.postId);
+  const post = postId && (await findEvidence(context.services, postId));
+  if (post?.authorId !== account.id) return undefined;
+  const postCase = { userId: account.id, postId: post.postId };
+  return (await findCaseEvidence(context, postCase)) ? postCase : accountCase;
+}

@@ -1,0 +1,20 @@
+import type { Feature } from '../../model/feature.ts';
+import { moderationCommands } from './commands.ts';
+import { decisionErrors } from './errors.ts';
+import { moderationEvents } from './events.ts';
+import { limitations, openAppeals, terms } from './tables.ts';
+
+/** What an account's actor records about moderation. `cases`, `account-status` and `administration` send its commands. */
+export const decisionsFeature: Feature<'decisions'> = {
+  events: moderationEvents,
+  commands: [moderationCommands],
+  errors: decisionErrors,
+  tables: [limitations, terms, openAppeals],
+  export: { noneBecause: "it is the staff's record" },
+};
+
+declare module '../../model/feature.ts' {
+  interface FeatureTypes {
+    decisions: { events: typeof moderationEvents; commands: [typeof moderationCommands]; errors: typeof decisionErrors };
+  }
+}

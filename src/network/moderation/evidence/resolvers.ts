@@ -1,0 +1,26 @@
+import { numberOf, positionOf } from '../../../events/position.ts';
+import type { Resolvers } from '../../model/graphql/resolvers.ts';
+import type { Picture } from '../../model/picture.ts';
+import { asEvidence } from './posts.ts';
+import type { Evidence } from './posts.ts';
+
+declare module '../../model/graphql/sources.ts' {
+  interface Sources {
+    Evidence: Evidence;
+    EvidencePicture: Picture;
+  }
+}
+
+export const resolvers = {
+  Evidence: {
+    isMessage: ({ isMessage }) => isMessage ?? false,
+    isQuote: ({ quotedId }) => quotedId !== undefined,
+    url: async ({ postId, handle, place }, _, { loaders, services, clientInfo }) =>
+      (await loaders.posts.load(postId)) && `${clientInfo.publicUrl}/@${handle}/${numberOf(positionOf(services.logId, place))}`,
+  },
+
+  EvidencePicture: {
+    url: ({ id }, _, { services: { pictures }, clientInfo }) =>
+      `${pictures.urlOf(id, 'original', clientInfo.publicUrl)}?signature=${pictures.signatures.sign(asEvidence(id))}`,
+  },
+} satisfies Resolvers;

@@ -1,0 +1,63 @@
+import { viewerOf } from '../../../gateway/context.ts';
+import { findActiveOrSuspended } from '../../graph/blocks/suspended.ts';
+import { asReported, parseMessageId } from '../../messaging/direct-messages/events.ts';
+import { findSentMessage } from '../../messaging/direct-messages/queries/messages.ts';
+import type { Context } from '../../model/context.ts';
+import { findPost, readHandle } from '../../model/lookups.ts';
+import { parsePostId } from '../../model/post-id.ts';
+import { fail } from '../../model/result.ts';
+import type { Failure } from '../../model/result.ts';
+import { findEvidence } from '../evidence/posts.ts';
+import type { MakeReport } from './commands.ts';
+import { reportEvents } from './events.ts';
+import { findPastAccess } from './past-access.ts';
+
+/** With the handle of its `author`, a post can be reported even if the reporter can no longer see it. */
+export type ReportTarget =
+  | { readonly handle: string }
+  | { readonly messageId: string }
+  | { readonly postId: string; readonly author: string | null };
+
+/** What a report is recorded against. */
+type Subject = Pick<MakeReport, 'userId' | 'postId' | 'versions'>;
+
+/** Fails unless the viewer has, or once had, access to the target. */
+export async function findSubject(target: ReportTarget, context: Context): Promise<Subject | Failure> {
+  if ('handle' in target) {
+    const userId = await findActiveOrSuspended(target.handle, context);
+    return userId ? { userId } : fail('user-not-found', 'handle');
+  }
+  if ('messageId' in target) {
+    const id = parseMessageId(target.messageId);
+    const userId = id && (await findSentMessage(context.services.database, viewerOf(context), id))?.sender;
+    return id && userId ? { userId, postId: asReported(id) } : fail('message-not-found', 'messageId');
+  }
+  return (await findPostSubject(target.postId, target.author, context)) ?? fail('post-not-found', 'postId');
+}
+
+async function findPostSubject(id: string, author: string | null, context: Context): Promise<Subject | undefined> {
+  const visible = await findPost(id, context);
+  if (visible) {
+    const subject = { userId: visible.author.id, postId: visible.id };
+    return (visible.closed && visible.edited && (await withReadableVersions(subject, context))) ?? subject;
+  }
+  const postId = parsePostId(id);
+  const post = postId && author && (await findEvidence(context.services, postId));
+  if (!post || post.isMessage || post.handle !== readHandle(author)) return undefined;
+  const subject = { userId: post.authorId, postId };
+  return post.closed ? withReadableVersions(subject, context) : subject;
+}
+
+/** For a followers-only post. Undefined if the viewer never had access to it. */
+async function withReadableVersions(subject: Required<Omit<Subject, 'versions'>>, context: Context): Promise<Subject | undefined> {
+  const { services, loaders } = context;
+  const reader = await loaders.users.load(viewerOf(context));
+  if (reader === null) return undefined;
+  const query = { postId: subject.postId, authorId: subject.userId, readerId: reader.id, readerHandle: reader.handle };
+  const access = await findPastAccess(services.evidenceLog, query);
+  if (access === undefined) return undefined;
+  if (access.coversAllVersions) return subject;
+  // During a rolling upgrade, older nodes cannot store the versions. Reporting the post would reveal all of them, so the account is reported.
+  const canStoreVersions = services.cluster.understands?.(reportEvents.ReportMade.generation) ?? true;
+  return canStoreVersions ? { ...subject, versions: access.versions } : { userId: subject.userId };
+}
