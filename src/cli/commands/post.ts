@@ -1,10 +1,8 @@
-import { parsePostId } from '../../network/model/post-id.ts';
-import { findAuthor } from '../../network/moderation/administration/queries.ts';
+import { deleteAnyPost } from '../../network/moderation/administration/service/posts.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';
-import { sendAsOperator, waitUntilReadable } from '../control/as-operator.ts';
-import { aText, job, readSideOf } from '../control/job.ts';
-import { JobFailed } from '../control/protocol.ts';
+import { asOperator, jobFailureOf } from '../control/as-operator.ts';
+import { aText, job } from '../control/job.ts';
 
 const remove: CommandModule = {
   spec: {
@@ -21,14 +19,10 @@ const remove: CommandModule = {
   },
 };
 
-export const deletePostJob = job('delete-post', { id: aText }, async (node, { id: typed }, context) => {
-  const id = parsePostId(typed.trim().toLowerCase());
-  await waitUntilReadable(node, context);
-  const author = id && (await findAuthor(readSideOf(node).database, id));
-  if (id === undefined || author === undefined)
-    throw new JobFailed('POST_NOT_FOUND', `there is no post ${JSON.stringify(typed)}: is it deleted already?`);
-  await sendAsOperator(node, author.id, { type: 'DeletePost', postId: id, authorId: author.id, byOperator: true }, context);
-  return { id, author: author.handle };
+export const deletePostJob = job('delete-post', { id: aText }, async (node, { id }, context) => {
+  const result = await deleteAnyPost(asOperator(node, context), id.trim().toLowerCase());
+  if (result.ok) return { id: result.postId, author: result.author };
+  throw jobFailureOf(result, { 'post-not-found': `there is no post ${JSON.stringify(id)}: is it deleted already?` });
 });
 
 export const group: CommandGroup = {

@@ -1,12 +1,11 @@
-import { parseReportId } from '../../network/model/report-id.ts';
-import { positionOf } from '../../events/position.ts';
-import { findReport, listReports } from '../../network/moderation/reports/queries.ts';
+import type { CommandLine } from '../../network/identity/roles/caller.ts';
 import type { ReportRow } from '../../network/moderation/reports/queries.ts';
-import type { Node } from '../../node/node.ts';
+import { closeReport, getReport, listReports } from '../../network/moderation/reports/service/review.ts';
+import type { ListedReport } from '../../network/moderation/reports/service/review.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';
-import { sendAsOperator, waitUntilReadable } from '../control/as-operator.ts';
-import { aNumber, aSwitch, aText, job, optional, readSideOf } from '../control/job.ts';
+import { asOperator, jobFailureOf } from '../control/as-operator.ts';
+import { aNumber, aSwitch, aText, job, optional } from '../control/job.ts';
 import { JobFailed } from '../control/protocol.ts';
 import { counted } from '../terminal/counted.ts';
 import { jsonDocument, minuteOf, onOneLine } from '../terminal/users-text.ts';
@@ -15,9 +14,6 @@ import { wholeNumber } from '../terminal/whole-number.ts';
 /** Reports that one call shows. */
 const countDefault = 20;
 const countMax = 10_000;
-
-/** `deletedText`: what a reported post said that is gone by now. */
-type ListedReport = Omit<ReportRow, 'postPlace'> & { readonly deletedText: string | null };
 
 const list: CommandModule = {
   spec: {
@@ -48,18 +44,9 @@ const list: CommandModule = {
 
 const filter = { onlyOpen: aSwitch, after: optional(aText), count: aNumber(countDefault, 1, countMax) };
 export const listReportsJob = job('list-reports', filter, async (node, { onlyOpen, after: typed, count }, context) => {
-  const { database } = readSideOf(node);
-  await waitUntilReadable(node, context);
-  const after = typed === undefined ? null : (await reportOf(node, typed)).id;
-  const { reports: found, open, closed } = await listReports(database, { onlyOpen, after, count: count + 1 });
-  const reports: ListedReport[] = [];
-  for (const { postPlace, ...report } of found.slice(0, count)) {
-    const reported = postPlace === null ? null : await textAt(node, postPlace);
-    const deletedText = report.postText === null ? reported : null;
-    if (report.postText !== null) report.postText = reported ?? '';
-    reports.push({ ...report, deletedText });
-  }
-  return { reports, open, closed, next: found.length > count ? reports.at(-1)!.id : null };
+  const caller = asOperator(node, context);
+  const after = typed === undefined ? null : (await reportOf(caller, typed)).id;
+  return listReports(caller, { onlyOpen, after, count });
 });
 
 const close: CommandModule = {
@@ -77,10 +64,11 @@ const close: CommandModule = {
 };
 
 export const closeReportJob = job('close-report', { id: aText }, async (node, { id: typed }, context) => {
-  await waitUntilReadable(node, context);
-  const { id, reporterId, closedAt } = await reportOf(node, typed);
-  if (closedAt === null) await sendAsOperator(node, reporterId, { type: 'CloseReport', reportId: id, byOperator: true }, context);
-  return { id, changed: closedAt === null };
+  const caller = asOperator(node, context);
+  const report = await reportOf(caller, typed);
+  const result = await closeReport(caller, report);
+  if (!result.ok) throw jobFailureOf(result);
+  return { id: report.id, changed: result.changed };
 });
 
 export const group: CommandGroup = {
@@ -89,20 +77,10 @@ export const group: CommandGroup = {
   actions: { list, close },
 };
 
-async function reportOf(node: Node, typed: string): Promise<ReportRow> {
-  const id = parseReportId(typed.trim().toLowerCase());
-  const report = id && (await findReport(readSideOf(node).database, id));
+async function reportOf(caller: CommandLine, typed: string): Promise<ReportRow> {
+  const report = await getReport(caller, typed.trim().toLowerCase());
   if (report !== undefined) return report;
   throw new JobFailed('REPORT_NOT_FOUND', `there is no report ${JSON.stringify(typed)}: "starling report list" shows their ids`);
-}
-
-/** What a post said when it was reported. Null where a copy of the log has forgotten it. */
-async function textAt({ log }: Node, place: string): Promise<string | null> {
-  const position = positionOf(log.id, place);
-  const event = (await log.commitAt(position))?.events[position.index];
-  return (event?.type === 'PostCreated' || event?.type === 'PostEdited' || event?.type === 'MessageSent') && event.text !== ''
-    ? event.text
-    : null;
 }
 
 function forPrograms(report: ListedReport) {
@@ -131,7 +109,7 @@ function describe(report: ListedReport): string[] {
   ];
 }
 
-/** A node of an earlier version tells of none. */
+/** A node of an earlier version sends no pictures. */
 function describePictures({ postText, isMessage, postPictures = [] }: Partial<ListedReport>): string[] {
   if (postPictures.length === 0) return [];
   const count = counted(postPictures.length, 'picture');

@@ -1,7 +1,8 @@
-import { liftLocks } from '../../gateway/sessions/operator-locks.ts';
+import { unlockLogins } from '../../network/moderation/administration/service/accounts.ts';
 import { existingSystem, systemSettings } from '../command.ts';
 import type { CommandContext } from '../command.ts';
-import { job, readSideOf } from '../control/job.ts';
+import { asOperator } from '../control/as-operator.ts';
+import { job } from '../control/job.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 
 export const spec: CommandSpec = {
@@ -18,4 +19,4 @@ export async function run(given: Arguments, context: CommandContext): Promise<nu
 }
 
 /** `anybody`: false where certainly nobody was locked out. */
-export const unlockJob = job('unlock', {}, async (node) => ({ anybody: await liftLocks(readSideOf(node).database, node.clock.now()) }));
+export const unlockJob = job('unlock', {}, async (node, _, context) => ({ anybody: await unlockLogins(asOperator(node, context)) }));

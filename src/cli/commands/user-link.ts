@@ -1,9 +1,8 @@
-import { findCredentials } from '../../network/identity/accounts/queries.ts';
-import { makeResetLink } from '../../network/identity/password-reset/link.ts';
+import { giveResetLink } from '../../network/moderation/administration/service/reset-links.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandModule } from '../command.ts';
-import { sendAsOperator, waitUntilReadable } from '../control/as-operator.ts';
-import { aHandle, aText, job, optional, readSideOf } from '../control/job.ts';
+import { asOperator, jobFailureOf } from '../control/as-operator.ts';
+import { aHandle, aText, job, optional } from '../control/job.ts';
 import { JobFailed } from '../control/protocol.ts';
 
 export const link: CommandModule = {
@@ -29,13 +28,10 @@ export const linkJob = job(
   async (node, { handle, publicUrl = node.publicUrl ?? node.url }, context) => {
     if (publicUrl === undefined)
       throw new JobFailed('URL_UNKNOWN', 'no gateway runs here: say with --public-url where people reach the site');
-    await waitUntilReadable(node, context);
-    const { database } = readSideOf(node);
-    const user = await findCredentials(database, handle);
-    if (user === null) throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": "starling user list" shows who is there`);
-    const made = await makeResetLink({ database, random: node.random }, user.userId, publicUrl);
-    if (made === undefined) throw new JobFailed('ACCOUNT_SUSPENDED', `${handle} is suspended: run "starling user restore ${handle}" first`);
-    await sendAsOperator(node, user.userId, { type: 'RecordResetLink', by: null }, context);
-    return { handle, id: user.userId, url: made.url, expiresAt: new Date(made.expiresAt).toISOString() };
+    const result = await giveResetLink(asOperator(node, context), { handle, publicUrl });
+    if (result.ok) return { handle, id: result.userId, url: result.url, expiresAt: new Date(result.expiresAt).toISOString() };
+    if (result.error.code === 'user-not-found' || result.error.code === 'account-deleted')
+      throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}": "starling user list" shows who is there`);
+    throw jobFailureOf(result, { 'account-suspended': `${handle} is suspended: run "starling user restore ${handle}" first` });
   },
 );

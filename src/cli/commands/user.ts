@@ -1,20 +1,23 @@
-import { userIdOf } from '../../events/ids.ts';
 import type { Handle } from '../../events/ids.ts';
-import { hashPassword } from '../../gateway/sessions/passwords.ts';
-import { isDeletedAccount, listAccounts, similarHandles } from '../../network/moderation/administration/queries.ts';
-import type { Command } from '../../actors/decider.ts';
-import { parseName } from '../../network/identity/accounts/names.ts';
-import { createAbout } from '../../network/instance/about/about.ts';
-import { forgetAddress, revokeUndoLinks } from '../../network/identity/email/confirm.ts';
-import type { Node } from '../../node/node.ts';
+import { hasCode } from '../../gateway/errors.ts';
+import type { CommandLine } from '../../network/identity/roles/caller.ts';
+import {
+  createAccount,
+  deleteAnyAccount,
+  explainMissingAccount,
+  listAccounts,
+  restoreAccount,
+  setAccountPassword,
+  setRateLimitExemption,
+  suspendAccount,
+} from '../../network/moderation/administration/service/accounts.ts';
+import type { AccountResult } from '../../network/moderation/administration/service/accounts.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandContext, CommandGroup, CommandModule } from '../command.ts';
-import { sendAsOperator, waitUntilReadable } from '../control/as-operator.ts';
-import { aHandle, aNumber, aSwitch, aText, job, optional, readSideOf } from '../control/job.ts';
+import { asOperator, jobFailureOf } from '../control/as-operator.ts';
+import { aHandle, aNumber, aSwitch, aText, job, optional } from '../control/job.ts';
 import { JobFailed } from '../control/protocol.ts';
 import type { JobName } from '../control/protocol.ts';
-import type { JobContext } from '../control/server.ts';
-import { link } from './user-link.ts';
 import { hint } from '../terminal/arguments.ts';
 import type { Arguments } from '../terminal/arguments.ts';
 import { passwordNotes, passwordOption, readNewPassword } from '../terminal/new-password.ts';
@@ -22,13 +25,11 @@ import { askOnTerminal, isAskedByPerson } from '../terminal/questions.ts';
 import { jsonDocument, minuteOf, onOneLine } from '../terminal/users-text.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
 import { exportUser } from './user-export.ts';
+import { link } from './user-link.ts';
 
 /** Users that one call shows. */
 const countDefault = 100;
 const countMax = 10_000;
-
-/** Handles among which a similar one is looked for. */
-const similarHandlesMax = 100_000;
 
 const list: CommandModule = {
   spec: {
@@ -68,13 +69,8 @@ const list: CommandModule = {
 export const listUsersJob = job(
   'list-users',
   { prefix: optional(aText), suspended: aSwitch, newest: aSwitch, after: optional(aHandle), count: aNumber(countDefault, 1, countMax) },
-  async (node, { prefix = '', suspended, newest, after = null, count }, context) => {
-    await waitUntilReadable(node, context);
-    const filter = { prefix: prefix.replace(/^@/, '').toLowerCase(), onlySuspended: suspended, newest, after, count: count + 1 };
-    const { accounts, total } = await listAccounts(readSideOf(node).database, filter);
-    const users = accounts.slice(0, count);
-    return { users, total, next: accounts.length > count ? users.at(-1)!.handle : null };
-  },
+  (node, { prefix = '', suspended, newest, after = null, count }, context) =>
+    listAccounts(asOperator(node, context), { prefix, onlySuspended: suspended, newest, after, count }),
 );
 
 const create: CommandModule = {
@@ -95,11 +91,8 @@ const create: CommandModule = {
   },
 };
 
-export const createUserJob = job(
-  'create-user',
-  { handle: aHandle, name: optional(aName), password: aText },
-  async (node, { handle, name = handle, password }, context) =>
-    send(node, handle, { type: 'RegisterUser', handle, name, passwordHash: await hashPassword(password) }, context),
+export const createUserJob = job('create-user', { handle: aHandle, name: optional(aText), password: aText }, (node, input, context) =>
+  changeAccount(asOperator(node, context), input.handle, (caller) => createAccount(caller, input).catch(asInvalidName)),
 );
 
 const givePassword: CommandModule = {
@@ -130,16 +123,8 @@ const givePassword: CommandModule = {
 export const passwordJob = job(
   'password',
   { handle: aHandle, password: aText, endOtherWays: optional(aSwitch) },
-  async (node, { handle, password, endOtherWays }, context) => {
-    const given = { passwordHash: await hashPassword(password), byOperator: true } as const;
-    if (!endOtherWays) {
-      await revokeUndoLinks(readSideOf(node).database, userIdOf(handle, node.log.namespace));
-      return send(node, handle, { type: 'ChangePassword', ...given }, context);
-    }
-    const user = await send(node, handle, { type: 'ResetWaysIn', kept: [], keepsIdentity: false, ...given }, context);
-    await forgetAddress(readSideOf(node).database, user.id, (await createAbout(node).read()).name);
-    return user;
-  },
+  (node, { handle, password, endOtherWays: revokeOtherMethods = false }, context) =>
+    changeAccount(asOperator(node, context), handle, (caller) => setAccountPassword(caller, { handle, password, revokeOtherMethods })),
 );
 
 const exempt: CommandModule = {
@@ -167,8 +152,10 @@ const exempt: CommandModule = {
 };
 
 export const exemptJob = job('exempt-user', { handle: aHandle, remove: aSwitch }, async (node, wanted, context) => {
-  const command = { type: 'SetRateLimitExemption', exempt: !wanted.remove, byOperator: true } as const;
-  return { ...(await send(node, wanted.handle, command, context)), exempt: command.exempt };
+  const user = await changeAccount(asOperator(node, context), wanted.handle, (caller, handle) =>
+    setRateLimitExemption(caller, handle, !wanted.remove),
+  );
+  return { ...user, exempt: !wanted.remove };
 });
 
 const suspend: CommandModule = {
@@ -182,7 +169,7 @@ const suspend: CommandModule = {
   run: (given, context) => change(given, context, suspendJob, 'is suspended.'),
 };
 
-export const suspendJob = changeJob('suspend-user', { type: 'SuspendAccount', byOperator: true }, 'is suspended already');
+export const suspendJob = changeJob('suspend-user', suspendAccount, 'is suspended already');
 
 const restore: CommandModule = {
   spec: {
@@ -196,7 +183,7 @@ const restore: CommandModule = {
   run: (given, context) => change(given, context, restoreJob, 'is there again, and can log in.'),
 };
 
-export const restoreJob = changeJob('restore-user', { type: 'RestoreAccount', byOperator: true }, 'is not suspended');
+export const restoreJob = changeJob('restore-user', restoreAccount, 'is not suspended');
 
 const remove: CommandModule = {
   spec: {
@@ -220,7 +207,7 @@ const remove: CommandModule = {
   },
 };
 
-export const deleteUserJob = changeJob('delete-user', { type: 'DeleteAccount', byOperator: true }, 'is deleted already');
+export const deleteUserJob = changeJob('delete-user', deleteAnyAccount, 'is deleted already');
 
 export const group: CommandGroup = {
   name: 'user',
@@ -234,29 +221,28 @@ async function change(given: Arguments, context: CommandContext, by: ReturnType<
   return answer(given, context, user, `${user.handle} ${says}`);
 }
 
-function changeJob(name: JobName, command: Command, unchanged: string) {
-  return job(name, { handle: aHandle }, (node, { handle }, context) => send(node, handle, command, context, unchanged));
+type AccountUseCase = (caller: CommandLine, handle: Handle) => Promise<AccountResult>;
+
+function changeJob(name: JobName, useCase: AccountUseCase, unchanged: string) {
+  return job(name, { handle: aHandle }, (node, { handle }, context) =>
+    changeAccount(asOperator(node, context), handle, useCase, unchanged),
+  );
 }
 
-/** `unchanged`: what the job fails with where nothing had to be done. */
-async function send(node: Node, handle: Handle, command: Command, context: JobContext, unchanged?: string) {
-  const id = userIdOf(handle, node.log.namespace);
-  const changed = await sendAsOperator(node, id, command, context).catch(async (error: unknown) => {
-    if (!(error instanceof JobFailed) || error.code !== 'USER_NOT_FOUND') throw error;
-    const { database } = readSideOf(node);
-    if (await isDeletedAccount(database, handle)) throw new JobFailed('USER_DELETED', `the account of ${handle} is deleted, for good`);
-    const similar = await similarHandles(database, handle, similarHandlesMax);
-    throw new JobFailed('USER_NOT_FOUND', `there is no user "${handle}"${hint(handle, similar)}`);
-  });
-  if (!changed && unchanged !== undefined) throw new JobFailed('UNCHANGED', `${handle} ${unchanged}`);
-  return { handle, id };
+/** With `unchanged`, the job fails with that message if there was nothing to do. */
+async function changeAccount(caller: CommandLine, handle: Handle, useCase: AccountUseCase, unchanged?: string) {
+  const result = await useCase(caller, handle);
+  if (!result.ok) throw result.error.code === 'user-not-found' ? await missingAccount(caller, handle) : jobFailureOf(result);
+  if (!result.changed && unchanged !== undefined) throw new JobFailed('UNCHANGED', `${handle} ${unchanged}`);
+  return { handle, id: result.userId };
 }
 
-function aName(value: unknown, name: string): string | undefined {
-  const typed = aText(value, name);
-  try {
-    return parseName(typed);
-  } catch (error) {
-    throw new JobFailed('NAME_INVALID', (error as Error).message);
-  }
+async function missingAccount(caller: CommandLine, handle: Handle): Promise<JobFailed> {
+  const explanation = await explainMissingAccount(caller, handle);
+  if (explanation === 'deleted') return new JobFailed('USER_DELETED', `the account of ${handle} is deleted, for good`);
+  return new JobFailed('USER_NOT_FOUND', `there is no user "${handle}"${hint(handle, explanation)}`);
+}
+
+function asInvalidName(error: Error): never {
+  throw hasCode(error, 'BAD_USER_INPUT') ? new JobFailed('NAME_INVALID', error.message) : error;
 }

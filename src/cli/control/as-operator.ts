@@ -1,26 +1,47 @@
+import type { Command } from '../../actors/decider.ts';
 import type { UserId } from '../../events/ids.ts';
 import type { Position } from '../../events/position.ts';
+import type { CommandResult } from '../../gateway/context.ts';
 import { messageOf } from '../../network/errors.ts';
-import type { Command } from '../../actors/decider.ts';
+import { createRegistrationMode } from '../../network/identity/registration/registration-mode.ts';
+import type { CommandLine } from '../../network/identity/roles/caller.ts';
+import { createAbout } from '../../network/instance/about/about.ts';
+import type { Failure } from '../../network/model/result.ts';
+import type { UserErrorCode } from '../../network/model/user-errors.ts';
+import { networkProjection } from '../../network/tables.ts';
 import type { Node } from '../../node/node.ts';
 import { readProjectionStatus } from '../../projections/runner/statuses.ts';
 import { readSideOf } from './job.ts';
 import { JobFailed } from './protocol.ts';
 import type { JobContext } from './server.ts';
-import { networkProjection } from '../../network/tables.ts';
 
-/**
- * Sends a command to the actor of a user, like any gateway, and waits until its effect can be read. Returns false where all was so already.
- * @throws {JobFailed} for every other end than a yes.
- */
-export async function sendAsOperator(node: Node, userId: UserId, command: Command, context: JobContext): Promise<boolean> {
-  const { answer } = await node.commands.send(userId, command);
+/** The caller with which a job runs use cases. @throws {JobFailed} on a node without read models. */
+export function asOperator(node: Node, context: JobContext): CommandLine {
+  const { log, clock, random, logger } = node;
+  const { database } = readSideOf(node);
+  const cluster = { understands: (generation: number) => generation <= node.membership.understood().events };
+  const registrationMode = createRegistrationMode({ log, database, clock, cluster });
+  return {
+    services: { database, namespace: log.namespace, evidenceLog: log, clock, random, logger, about: createAbout(node), registrationMode },
+    send: (userId, command) => send(node, userId, command, context),
+    waitForLogTail: () => waitUntilReadable(node, context),
+  };
+}
+
+/** Converts the failure of a use case. `messages` replaces the usual message of some codes. */
+export function jobFailureOf({ error }: Failure, messages: Partial<Record<UserErrorCode, string>> = {}): JobFailed {
+  return new JobFailed(error.code.toUpperCase().replaceAll('-', '_'), messages[error.code] ?? messageOf(error));
+}
+
+/** @throws {JobFailed} unless the actor accepts or rejects the command. */
+async function send(node: Node, userId: UserId, command: Command, context: JobContext): Promise<CommandResult> {
+  const { answer, commandId } = await node.commands.send(userId, command);
   switch (answer.outcome) {
     case 'accepted':
       await waitUntilReadable(node, context, answer.position);
-      return !answer.repeated;
+      return { accepted: true, ...answer, commandId };
     case 'rejected':
-      throw new JobFailed(answer.rejection.toUpperCase().replaceAll('-', '_'), messageOf({ code: answer.rejection }));
+      return { accepted: false, rejection: answer.rejection, commandId };
     case 'overloaded':
       throw new JobFailed('OVERLOADED', 'too much is waiting for this account, and nothing was changed: try again');
     case 'unavailable':

@@ -3,7 +3,7 @@ import type { DomainEvent } from '../../../src/events/event-types.ts';
 import { userStreamOf } from '../../../src/events/ids.ts';
 import { usePostgres } from './setup.ts';
 import { createWriter } from './writer.ts';
-import { listAccounts, similarHandles } from '../../../src/network/moderation/administration/queries.ts';
+import { readAccounts, similarHandles } from '../../../src/network/moderation/administration/queries.ts';
 
 const postgres = usePostgres();
 
@@ -17,7 +17,7 @@ test('operators see how many accounts there are, without deleted ones, and which
   await reach((await writer.log.tail())!.position);
 
   const list = async (filter: { prefix?: string; onlySuspended?: boolean; newest?: boolean }) => {
-    const { accounts, total } = await listAccounts(database, {
+    const { accounts, total } = await readAccounts(database, {
       prefix: '',
       onlySuspended: false,
       newest: false,

@@ -3,7 +3,7 @@ import type { PostId } from '../../model/post-id.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 
-// What operators read, on the command line: everything, whoever is hidden from whom.
+// Operators see everything, so these queries apply no visibility rules.
 
 export interface AccountRow {
   readonly id: UserId;
@@ -34,7 +34,7 @@ const isNotDeleted = `(state is null or ${isSuspended})`;
 const begins = (prefix: string) => `handle >= ${prefix} and handle < ${prefix} || '~'`;
 
 /** Without deleted accounts. `total`: of all pages together. */
-export async function listAccounts(
+export async function readAccounts(
   session: Session,
   { prefix, onlySuspended, newest, after, count }: AccountFilter,
 ): Promise<{ readonly accounts: readonly AccountRow[]; readonly total: number }> {
@@ -47,12 +47,12 @@ export async function listAccounts(
       ${chosen} and ($2::text is null or ${beyond}) order by ${newest ? 'users.place desc' : 'handle'} limit $3`,
     values: [prefix, after, count],
   });
-  const ofAway = (states: string) =>
+  const countInactive = (states: string) =>
     `(select count(*) from ${live}.absences join ${live}.users on id = user_id where ${begins('$1::text')} and ${states})`;
-  // To count all who are there one by one would take seconds for a million.
+  // Joining every user with `absences` would take seconds for a million users.
   const total = onlySuspended
-    ? ofAway(isSuspended)
-    : `(select count(*) from ${live}.users where ${begins('$1::text')}) - ${ofAway(`not (${isSuspended})`)}`;
+    ? countInactive(isSuspended)
+    : `(select count(*) from ${live}.users where ${begins('$1::text')}) - ${countInactive(`not (${isSuspended})`)}`;
   const [all] = await session.query<{ total: string }>({ text: `select ${total} as total`, values: [prefix] });
   return { accounts, total: Number(all!.total) };
 }
@@ -62,7 +62,7 @@ export async function isDeletedAccount(session: Session, handle: Handle): Promis
   return (await session.query({ text, values: [handle] })).length > 0;
 }
 
-/** Handles that somebody may have meant who typed this one: of nearly the same length. */
+/** Candidates for a mistyped handle: those of nearly the same length. */
 export async function similarHandles(session: Session, typed: string, count: number): Promise<readonly Handle[]> {
   const alike = (where: string) =>
     `(select handle from ${everybody} where ${isNotDeleted} and abs(length(handle) - $1) <= 2 and ${where} limit $3)`;

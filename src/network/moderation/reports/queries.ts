@@ -50,7 +50,7 @@ const reportColumns = `reports.id, reported_at::float8 as "reportedAt", closed_a
     left join ${live}.entries created on created.post_id = reports.post_id and not reposted`;
 
 /** Open ones first, and of each kind the newest first. */
-export async function listReports(
+export async function readReports(
   session: Session,
   { onlyOpen, after, count }: { readonly onlyOpen: boolean; readonly after: ReportId | null; readonly count: number },
 ): Promise<{ readonly reports: readonly ReportRow[]; readonly open: number; readonly closed: number }> {

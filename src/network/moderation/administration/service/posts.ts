@@ -1,0 +1,19 @@
+import type { Handle } from '../../../../events/ids.ts';
+import type { CommandLine } from '../../../identity/roles/caller.ts';
+import { parsePostId } from '../../../model/post-id.ts';
+import type { PostId } from '../../../model/post-id.ts';
+import { fail, resultOf } from '../../../model/result.ts';
+import type { Result } from '../../../model/result.ts';
+import { findAuthor } from '../queries.ts';
+
+export async function deleteAnyPost(
+  caller: CommandLine,
+  id: string,
+): Promise<Result<{ readonly postId: PostId; readonly author: Handle }>> {
+  await caller.waitForLogTail();
+  const postId = parsePostId(id);
+  const author = postId && (await findAuthor(caller.services.database, postId));
+  if (!author) return fail('post-not-found', 'id');
+  const reply = await caller.send(author.id, { type: 'DeletePost', postId, authorId: author.id, byOperator: true });
+  return resultOf(reply, 'id', { postId, author: author.handle });
+}

@@ -1,0 +1,64 @@
+import type { CommandLine } from '../../../identity/roles/caller.ts';
+import { parseReportId } from '../../../model/report-id.ts';
+import type { ReportId } from '../../../model/report-id.ts';
+import { resultOf } from '../../../model/result.ts';
+import type { Result } from '../../../model/result.ts';
+import { eventAt } from '../../evidence/posts.ts';
+import type { EvidenceServices } from '../../evidence/posts.ts';
+import { findReport, readReports } from '../queries.ts';
+import type { ReportRow } from '../queries.ts';
+
+// The command line handles reports one by one. Moderators handle them as cases.
+
+export interface ListReportsInput {
+  readonly onlyOpen: boolean;
+  /** The last report of the previous page. */
+  readonly after: ReportId | null;
+  readonly count: number;
+}
+
+export interface ListedReport extends Omit<ReportRow, 'postPlace'> {
+  /** The reported text of a post that has been deleted since. */
+  readonly deletedText: string | null;
+}
+
+export interface ReportPage {
+  readonly reports: readonly ListedReport[];
+  readonly open: number;
+  readonly closed: number;
+  readonly next: ReportId | null;
+}
+
+export async function getReport(caller: CommandLine, id: string): Promise<ReportRow | undefined> {
+  await caller.waitForLogTail();
+  const reportId = parseReportId(id);
+  return reportId && findReport(caller.services.database, reportId);
+}
+
+/** Shows the text of each post as it was when it was reported. */
+export async function listReports(caller: CommandLine, input: ListReportsInput): Promise<ReportPage> {
+  const { services } = caller;
+  await caller.waitForLogTail();
+  const { reports: rows, open, closed } = await readReports(services.database, { ...input, count: input.count + 1 });
+  const reports: ListedReport[] = [];
+  for (const { postPlace, ...report } of rows.slice(0, input.count)) {
+    const text = postPlace === null ? null : await textAt(services, postPlace);
+    reports.push(report.postText === null ? { ...report, deletedText: text } : { ...report, postText: text ?? '', deletedText: null });
+  }
+  return { reports, open, closed, next: rows.length > reports.length ? reports.at(-1)!.id : null };
+}
+
+export async function closeReport(
+  caller: CommandLine,
+  { id, reporterId, closedAt }: ReportRow,
+): Promise<Result<{ readonly changed: boolean }>> {
+  if (closedAt !== null) return { ok: true, changed: false };
+  return resultOf(await caller.send(reporterId, { type: 'CloseReport', reportId: id, byOperator: true }), 'id', { changed: true });
+}
+
+/** Null if the text was erased when the log was copied. */
+async function textAt(services: EvidenceServices, place: string): Promise<string | null> {
+  const event = await eventAt(services, place);
+  const hasText = event?.type === 'PostCreated' || event?.type === 'PostEdited' || event?.type === 'MessageSent';
+  return hasText && event.text !== '' ? event.text : null;
+}
