@@ -1,5 +1,5 @@
 import type { UserId } from '../../../events/ids.ts';
-import { countWaiting } from './queries.ts';
+import { countWaiting } from './service/overview.ts';
 import type { Case } from '../decisions/case.ts';
 import type { ModeratedAccount } from '../decisions/accounts.ts';
 import type { RecordEntry } from '../record/entry.ts';

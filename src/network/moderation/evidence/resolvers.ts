@@ -1,7 +1,7 @@
 import { numberOf, positionOf } from '../../../events/position.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { Picture } from '../../model/picture.ts';
-import { asEvidence } from './posts.ts';
+import { asEvidence } from '../../instance/media/urls.ts';
 import type { Evidence } from './posts.ts';
 
 declare module '../../model/graphql/sources.ts' {
