@@ -15,7 +15,7 @@ import { suggestions } from '../../network/feeds/suggestions/resolvers.ts';
 import { follows } from '../../network/graph/follows/resolvers.ts';
 import { locks } from '../../network/graph/follow-requests/resolvers.ts';
 import { node, typeOfNode } from './node.ts';
-import { resolvers as edits, evidence as editsInEvidence } from '../../network/content/edits/resolvers.ts';
+import { resolvers as edits } from '../../network/content/edits/resolvers.ts';
 import { resolvers as polls } from '../../network/content/polls/resolvers.ts';
 import { resolvers as quotes } from '../../network/content/quotes/resolvers.ts';
 import { resolvers as posts } from '../../network/content/posts/resolvers.ts';
@@ -76,7 +76,6 @@ const resolvers: readonly Resolvers[] = [
   pins,
   posts,
   edits,
-  editsInEvidence,
   polls,
   quotes,
   privacy,

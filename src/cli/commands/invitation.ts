@@ -1,12 +1,16 @@
 import { limits } from '../../config/limits.ts';
-import { findUsersById } from '../../network/identity/accounts/queries.ts';
-import { createInvitation, endInvitation, linkOf, listInvitations } from '../../network/identity/registration/invitations.ts';
-import { readWay } from '../../network/identity/registration/ways.ts';
-import type { Node } from '../../node/node.ts';
+import { linkOf } from '../../network/identity/registration/invitations.ts';
+import {
+  invite,
+  listIssuerHandles,
+  listOpenInvitations,
+  revokeInvitation,
+} from '../../network/identity/registration/service/invitations.ts';
+import { getRegistrationMode } from '../../network/identity/registration/service/mode.ts';
 import { answer, jsonOption, moderated, systemSettings } from '../command.ts';
 import type { CommandGroup, CommandModule } from '../command.ts';
-import { waitUntilReadable } from '../control/as-operator.ts';
-import { aNumber, aText, job, optional, readSideOf } from '../control/job.ts';
+import { asOperator } from '../control/as-operator.ts';
+import { aNumber, aText, job, optional } from '../control/job.ts';
 import { JobFailed } from '../control/protocol.ts';
 import { minuteOf, onOneLine } from '../terminal/users-text.ts';
 import { wholeNumber } from '../terminal/whole-number.ts';
@@ -46,12 +50,12 @@ export const createJob = job(
     note: optional(aText),
     publicUrl: optional(aText),
   },
-  async (node, { uses, days, note = '', publicUrl = node.publicUrl ?? node.url }) => {
+  async (node, { uses, days, note = '', publicUrl = node.publicUrl ?? node.url }, context) => {
     if (publicUrl === undefined)
       throw new JobFailed('URL_UNKNOWN', 'no gateway runs here: say with --public-url where people reach the site');
-    const ports = portsOf(node);
-    const made = await createInvitation(ports, { uses, days, note: onOneLine(note) });
-    return { code: made.code, url: linkOf(made, publicUrl), isClosed: (await readWay(ports.database)) === 'CLOSED' };
+    const caller = asOperator(node, context);
+    const made = await invite(caller, { uses, days, note: onOneLine(note) });
+    return { code: made.code, url: linkOf(made, publicUrl), isClosed: (await getRegistrationMode(caller)) === 'CLOSED' };
   },
 );
 
@@ -69,15 +73,10 @@ const list: CommandModule = {
 };
 
 export const listJob = job('list-invitations', {}, async (node, _, context) => {
-  await waitUntilReadable(node, context);
-  const ports = portsOf(node);
-  const found = await listInvitations(ports);
-  const issuers = await findUsersById(
-    ports.database,
-    found.flatMap(({ issuerId }) => issuerId ?? []),
-  );
-  const handles = new Map(issuers.map((user) => [user?.id ?? null, user?.handle]));
-  return { invitations: found.map(({ issuerId, ...invitation }) => ({ ...invitation, createdBy: handles.get(issuerId) ?? null })) };
+  const caller = asOperator(node, context);
+  const found = await listOpenInvitations(caller);
+  const handles = await listIssuerHandles(caller, found);
+  return { invitations: found.map(({ issuerId: _id, ...invitation }, at) => ({ ...invitation, createdBy: handles[at] ?? null })) };
 });
 
 const end: CommandModule = {
@@ -96,8 +95,8 @@ const end: CommandModule = {
     ),
 };
 
-export const endJob = job('end-invitation', { code: aText }, async (node, { code }) => {
-  if (await endInvitation(portsOf(node), code)) return {};
+export const endJob = job('end-invitation', { code: aText }, async (node, { code }, context) => {
+  if (await revokeInvitation(asOperator(node, context), code)) return {};
   throw new JobFailed('INVITATION_NOT_FOUND', 'there is no such invitation: "starling invitation list" shows them');
 });
 
@@ -106,5 +105,3 @@ export const group: CommandGroup = {
   summary: 'Make, list and end links by which people join.',
   actions: { create, list, end },
 };
-
-const portsOf = (node: Node) => ({ clock: node.clock, random: node.random, database: readSideOf(node).database });

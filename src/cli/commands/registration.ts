@@ -1,8 +1,9 @@
-import { createRegistrationMode } from '../../network/identity/registration/registration-mode.ts';
+import { setRegistrationMode } from '../../network/identity/registration/service/mode.ts';
 import { ways } from '../../network/identity/registration/ways.ts';
 import { existingSystem, systemSettings } from '../command.ts';
 import type { CommandContext } from '../command.ts';
-import { aSwitch, job, oneOf, optional, readSideOf } from '../control/job.ts';
+import { asOperator } from '../control/as-operator.ts';
+import { aSwitch, job, oneOf, optional } from '../control/job.ts';
 import { UsageError } from '../terminal/arguments.ts';
 import type { Arguments, CommandSpec } from '../terminal/arguments.ts';
 
@@ -16,23 +17,25 @@ export const spec: CommandSpec = {
 
 /** A running Starling of an older version knows only the argument `open`. */
 const states = new Map([
-  ['open', { wish: { open: true }, says: 'Registration is open.' }],
-  ['invited', { wish: { way: 'INVITED' }, says: 'Registration needs an invitation: "starling invitation create" makes one.' }],
-  ['approval', { wish: { way: 'APPROVAL' }, says: 'Registration needs approval: moderators give it on the site, at /settings/joining.' }],
-  ['close', { wish: { open: false }, says: 'Registration is closed.' }],
+  ['open', { request: { open: true }, says: 'Registration is open.' }],
+  ['invited', { request: { way: 'INVITED' }, says: 'Registration needs an invitation: "starling invitation create" makes one.' }],
+  [
+    'approval',
+    { request: { way: 'APPROVAL' }, says: 'Registration needs approval: moderators give it on the site, at /settings/joining.' },
+  ],
+  ['close', { request: { open: false }, says: 'Registration is closed.' }],
 ]);
 
 export async function run(given: Arguments, context: CommandContext): Promise<number> {
   const [typed = ''] = given.positionals;
   const state = states.get(typed === 'closed' ? 'close' : typed);
   if (state === undefined) throw new UsageError(`registration takes open, invited, approval or close, not "${typed}"`);
-  await context.doJob(registrationJob, state.wish, await existingSystem(given));
+  await context.doJob(registrationJob, state.request, await existingSystem(given));
   context.terminal.print(state.says);
   return 0;
 }
 
-export const registrationJob = job('registration', { open: aSwitch, way: optional(oneOf(ways)) }, async (node, { open, way }) => {
-  const cluster = { understands: (generation: number) => generation <= node.membership.understood().events };
-  await createRegistrationMode({ ...node, database: readSideOf(node).database, cluster }).set(way ?? (open ? 'OPEN' : 'CLOSED'));
+export const registrationJob = job('registration', { open: aSwitch, way: optional(oneOf(ways)) }, async (node, { open, way }, context) => {
+  await setRegistrationMode(asOperator(node, context), way ?? (open ? 'OPEN' : 'CLOSED'));
   return {};
 });

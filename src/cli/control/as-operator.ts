@@ -22,6 +22,7 @@ export function asOperator(node: Node, context: JobContext): CommandLine {
   const cluster = { understands: (generation: number) => generation <= node.membership.understood().events };
   const registrationMode = createRegistrationMode({ log, database, clock, cluster });
   return {
+    kind: 'command-line',
     services: { database, namespace: log.namespace, evidenceLog: log, clock, random, logger, about: createAbout(node), registrationMode },
     send: (userId, command) => send(node, userId, command, context),
     waitForLogTail: () => waitUntilReadable(node, context),

@@ -1,10 +1,11 @@
 import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
-import { isInactive } from '../../visibility/accounts-sql.ts';
-import { waitForLogTail } from '../../model/read-your-writes.ts';
-import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
+import { isCommandLine } from '../roles/caller.ts';
+import type { Caller } from '../roles/caller.ts';
 import { admitModerator } from '../roles/roles.ts';
 import type { Role } from '../roles/roles.ts';
 
@@ -21,15 +22,16 @@ export interface Issuer {
 
 export const commandLine: Issuer = { id: null, role: 'OPERATOR', term: null };
 
-/** Returns the viewer, who must be a moderator or an operator. @throws UNAUTHENTICATED @throws FORBIDDEN */
-export async function admitIssuer(context: Context): Promise<Issuer & { readonly id: UserId }> {
-  const { services } = context;
-  const id = viewerOf(context);
+/** A signed-in caller must be a moderator or an operator. @throws UNAUTHENTICATED @throws FORBIDDEN */
+export async function admitIssuer(caller: Caller): Promise<Issuer> {
+  if (isCommandLine(caller)) return commandLine;
+  const { services } = caller;
+  const id = viewerOf(caller);
   const role = services.operators.named.includes(id) ? 'OPERATOR' : 'MODERATOR';
   await waitForLogTail(services);
   // The term is read first, so a concurrent demotion either fails the role check or ends this term.
   const [current] = await services.database.query<{ term: number }>({ text: `select ${termOf('$1', '$2')} as term`, values: [id, role] });
-  await admitModerator(context);
+  await admitModerator(caller);
   return { id, role, term: current!.term };
 }
 

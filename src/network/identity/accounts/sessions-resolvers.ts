@@ -28,6 +28,12 @@ export interface SessionPayload extends Payload {
   readonly session?: Promise<{ readonly token: string | null; readonly expiresAt: number }>;
 }
 
+declare module '../../model/graphql/sources.ts' {
+  interface Sources {
+    SessionPayload: SessionPayload;
+  }
+}
+
 /** How long a log-in waits for the read model before it looks for the user. */
 const logInCaughtUpTimeoutMs = 1_000;
 

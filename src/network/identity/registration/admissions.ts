@@ -3,8 +3,6 @@ import type { UserId } from '../../../events/ids.ts';
 import { sendCommand } from '../../../gateway/context.ts';
 import { apiError, badUserInput } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
-import { parseLine } from '../../instance/about/typed-text.ts';
-import { admitIssuer } from '../accounts/issuers.ts';
 import type { Context } from '../../model/context.ts';
 import { withIdentity } from '../oidc/ownership.ts';
 import { admitModerator } from '../roles/roles.ts';
@@ -16,30 +14,11 @@ import { markApproved, markRefused, removeApplication } from './applications.ts'
 import type { Application } from './applications.ts';
 import { joiningEvents } from './events.ts';
 import type { Admission } from './events.ts';
-import { createInvitation, endInvitation } from './invitations.ts';
-import type { Invitation, WantedInvitation } from './invitations.ts';
 import { openAccount } from './join.ts';
 import type { Joined } from './join.ts';
 import { tellOfApproval } from './mails.ts';
 
 // How staff let people in or keep them out. Each function checks the viewer's role and adds an entry to the moderation record.
-
-export async function invite(context: Context, { uses, days, note }: WantedInvitation): Promise<Invitation> {
-  const issuer = await admitIssuer(context);
-  if (uses < 1 || uses > limits.invitationUsesMax) throw badUserInput(`"uses" is a number from 1 to ${limits.invitationUsesMax}.`);
-  if (days < 1 || days > limits.invitationDaysMax) throw badUserInput(`"days" is a number from 1 to ${limits.invitationDaysMax}.`);
-  const wanted = { uses, days, note: parseLine(note, 'note', limits.siteNameLengthMax) };
-  // The entry comes first, so that no invitation is missing from the record.
-  const until = context.services.clock.now() + days * 86_400_000;
-  await record(context, { kind: 'INVITATION_CREATED', by: issuer.id, count: uses, until });
-  return createInvitation(context.services, wanted, issuer, until);
-}
-
-export async function revokeInvitation(context: Context, code: string): Promise<void> {
-  const by = await admitModerator(context);
-  const ended = await endInvitation(context.services, code);
-  if (ended) await recordIfPossible(context, { kind: 'INVITATION_REVOKED', by, count: ended.uses, until: ended.expiresAt });
-}
 
 /** An approval that fails halfway can be repeated: the application is removed last, and its id makes both commands idempotent. */
 export async function approveApplication(context: Context, id: string): Promise<Payload> {
@@ -77,7 +56,7 @@ async function openApprovedAccount(context: Context, { id, handle, command }: Ap
   return command.identity === undefined ? open() : withIdentity(services, command.identity, open);
 }
 
-async function record(context: Context, admission: Admission, userId: UserId = admission.by, commandId?: string): Promise<void> {
+export async function record(context: Context, admission: Admission, userId: UserId = admission.by, commandId?: string): Promise<void> {
   // Older nodes cannot read the event, and people must still be able to join during a rolling upgrade.
   if (!context.services.cluster.understands?.(joiningEvents.AdmissionRecorded.generation)) return;
   const result = await sendCommand(context, { type: 'RecordAdmission', ...admission }, commandId, userId);
@@ -85,7 +64,7 @@ async function record(context: Context, admission: Admission, userId: UserId = a
 }
 
 /** Keeping people out must work even while the event log is unavailable. */
-async function recordIfPossible(context: Context, admission: Admission): Promise<void> {
+export async function recordIfPossible(context: Context, admission: Admission): Promise<void> {
   await record(context, admission).catch((error: unknown) =>
     context.services.logger.warn({ error: String(error), ...admission }, 'an entry could not be added to the moderation record'),
   );

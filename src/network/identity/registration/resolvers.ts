@@ -1,17 +1,18 @@
 import { pageRange } from '../../../gateway/connections.ts';
 import { explainAppendFailure } from '../../instance/about/resolvers.ts';
-import type { WaysIn } from '../accounts/ways-in-resolvers.ts';
-import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
-import { admitModerator, admitOperator } from '../roles/roles.ts';
-import { refused } from '../../model/payloads.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
-import { approveApplication, invite, refuseApplications, revokeInvitation } from './admissions.ts';
+import { refused } from '../../model/payloads.ts';
+import type { WaysIn } from '../accounts/ways-in-resolvers.ts';
+import { admitModerator } from '../roles/roles.ts';
+import { approveApplication, refuseApplications } from './admissions.ts';
 import { needsRecoveryCode } from './applicants.ts';
 import { countApplications, cursorOf, listApplications } from './applications.ts';
-import { isInvited, linkOf, listInvitations } from './invitations.ts';
+import { isInvited, linkOf } from './invitations.ts';
 import type { Invitation, WantedInvitation } from './invitations.ts';
 import { register } from './register.ts';
+import { invite, listOpenInvitations, revokeInvitation } from './service/invitations.ts';
+import { setRegistrationMode } from './service/mode.ts';
 import { readWay } from './ways.ts';
 import type { Way } from './ways.ts';
 
@@ -22,11 +23,7 @@ export const joining = {
     invitationValid: async (_: unknown, { code }: { code: string }, { services }: Context) =>
       (await readWay(services.database)) !== 'CLOSED' && isInvited(services, code, null),
 
-    async invitations(_: unknown, __: unknown, context: Context) {
-      await admitModerator(context);
-      await waitForLogTail(context.services);
-      return listInvitations(context.services);
-    },
+    invitations: (_: unknown, __: unknown, context: Context) => listOpenInvitations(context),
 
     async applications(_: unknown, { first, after }: { first: number | null; after?: string | null }, context: Context) {
       await admitModerator(context);
@@ -43,8 +40,7 @@ export const joining = {
     register,
 
     async setJoining(_: unknown, { way }: { way: Way }, context: Context): Promise<Payload> {
-      admitOperator(context);
-      await context.services.registrationMode.set(way).catch(explainAppendFailure);
+      await setRegistrationMode(context, way).catch(explainAppendFailure);
       return done;
     },
 

@@ -14,6 +14,7 @@ export type Caller = Context | CommandLine;
  * permission. A gateway cannot create one, so a use case that takes this type is out of the APIs' reach.
  */
 export interface CommandLine {
+  readonly kind: 'command-line';
   /** The services that also exist on a node without a gateway. */
   readonly services: Pick<
     NetworkServices,
@@ -26,7 +27,7 @@ export interface CommandLine {
 }
 
 export function isCommandLine(caller: Caller): caller is CommandLine {
-  return !('viewerId' in caller);
+  return 'kind' in caller && caller.kind === 'command-line';
 }
 
 /** Returns the id of the moderator or operator, or null for the command line. @throws UNAUTHENTICATED @throws FORBIDDEN */

@@ -1,24 +1,22 @@
-import  { findAccount } from '../../../api/rest/people.ts';
 import type { UserId } from '../../../events/ids.ts';
-import  { sendCommand, viewerOf } from '../../../gateway/context.ts';
-import  { apiError } from '../../../gateway/errors.ts';
-import  { LiveStream } from '../../../gateway/live/live-stream.ts';
+import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import { apiError } from '../../../gateway/errors.ts';
+import { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { Context } from '../../model/context.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
-import  { waitForLogTail } from '../../model/read-your-writes.ts';
-import  { fail, resultOf } from '../../model/result.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
+import { fail, resultOf } from '../../model/result.ts';
 import type { Idempotent, Result } from '../../model/result.ts';
+import { findAccount } from '../decisions/accounts.ts';
 import type { ModeratedAccount } from '../decisions/accounts.ts';
-import  { parseDecisionId } from '../decisions/events.ts';
-import  { requireWords } from '../decisions/input.ts';
-import  { notifyStaff } from '../decisions/notify.ts';
+import { parseDecisionId } from '../decisions/events.ts';
+import { requireWords } from '../decisions/input.ts';
+import { notifyStaff } from '../decisions/notify.ts';
 import type { RecordEntry } from '../record/entry.ts';
-import  { readNotices, readUnreadNotices } from '../record/queries.ts';
-import  { findPassOwner, storePass } from './passes.ts';
-import  { advanceReadMarker, readOwnReports, readUnreadCount } from './queries.ts';
+import { readNotices, readUnreadNotices } from '../record/queries.ts';
+import { findPassOwner, storePass } from './passes.ts';
+import { advanceReadMarker, readOwnReports, readUnreadCount } from './queries.ts';
 import type { OwnReport } from './queries.ts';
-
-
 
 export interface PassInput {
   /** Authenticates a suspended user, in place of a session. */

@@ -1,8 +1,9 @@
 import { numberOf, positionOf } from '../../../events/position.ts';
+import { asEvidence } from '../../instance/media/urls.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { Picture } from '../../model/picture.ts';
-import { asEvidence } from '../../instance/media/urls.ts';
 import type { Evidence } from './posts.ts';
+import { listEvidenceVersions } from './service.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {
@@ -15,6 +16,7 @@ export const resolvers = {
   Evidence: {
     isMessage: ({ isMessage }) => isMessage ?? false,
     isQuote: ({ quotedId }) => quotedId !== undefined,
+    edits: (post, _, context) => listEvidenceVersions(context, post),
     url: async ({ postId, handle, place }, _, { loaders, services, clientInfo }) =>
       (await loaders.posts.load(postId)) && `${clientInfo.publicUrl}/@${handle}/${numberOf(positionOf(services.logId, place))}`,
   },

@@ -1,3 +1,5 @@
+import { readVersions, toPostVersion, withPolls } from '../../content/edits/versions.ts';
+import type { PostVersion } from '../../content/edits/versions.ts';
 import type { Context } from '../../model/context.ts';
 import type { Case } from '../decisions/case.ts';
 import type { Measure } from '../decisions/events.ts';
@@ -38,10 +40,11 @@ export async function findRecordEvidence(context: Context, entry: RecordedAction
   return (measures.length > 0 && existedAtDecision) || (await isReadableNow(post, context)) ? post : undefined;
 }
 
-/** Filters the versions of a post, newest first. The edit history of a followers-only post needs a report. */
-export function readableVersions<Version>({ closed, cutoff: { firstVersion } }: Evidence, versions: readonly Version[]): Version[] {
-  if (closed && firstVersion === undefined) return [];
-  return versions.slice(0, versions.length - (firstVersion ?? 0));
+/** The versions of an edited post, newest first, without pictures. The edit history of a followers-only post needs a report. */
+export async function listEvidenceVersions({ services }: Context, { postId, closed, cutoff }: Evidence): Promise<PostVersion[]> {
+  if (closed && cutoff.firstVersion === undefined) return [];
+  const versions = withPolls(await readVersions(services, postId, null, cutoff.history));
+  return versions.slice(0, versions.length - (cutoff.firstVersion ?? 0)).map((version) => toPostVersion(version, {}));
 }
 
 /** Would a decision put a followers-only post on record that the viewer may not read? */

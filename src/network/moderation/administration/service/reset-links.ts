@@ -1,16 +1,14 @@
 import type { UserId } from '../../../../events/ids.ts';
-import  { admitIssuer } from '../../../identity/accounts/issuers.ts';
-import  { demandProof } from '../../../identity/accounts/proof.ts';
-import  { makeResetLink } from '../../../identity/password-reset/link.ts';
-import  { isCommandLine, sendAs } from '../../../identity/roles/caller.ts';
+import { admitIssuer } from '../../../identity/accounts/issuers.ts';
+import { demandProof } from '../../../identity/accounts/proof.ts';
+import { makeResetLink } from '../../../identity/password-reset/link.ts';
+import { isCommandLine, sendAs } from '../../../identity/roles/caller.ts';
 import type { Caller } from '../../../identity/roles/caller.ts';
-import  { roleOf } from '../../../identity/roles/roles.ts';
-import  { fail, resultOf } from '../../../model/result.ts';
+import { roleOf } from '../../../identity/roles/roles.ts';
+import { fail, resultOf } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
-import  { findAccountByHandle } from '../../decisions/accounts.ts';
-import  { notifyUser } from '../../decisions/notify.ts';
-
-
+import { findAccountByHandle } from '../../decisions/accounts.ts';
+import { notifyUser } from '../../decisions/notify.ts';
 
 export interface GiveResetLinkInput {
   readonly handle: string;
@@ -31,8 +29,8 @@ export async function giveResetLink(caller: Caller, { handle, password, publicUr
   // The link opens the account, so its holder would gain the account's role.
   if (context && (await roleOf(context.services, account.id)) !== null) return fail('no-link-for-staff', 'handle');
   if (account.suspended) return fail('account-suspended', 'handle');
-  const refusal = context && (await demandProof(context, password));
-  if (refusal) return refusal;
+  const refusal = context && (await demandProof(context, password))?.userErrors[0];
+  if (refusal) return { ok: false, error: { ...refusal, field: refusal.field && ['password'] } };
 
   // The entry comes first, so that no link is missing from the record.
   const recorded = resultOf(await sendAs(caller, account.id, { type: 'RecordResetLink', by: issuer.id }), 'handle');

@@ -1,18 +1,16 @@
-import  { findAccount } from '../../../../api/rest/people.ts';
-import  { pageRange } from '../../../../gateway/connections.ts';
-import  { apiError } from '../../../../gateway/errors.ts';
-import  { countApplications } from '../../../identity/registration/applications.ts';
-import  { staffOf } from '../../../identity/roles/roles.ts';
+import { pageRange } from '../../../../gateway/connections.ts';
+import { apiError } from '../../../../gateway/errors.ts';
+import { countApplications } from '../../../identity/registration/applications.ts';
+import { staffOf } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';
+import { findAccount } from '../../decisions/accounts.ts';
 import type { ModeratedAccount } from '../../decisions/accounts.ts';
 import type { Case } from '../../decisions/case.ts';
 import type { RecordEntry } from '../../record/entry.ts';
-import  { readOpenAppeals, readRecord } from '../../record/queries.ts';
-import  { checkOpenAppeals } from '../authority.ts';
-import  { countCases, readQueue } from '../queries.ts';
-import  { requireReviewer } from './access.ts';
-
-
+import { readOpenAppeals, readRecord } from '../../record/queries.ts';
+import { checkOpenAppeals } from '../authority.ts';
+import { countCases, readQueue } from '../queries.ts';
+import { requireReviewer } from './access.ts';
 
 export interface ListInput {
   readonly first: number | null;

@@ -1,11 +1,10 @@
-import { findAccount } from '../../../../api/rest/people.ts';
 import type { Role } from '../../../../config/settings.ts';
 import type { Handle, UserId } from '../../../../events/ids.ts';
 import { readAncestors } from '../../../content/threads/queries.ts';
 import { roleOf } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';
-import { findAccountByHandle } from '../../decisions/accounts.ts';
+import { findAccount, findAccountByHandle } from '../../decisions/accounts.ts';
 import type { ModeratedAccount } from '../../decisions/accounts.ts';
 import type { Case } from '../../decisions/case.ts';
 import type { DecisionId } from '../../decisions/events.ts';

@@ -1,0 +1,49 @@
+import { limits } from '../../../../config/limits.ts';
+import type { Handle } from '../../../../events/ids.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import { parseLine } from '../../../instance/about/typed-text.ts';
+import { admitIssuer } from '../../accounts/issuers.ts';
+import { findUsersById } from '../../accounts/queries.ts';
+import { authorizeModerator, catchUp, isCommandLine } from '../../roles/caller.ts';
+import type { Caller, CommandLine } from '../../roles/caller.ts';
+import { record, recordIfPossible } from '../admissions.ts';
+import { createInvitation, endInvitation, listInvitations } from '../invitations.ts';
+import type { Invitation, WantedInvitation } from '../invitations.ts';
+
+// What signed-in staff do is added to the moderation record. The command line has no account to record it for.
+
+/** @throws BAD_USER_INPUT */
+export async function invite(caller: Caller, { uses, days, note }: WantedInvitation): Promise<Invitation> {
+  const issuer = await admitIssuer(caller);
+  if (uses < 1 || uses > limits.invitationUsesMax) throw badUserInput(`"uses" is a number from 1 to ${limits.invitationUsesMax}.`);
+  if (days < 1 || days > limits.invitationDaysMax) throw badUserInput(`"days" is a number from 1 to ${limits.invitationDaysMax}.`);
+  const until = caller.services.clock.now() + days * 86_400_000;
+  if (isCommandLine(caller)) return createInvitation(caller.services, { uses, days, note }, issuer, until);
+  const wanted = { uses, days, note: parseLine(note, 'note', limits.siteNameLengthMax) };
+  // The entry comes first, so that no invitation is missing from the record.
+  await record(caller, { kind: 'INVITATION_CREATED', by: viewerOf(caller), count: uses, until });
+  return createInvitation(caller.services, wanted, issuer, until);
+}
+
+/** Returns false if there is no such invitation. */
+export async function revokeInvitation(caller: Caller, code: string): Promise<boolean> {
+  await authorizeModerator(caller);
+  const ended = await endInvitation(caller.services, code);
+  if (ended && !isCommandLine(caller))
+    await recordIfPossible(caller, { kind: 'INVITATION_REVOKED', by: viewerOf(caller), count: ended.uses, until: ended.expiresAt });
+  return ended !== undefined;
+}
+
+export async function listOpenInvitations(caller: Caller): Promise<Invitation[]> {
+  await authorizeModerator(caller);
+  await catchUp(caller);
+  return listInvitations(caller.services);
+}
+
+/** The handle of each invitation's issuer. A request would use its loaders. */
+export async function listIssuerHandles({ services }: CommandLine, invitations: readonly Invitation[]): Promise<(Handle | null)[]> {
+  const ids = invitations.flatMap(({ issuerId }) => issuerId ?? []);
+  const handles = new Map((await findUsersById(services.database, ids)).map((user) => [user?.id ?? null, user?.handle]));
+  return invitations.map(({ issuerId }) => handles.get(issuerId) ?? null);
+}
