@@ -71,6 +71,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
     messageWatchers: {} as NetworkServices['messageWatchers'],
     limitUpload: (_, upload) => upload(),
     accountStatusWatchers: {} as NetworkServices['accountStatusWatchers'],
+    pushNotifier: { push: async () => undefined },
     webPush: {} as NetworkServices['webPush'],
     readMarks: createReadMarks(database),
     trackers: {} as TrackerStore,

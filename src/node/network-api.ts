@@ -106,6 +106,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     readMarks,
     siteKey,
     webPush,
+    pushNotifier: webPush,
     trackers: createTrackerStore(database),
     provider: config.oidc && createProvider(config.oidc, config.origins, ports.logger, health),
     trackerSources: createSources(config.sources, ports),

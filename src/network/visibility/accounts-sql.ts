@@ -45,3 +45,7 @@ export function isInHidden(user: string): string {
 export function isLimited(user: UserSql): string {
   return `exists (select from ${live}.limitations where limitations.user_id = ${user})`;
 }
+
+/** Unlike `isInactive`, this is false for a suspended account. */
+export const isDeleted = (user: string): string =>
+  `exists (select from ${live}.absences where absences.user_id = ${user} and state <> 'suspended')`;

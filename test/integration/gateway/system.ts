@@ -133,6 +133,7 @@ export async function startSystem(
     messageWatchers: {} as NetworkServices['messageWatchers'],
     limitUpload: (_, upload) => upload(),
     accountStatusWatchers: {} as NetworkServices['accountStatusWatchers'],
+    pushNotifier: { push: async () => undefined },
     webPush: { push: async () => undefined, publicKey: async () => '', ownServices: [], wake() {}, async close() {} },
     readMarks: createReadMarks(counted),
     trackers: createTrackerStore(counted),

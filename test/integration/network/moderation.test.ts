@@ -221,7 +221,7 @@ test('measures end once when their time is up, unless a later decision took them
   const told: unknown[] = [];
   const toUsers = async (users: readonly unknown[]) => void told.push(...users);
   const stops = [1, 2].map(() =>
-    startMeasureExpiry({ ...node, ...node.readSide!, clock, mail: { toUsers }, webPush: { push: async () => undefined } }),
+    startMeasureExpiry({ ...node, ...node.readSide!, clock, mail: { toUsers }, pushNotifier: { push: async () => undefined } }),
   );
   await expect.poll(() => personOf('timed', 'suspended limited')).toEqual({ suspended: false, limited: true });
   for (const stop of stops) await stop();

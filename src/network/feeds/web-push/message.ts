@@ -8,17 +8,7 @@ import type { ReadMarks } from '../notifications/read-marks.ts';
 import type { ReadModel } from '../../read-model.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { Subscription } from './tables.ts';
-
-export interface PushMessage {
-  readonly title: string;
-  readonly body: string;
-  /** What a tap opens, relative to the site: `moderation`. */
-  readonly path: string;
-  /** A later message with the same tag takes its place. */
-  readonly tag: string;
-  /** For the badge. */
-  readonly unread?: number;
-}
+import type { PushMessage } from '../../model/push-notifier.ts';
 
 export interface Reads {
   readonly readModel: ReadModel;

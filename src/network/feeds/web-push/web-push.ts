@@ -1,10 +1,8 @@
 import type { EventLog } from '../../../events/event-log.ts';
-import type { UserId } from '../../../events/ids.ts';
 import { positionOf } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import type { SiteKey } from '../../../platform/site-key.ts';
-import type { Translate } from '../../../i18n/catalogue.ts';
 import { languageNames } from '../../../i18n/text.ts';
 import type { Language } from '../../../i18n/text.ts';
 import type { AboutSite } from '../../instance/about/about.ts';
@@ -16,20 +14,19 @@ import { payloadForApp } from '../../../api/mastodon/push/payload.ts';
 import { pushOfMessage } from '../../messaging/direct-messages/push.ts';
 import { collect } from './collect.ts';
 import { messageAbout, payloadOf } from './message.ts';
-import type { PushMessage, Reads } from './message.ts';
+import type { Reads } from './message.ts';
 import { createOutcomeHandler } from './outcomes.ts';
 import type { OutcomePorts } from './outcomes.ts';
 import { cleanUp, enqueue, pushQueue } from './queue.ts';
 import type { QueuedPush } from './queue.ts';
 import type { PushSender } from './send.ts';
 import { readKeys } from './tables.ts';
+import type { PushNotifier } from '../../model/push-notifier.ts';
 
 // Each gateway turns new posts into rows of one queue (collect.ts), and sends the rows that it leases. What a row says is read only when it is
 // sent (message.ts), so a block or a deletion holds for pushes that wait. One that a crash repeats replaces itself on the device, by its tag.
 
-export interface WebPush {
-  /** Queues a message for each device on which these users have turned push on, in its language. */
-  push(users: readonly UserId[], messageOf: (t: Translate) => PushMessage): Promise<void>;
+export interface WebPush extends PushNotifier {
   publicKey(): Promise<string>;
   /** Origins that need be neither https nor public. */
   readonly ownServices: readonly string[];

@@ -54,7 +54,7 @@ export function tellOfApplication(services: NetworkServices, { handle }: Applica
     const { name: site } = await services.about.read();
     // The applicant does not wait for push services.
     void beside(services, () =>
-      services.webPush.push(staff, (t) => ({
+      services.pushNotifier.push(staff, (t) => ({
         title: t('Somebody would like to join {site}', { site }),
         body: `@${handle}`,
         path: 'settings/joining',

@@ -1,11 +1,9 @@
-import  { limits } from '../../../config/limits.ts';
+import { limits } from '../../../config/limits.ts';
 import type { Handle, UserId } from '../../../events/ids.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import  { live } from '../../model/live-schema.ts';
+import { live } from '../../model/live-schema.ts';
 import type { ReportId } from '../../model/report-id.ts';
-import  { isShownToUser } from '../record/queries.ts';
-
-
+import { isShownToUser } from '../record/queries.ts';
 
 export interface OwnReport {
   readonly id: ReportId;

@@ -1,17 +1,30 @@
 import type { UserId } from '../../../events/ids.ts';
-import { countWaiting } from './service/overview.ts';
 import type { Case } from '../decisions/case.ts';
 import type { ModeratedAccount } from '../decisions/accounts.ts';
 import type { RecordEntry } from '../record/entry.ts';
 import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { DecisionResult } from './service/decide.ts';
-import  { toPayload } from '../../model/graphql/payload.ts';
-import  { requireReviewer } from './service/access.ts';
-import  { addStaffNote, decideAppeal, decideCase } from './service/decide.ts';
-import  { countWaiting, listAppeals, listCases, listRecord, listStaff } from './service/overview.ts';
-import  { canChangeSuspension, canDecideAppeal, getAccountRole, getAppealedDecision, getCase, getCaseAccount, getCasePost, getCaseQuote, getLastDecisionId, listAccountHistory, listCaseAncestors, listCaseProfiles, listOpenReports, listOtherReports, viewCase } from './service/review.ts';
-
-
+import { toPayload } from '../../model/graphql/payload.ts';
+import { requireReviewer } from './service/access.ts';
+import { addStaffNote, decideAppeal, decideCase } from './service/decide.ts';
+import { countWaiting, listAppeals, listCases, listRecord, listStaff } from './service/overview.ts';
+import {
+  canChangeSuspension,
+  canDecideAppeal,
+  getAccountRole,
+  getAppealedDecision,
+  getCase,
+  getCaseAccount,
+  getCasePost,
+  getCaseQuote,
+  getLastDecisionId,
+  listAccountHistory,
+  listCaseAncestors,
+  listCaseProfiles,
+  listOpenReports,
+  listOtherReports,
+  viewCase,
+} from './service/review.ts';
 
 declare module '../../model/graphql/sources.ts' {
   interface Sources {

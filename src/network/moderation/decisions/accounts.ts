@@ -5,8 +5,7 @@ import type { NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { readHandle } from '../../model/lookups.ts';
 import type { Picture } from '../../model/picture.ts';
-import { isLimited } from '../../visibility/accounts-sql.ts';
-import { isDeleted } from '../reports/queries.ts';
+import { isLimited, isDeleted } from '../../visibility/accounts-sql.ts';
 
 /** An account as the staff sees it, even if it is suspended or deleted, or blocks them. */
 export interface ModeratedAccount {

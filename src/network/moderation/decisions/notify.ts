@@ -9,9 +9,8 @@ import type { Happened } from '../../../i18n/moderation.ts';
 
 // Emails and Web Push notifications only link to a page that is built from the log, so a failed delivery loses nothing.
 
-export interface NotificationServices extends Pick<NetworkServices, 'logger'> {
+export interface NotificationServices extends Pick<NetworkServices, 'logger' | 'pushNotifier'> {
   readonly mail: Pick<NetworkServices['mail'], 'toUsers'>;
-  readonly webPush: Pick<NetworkServices['webPush'], 'push'>;
 }
 
 /** Sends one notification, however many measures were taken. */
@@ -45,9 +44,14 @@ export async function notifyStaff(
 
 type Paragraphs = (t: Translate) => [headline: string, ...more: string[]];
 
-async function notify({ mail, webPush, logger }: NotificationServices, users: readonly UserId[], path: string, paragraphs: Paragraphs): Promise<void> {
+async function notify(
+  { mail, pushNotifier, logger }: NotificationServices,
+  users: readonly UserId[],
+  path: string,
+  paragraphs: Paragraphs,
+): Promise<void> {
   if (users.length === 0) return;
   const warn = (cause: unknown) => logger.warn({ error: String(cause) }, 'news of moderation could not be sent: the site shows them');
   await mail.toUsers(users, (t, site) => ({ subject: `${site}: ${paragraphs(t)[0]}`, text: paragraphs(t), path })).catch(warn);
-  await webPush.push(users, (t) => ({ title: t('Moderation'), body: paragraphs(t)[0], path, tag: path })).catch(warn);
+  await pushNotifier.push(users, (t) => ({ title: t('Moderation'), body: paragraphs(t)[0], path, tag: path })).catch(warn);
 }

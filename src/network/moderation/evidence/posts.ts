@@ -9,7 +9,7 @@ import { isOpen } from '../../content/posts/details.ts';
 import { timeOfPost } from '../../model/post-id.ts';
 import type { PostDetails } from '../../content/posts/details.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { isDeleted } from '../reports/queries.ts';
+import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { DomainEvent } from '../../../events/event-types.ts';
 
 // What was reported comes from the log, so that deleting or changing it destroys nothing.
@@ -89,7 +89,12 @@ export async function findEvidence(sources: EvidenceServices, id: PostId, cutoff
 }
 
 /** Includes the pictures that edits added between the first report and the last. `versions`: the shown one and its predecessors. */
-async function picturesOf(sources: EvidenceServices, id: PostId, versions: readonly PostDetails[], { shown, history }: Cutoff): Promise<Picture[]> {
+async function picturesOf(
+  sources: EvidenceServices,
+  id: PostId,
+  versions: readonly PostDetails[],
+  { shown, history }: Cutoff,
+): Promise<Picture[]> {
   const later = history === null || history === shown ? [] : (await readVersions(sources, id, null, history)).slice(0, -versions.length);
   const all = [versions[0]!, ...later].flatMap(({ media = [] }) => media);
   return all.filter((picture, index) => all.findIndex((other) => other.id === picture.id) === index);

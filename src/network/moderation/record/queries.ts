@@ -5,7 +5,7 @@ import { admissionKinds } from '../../identity/registration/events.ts';
 import { live } from '../../model/live-schema.ts';
 import { byCommandLine } from '../decisions/events.ts';
 import type { DecisionId } from '../decisions/events.ts';
-import { isDeleted } from '../reports/queries.ts';
+import { isDeleted } from '../../visibility/accounts-sql.ts';
 import type { RecordEntry } from './entry.ts';
 
 const later = `from ${live}.mod_record later

@@ -4,7 +4,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import type { ReportId } from '../../model/report-id.ts';
 import type { Case } from '../decisions/case.ts';
-import { isDeleted } from './queries.ts';
+import { isDeleted } from '../../visibility/accounts-sql.ts';
 
 export interface Report {
   readonly id: ReportId;

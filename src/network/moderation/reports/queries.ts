@@ -4,6 +4,7 @@ import type { ReportId } from '../../model/report-id.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { live } from '../../model/live-schema.ts';
 import { reportCutoff } from '../evidence/report-cutoff.ts';
+import { isDeleted } from '../../visibility/accounts-sql.ts';
 
 // Reports one by one, as the command line shows them.
 
@@ -28,10 +29,6 @@ export interface ReportRow {
   /** The place of the event that has the text, also of a post that is gone. */
   readonly postPlace: string | null;
 }
-
-/** SQL of a boolean. */
-export const isDeleted = (user: string) =>
-  `exists (select from ${live}.absences where absences.user_id = ${user} and state <> 'suspended')`;
 
 /** A float8 arrives as a number, a bigint as text. */
 const reportColumns = `reports.id, reported_at::float8 as "reportedAt", closed_at::float8 as "closedAt", reason,

@@ -1,5 +1,12 @@
-import { describe, test } from 'vitest';
-import { ann, annRegistered, bob, given } from '../../../support/given.ts';
+import { describe, expect, test } from 'vitest';
+import type { Command } from '../../../../src/actors/decider.ts';
+import { userIdOf } from '../../../../src/events/ids.ts';
+import type { Handle } from '../../../../src/events/ids.ts';
+import { decider } from '../../../../src/network/commands.ts';
+import { bystanderCharge, chargeOf, directCharge } from '../../../../src/network/instance/rate-limits/charges.ts';
+import { chargesOf, policyOf, withoutDropped } from '../../../../src/network/instance/rate-limits/policy.ts';
+import type { RateLimitPolicy } from '../../../../src/network/instance/rate-limits/policy.ts';
+import { ann, annRegistered, bob, given, post1, post2 } from '../../../support/given.ts';
 
 test.each([true, false])('SetRateLimitExemption records %s even if it was recorded before', (exempt) => {
   const recorded = { type: 'RateLimitExemptionSet', exempt } as const;
@@ -30,4 +37,74 @@ describe('a command over its rate limit', () => {
       .when({ ...mute, type: 'BlockUser' })
       .isAcceptedWith({ type: 'UserBlocked', blockedId: bob });
   });
+});
+
+const namespace = '0c0c0c0c-0000-5000-8000-000000000003';
+const cyd = userIdOf('cyd' as Handle, namespace);
+
+const commandsWith = (policy: RateLimitPolicy<Command>) =>
+  [...decider.entries.values()].filter(({ rateLimit }) => rateLimit === policy).map(({ type }) => type);
+const chargesFor = (command: Command) => chargesOf(policyOf(command, decider), command, ann, namespace);
+
+test.each([
+  [
+    'unlimited',
+    [
+      'AnswerAppeal',
+      'Appeal',
+      'BlockUser',
+      'ChangePassword',
+      'Decide',
+      'DeleteAccount',
+      'DeleteMessage',
+      'DeletePost',
+      'DeleteSuspendedAccount',
+      'EndSessions',
+      'MakeNote',
+      'MakeReport',
+      'RecordAdmission',
+      'RecordResetLink',
+      'RecoverAccount',
+      'RegisterUser',
+      'RemovePasskey',
+      'ResetWaysIn',
+      'RevokeQuote',
+      'SetRateLimitExemption',
+      'SetRole',
+      'UnfollowUser',
+      'UnlinkIdentity',
+    ],
+  ],
+  [
+    'own-counter',
+    [
+      'ChangeAnswerRule',
+      'ChangeLock',
+      'ChangePrivacy',
+      'CreateFilter',
+      'HideAnswer',
+      'LeaveThread',
+      'MuteUser',
+      'MuteWord',
+      'RemoveFollower',
+      'UpdateFilter',
+    ],
+  ],
+  ['follows', ['FollowUser']],
+  ['posts', ['Repost']],
+  ['profile', ['ChangeFaces', 'UpdateProfile']],
+] as const)('the policy %s applies to exactly these commands', (policy, types) => {
+  expect(commandsWith(policy).toSorted()).toEqual(types);
+});
+
+test('a command without a policy uses the shared counter, and one with its own counter does not', () => {
+  expect(chargesFor({ type: 'PinPost', postId: post1 })).toEqual([{ rate: 'commands', key: `commands ${ann}`, amount: 1 }]);
+  expect(chargesFor({ type: 'MuteUser', otherId: bob })).toEqual([{ rate: 'commands', key: `MuteUser ${ann}`, amount: 1 }]);
+});
+
+test('a reply is charged for everyone it notifies, and can be sent without the bystanders', () => {
+  const plain = { type: 'CreatePost', postId: post1, text: 'Hello', inReplyTo: { postId: post2, authorId: bob } } as const;
+  const reply = { ...plain, details: { to: [cyd] } };
+  expect(chargesFor(reply)).toEqual([chargeOf('posts', ann), chargeOf('mentions', ann), directCharge(ann, bob), bystanderCharge(ann, cyd)]);
+  expect(withoutDropped(policyOf(reply, decider), reply, [bystanderCharge(ann, cyd)])).toStrictEqual(plain);
 });

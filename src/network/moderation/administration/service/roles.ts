@@ -1,14 +1,12 @@
-import  { sendCommand } from '../../../../gateway/context.ts';
-import  { admitOperator } from '../../../identity/roles/roles.ts';
-import  { dropLinks } from '../../../instance/mail/links.ts';
+import { sendCommand } from '../../../../gateway/context.ts';
+import { admitOperator } from '../../../identity/roles/roles.ts';
+import { dropLinks } from '../../../instance/mail/links.ts';
 import type { Context } from '../../../model/context.ts';
-import  { waitForLogTail } from '../../../model/read-your-writes.ts';
-import  { fail, resultOf } from '../../../model/result.ts';
+import { waitForLogTail } from '../../../model/read-your-writes.ts';
+import { fail, resultOf } from '../../../model/result.ts';
 import type { Idempotent, Result } from '../../../model/result.ts';
-import  { findAccountByHandle } from '../../decisions/accounts.ts';
-import  { notifyUser } from '../../decisions/notify.ts';
-
-
+import { findAccountByHandle } from '../../decisions/accounts.ts';
+import { notifyUser } from '../../decisions/notify.ts';
 
 export interface SetModeratorInput extends Idempotent {
   readonly handle: string;

@@ -1,31 +1,29 @@
-import  { newTimedId } from '../../../../events/ids.ts';
+import { newTimedId } from '../../../../events/ids.ts';
 import type { UserId } from '../../../../events/ids.ts';
-import  { sendCommand } from '../../../../gateway/context.ts';
+import { sendCommand } from '../../../../gateway/context.ts';
 import type { CommandResult } from '../../../../gateway/context.ts';
-import  { badUserInput } from '../../../../gateway/errors.ts';
-import  { roleOf, staffOf } from '../../../identity/roles/roles.ts';
+import { badUserInput } from '../../../../gateway/errors.ts';
+import { roleOf, staffOf } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';
-import  { parsePostId } from '../../../model/post-id.ts';
-import  { waitForLogTail } from '../../../model/read-your-writes.ts';
-import  { fail, resultOf } from '../../../model/result.ts';
+import { parsePostId } from '../../../model/post-id.ts';
+import { waitForLogTail } from '../../../model/read-your-writes.ts';
+import { fail, resultOf } from '../../../model/result.ts';
 import type { Failure, Idempotent, Result } from '../../../model/result.ts';
-import  { findAccountByHandle } from '../../decisions/accounts.ts';
+import { findAccountByHandle } from '../../decisions/accounts.ts';
 import type { Decide } from '../../decisions/commands.ts';
-import  { parseDecisionId } from '../../decisions/events.ts';
+import { parseDecisionId } from '../../decisions/events.ts';
 import type { DecisionId } from '../../decisions/events.ts';
-import  { parseMeasures, parseWords, requireWords } from '../../decisions/input.ts';
+import { parseMeasures, parseWords, requireWords } from '../../decisions/input.ts';
 import type { MeasuresInput } from '../../decisions/input.ts';
-import  { notifyReporters, notifyUser } from '../../decisions/notify.ts';
-import  { findEvidence } from '../../evidence/posts.ts';
-import  { isHiddenFromModerator } from '../../evidence/service.ts';
+import { notifyReporters, notifyUser } from '../../decisions/notify.ts';
+import { findEvidence } from '../../evidence/posts.ts';
+import { isHiddenFromModerator } from '../../evidence/service.ts';
 import type { RecordEntry } from '../../record/entry.ts';
-import  { findAppealOutcome, findLastDecision } from '../../record/queries.ts';
-import  { readOpenReports } from '../../reports/open-reports.ts';
-import  { findAppealRefusal, mayChangeSuspension } from '../authority.ts';
-import  { withOperatorLock } from '../queries.ts';
-import  { requireCurrentModerator } from './access.ts';
-
-
+import { findAppealOutcome, findLastDecision } from '../../record/queries.ts';
+import { readOpenReports } from '../../reports/open-reports.ts';
+import { findAppealRefusal, mayChangeSuspension } from '../authority.ts';
+import { withOperatorLock } from '../queries.ts';
+import { requireCurrentModerator } from './access.ts';
 
 export interface DecideInput extends MeasuresInput, Idempotent {
   readonly handle: string;

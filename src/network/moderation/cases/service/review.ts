@@ -1,14 +1,13 @@
-import type { Role } from '../../../../config/settings.ts';
 import type { Handle, UserId } from '../../../../events/ids.ts';
-import { readAncestors } from '../../../content/threads/queries.ts';
 import { roleOf } from '../../../identity/roles/roles.ts';
+import type { Role } from '../../../identity/roles/roles.ts';
 import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';
 import { findAccount, findAccountByHandle } from '../../decisions/accounts.ts';
 import type { ModeratedAccount } from '../../decisions/accounts.ts';
 import type { Case } from '../../decisions/case.ts';
 import type { DecisionId } from '../../decisions/events.ts';
-import { findEvidence, findRelated } from '../../evidence/posts.ts';
+import { findEvidence, findRelated, readAncestors } from '../../evidence/posts.ts';
 import type { Evidence } from '../../evidence/posts.ts';
 import { readReportedProfiles } from '../../evidence/profiles.ts';
 import type { ReportedProfile } from '../../evidence/profiles.ts';
