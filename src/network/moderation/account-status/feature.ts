@@ -1,6 +1,6 @@
 import type { Feature } from '../../model/feature.ts';
 import { moderationStateTables } from './state-tables.ts';
-import { AccountStatusWatchers } from './watchers.ts';
+import type { AccountStatusWatchers } from './watchers.ts';
 
 /** What users see of decisions about them, and how they appeal. The API calls it `standing`. */
 export const accountStatusFeature: Feature = {

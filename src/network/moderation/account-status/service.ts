@@ -1,7 +1,7 @@
 import type { UserId } from '../../../events/ids.ts';
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
 import { apiError } from '../../../gateway/errors.ts';
-import { LiveStream } from '../../../gateway/live/live-stream.ts';
+import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { Context } from '../../model/context.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';

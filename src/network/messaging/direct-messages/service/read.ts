@@ -5,7 +5,7 @@ import type { Position } from '../../../../events/position.ts';
 import { Edge, connectionOf, pageRange } from '../../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
-import { LiveStream } from '../../../../gateway/live/live-stream.ts';
+import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import type { Page, PageRange } from '../../../../projections/pages.ts';
 import type { Context } from '../../../model/context.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';

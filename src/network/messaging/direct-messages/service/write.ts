@@ -104,10 +104,7 @@ async function findDestination(context: Context, { conversationId, to }: SendMes
 }
 
 /** Content warnings follow the rules for posts. @throws BAD_USER_INPUT */
-function parseDetails(
-  { services }: Context,
-  { text, contentWarning = null, sensitive = null, inReplyTo }: SendMessageInput,
-): MessageDetails {
+function parseDetails({ services }: Context, { contentWarning = null, sensitive = null, inReplyTo }: SendMessageInput): MessageDetails {
   // Older nodes cannot store the parent. That must not hold up a reply during an upgrade.
   const canStoreParent = services.cluster.understands?.(messageEvents.MessageSent.generation);
   return { ...parsePostOptions({ contentWarning, sensitive }), ...(inReplyTo && canStoreParent && { inReplyTo: inReplyTo.id }) };
