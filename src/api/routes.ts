@@ -9,7 +9,7 @@ import { addGraphiqlRoutes } from './pages/graphiql.ts';
 import { addManifestRoute } from './pages/manifest.ts';
 import { instanceRoutes } from './mastodon/discovery/instance.ts';
 import { wellKnownRoutes } from './mastodon/discovery/well-known.ts';
-import { pushRoutes } from './mastodon/push/routes.ts';
+import { pushRoutes } from './mastodon/endpoints/push.ts';
 import { eventStreamRoutes } from './mastodon/streaming/event-stream.ts';
 import { mastodonRoutes } from './mastodon/routes.ts';
 import { mediaRoutes } from './media/routes.ts';

@@ -17,7 +17,8 @@ import { countNotifications, findNotifications, readNotifications } from './feed
 import { findMarks, findReposts, readMarkedPosts } from './content/reactions/queries.ts';
 import { findMentions, findPostCounts, findPosts } from './content/posts/queries.ts';
 import { findPostIdAt } from './content/posts/position-queries.ts';
-import { findRelations, readUserLists } from './graph/follows/queries.ts';
+import { findRelations } from './graph/relationships/queries.ts';
+import { readUserLists } from './graph/relationships/user-lists.ts';
 import { searchPosts } from './feeds/search/queries.ts';
 import { findNotificationWarning } from './graph/filters/queries.ts';
 import { searchHashtags } from './feeds/search/search-hashtags.ts';

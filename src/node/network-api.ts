@@ -14,7 +14,7 @@ import { startEndingPolls } from '../network/content/polls/expiry.ts';
 import { AccountStatusWatchers } from '../network/moderation/account-status/watchers.ts';
 import { startMeasureExpiry } from '../network/moderation/decisions/expiry.ts';
 import { createReadMarks } from '../network/feeds/notifications/read-marks.ts';
-import { startEndingMutes } from '../network/graph/filters/ends.ts';
+import { startEndingMutes } from '../network/graph/filters/expiry.ts';
 import { Popular } from '../network/feeds/search/popular.ts';
 import { MutedWords } from '../network/graph/filters/muted-words.ts';
 import { startRateLimiter } from '../network/instance/rate-limits/limiter.ts';

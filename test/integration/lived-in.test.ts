@@ -5,7 +5,7 @@ import type { UserId } from '../../src/events/ids.ts';
 import type { Page, PageRange } from '../../src/projections/pages.ts';
 import type { PostRow } from '../../src/network/model/post-row.ts';
 import type { ReadModel } from '../../src/network/read-model.ts';
-import type { UserList } from '../../src/network/graph/follows/queries.ts';
+import type { UserList } from '../../src/network/graph/relationships/user-lists.ts';
 import { fates } from '../support/lived-in/people.ts';
 import { readAll } from '../support/whole-log.ts';
 import { startWholeSystem } from '../support/whole-system.ts';

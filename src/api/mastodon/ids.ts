@@ -1,4 +1,3 @@
-import { hash } from 'node:crypto';
 import { numberOf, positionOf, positionOfNumber } from '../../events/position.ts';
 import type { Context } from '../../network/model/context.ts';
 import type { PostRow } from '../../network/model/post-row.ts';
@@ -12,21 +11,6 @@ import { getAnyUserAt, getUserAt } from '../../network/identity/accounts/by-posi
 // Apps treat ids as 64-bit numbers and sort by them, so an id is a log position written as 18 digits.
 
 export const numberOfPlace = (place: string, { services }: Context): string => numberOf(positionOf(services.logId, place));
-
-const start = 10n ** 17n;
-const hexDigits = 14;
-
-/** For what has a random id and no place. 56 bits of it are enough, since it is looked for among those of one owner. */
-export function numberOfHex(id: string): string {
-  return String(start + BigInt(`0x${id.replaceAll('-', '').slice(0, hexDigits)}`));
-}
-
-export const numberOfText = (text: string): string => numberOfHex(hash('sha256', text));
-
-/** What such an id begins with. */
-export function hexOfNumber(number: string): string | undefined {
-  return /^1\d{17}$/.test(number) ? (BigInt(number) - start).toString(16).padStart(hexDigits, '0') : undefined;
-}
 
 export const userAt = byNumber(getUserAt);
 /** Also finds suspended and deleted accounts. */

@@ -8,7 +8,7 @@ import type { Marks, Relation } from './viewer-state.ts';
 import type { PostRow } from './post-row.ts';
 import type { UserRow } from './user-row.ts';
 import type { ReadModel } from '../read-model.ts';
-import type { RelatedUserRow, UserList } from '../graph/follows/queries.ts';
+import type { RelatedUserRow, UserList } from '../graph/relationships/user-lists.ts';
 import type { Page } from '../../projections/pages.ts';
 import { when } from '../../platform/maybe-promise.ts';
 import type { HydrationCache } from './hydration.ts';

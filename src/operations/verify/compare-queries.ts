@@ -3,7 +3,7 @@ import type { PostId } from '../../network/model/post-id.ts';
 import { comparePositions, placeOf } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { limits } from '../../config/limits.ts';
-import { readUserLists } from '../../network/graph/follows/queries.ts';
+import { readUserLists } from '../../network/graph/relationships/user-lists.ts';
 import { readNotifications } from '../../network/feeds/notifications/queries.ts';
 import { termsOfPost, wordsOfUser } from '../../network/feeds/search/tables.ts';
 import { readHomeTimeline } from '../../network/feeds/timelines/home.ts';

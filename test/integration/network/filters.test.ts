@@ -5,9 +5,9 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'v
 import { WebSocket } from 'ws';
 import { systemClock } from '../../../src/platform/clock.ts';
 import { limits } from '../../../src/config/limits.ts';
-import { startEndingMutes } from '../../../src/network/graph/filters/ends.ts';
+import { startEndingMutes } from '../../../src/network/graph/filters/expiry.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
-import { numberOfHex } from '../../../src/api/mastodon/ids.ts';
+import { numberOfHex } from '../../../src/network/model/numeric-ids.ts';
 import { joinWithApp } from '../../support/app-users.ts';
 import type { AppUser } from '../../support/app-users.ts';
 import { untilSubscribed } from '../../support/oauth-app.ts';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { systemClock } from '../../../src/platform/clock.ts';
-import { startEndingMutes } from '../../../src/network/graph/filters/ends.ts';
+import { startEndingMutes } from '../../../src/network/graph/filters/expiry.ts';
 import { MutedWords } from '../../../src/network/graph/filters/muted-words.ts';
 import { live } from '../../../src/network/model/live-schema.ts';
 import type { UserId } from '../../../src/events/ids.ts';

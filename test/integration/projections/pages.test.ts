@@ -6,7 +6,7 @@ import { comparePositions } from '../../../src/events/position.ts';
 import type { Position } from '../../../src/events/position.ts';
 import type { Page, PageRange } from '../../../src/projections/pages.ts';
 import type { PostRow } from '../../../src/network/model/post-row.ts';
-import type { RelatedUserRow } from '../../../src/network/graph/follows/queries.ts';
+import type { RelatedUserRow } from '../../../src/network/graph/relationships/user-lists.ts';
 import { networkProjection } from '../../../src/network/tables.ts';
 import { usePostgres } from './setup.ts';
 import { createWriter, postIdOf } from './writer.ts';

@@ -16,7 +16,7 @@ import type { Context } from '../../../network/model/context.ts';
 import type { PageRange } from '../../../projections/pages.ts';
 import { accountOf } from '../entities/account.ts';
 import { conversationOf, directStatusOf } from '../entities/direct.ts';
-import { hexOfNumber } from '../ids.ts';
+import { hexOfNumber } from '../../../network/model/numeric-ids.ts';
 import { messageAt } from '../messages.ts';
 import { answerPage, fromPages, merged } from '../paging.ts';
 import { route } from '../route.ts';

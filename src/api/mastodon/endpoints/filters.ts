@@ -5,7 +5,7 @@ import { isUpgrading } from '../../../network/graph/filters/during-upgrade.ts';
 import { areFilterContexts, filterContexts, isFilterAction } from '../../../network/graph/filters/filter.ts';
 import type { Filter, FilterContext, Keyword } from '../../../network/graph/filters/filter.ts';
 import { listFilters } from '../../../network/graph/filters/list-filters.ts';
-import { createFilter, deleteFilter, updateFilter } from '../../../network/graph/filters/manage.ts';
+import { createFilter, deleteFilter, updateFilter } from '../../../network/graph/filters/service/manage.ts';
 import { patternOf } from '../../../network/graph/filters/patterns.ts';
 import { filterOf, keywordOf, v1FilterOf } from '../entities/filter.ts';
 import { route } from '../route.ts';

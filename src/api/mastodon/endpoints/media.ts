@@ -9,7 +9,7 @@ import { isPictureId } from '../../../network/model/picture.ts';
 import type { Picture, Purpose } from '../../../network/model/picture.ts';
 import { takeUpload, deleteUpload, describeUpload, getUpload, keepForRedraft } from '../../../network/instance/media/service/uploads.ts';
 import { attachmentOf, redraftAttachmentOf } from '../entities/attachment.ts';
-import { hexOfNumber, numberOfHex } from '../ids.ts';
+import { hexOfNumber, numberOfHex } from '../../../network/model/numeric-ids.ts';
 import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
 import type { Params } from '../transport/params.ts';

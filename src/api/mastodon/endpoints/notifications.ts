@@ -8,7 +8,7 @@ import { privacy } from '../../../network/identity/privacy/resolvers.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
 import { directNotificationOf } from '../entities/direct.ts';
 import { notifyingMessageAt, notifyingMessages } from '../messages.ts';
-import { typeOfKind } from '../entities/notification-types.ts';
+import { typeOfKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import { notificationOf } from '../entities/notification.ts';
 import { userAt } from '../ids.ts';
 import { notesOf } from '../../../network/identity/oauth/app-state.ts';

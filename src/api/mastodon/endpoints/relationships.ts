@@ -1,7 +1,8 @@
 import { blocks } from '../../../network/graph/blocks/resolvers.ts';
 import { follows } from '../../../network/graph/follows/resolvers.ts';
 import { locks } from '../../../network/graph/follow-requests/resolvers.ts';
-import { accountOf, relationshipOf } from '../entities/account.ts';
+import { accountOf } from '../entities/account.ts';
+import { relationshipOf } from '../entities/relationship.ts';
 import { anyUserAt, userIn } from '../ids.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';

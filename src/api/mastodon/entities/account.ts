@@ -1,13 +1,13 @@
 import DataLoader from 'dataloader';
 import type { Handle, UserId } from '../../../events/ids.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
-import { blocks } from '../../../network/graph/blocks/resolvers.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
-import { numberOfHex, numberOfPlace } from '../ids.ts';
+import { numberOfHex } from '../../../network/model/numeric-ids.ts';
+import { numberOfPlace } from '../ids.ts';
 import { htmlOf } from './html.ts';
-import { dayOf, timeOrNull } from './time.ts';
+import { dayOf } from './time.ts';
 import { sharedStatement } from '../../../network/model/shared-statement.ts';
 import { pictureUrl } from '../../../network/instance/media/urls.ts';
 
@@ -91,31 +91,4 @@ function shape(user: UserRow, facts: HydrationCache, context: Context) {
 function linksTo(face: 'avatar' | 'header', { [face]: picture }: UserRow, context: Context): [whole: string, still: string] {
   const url = picture ? pictureUrl(context, picture, 'original') : `${context.clientInfo.publicUrl}/${face}s/original/missing.png`;
   return [url, picture?.animated ? pictureUrl(context, picture, 'small') : url];
-}
-
-export async function relationshipOf(user: UserRow, context: Context) {
-  const [{ id }, relation, mutedUntil] = await Promise.all([
-    accountOf(user, context),
-    context.loaders.relations.load(user.id),
-    blocks.User.viewerMutesUntil(user, null, context),
-  ]);
-  return {
-    id,
-    following: relation.follows,
-    showing_reblogs: relation.follows,
-    notifying: false,
-    languages: null,
-    followed_by: relation.followedBy,
-    blocking: relation.blocks,
-    // As in GraphQL, nobody is told of being blocked.
-    blocked_by: false,
-    muting: relation.mutes,
-    muting_notifications: relation.mutes,
-    muting_expires_at: timeOrNull(mutedUntil),
-    requested: relation.requested,
-    requested_by: relation.requestedBy,
-    domain_blocking: false,
-    endorsed: false,
-    note: '',
-  };
 }

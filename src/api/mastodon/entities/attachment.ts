@@ -1,7 +1,7 @@
 import type { Context } from '../../../network/model/context.ts';
 import { forRedraft, pictureUrl } from '../../../network/instance/media/urls.ts';
 import type { Picture } from '../../../network/model/picture.ts';
-import { numberOfHex } from '../ids.ts';
+import { numberOfHex } from '../../../network/model/numeric-ids.ts';
 import type { Attachment } from '../../../network/instance/media/urls.ts';
 
 /** Pixels on the longer side of `Media.previewUrl`. */

@@ -5,7 +5,8 @@ import type { MessageRow } from '../../../network/messaging/direct-messages/quer
 import { loadConversationOf, loadMembers } from '../../../network/messaging/direct-messages/service/conversations.ts';
 import { loadLastMessage, loadParent } from '../../../network/messaging/direct-messages/service/read.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { numberOfHex, numberOfPlace } from '../ids.ts';
+import { numberOfHex } from '../../../network/model/numeric-ids.ts';
+import { numberOfPlace } from '../ids.ts';
 import { present } from '../paging.ts';
 import { found } from '../transport/refusal.ts';
 import { accountOf, unavailableAccountOf } from './account.ts';

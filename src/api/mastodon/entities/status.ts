@@ -1,7 +1,7 @@
 import { numberOf } from '../../../events/position.ts';
 import { entitiesOf } from '../../../text/entities.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { matchingFilters } from '../../../network/graph/filters/matches.ts';
+import { matchingFilters } from '../../../network/graph/filters/service/matches.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
 import { toMastodonLanguage } from '../languages.ts';

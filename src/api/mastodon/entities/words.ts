@@ -1,7 +1,7 @@
 import { parseHashtag } from '../../../text/entities.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { followedTags } from '../../../network/graph/followed-tags/resolvers.ts';
-import { numberOfText } from '../ids.ts';
+import { numberOfText } from '../../../network/model/numeric-ids.ts';
 
 export const tagLinkOf = (name: string, { clientInfo }: Context) => ({
   name,

@@ -1,6 +1,6 @@
 import { createContext } from '../../../gateway/context.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { matchingFilters } from '../../../network/graph/filters/matches.ts';
+import { matchingFilters } from '../../../network/graph/filters/service/matches.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import { statusOf } from '../entities/status.ts';
 import { filterResultOf } from '../entities/filter.ts';

@@ -4,7 +4,7 @@ import type { List, PageRange } from '../../../projections/pages.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import { doesFollow, isInactive } from '../../visibility/accounts-sql.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
-import { relatedRows } from '../../graph/follows/queries.ts';
+import { relatedRows } from '../../graph/relationships/user-lists.ts';
 import { live } from '../../model/live-schema.ts';
 import type { ListId, ReplyPolicy } from './events.ts';
 

@@ -1,4 +1,5 @@
 import type { Feature } from '../../model/feature.ts';
+import { pollPatterns, postPatterns } from './pattern-tables.ts';
 import { postNews } from './post-news.ts';
 import { readMarksTable } from './read-marks.ts';
 import type { ReadMarks } from './read-marks.ts';
@@ -6,7 +7,7 @@ import { unfollows } from './repeated-requests.ts';
 import { notifications } from './table.ts';
 
 export const notificationsFeature: Feature = {
-  tables: [postNews, notifications, unfollows],
+  tables: [postPatterns, pollPatterns, postNews, notifications, unfollows],
   state: {
     migrations: [readMarksTable],
     tables: [

@@ -8,7 +8,7 @@ import type { ReadMarks } from '../notifications/read-marks.ts';
 import type { ReadModel } from '../../read-model.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { Subscription } from './tables.ts';
-import type { PushMessage } from '../../model/push-notifier.ts';
+import type { PushMessage } from '../../model/push.ts';
 
 export interface Reads {
   readonly readModel: ReadModel;

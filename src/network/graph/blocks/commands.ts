@@ -4,8 +4,8 @@ import { accept, parsed, reject } from '../../../actors/decider.ts';
 import type { Changes, CommandEntry } from '../../../actors/decider.ts';
 import type { FollowState } from '../follows/commands.ts';
 import { IdSet } from '../../../actors/id-set.ts';
-import { parseTimed } from '../filters/term.ts';
-import type { Timed } from '../filters/term.ts';
+import { parseTimed } from '../relationships/mute-term.ts';
+import type { Timed } from '../relationships/mute-term.ts';
 
 export interface BlocksState {
   blocked: IdSet | undefined;

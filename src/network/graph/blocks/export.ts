@@ -3,7 +3,7 @@ import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts'
 import { pagesOf } from '../../model/export/pages.ts';
 import { live } from '../../model/live-schema.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
-import { addressLine, peopleIn, personLink } from '../export-people.ts';
+import { addressLine, peopleIn, personLink } from '../relationships/export-people.ts';
 
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   const { t } = source;

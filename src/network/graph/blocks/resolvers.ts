@@ -1,19 +1,19 @@
 import DataLoader from 'dataloader';
 import type { Command } from '../../../actors/decider.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { UserList } from '../follows/queries.ts';
+import type { UserList } from '../relationships/user-lists.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import type { PageArguments } from '../../../gateway/connections.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
-import { findActiveOrSuspended } from './suspended.ts';
+import { findActiveOrSuspended } from '../relationships/suspended.ts';
 import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { ofRelation } from '../follows/resolvers.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
 import { userConnection } from '../../identity/accounts/users-resolvers.ts';
-import { termOf } from '../filters/ends.ts';
+import { termOf } from '../relationships/mute-duration.ts';
 import { findMuteEnds } from './queries.ts';
 
 interface BlockInput {

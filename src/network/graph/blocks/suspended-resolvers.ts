@@ -6,8 +6,8 @@ import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import type { Relation } from '../../model/viewer-state.ts';
 import { checkStorable } from '../../model/storable.ts';
-import { findSuspended, findSuspendedByHandle, listSuspended } from './suspended.ts';
-import type { SuspendedAccount, SuspendedRelation } from './suspended.ts';
+import { findSuspended, findSuspendedByHandle, listSuspended } from '../relationships/suspended.ts';
+import type { SuspendedAccount, SuspendedRelation } from '../relationships/suspended.ts';
 
 interface ListArguments extends AtLeast {
   readonly among: SuspendedRelation;

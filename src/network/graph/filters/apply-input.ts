@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import type { GatewayServices } from '../../../gateway/context.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Random } from '../../../platform/random.ts';
-import { numberOfHex } from '../../../api/mastodon/ids.ts';
+import { numberOfHex } from '../../model/numeric-ids.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { userError } from '../../model/user-errors.ts';
 import type { UserError } from '../../model/user-errors.ts';

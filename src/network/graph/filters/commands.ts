@@ -3,8 +3,8 @@ import { accept, parsed, reject, storableText } from '../../../actors/decider.ts
 import type { Changes, CommandEntry } from '../../../actors/decider.ts';
 import { limits } from '../../../config/limits.ts';
 import { patternOf } from './patterns.ts';
-import { parseTimed } from './term.ts';
-import type { Timed } from './term.ts';
+import { parseTimed } from '../relationships/mute-term.ts';
+import type { Timed } from '../relationships/mute-term.ts';
 
 interface MutedWordsState {
   /** When each ends, by `keyOf`. */

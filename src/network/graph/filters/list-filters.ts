@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { numberOfText } from '../../../api/mastodon/ids.ts';
+import { numberOfText } from '../../model/numeric-ids.ts';
 import { filterContexts } from './filter.ts';
 import type { Filter } from './filter.ts';
 import type { CreateFilter } from './filter-commands.ts';

@@ -8,10 +8,10 @@ import type { FilterInput } from './apply-input.ts';
 import type { Filter, FilterAction, FilterContext } from './filter.ts';
 import { listFilters } from './list-filters.ts';
 import type { ListedFilter } from './list-filters.ts';
-import { createFilter, deleteFilter, updateFilter } from './manage.ts';
-import { matchingFilters, matchingRules } from './matches.ts';
-import { changeMutedWord } from './mute-word.ts';
-import type { WordInput } from './mute-word.ts';
+import { createFilter, deleteFilter, updateFilter } from './service/manage.ts';
+import { matchingFilters, matchingRules } from './service/matches.ts';
+import { changeMutedWord } from './service/muted-words.ts';
+import type { WordInput } from './service/muted-words.ts';
 import { findRules } from './queries.ts';
 import { effectiveMutedWords } from './rules.ts';
 

@@ -10,7 +10,7 @@ import type { Context } from '../../model/context.ts';
 import { ofRelation } from '../follows/resolvers.ts';
 import { payloadOf, refused } from '../../model/payloads.ts';
 import type { UserRow } from '../../model/user-row.ts';
-import { findActiveOrSuspended } from '../blocks/suspended.ts';
+import { findActiveOrSuspended } from '../relationships/suspended.ts';
 
 interface Input {
   readonly commandId?: string | null;

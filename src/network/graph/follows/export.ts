@@ -1,7 +1,7 @@
 import { linesOf } from '../../model/export/batches.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { pagesOf } from '../../model/export/pages.ts';
-import { addressLine, peopleIn, personLink } from '../export-people.ts';
+import { addressLine, peopleIn, personLink } from '../relationships/export-people.ts';
 
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   const { t, user } = source;

@@ -10,7 +10,7 @@ import { sendCommand, viewerOf } from '../../../gateway/context.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
 import { userConnection } from '../../identity/accounts/users-resolvers.ts';
 import type { Relation } from '../../model/viewer-state.ts';
-import { findActiveOrSuspended } from '../blocks/suspended.ts';
+import { findActiveOrSuspended } from '../relationships/suspended.ts';
 
 interface FollowInput {
   readonly handle: string;

@@ -1,7 +1,7 @@
 import { userIdOf } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { UserId } from '../../../events/ids.ts';
-import type { UserList } from '../../graph/follows/queries.ts';
+import type { UserList } from '../../graph/relationships/user-lists.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import { Edge, connectionOf, pageRange } from '../../../gateway/connections.ts';
 import type { CursorKind, PageArguments } from '../../../gateway/connections.ts';

@@ -1,4 +1,4 @@
-import { findRelations } from '../../graph/follows/queries.ts';
+import { findRelations } from '../../graph/relationships/queries.ts';
 import { html } from '../../../platform/html.ts';
 import { linkedText } from '../../model/linked-text.ts';
 import { activityStreams } from '../../model/export/activity-streams.ts';

@@ -1,6 +1,6 @@
 import { type Handle, userIdOf } from '../../../events/ids.ts';
 import { isInactive } from '../../../network/visibility/accounts-sql.ts';
-import type { Timed } from '../../../network/graph/filters/term.ts';
+import type { Timed } from '../../../network/graph/relationships/mute-term.ts';
 import { live } from '../../../network/model/live-schema.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { ImportContext } from '../context.ts';

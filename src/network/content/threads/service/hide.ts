@@ -2,7 +2,7 @@ import { limits } from '../../../../config/limits.ts';
 import { comparePositions } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
 import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
-import { findActiveOrSuspended } from '../../../graph/blocks/suspended.ts';
+import { findActiveOrSuspended } from '../../../graph/relationships/suspended.ts';
 import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';
 import { waitForAtLeast } from '../../../model/read-your-writes.ts';

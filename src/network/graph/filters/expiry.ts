@@ -1,30 +1,15 @@
 import type { Command } from '../../../actors/decider.ts';
-import type { Clock } from '../../../platform/clock.ts';
 import type { UserId } from '../../../events/ids.ts';
 import type { ClusterView, GatewayServices } from '../../../gateway/context.ts';
-import { badUserInput } from '../../../gateway/errors.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { isUpgrading } from './during-upgrade.ts';
 import { conversionOf, listFilters } from './list-filters.ts';
-import type { Timed } from './term.ts';
+import { secondsMin } from '../relationships/mute-duration.ts';
 
-// A mute for a time ends by an event, as if its owner had ended it. So no list and no push looks at a clock, and a replay gives the same rows.
-// Every gateway sees to that. The owner's actor records the first who comes, and nothing for a mute that was renewed meanwhile.
-
-const secondsMin = 60;
-const secondsMax = 366 * 86_400;
 const firstLookMs = 5_000;
 const pauseMs = 1_000;
-
-/** What a command says of the `seconds` of an input. @throws BAD_USER_INPUT */
-export function termOf(seconds: number | null | undefined, clock: Clock): Timed {
-  if (seconds === null || seconds === undefined) return {};
-  if (seconds < secondsMin || seconds > secondsMax)
-    throw badUserInput(`"seconds" is ${secondsMin} to ${secondsMax}, a year. Leave it out to mute for good.`);
-  return { term: { seconds, until: Math.round(clock.now()) + seconds * 1_000 } };
-}
 
 type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'> & { readonly cluster: Pick<ClusterView, 'nodes'> };
 

@@ -1,11 +1,11 @@
-import type { RecordedCommit } from '../../../events/event-log.ts';
-import type { DomainEvent } from '../../../events/event-types.ts';
-import type { LogId, UserId } from '../../../events/ids.ts';
-import { placeText } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
-import { limits } from '../../../config/limits.ts';
-import type { CaughtUp } from '../../../projections/runner/caught-up.ts';
-import type { ReadModel } from '../../../network/read-model.ts';
+import type { RecordedCommit } from '../../../../events/event-log.ts';
+import type { DomainEvent } from '../../../../events/event-types.ts';
+import type { LogId, UserId } from '../../../../events/ids.ts';
+import { placeText } from '../../../../events/position.ts';
+import type { Position } from '../../../../events/position.ts';
+import { limits } from '../../../../config/limits.ts';
+import type { CaughtUp } from '../../../../projections/runner/caught-up.ts';
+import type { ReadModel } from '../../../read-model.ts';
 
 export interface AppPushPorts {
   readonly readModel: ReadModel;

@@ -2,13 +2,13 @@ import type { Context } from '../../../network/model/context.ts';
 import { subscribe } from '../../../network/feeds/web-push/resolvers.ts';
 import { deleteSubscription, saveSealedToken } from '../../../network/feeds/web-push/tables.ts';
 import type { AppAlerts, Subscription } from '../../../network/feeds/web-push/tables.ts';
-import { typeOfKind } from '../entities/notification-types.ts';
+import { typeOfKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { bearerOf } from '../transport/bearer.ts';
 import type { Params } from '../transport/params.ts';
 import { found, invalid } from '../transport/refusal.ts';
-import { sealAccessToken } from './access-token.ts';
+import { sealAccessToken } from '../../../network/feeds/web-push/apps/access-token.ts';
 
 type OfApp = Subscription & { readonly app: AppAlerts };
 

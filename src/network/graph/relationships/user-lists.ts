@@ -8,10 +8,7 @@ import { isInactive, isBlocked } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow } from '../../model/user-row.ts';
 import type { UserColumns, UserRow } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
-import { hasRequested } from '../follow-requests/queries.ts';
-import { sharedStatement } from '../../model/shared-statement.ts';
 import type { Position } from '../../../events/position.ts';
-import type { Relation } from '../../model/viewer-state.ts';
 
 /** Lists of users that a user or a post has. */
 export type UserList = 'followers' | 'following' | 'requests' | 'likedBy' | 'repostedBy' | 'blocked' | 'muted';
@@ -72,22 +69,3 @@ export function readUserLists(
 ): Promise<Page<RelatedUserRow>[]> {
   return readPages(session, logId, lists[list], relatedRows, range, owners, [viewer]);
 }
-
-/** How `viewer` stands to each of `others`, in their order. */
-export function findRelations(session: Session, viewer: UserId | null, others: readonly UserId[]): Promise<Relation[]> {
-  return readRelations(session, { viewer, others });
-}
-
-const readRelations = sharedStatement<Relation, 'others'>(
-  'relations',
-  ['others'],
-  `select
-    exists (select from ${live}.follows where follower = asked.viewer and followee = other.id) as follows,
-    exists (select from ${live}.follows where follower = other.id and followee = asked.viewer) as "followedBy",
-    exists (select from ${live}.blocks where blocker = asked.viewer and blocked = other.id) as blocks,
-    exists (select from ${live}.blocks where blocker = other.id and blocked = asked.viewer) as "blockedBy",
-    exists (select from ${live}.mutes where muter = asked.viewer and muted = other.id) as mutes,
-    ${hasRequested('asked.viewer', 'other.id')} as requested, ${hasRequested('other.id', 'asked.viewer')} as "requestedBy",
-    exists (select from ${live}.locks where user_id = other.id and ended is null) as locked
-  from unnest(asked.others::uuid[]) with ordinality as other (id, number) order by other.number`,
-);

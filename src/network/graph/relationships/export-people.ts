@@ -1,9 +1,9 @@
-import { html } from '../../platform/html.ts';
-import type { Content } from '../../platform/html.ts';
-import { batchesOf } from '../model/export/batches.ts';
-import type { ExportSource } from '../model/export/exporter.ts';
-import { live } from '../model/live-schema.ts';
-import { isInactive } from '../visibility/accounts-sql.ts';
+import { html } from '../../../platform/html.ts';
+import type { Content } from '../../../platform/html.ts';
+import { batchesOf } from '../../model/export/batches.ts';
+import type { ExportSource } from '../../model/export/exporter.ts';
+import { live } from '../../model/live-schema.ts';
+import { isInactive } from '../../visibility/accounts-sql.ts';
 
 export interface Person {
   readonly handle: string;

@@ -1,14 +1,14 @@
-import type { UserId } from '../../../events/ids.ts';
-import { numberOf } from '../../../events/position.ts';
-import type { Position } from '../../../events/position.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
-import type { Translate } from '../../../i18n/catalogue.ts';
-import { findMessage } from '../../../network/messaging/direct-messages/queries/messages.ts';
-import { pushOfMessage } from '../../../network/messaging/direct-messages/push.ts';
-import type { ReadModel } from '../../../network/read-model.ts';
-import { bodyOf, fitted } from '../../../network/feeds/web-push/message.ts';
-import type { AppAlerts, Subscription } from '../../../network/feeds/web-push/tables.ts';
-import { typeOfKind } from '../entities/notification-types.ts';
+import type { UserId } from '../../../../events/ids.ts';
+import { numberOf } from '../../../../events/position.ts';
+import type { Position } from '../../../../events/position.ts';
+import type { Session } from '../../../../projections/postgres/database.ts';
+import type { Translate } from '../../../../i18n/catalogue.ts';
+import { findMessage } from '../../../messaging/direct-messages/queries/messages.ts';
+import { pushOfMessage } from '../../../messaging/direct-messages/push.ts';
+import type { ReadModel } from '../../../read-model.ts';
+import { bodyOf, fitted } from '../message.ts';
+import type { AppAlerts, Subscription } from '../tables.ts';
+import { typeOfKind } from './notification-types.ts';
 
 interface Ports {
   readonly readModel: ReadModel;

@@ -1,18 +1,18 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Command } from '../../../actors/decider.ts';
-import { sendCommand, viewerOf } from '../../../gateway/context.ts';
-import { waitForLogTail, waitForPosition } from '../../model/read-your-writes.ts';
-import type { Context } from '../../model/context.ts';
-import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
-import { applyInput, hashOfInput, newId } from './apply-input.ts';
-import type { FilterInput } from './apply-input.ts';
-import { deleteUnconverted, fitsWordGroup, isUpgrading, saveAsWordGroup } from './during-upgrade.ts';
-import { filterContexts, isFilterId } from './filter.ts';
-import type { Filter } from './filter.ts';
-import { conversionOf, listFilters, plainFilter } from './list-filters.ts';
-import type { ListedFilter } from './list-filters.ts';
-import { deleteWordGroup } from './word-groups.ts';
+import type { Command } from '../../../../actors/decider.ts';
+import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { waitForLogTail, waitForPosition } from '../../../model/read-your-writes.ts';
+import type { Context } from '../../../model/context.ts';
+import { payloadOf, refused } from '../../../model/payloads.ts';
+import type { Payload } from '../../../model/graphql/payload.ts';
+import { applyInput, hashOfInput, newId } from '../apply-input.ts';
+import type { FilterInput } from '../apply-input.ts';
+import { deleteUnconverted, fitsWordGroup, isUpgrading, saveAsWordGroup } from '../during-upgrade.ts';
+import { filterContexts, isFilterId } from '../filter.ts';
+import type { Filter } from '../filter.ts';
+import { conversionOf, listFilters, plainFilter } from '../list-filters.ts';
+import type { ListedFilter } from '../list-filters.ts';
+import { deleteWordGroup } from '../word-groups.ts';
 
 interface FilterPayload extends Payload {
   readonly filter?: Filter | undefined;

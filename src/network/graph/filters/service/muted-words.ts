@@ -1,14 +1,14 @@
-import { sendCommand, viewerOf } from '../../../gateway/context.ts';
-import type { CommandResult } from '../../../gateway/context.ts';
-import type { Context } from '../../model/context.ts';
-import { checkStorable } from '../../model/storable.ts';
-import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
-import { termOf } from './ends.ts';
-import { actsAsMutedWord, isActive } from './filter.ts';
-import { parseMutedWord } from './parse-word.ts';
-import { patternOf } from './patterns.ts';
-import { findRules } from './queries.ts';
+import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import type { CommandResult } from '../../../../gateway/context.ts';
+import type { Context } from '../../../model/context.ts';
+import { checkStorable } from '../../../model/storable.ts';
+import { payloadOf, refused } from '../../../model/payloads.ts';
+import type { Payload } from '../../../model/graphql/payload.ts';
+import { termOf } from '../../relationships/mute-duration.ts';
+import { actsAsMutedWord, isActive } from '../filter.ts';
+import { parseMutedWord } from '../parse-word.ts';
+import { patternOf } from '../patterns.ts';
+import { findRules } from '../queries.ts';
 
 export interface WordInput {
   readonly word: string;

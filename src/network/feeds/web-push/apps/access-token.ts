@@ -1,5 +1,5 @@
-import type { SignedIn } from '../../../gateway/sessions/sessions.ts';
-import type { SiteKey } from '../../../platform/site-key.ts';
+import type { SignedIn } from '../../../../gateway/sessions/sessions.ts';
+import type { SiteKey } from '../../../../platform/site-key.ts';
 
 // Apps find the account of a notification by the access token in its payload. Sessions store only a hash, so the subscription keeps the token,
 // encrypted with the site key, and the token is deleted with it.

@@ -1,0 +1,35 @@
+import { readModelTable } from '../../model/table.ts';
+import { rowsIfPostHas } from '../../content/posts/parts.ts';
+import type { PostContent } from '../../content/posts/events.ts';
+import { patternOfPost } from '../../graph/filters/patterns.ts';
+
+/** Of posts that tell somebody, so that SQL leaves muted ones out of notifications and their count. A plain post has no row. */
+export const postPatterns = readModelTable({
+  name: 'post_patterns',
+  columns: { post_id: 'uuid not null', place: 'bigint not null', pattern: 'text collate "C" not null' },
+  key: ['post_id'],
+  addedBy: {
+    PostCreated: rowsIfPostHas(['parent', 'talk', 'quote', 'mention', 'poll'], ({ postId, text, details }) => ({
+      post_id: postId,
+      pattern: patternOfPost({ ...details, text, poll: undefined }),
+    })),
+    PostEdited: ({ postId, text, details }) => ({ post_id: postId, pattern: patternOfPost({ ...details, text, poll: undefined }) }),
+  },
+  removedBy: { PostEdited: ({ postId }) => ({ post_id: postId }), PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  appendedByReplay: true,
+  onAccountDeletion: 'in-batches',
+});
+
+const pollPatternOf = ({ postId, details }: PostContent) =>
+  details?.poll ? { post_id: postId, pattern: patternOfPost({ text: '', poll: details.poll }) } : [];
+
+/** Poll options have their own row, because an edit repeats them only if it changes them. */
+export const pollPatterns = readModelTable({
+  name: 'poll_patterns',
+  columns: { post_id: 'uuid not null', place: 'bigint not null', pattern: 'text collate "C" not null' },
+  key: ['post_id'],
+  addedBy: { PostCreated: pollPatternOf },
+  changedBy: { PostEdited: pollPatternOf },
+  removedBy: { PostDeleted: ({ postId }) => ({ post_id: postId }) },
+  onAccountDeletion: 'in-batches',
+});
