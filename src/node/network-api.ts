@@ -76,7 +76,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   const mail = startMail({ ...ports, about, health }, config);
   stack.push('mail', () => mail.close());
   const readMarks = createReadMarks(database);
-  const webPush = startWebPush({ ...ports, about, health, siteKey, readModel, readMarks }, config.pushServices);
+  const webPush = startWebPush({ ...ports, about, health, siteKey, readMarks }, config.pushServices);
   stack.push('Web Push', () => webPush.close());
   const pictures = await startPictures({ ...ports, health }, config);
   stack.push('pictures', () => pictures.close());

@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
-import type { PushMessage } from '../../src/network/model/push.ts';
+import type { PushMessage } from '../../src/network/model/push-notifier.ts';
 
 export interface Device {
   readonly subscription: { readonly endpoint: string; readonly p256dh: string; readonly auth: string };

@@ -6,30 +6,29 @@ import { waysIn } from '../../network/identity/accounts/ways-in-resolvers.ts';
 import { passkeys } from '../../network/identity/passkeys/resolvers.ts';
 import { oauth } from '../../network/identity/oauth/resolvers.ts';
 import { identities } from '../../network/identity/oidc/resolvers.ts';
-import { blocks } from '../../network/graph/blocks/resolvers.ts';
-import { filters } from '../../network/graph/filters/resolvers.ts';
-import { followedTags } from '../../network/graph/followed-tags/resolvers.ts';
-import { lists } from '../../network/feeds/lists/resolvers.ts';
+import { resolvers as blocks } from '../../network/graph/blocks/resolvers.ts';
+import { resolvers as filters } from '../../network/graph/filters/resolvers.ts';
+import { resolvers as followedTags } from '../../network/graph/followed-tags/resolvers.ts';
+import { resolvers as lists } from '../../network/feeds/lists/resolvers.ts';
 import { privacy } from '../../network/identity/privacy/resolvers.ts';
-import { suggestions } from '../../network/feeds/suggestions/resolvers.ts';
-import { follows } from '../../network/graph/follows/resolvers.ts';
-import { locks } from '../../network/graph/follow-requests/resolvers.ts';
+import { resolvers as suggestions } from '../../network/feeds/suggestions/resolvers.ts';
+import { resolvers as follows } from '../../network/graph/follows/resolvers.ts';
+import { resolvers as locks } from '../../network/graph/follow-requests/resolvers.ts';
 import { node, typeOfNode } from './node.ts';
 import { resolvers as edits } from '../../network/content/edits/resolvers.ts';
 import { resolvers as polls } from '../../network/content/polls/resolvers.ts';
 import { resolvers as quotes } from '../../network/content/quotes/resolvers.ts';
 import { resolvers as posts } from '../../network/content/posts/resolvers.ts';
-import { notifications } from '../../network/feeds/notifications/resolvers.ts';
+import { resolvers as notifications } from '../../network/feeds/notifications/resolvers.ts';
 import { resolvers as reactions } from '../../network/content/reactions/resolvers.ts';
-import { suspendedAccounts } from '../../network/graph/blocks/suspended-resolvers.ts';
 import { resolvers as reports } from '../../network/moderation/reports/resolvers.ts';
-import { search, typeOfFound } from '../../network/feeds/search/resolvers.ts';
+import { resolvers as search, typeResolvers } from '../../network/feeds/search/resolvers.ts';
 import { sessions } from '../../network/identity/accounts/sessions-resolvers.ts';
 import { resolvers as statistics } from '../../network/reporting/statistics/resolvers.ts';
 import { resolvers as threads } from '../../network/content/threads/resolvers.ts';
 import { resolvers as timelines } from '../../network/feeds/timelines/resolvers.ts';
 import type { Api, Resolvers } from '../../gateway/graphql/schema.ts';
-import { webPush } from '../../network/feeds/web-push/resolvers.ts';
+import { resolvers as webPush } from '../../network/feeds/web-push/resolvers.ts';
 import { resolvers as trackers } from '../../network/reporting/trackers/resolvers.ts';
 import { users } from '../../network/identity/accounts/users-resolvers.ts';
 import { messageOf } from '../../network/errors.ts';
@@ -54,7 +53,6 @@ const resolvers: readonly Resolvers[] = [
   accounts,
   addresses,
   blocks,
-  suspendedAccounts,
   filters,
   followedTags,
   lists,
@@ -100,5 +98,5 @@ const resolvers: readonly Resolvers[] = [
 export const networkApi: Api = {
   typeDefs: readExecutableSchemaText(),
   resolvers,
-  typeResolvers: { Node: typeOfNode, SearchResult: typeOfFound },
+  typeResolvers: { Node: typeOfNode, ...typeResolvers },
 };

@@ -1,18 +1,18 @@
 import { Kind } from 'graphql';
 import type { FragmentDefinitionNode, GraphQLResolveInfo, SelectionNode } from 'graphql';
-import { parsePostId } from '../../network/model/post-id.ts';
 import { parseRunId, parseUserId } from '../../events/ids.ts';
 import type { NotificationRow } from '../../network/feeds/notifications/queries.ts';
-import type { PostRow } from '../../network/model/post-row.ts';
-import type { UserRow } from '../../network/model/user-row.ts';
-import type { ProjectionName } from '../../projections/projection.ts';
-import type { RunRow } from '../../projections/statistics/queries.ts';
-import type { TrackedMessage, TrackerRow } from '../../network/reporting/trackers/store.ts';
+import { getNotification } from '../../network/feeds/notifications/service.ts';
 import type { Resolvers } from '../../network/model/graphql/resolvers.ts';
+import { parsePostId } from '../../network/model/post-id.ts';
+import type { PostRow } from '../../network/model/post-row.ts';
+import { waitForAtLeast } from '../../network/model/read-your-writes.ts';
+import type { UserRow } from '../../network/model/user-row.ts';
 import { getRun } from '../../network/reporting/statistics/service.ts';
 import { findTracked } from '../../network/reporting/trackers/service.ts';
-import { findNotification } from '../../network/feeds/notifications/resolvers.ts';
-import { waitForAtLeast } from '../../network/model/read-your-writes.ts';
+import type { TrackedMessage, TrackerRow } from '../../network/reporting/trackers/store.ts';
+import type { ProjectionName } from '../../projections/projection.ts';
+import type { RunRow } from '../../projections/statistics/queries.ts';
 
 type Node = UserRow | PostRow | RunRow | NotificationRow | TrackerRow | TrackedMessage;
 type Fragments = Readonly<Record<string, FragmentDefinitionNode>>;
@@ -25,7 +25,7 @@ export const node = {
       if (postId === undefined) {
         const userId = parseUserId(id);
         await waitForAtLeast(context, ['network'], atLeast);
-        if (userId === undefined) return (await findNotification(id, context)) ?? findTracked(context, id);
+        if (userId === undefined) return (await getNotification(context, id)) ?? findTracked(context, id);
         return (await context.loaders.users.load(userId)) ?? findTracked(context, id);
       }
       const read = projectionsRead(info);

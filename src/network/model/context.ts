@@ -1,10 +1,11 @@
 import type { EventLog } from '../../events/event-log.ts';
-import type { ReadModel } from '../read-model.ts';
-import type { SiteKey } from '../../platform/site-key.ts';
 import type { GatewayContext, GatewayServices } from '../../gateway/context.ts';
-import type { Loaders } from './loaders.ts';
+import type { SiteKey } from '../../platform/site-key.ts';
+import type { ReadModel } from '../read-model.ts';
 import type { Hydration } from './hydration.ts';
 import type { LiveUpdates } from './live/watchers.ts';
+import type { Loaders } from './loaders.ts';
+import type { PushNotifier } from './push-notifier.ts';
 
 /** What use cases share for as long as the gateway runs. Features add their own services with `declare module`. */
 export interface NetworkServices extends GatewayServices {
@@ -15,6 +16,7 @@ export interface NetworkServices extends GatewayServices {
   readonly siteKey?: SiteKey | undefined;
   readonly hydration: Hydration;
   readonly liveUpdates: LiveUpdates;
+  readonly pushNotifier: PushNotifier;
   readonly Loaders: typeof Loaders;
 }
 

@@ -8,13 +8,9 @@ import type { Marks, Relation } from './viewer-state.ts';
 import type { PostRow } from './post-row.ts';
 import type { UserRow } from './user-row.ts';
 import type { ReadModel } from '../read-model.ts';
-import type { RelatedUserRow, UserList } from '../graph/relationships/user-lists.ts';
-import type { Page } from '../../projections/pages.ts';
 import { when } from '../../platform/maybe-promise.ts';
 import type { HydrationCache } from './hydration.ts';
 import type { MaybePromise } from '../../platform/maybe-promise.ts';
-import { createPageLoader } from './page-loader.ts';
-import type { PageLoader } from './page-loader.ts';
 import { known } from './graphql/asks-for-counts.ts';
 
 interface Reads {
@@ -80,10 +76,6 @@ export class Loaders {
   /** What the viewer did with a post. Only with a session. */
   get marks(): FlagLoader<PostId, Marks> {
     return this.once('marks', () => new FlagLoader((posts) => this.#readModel.marks(this.#viewer(), posts)));
-  }
-
-  userLists(list: UserList): PageLoader<UserId | PostId, Page<RelatedUserRow>> {
-    return this.once(list, () => createPageLoader((owners, range) => this.#readModel.userLists(this.#viewerId, list, owners, range)));
   }
 
   /** The read model has reached a position that a field needs. Forgets what other fields have read: it may be older. */

@@ -12,14 +12,8 @@ export interface PushMessage {
   readonly unread?: number;
 }
 
-/** Lets any feature send Web Push notifications. */
+/** Lets any feature send a Web Push notification. */
 export interface PushNotifier {
   /** Queues a message for each device on which these users have turned push on, in its language. */
   push(users: readonly UserId[], messageOf: (t: Translate) => PushMessage): Promise<void>;
-}
-
-declare module './context.ts' {
-  interface NetworkServices {
-    readonly pushNotifier: PushNotifier;
-  }
 }

@@ -1,9 +1,11 @@
 import DataLoader from 'dataloader';
-import type { Position } from '../../events/position.ts';
 import { limits } from '../../config/limits.ts';
-import type { ProjectionName } from '../../projections/projection.ts';
+import type { UserId } from '../../events/ids.ts';
+import type { Position } from '../../events/position.ts';
 import { apiError } from '../../gateway/errors.ts';
+import type { ProjectionName } from '../../projections/projection.ts';
 import type { NetworkServices, Context } from './context.ts';
+import type { UserRow } from './user-row.ts';
 
 // A read model follows the log, some milliseconds behind. A user must find what was written a moment ago:
 //
@@ -54,4 +56,10 @@ export async function loadOrWait<Id, Row>(context: Context, loader: DataLoader<I
   if (row !== null) return row;
   await waitForLogTail(context.services);
   return loader.clear(id).load(id);
+}
+
+/** Loads a user as of a change that was just made. */
+export async function loadUserAt(context: Context, id: UserId, position: Position | undefined): Promise<UserRow | null> {
+  await waitForAtLeast(context, ['network'], position);
+  return context.loaders.users.load(id);
 }

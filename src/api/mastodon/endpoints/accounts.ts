@@ -1,12 +1,13 @@
 import type { UserId } from '../../../events/ids.ts';
 import { viewerOf } from '../../../gateway/context.ts';
-import { users } from '../../../network/identity/accounts/users-resolvers.ts';
-import { blocks } from '../../../network/graph/blocks/resolvers.ts';
-import type { Context } from '../../../network/model/context.ts';
+import { listSuggestions } from '../../../network/feeds/suggestions/service.ts';
+import { getMuteExpiry } from '../../../network/graph/blocks/service.ts';
+import { readUserList } from '../../../network/graph/relationships/service.ts';
 import type { UserList } from '../../../network/graph/relationships/user-lists.ts';
+import { users } from '../../../network/identity/accounts/users-resolvers.ts';
+import type { Context } from '../../../network/model/context.ts';
 import type { PostId } from '../../../network/model/post-id.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
-import { suggestions } from '../../../network/feeds/suggestions/resolvers.ts';
 import { accountOf } from '../entities/account.ts';
 import { relationshipOf } from '../entities/relationship.ts';
 import { timeOrNull } from '../entities/time.ts';
@@ -63,13 +64,13 @@ function several(max: number, show: Show) {
 function listed(list: UserList, ownerIn: (call: Call) => Promise<{ readonly id: UserId | PostId }>, show: Show = accountOf) {
   return async (call: Call) => {
     const { id } = await ownerIn(call);
-    const read = fromPages((range) => call.context.loaders.userLists(list).load(id, range));
+    const read = fromPages((range) => readUserList(call.context, list, id, range));
     return answerPage(call, { read, size: 40, show: ({ user }) => show(user, call.context) });
   };
 }
 
 async function mutedAccountOf(user: UserRow, context: Context) {
-  return { ...(await accountOf(user, context)), mute_expires_at: timeOrNull(await blocks.User.viewerMutesUntil(user, null, context)) };
+  return { ...(await accountOf(user, context)), mute_expires_at: timeOrNull(await getMuteExpiry(context, user.id)) };
 }
 
 const sources = {
@@ -81,6 +82,6 @@ const sources = {
 async function suggested(call: Call) {
   const { context, params } = call;
   const offset = params.count('offset') ?? 0;
-  const all = await suggestions.Query.suggestions(null, { first: Math.min(offset + limitOf(call, 40), 80) }, context);
+  const all = await listSuggestions(context, { first: Math.min(offset + limitOf(call, 40), 80) });
   return Promise.all(all.slice(offset).map(async ({ user, reason }) => ({ ...sources[reason], account: await accountOf(user, context) })));
 }

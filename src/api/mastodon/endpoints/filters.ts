@@ -1,18 +1,16 @@
 import { isDeepStrictEqual } from 'node:util';
-import { viewerOf } from '../../../gateway/context.ts';
 import type { FilterInput, KeywordInput } from '../../../network/graph/filters/apply-input.ts';
 import { isUpgrading } from '../../../network/graph/filters/during-upgrade.ts';
 import { areFilterContexts, filterContexts, isFilterAction } from '../../../network/graph/filters/filter.ts';
 import type { Filter, FilterContext, Keyword } from '../../../network/graph/filters/filter.ts';
-import { listFilters } from '../../../network/graph/filters/list-filters.ts';
-import { createFilter, deleteFilter, updateFilter } from '../../../network/graph/filters/service/manage.ts';
 import { patternOf } from '../../../network/graph/filters/patterns.ts';
+import { createFilter, deleteFilter, updateFilter, getFilters } from '../../../network/graph/filters/service/manage.ts';
 import { filterOf, keywordOf, v1FilterOf } from '../entities/filter.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { found, invalid } from '../transport/refusal.ts';
-import { write } from '../write.ts';
+import { commit } from '../write.ts';
 
 type KeywordOfFilter = readonly [Filter, Keyword];
 
@@ -43,7 +41,7 @@ export const filterRoutes = [
   }),
 ];
 
-const filtersOf = ({ context }: Call): Promise<Filter[]> => listFilters(context.services.database, viewerOf(context));
+const filtersOf = ({ context }: Call): Promise<Filter[]> => getFilters(context);
 const filterIn = async (call: Call): Promise<Filter> => found((await filtersOf(call)).find(({ id }) => id === call.params.text('id')));
 
 const keywordsOf = async (call: Call): Promise<KeywordOfFilter[]> =>
@@ -54,15 +52,15 @@ const keywordIn = async (call: Call): Promise<KeywordOfFilter> =>
 async function create({ context }: Call, input: FilterInput): Promise<Filter> {
   // Mastodon's default is to warn, and it requires contexts. A client that names neither was written for the Starling in which all filters hid posts.
   const action = input.action ?? (input.contexts && !isUpgrading(context.services) ? 'warn' : 'hide');
-  return found((await write(context, () => createFilter(context, { ...input, action }), null)).filter);
+  return found((await commit(context, createFilter(context, { ...input, action }))).filter);
 }
 
 async function update({ context }: Call, id: string, input: FilterInput): Promise<Filter> {
-  return found((await write(context, () => updateFilter(context, id, input), null)).filter);
+  return found((await commit(context, updateFilter(context, id, input))).filter);
 }
 
 async function remove({ context }: Call, id: string): Promise<object> {
-  await write(context, () => deleteFilter(context, id), null);
+  await commit(context, deleteFilter(context, id));
   return {};
 }
 

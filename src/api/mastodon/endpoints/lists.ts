@@ -1,59 +1,63 @@
-import { viewerOf } from '../../../gateway/context.ts';
 import { limits } from '../../../config/limits.ts';
-import type { Context } from '../../../network/model/context.ts';
-import { lists, nameOfReplyPolicy } from '../../../network/feeds/lists/resolvers.ts';
 import { defaultReplyPolicy, parseReplyPolicy, replyPolicies } from '../../../network/feeds/lists/events.ts';
 import type { ReplyPolicy } from '../../../network/feeds/lists/events.ts';
-import { readMembers } from '../../../network/feeds/lists/queries.ts';
 import type { ListRow } from '../../../network/feeds/lists/queries.ts';
-import { accountOf } from '../entities/account.ts';
+import {
+  addToList,
+  createList,
+  deleteList,
+  removeFromList,
+  renameList,
+  setListReplyPolicy,
+} from '../../../network/feeds/lists/service/manage.ts';
+import { getListTimeline, getLists, listMembers } from '../../../network/feeds/lists/service/read.ts';
+import type { Context } from '../../../network/model/context.ts';
 import { numberOfHex } from '../../../network/model/numeric-ids.ts';
+import { accountOf } from '../entities/account.ts';
 import { userAt, userIn } from '../ids.ts';
 import { answerPage, fromConnection, fromPages } from '../paging.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { found, invalid, lacking } from '../transport/refusal.ts';
-import { write } from '../write.ts';
-import type { Mutation } from '../write.ts';
+import { commit } from '../write.ts';
 import { idsIn } from './accounts.ts';
 import { answerStatuses } from './timelines.ts';
 
 export const listRoutes = [
-  route('GET lists', 'read:lists', async ({ context }) => (await lists.Query.lists(null, {}, context)).map(listOf)),
+  route('GET lists', 'read:lists', async ({ context }) => (await getLists(context)).map(listOf)),
   route('GET accounts/:id/lists', 'read:lists', async (call) =>
-    (await lists.Query.lists(null, { with: (await userIn(call)).handle }, call.context)).map(listOf),
+    (await getLists(call.context, { with: (await userIn(call)).handle })).map(listOf),
   ),
   route('GET lists/:id', 'read:lists', async (call) => listOf(await listIn(call))),
   route('POST lists', 'write:lists', async (call) => {
     const { title = '', replyPolicy = defaultReplyPolicy } = settingsIn(call);
-    const made = await write(call.context, lists.Mutation.createList, { title, replyPolicy: nameOfReplyPolicy(replyPolicy) });
-    return listOf({ id: (made as { listId?: ListRow['id'] }).listId!, title, replyPolicy });
+    const { listId } = await commit(call.context, createList(call.context, { title, replyPolicy }));
+    return listOf({ id: listId, title, replyPolicy });
   }),
   route('PUT lists/:id', 'write:lists', async (call) => {
     const { id, ...before } = await listIn(call);
     const { title = before.title, replyPolicy = before.replyPolicy } = settingsIn(call);
-    await write(call.context, lists.Mutation.renameList, { id, title });
+    await commit(call.context, renameList(call.context, { id, title }));
     // Apps send the unchanged policy with every rename, which must also work beside nodes that do not know this command.
-    if (replyPolicy !== before.replyPolicy)
-      await write(call.context, lists.Mutation.setListReplyPolicy, { id, replyPolicy: nameOfReplyPolicy(replyPolicy) });
+    if (replyPolicy !== before.replyPolicy) await commit(call.context, setListReplyPolicy(call.context, { id, replyPolicy }));
     return listOf({ id, title, replyPolicy });
   }),
   route('DELETE lists/:id', 'write:lists', async (call) => {
-    await write(call.context, lists.Mutation.deleteList, await listIn(call));
+    await commit(call.context, deleteList(call.context, await listIn(call)));
     return {};
   }),
   route('GET lists/:id/accounts', 'read:lists', members),
-  route('POST lists/:id/accounts', 'write:lists', (call) => changeMembers(lists.Mutation.addToList, call)),
-  route('DELETE lists/:id/accounts', 'write:lists', (call) => changeMembers(lists.Mutation.removeFromList, call)),
+  route('POST lists/:id/accounts', 'write:lists', (call) => changeMembers(addToList, call)),
+  route('DELETE lists/:id/accounts', 'write:lists', (call) => changeMembers(removeFromList, call)),
   route('GET timelines/list/:id', 'read:lists', async (call) => {
     const { id } = await listIn(call);
-    const read = fromConnection('home', (args) => lists.Query.listTimeline(null, { ...args, id }, call.context));
+    const read = fromConnection('home', (args) => getListTimeline(call.context, { ...args, id }));
     return answerStatuses(call, read);
   }),
 ];
 
 export async function listAt(number: string, context: Context): Promise<ListRow | undefined> {
-  return (await lists.Query.lists(null, {}, context)).find((list) => listOf(list).id === number);
+  return (await getLists(context)).find((list) => listOf(list).id === number);
 }
 
 const listIn = async ({ params, context }: Call) => found(await listAt(params.required('id'), context));
@@ -74,16 +78,15 @@ function settingsIn({ params }: Call): { title: string | undefined; replyPolicy:
 /** `limit=0` asks for all. */
 async function members(call: Call) {
   const { context, params } = call;
-  const { id } = await listIn(call);
-  const { database, logId } = context.services;
+  const list = await listIn(call);
   const whole = params.count('limit') === 0 && { count: limits.listMembersMax };
-  const read = fromPages(async (range) => (await readMembers(database, logId, viewerOf(context), [id], { ...range, ...whole }))[0]!);
+  const read = fromPages((range) => listMembers(context, list, { ...range, ...whole }));
   return answerPage(call, { read, size: 40, show: ({ user }) => accountOf(user, context) });
 }
 
-async function changeMembers(mutation: Mutation<{ id: string; handle: string }>, call: Call) {
+async function changeMembers(useCase: typeof addToList, call: Call) {
   const { id } = await listIn(call);
   const users = await Promise.all(idsIn(call, limits.pageSizeMax, 'account_ids').map((number) => userAt(number, call.context)));
-  for (const { handle } of users.map(found)) await write(call.context, mutation, { id, handle });
+  for (const { handle } of users.map(found)) await commit(call.context, useCase(call.context, { id, handle }));
   return {};
 }

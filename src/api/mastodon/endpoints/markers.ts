@@ -1,9 +1,8 @@
-import { comparePositions, numberOf, placeText } from '../../../events/position.ts';
-import { viewerOf } from '../../../gateway/context.ts';
-import type { Context } from '../../../network/model/context.ts';
-import { notifications } from '../../../network/feeds/notifications/resolvers.ts';
-import { timeOf } from '../entities/time.ts';
+import { comparePositions, numberOf } from '../../../events/position.ts';
+import { getReadMarker, markNotificationsRead } from '../../../network/feeds/notifications/service.ts';
 import { notesOf } from '../../../network/identity/oauth/app-state.ts';
+import type { Context } from '../../../network/model/context.ts';
+import { timeOf } from '../entities/time.ts';
 import { markOf } from '../paging.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
@@ -20,7 +19,7 @@ export const markerRoutes = [
 
 /** That of notifications is the site's read mark. */
 async function markersOf(names: readonly string[], context: Context) {
-  const [kept, read] = await Promise.all([markers.read(context), notifications.Query.notificationsReadUpTo(null, null, context)]);
+  const [kept, read] = await Promise.all([markers.read(context), getReadMarker(context)]);
   const markerOf = (name: string) => ({
     ...(kept.get(name) ?? neverRead),
     ...(name === 'notifications' && read.commit > 0 && { last_read_id: numberOf(read) }),
@@ -37,7 +36,7 @@ async function move(call: Call) {
     const mark = markOf(`${name}[last_read_id]`, call)!;
     // A read mark never goes back, so one of the future would silence all that is to come.
     const position = tail && comparePositions(mark, tail) > 0 ? tail : mark;
-    if (name === 'notifications') await services.readMarks.set(viewerOf(context), placeText(position));
+    if (name === 'notifications') await markNotificationsRead(context, position);
     const version = (kept.get(name)?.version ?? 0) + 1;
     await markers.set(context, name, { last_read_id: numberOf(position), version, updated_at: timeOf(services.clock.now()) });
   }

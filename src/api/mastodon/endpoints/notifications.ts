@@ -1,17 +1,16 @@
-import { comparePositions, numberOf, placeText, positionOfNumber } from '../../../events/position.ts';
-import { viewerOf } from '../../../gateway/context.ts';
 import { limits } from '../../../config/limits.ts';
-import type { Context } from '../../../network/model/context.ts';
-import { findNotification, notifications } from '../../../network/feeds/notifications/resolvers.ts';
+import { comparePositions, numberOf, positionOfNumber } from '../../../events/position.ts';
 import type { NotificationRow } from '../../../network/feeds/notifications/queries.ts';
+import { getNotification, getReadMarker, listNotifications, markNotificationsRead } from '../../../network/feeds/notifications/service.ts';
+import { typeOfKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
+import { notesOf } from '../../../network/identity/oauth/app-state.ts';
 import { privacy } from '../../../network/identity/privacy/resolvers.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
+import type { Context } from '../../../network/model/context.ts';
 import { directNotificationOf } from '../entities/direct.ts';
-import { notifyingMessageAt, notifyingMessages } from '../messages.ts';
-import { typeOfKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import { notificationOf } from '../entities/notification.ts';
 import { userAt } from '../ids.ts';
-import { notesOf } from '../../../network/identity/oauth/app-state.ts';
+import { notifyingMessageAt, notifyingMessages } from '../messages.ts';
 import { answerPage, fromPages, limitOf, merged, sieved } from '../paging.ts';
 import type { Reader } from '../paging.ts';
 import { route } from '../route.ts';
@@ -51,14 +50,14 @@ export const notificationRoutes = [
 const show = (row: Told, context: Context) => ('sender' in row ? directNotificationOf(row, context) : notificationOf(row, context));
 
 async function readerOf({ params, context }: Call): Promise<Reader<Told>> {
-  const { readModel, logId } = context.services;
+  const { logId } = context.services;
   const [only, except, from] = [params.list('types'), params.list('exclude_types'), params.text('account_id')];
   const types = Object.values(typeOfKind).filter((type) => (only.length === 0 || only.includes(type)) && !except.includes(type));
   const [dismissed, actor] = await Promise.all([dismissals.read(context), from === undefined ? undefined : userAt(from, context)]);
   if (types.length === 0 || actor === null) return merged([]);
   const list = types.every((type) => type === 'mention') ? 'MENTIONS' : 'ALL';
   const lists = params.flag('include_filtered') ? ([list, 'STRANGERS'] as const) : ([list] as const);
-  const readers = lists.map((each) => fromPages((range) => readModel.notifications(viewerOf(context), range, each)));
+  const readers = lists.map((each) => fromPages((range) => listNotifications(context, range, { only: each })));
   const read = sieved(merged<Told>([...readers, ...(types.includes('mention') ? [notifyingMessages(context)] : [])]), (row) => {
     const [isAsked, by] = 'sender' in row ? [true, row.sender] : [types.includes(typeOfKind[row.kind]), row.actor];
     return isAsked && (!actor || actor.id === by.id) && !dismissed.has(numberOf(row.position));
@@ -71,12 +70,12 @@ async function notificationIn({ params, context }: Call) {
   const id = params.required('id');
   const dismissed = await dismissals.read(context);
   if (dismissed.has(id) || id <= (dismissed.get('all') ?? '')) throw notFound();
-  const row = (await findNotification(`${id}-${context.viewerId}`, context)) ?? (await notifyingMessageAt(id, context));
+  const row = (await getNotification(context, `${id}-${context.viewerId}`)) ?? (await notifyingMessageAt(id, context));
   return found(row && (await show(row, context)));
 }
 
 async function countUnread(call: Call) {
-  const [read, before] = await Promise.all([readerOf(call), notifications.Query.notificationsReadUpTo(null, null, call.context)]);
+  const [read, before] = await Promise.all([readerOf(call), getReadMarker(call.context)]);
   return { count: (await read({ take: 'first', count: limitOf(call, limits.pageSizeMax, limits.pageSizeMax), before })).rows.length };
 }
 
@@ -84,7 +83,7 @@ async function clear({ context }: Call) {
   const tail = found(await context.services.logTail());
   await dismissals.remove(context);
   await dismissals.set(context, 'all', numberOf(tail));
-  await context.services.readMarks.set(viewerOf(context), placeText(tail));
+  await markNotificationsRead(context, tail);
   return {};
 }
 

@@ -1,18 +1,19 @@
 import { limits } from '../../../config/limits.ts';
+import { setAccountLocked } from '../../../network/graph/follow-requests/service.ts';
+import { ownUserConnection } from '../../../network/graph/relationships/service.ts';
 import { accounts } from '../../../network/identity/accounts/resolvers.ts';
 import { users } from '../../../network/identity/accounts/users-resolvers.ts';
-import type { Context } from '../../../network/model/context.ts';
-import { locks } from '../../../network/graph/follow-requests/resolvers.ts';
-import { privacy } from '../../../network/identity/privacy/resolvers.ts';
+import { notesOf } from '../../../network/identity/oauth/app-state.ts';
 import { chooseDefaultVisibility, readDefaultVisibility } from '../../../network/identity/privacy/default-visibility.ts';
 import type { DefaultVisibility } from '../../../network/identity/privacy/events.ts';
+import { privacy } from '../../../network/identity/privacy/resolvers.ts';
+import type { Context } from '../../../network/model/context.ts';
 import { accountOf } from '../entities/account.ts';
-import { notesOf } from '../../../network/identity/oauth/app-state.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { found, invalid, lacking } from '../transport/refusal.ts';
-import { write } from '../write.ts';
+import { write, commit } from '../write.ts';
 import { takePictures } from './media.ts';
 
 /** What apps fill their composer with. */
@@ -54,7 +55,7 @@ async function credentialsOf(context: Context) {
     accountOf(user, context),
     defaultsOf(context),
     choicesOf(context),
-    locks.Query.followRequests(null, { first: limits.pageSizeMax }, context),
+    ownUserConnection(context, 'requests', { first: limits.pageSizeMax }),
   ]);
   const source = {
     ...defaults,
@@ -94,7 +95,7 @@ async function update({ params, context }: Call) {
   const [avatar, header] = [params.text('avatar'), params.text('header')];
   const texts = { name: params.raw('display_name') ?? null, bio: params.raw('note')?.replaceAll('\r\n', '\n') ?? null };
   await write(context, accounts.Mutation.updateProfile, { ...texts, ...(avatar && { avatar }), ...(header && { header }) });
-  if (locked !== before.locked) await write(context, locked ? locks.Mutation.lockAccount : locks.Mutation.unlockAccount, {});
+  if (locked !== before.locked) await commit(context, setAccountLocked(context, { locked }));
   const choices = { commandId: null, notSuggested: !discoverable };
   if (discoverable !== before.discoverable) await write(context, privacy.Mutation.changePrivacy, choices);
   if (defaults.privacy && defaults.privacy !== before.source.privacy) {

@@ -1,16 +1,13 @@
-import type { Context } from '../../../network/model/context.ts';
-import { subscribe } from '../../../network/feeds/web-push/resolvers.ts';
-import { deleteSubscription, saveSealedToken } from '../../../network/feeds/web-push/tables.ts';
-import type { AppAlerts, Subscription } from '../../../network/feeds/web-push/tables.ts';
+import { sealAccessToken } from '../../../network/feeds/web-push/apps/access-token.ts';
 import { typeOfKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
+import { getAppSubscription, replaceSealedToken, subscribeToPush, unsubscribeFromPush } from '../../../network/feeds/web-push/service.ts';
+import type { AppAlerts } from '../../../network/feeds/web-push/tables.ts';
+import type { Context } from '../../../network/model/context.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { bearerOf } from '../transport/bearer.ts';
 import type { Params } from '../transport/params.ts';
 import { found, invalid } from '../transport/refusal.ts';
-import { sealAccessToken } from '../../../network/feeds/web-push/apps/access-token.ts';
-
-type OfApp = Subscription & { readonly app: AppAlerts };
 
 const types = [...new Set(Object.values(typeOfKind))];
 /** Apps turn on all that Mastodon has. The answer says that these stay off. */
@@ -24,7 +21,7 @@ export const pushRoutes = [
     // They come in both alphabets of base64, with and without padding.
     const key = (name: string) =>
       Buffer.from(params.required(`subscription[keys][${name}]`).replaceAll(' ', '+'), 'base64').toString('base64url');
-    await subscribe(context, {
+    await subscribeToPush(context, {
       endpoint: params.required('subscription[endpoint]'),
       p256dh: key('p256dh'),
       auth: key('auth'),
@@ -46,14 +43,14 @@ export const pushRoutes = [
     const { context } = call;
     // This repairs subscriptions from before the site had its current key: apps check theirs more often than they replace it.
     const sealedToken = sealedTokenOf(call);
-    if (sealedToken) await saveSealedToken(context.services.database, context.session!.sessionId, sealedToken);
+    if (sealedToken) await replaceSealedToken(context, sealedToken);
     return show(context);
   }),
 
   route('PUT push/subscription', 'push', async (call) => {
     const { context, params } = call;
     const before = await read(context);
-    await subscribe(context, {
+    await subscribeToPush(context, {
       ...before,
       app: parseAlerts(params, { ...before.app, sealedToken: sealedTokenOf(call) ?? before.app.sealedToken }),
     });
@@ -61,7 +58,7 @@ export const pushRoutes = [
   }),
 
   route('DELETE push/subscription', 'push', async ({ context }) => {
-    await deleteSubscription(context.services.database, context.session!.sessionId);
+    await unsubscribeFromPush(context);
     return {};
   }),
 ];
@@ -82,13 +79,7 @@ function parseAlerts(params: Params, before: AppAlerts): AppAlerts {
 
 const keyOf = ({ session }: Context) => Buffer.from(session!.sessionId, 'base64url');
 
-async function read(context: Context): Promise<OfApp> {
-  const [row] = await context.services.database.query<{ subscription: OfApp }>({
-    text: `select subscription from starling.push_subscriptions where token_hash = $1 and subscription ? 'app'`,
-    values: [keyOf(context)],
-  });
-  return found(row).subscription;
-}
+const read = async (context: Context) => found(await getAppSubscription(context));
 
 async function show(context: Context) {
   const { endpoint, app } = await read(context);

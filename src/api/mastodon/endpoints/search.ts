@@ -1,11 +1,14 @@
-import type { Position } from '../../../events/position.ts';
 import { limits } from '../../../config/limits.ts';
-import { readHandle } from '../../../network/model/lookups.ts';
+import type { Position } from '../../../events/position.ts';
+import type { Connection } from '../../../gateway/connections.ts';
+import { getPost, getPostByUrl } from '../../../network/content/posts/service/read.ts';
+import { searchCursorKind, searchForHashtags, searchForPosts, searchForUsers } from '../../../network/feeds/search/service.ts';
+import type { SearchInput } from '../../../network/feeds/search/service.ts';
 import { users } from '../../../network/identity/accounts/users-resolvers.ts';
 import type { Context } from '../../../network/model/context.ts';
+import { readHandle } from '../../../network/model/lookups.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
-import { search } from '../../../network/feeds/search/resolvers.ts';
 import { accountOf } from '../entities/account.ts';
 import { statusOf } from '../entities/status.ts';
 import { tagOf } from '../entities/words.ts';
@@ -16,8 +19,6 @@ import { openRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { found, Refusal } from '../transport/refusal.ts';
 import { withoutHost } from './accounts.ts';
-import type { Connection } from '../../../gateway/connections.ts';
-import { getPost, getPostByUrl } from '../../../network/content/posts/service/read.ts';
 
 /** All before an offset is read, so the results end there. */
 const offsetMax = 1_000;
@@ -47,7 +48,7 @@ async function searchAll(call: Call) {
     return present((await find()).slice(offset, end).map((row) => show(row, context)));
   }
 
-  const findTags = async () => (isUrl(text) ? [] : (await best<{ tag: string }>('HASHTAGS', text, context)).map(({ tag }) => tag));
+  const findTags = async () => (isUrl(text) ? [] : (await best(searchForHashtags, text, context)).map(({ tag }) => tag));
   const [accounts, statuses, hashtags] = await Promise.all([
     results('accounts', () => findPeople(text, call), accountOf),
     results('statuses', () => findPosts(text, end, call), statusOf),
@@ -65,7 +66,7 @@ async function findPeople(text: string, { params, context }: Call): Promise<read
   // Apps look a user up this way before they unblock or unmute them, with or without the @.
   const query = readHandle(name) ? `@${readHandle(name)}` : name;
   // A namesake here must not be taken for somebody of another server.
-  const people = /\w@\w/.test(name) ? [] : await best<UserRow>('USERS', query, context);
+  const people = /\w@\w/.test(name) ? [] : await best(searchForUsers, query, context);
   if (!params.flag('following') || context.viewerId === null) return people;
   return present(people.map(async (user) => ((await context.loaders.relations.load(user.id)).follows ? user : null)));
 }
@@ -81,7 +82,8 @@ async function findPosts(typed: string, count: number, call: Call): Promise<read
   const author = params.text('account_id');
   const local = typed.replaceAll(/(?<=from:)\S+/g, (handle) => withoutHost(handle, context));
   const text = author ? `${local} from:@${found(await userAt(author, context)).handle}` : local;
-  const read = await boundedByIds(readerOf<PostRow>('POSTS', text, context), call);
+  const matches = fromConnection(searchCursorKind('POSTS', text), (args) => searchForPosts(context, { ...args, text }));
+  const read = await boundedByIds(matches, call);
   const rows: PostRow[] = [];
   let after: Position | undefined;
   for (let asked = 0; asked < count && (asked === 0 || after); asked += limits.pageSizeMax) {
@@ -96,15 +98,8 @@ async function findPosts(typed: string, count: number, call: Call): Promise<read
   return rows;
 }
 
-function readerOf<Row>(type: 'USERS' | 'POSTS' | 'HASHTAGS', text: string, context: Context) {
-  return fromConnection(
-    `search/${type}/${text}`,
-    (args) => search.Query.search(null, { ...args, text, type }, context) as Promise<Connection<Row>>,
-  );
-}
-
-async function best<Row>(type: 'USERS' | 'HASHTAGS', text: string, context: Context) {
-  return (await readerOf<Row>(type, text, context)({ take: 'first', count: limits.pageSizeMax })).rows;
+async function best<Row>(find: (context: Context, input: SearchInput) => Promise<Connection<Row>>, text: string, context: Context) {
+  return (await find(context, { text, first: limits.pageSizeMax })).edges.map(({ node }) => node);
 }
 
 const isUrl = (text: string) => /^https?:\/\/\S+$/.test(text);

@@ -1,14 +1,14 @@
-import { blocks } from '../../../network/graph/blocks/resolvers.ts';
+import { getMuteExpiry } from '../../../network/graph/blocks/service.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
-import { timeOrNull } from './time.ts';
 import { accountOf } from './account.ts';
+import { timeOrNull } from './time.ts';
 
 export async function relationshipOf(user: UserRow, context: Context) {
   const [{ id }, relation, mutedUntil] = await Promise.all([
     accountOf(user, context),
     context.loaders.relations.load(user.id),
-    blocks.User.viewerMutesUntil(user, null, context),
+    getMuteExpiry(context, user.id),
   ]);
   return {
     id,

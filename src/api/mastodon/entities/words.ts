@@ -1,7 +1,7 @@
-import { parseHashtag } from '../../../text/entities.ts';
+import { followsTag } from '../../../network/graph/followed-tags/service.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { followedTags } from '../../../network/graph/followed-tags/resolvers.ts';
 import { numberOfText } from '../../../network/model/numeric-ids.ts';
+import { parseHashtag } from '../../../text/entities.ts';
 
 export const tagLinkOf = (name: string, { clientInfo }: Context) => ({
   name,
@@ -9,6 +9,6 @@ export const tagLinkOf = (name: string, { clientInfo }: Context) => ({
 });
 
 export async function tagOf(name: string, context: Context) {
-  const following = await followedTags.Query.followsTag(null, { tag: name }, context);
+  const following = await followsTag(context, { tag: name });
   return { id: numberOfText(parseHashtag(name)?.key ?? name), ...tagLinkOf(name, context), history: [], following };
 }

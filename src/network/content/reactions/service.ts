@@ -3,7 +3,7 @@ import { connectionOf, pageRange } from '../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../gateway/connections.ts';
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
 import type { MaybePromise } from '../../../platform/maybe-promise.ts';
-import { userConnection } from '../../identity/accounts/users-resolvers.ts';
+import { userConnection } from '../../graph/relationships/service.ts';
 import type { Context } from '../../model/context.ts';
 import { postEdge } from '../../model/edges.ts';
 import { findPost } from '../../model/lookups.ts';
@@ -54,11 +54,11 @@ export function listBookmarkedPosts(context: Context, args: PageArguments & AtLe
 }
 
 export function listLikers(context: Context, postId: PostId, args: PageArguments): Promise<Connection<UserRow>> {
-  return userConnection('likedBy', postId, args, context);
+  return userConnection(context, 'likedBy', postId, args);
 }
 
 export function listReposters(context: Context, postId: PostId, args: PageArguments): Promise<Connection<UserRow>> {
-  return userConnection('repostedBy', postId, args, context);
+  return userConnection(context, 'repostedBy', postId, args);
 }
 
 export function hasReacted({ viewerId, loaders }: Context, post: PostRow, reaction: keyof Marks): MaybePromise<boolean> {

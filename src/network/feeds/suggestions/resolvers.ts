@@ -1,24 +1,23 @@
 import { pageRange } from '../../../gateway/connections.ts';
-import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import type { AtLeast } from '../../model/read-your-writes.ts';
-import type { Context } from '../../model/context.ts';
-import { findSuggestions } from './queries.ts';
+import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { Suggestion } from './queries.ts';
+import { listSuggestions } from './service.ts';
 
-export const suggestions = {
+declare module '../../model/graphql/sources.ts' {
+  interface Sources {
+    Suggestion: Suggestion;
+  }
+}
+
+export const resolvers = {
   Query: {
-    async suggestions(_: unknown, args: { first: number | null } & AtLeast, context: Context) {
-      const { database, logId, clock, suggested = [] } = context.services;
-      const { count } = pageRange(args, 'suggestions', logId);
-      await waitForAtLeast(context, ['network'], args.atLeast);
-      return findSuggestions(database, context.viewerId, { count, chosen: suggested, now: clock.now() });
-    },
+    suggestions: (_, args, context) => listSuggestions(context, args),
   },
 
   Suggestion: {
-    async followedBy({ through }: Suggestion, args: { first: number | null }, { loaders, services }: Context) {
+    async followedBy({ through }, args, { loaders, services }) {
       const some = through.slice(0, pageRange(args, 'suggestions', services.logId).count);
       return (await Promise.all(some.map((id) => loaders.users.load(id)))).filter((user) => user !== null);
     },
   },
-};
+} satisfies Resolvers;

@@ -4,14 +4,18 @@ import type { Position } from '../../../events/position.ts';
 import type { Translate } from '../../../i18n/catalogue.ts';
 import { directionOf } from '../../../i18n/text.ts';
 import type { Language } from '../../../i18n/text.ts';
-import type { ReadMarks } from '../notifications/read-marks.ts';
-import type { ReadModel } from '../../read-model.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import { findPosts } from '../../content/posts/queries.ts';
+import { findThreadIds } from '../../content/threads/queries.ts';
+import { findNotificationWarning } from '../../graph/filters/queries.ts';
 import type { PostRow } from '../../model/post-row.ts';
+import type { PushMessage } from '../../model/push-notifier.ts';
+import { countNotifications, findNotifications } from '../notifications/queries.ts';
+import type { ReadMarks } from '../notifications/read-marks.ts';
 import type { Subscription } from './tables.ts';
-import type { PushMessage } from '../../model/push.ts';
 
 export interface Reads {
-  readonly readModel: ReadModel;
+  readonly database: Session;
   readonly readMarks: ReadMarks;
 }
 
@@ -21,28 +25,28 @@ const [titleCodePointsMax, bodyCodePointsMax] = [120, 300];
 
 /** Undefined unless the recipient's notifications show that post or follow request now, and the device wants its kind. Requests go with mentions. */
 export async function messageAbout(
-  { readModel, readMarks }: Reads,
+  { database, readMarks }: Reads,
   wanted: { readonly recipient: UserId; readonly position: Position },
   { mentions, answers }: Subscription,
   t: Translate,
 ): Promise<PushMessage | undefined> {
   const { recipient, position } = wanted;
-  const [told] = (await readModel.notificationsAt([wanted])).notifications;
+  const [told] = (await findNotifications(database, wanted.position.logId, [wanted])).notifications;
   const countUnread = async () =>
-    readModel.countNotifications(recipient, positionOrNull(position.logId, await readMarks.find(recipient)), unreadMax);
+    countNotifications(database, recipient, positionOrNull(position.logId, await readMarks.find(recipient)), unreadMax);
   if (told?.kind === 'FOLLOW_REQUEST' && mentions) {
     const { actor } = told;
     const title = t('{name} would like to follow you', { name: actor.name });
     return { title, body: `@${actor.handle}`, path: 'notifications', tag: actor.id, unread: await countUnread() };
   }
   if (!told?.postId || !(told.kind === 'MENTION' || told.kind === 'QUOTE' ? mentions : answers)) return undefined;
-  const [post] = await readModel.postsById([{ id: told.postId, viewer: recipient }]);
+  const [post] = await findPosts(database, wanted.position.logId, [{ id: told.postId, viewer: recipient }]);
   if (!post) return undefined;
   const { name, handle } = post.author;
-  const [thread = post.id] = await readModel.threadIds([post.id]);
+  const [thread = post.id] = await findThreadIds(database, [post.id]);
   return {
     title: t(told.kind === 'MENTION' ? '{name} mentioned you' : told.kind === 'QUOTE' ? '{name} quoted you' : '{name} answered', { name }),
-    body: bodyOf(post, await readModel.notificationWarning(recipient, post), t),
+    body: bodyOf(post, await findNotificationWarning(database, recipient, post), t),
     path: `@${handle}/${numberOf(post.position)}`,
     tag: thread,
     unread: await countUnread(),

@@ -5,7 +5,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import type { Language } from '../../../i18n/text.ts';
 import { isEnded } from '../../identity/accounts/ended-sessions.ts';
 import type { QueueDefinition } from '../../instance/delivery/queue.ts';
-import type { PushMessage } from '../../model/push.ts';
+import type { PushMessage } from '../../model/push-notifier.ts';
 import type { Subscription } from './tables.ts';
 
 /** After a day it is no news. */

@@ -1,60 +1,14 @@
-import { ECDH } from 'node:crypto';
-import { viewerOf } from '../../../gateway/context.ts';
-import { badUserInput } from '../../../gateway/errors.ts';
-import { languageOfTag } from '../../../i18n/text.ts';
-import type { Context } from '../../model/context.ts';
-import { beginCollecting } from './collect.ts';
-import { parseEndpoint } from './endpoint.ts';
-import { deleteSubscription, saveSubscription } from './tables.ts';
-import type { Subscription } from './tables.ts';
+import { toPayload } from '../../model/graphql/payload.ts';
+import type { Resolvers } from '../../model/graphql/resolvers.ts';
+import { getPushKey, subscribeToPush, unsubscribeFromPush } from './service.ts';
 
-type Input = Omit<Subscription, 'language' | 'site'> & { readonly language?: string | null };
-
-export const webPush = {
+export const resolvers = {
   Query: {
-    webPushKey(_: unknown, __: unknown, context: Context) {
-      viewerOf(context);
-      return context.services.webPush.publicKey();
-    },
+    webPushKey: (_, __, context) => getPushKey(context),
   },
 
   Mutation: {
-    async subscribeWebPush(_: unknown, { input }: { input: Input }, context: Context) {
-      await subscribe(context, input);
-      return { userErrors: [] };
-    },
-
-    async unsubscribeWebPush(_: unknown, __: unknown, context: Context) {
-      await deleteSubscription(context.services.database, sessionIdOf(context));
-      return { userErrors: [] };
-    },
+    subscribeWebPush: (_, { input }, context) => toPayload(subscribeToPush(context, input)),
+    unsubscribeWebPush: (_, __, context) => toPayload(unsubscribeFromPush(context)),
   },
-};
-
-/** In place of the one that the session had. @throws BAD_USER_INPUT */
-export async function subscribe(context: Context, input: Input): Promise<void> {
-  const { services, clientInfo } = context;
-  const sessionId = sessionIdOf(context);
-  const endpoint = parseEndpoint(input.endpoint, services.webPush.ownServices)?.href;
-  if (!endpoint) throw badUserInput('A push service has an https address with a public name. Operators allow others with --push-services.');
-  if (!hasKeys(input)) throw badUserInput('"p256dh" is a point of P-256 and "auth" 16 bytes, both in base64url without padding.');
-  const language = languageOfTag(input.language ?? '') ?? 'en';
-  await beginCollecting(services.database, await services.logTail());
-  await saveSubscription(services.database, sessionId, { ...input, endpoint, language, site: clientInfo.publicUrl });
-  services.webPush.wake();
-}
-
-function sessionIdOf(context: Context): string {
-  viewerOf(context);
-  return context.session!.sessionId;
-}
-
-function hasKeys({ p256dh, auth }: Input): boolean {
-  if (!/^[\w-]{87}$/.test(p256dh) || !/^[\w-]{22}$/.test(auth)) return false;
-  try {
-    ECDH.convertKey(p256dh, 'prime256v1', 'base64url');
-    return true;
-  } catch {
-    return false;
-  }
-}
+} satisfies Resolvers;

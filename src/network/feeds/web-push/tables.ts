@@ -95,3 +95,13 @@ export async function readKeys(database: Session, make: () => Promise<PushKeys>)
   });
   return readKeys(database, make);
 }
+
+export type AppSubscription = Subscription & { readonly app: AppAlerts };
+
+export async function findAppSubscription(session: Session, sessionId: string): Promise<AppSubscription | undefined> {
+  const [row] = await session.query<{ subscription: AppSubscription }>({
+    text: `select subscription from starling.push_subscriptions where token_hash = $1 and subscription ? 'app'`,
+    values: [Buffer.from(sessionId, 'base64url')],
+  });
+  return row?.subscription;
+}

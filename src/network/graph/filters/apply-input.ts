@@ -1,10 +1,11 @@
 import { hash } from 'node:crypto';
-import type { GatewayServices } from '../../../gateway/context.ts';
 import { limits } from '../../../config/limits.ts';
+import type { GatewayServices } from '../../../gateway/context.ts';
 import type { Random } from '../../../platform/random.ts';
 import { numberOfHex } from '../../model/numeric-ids.ts';
+import { fail } from '../../model/result.ts';
+import type { Failure } from '../../model/result.ts';
 import { checkStorable } from '../../model/storable.ts';
-import { userError } from '../../model/user-errors.ts';
 import type { UserError } from '../../model/user-errors.ts';
 import { filterContexts, upsert } from './filter.ts';
 import type { Filter, FilterAction, FilterContext, Keyword } from './filter.ts';
@@ -35,14 +36,14 @@ export function applyInput(
   before: Filter,
   input: FilterInput,
   { clock, random }: Pick<GatewayServices, 'clock' | 'random'>,
-): Filter | UserError {
+): Filter | Failure {
   const title = parseTitle(input.title ?? before.title);
-  if (title === undefined) return userError('filter-title-invalid', 'input', 'title');
+  if (title === undefined) return fail('filter-title-invalid', 'title');
   const contexts = filterContexts.filter((context) => (input.contexts ?? before.contexts).includes(context));
-  if (contexts.length === 0) return userError('filter-contexts-missing', 'input', 'contexts');
+  if (contexts.length === 0) return fail('filter-contexts-missing', 'contexts');
   const kept = before.keywords.filter(({ id }) => !input.removeKeywordIds?.includes(id));
   const keywords = applyKeywords(kept, input.keywords ?? [], random);
-  if (typeof keywords === 'string') return userError(keywords, 'input', 'keywords');
+  if (typeof keywords === 'string') return fail(keywords, 'keywords');
   const { seconds } = input;
   const expiresAt = seconds === undefined ? before.expiresAt : seconds === null ? null : Math.floor(clock.now()) + seconds * 1_000;
   return { id: before.id, title, action: input.action ?? before.action, contexts, expiresAt, keywords };

@@ -1,10 +1,10 @@
 import type { Command } from '../../../actors/decider.ts';
+import { limits } from '../../../config/limits.ts';
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
 import type { ClusterView } from '../../../gateway/context.ts';
-import { limits } from '../../../config/limits.ts';
 import type { Context } from '../../model/context.ts';
-import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
+import { resultOf } from '../../model/result.ts';
+import type { Result } from '../../model/result.ts';
 import { filterEvents } from './events.ts';
 import { filterContexts } from './filter.ts';
 import type { Filter } from './filter.ts';
@@ -27,10 +27,10 @@ export async function saveAsWordGroup(
   context: Context,
   filter: Filter,
   all: readonly ListedFilter[],
-): Promise<Payload & { filter?: Filter }> {
+): Promise<Result<{ readonly filter: Filter }>> {
   const { database, clock } = context.services;
   const before = all.find(({ id }) => id === filter.id);
-  if (!before && all.length >= limits.filtersMax) return refused('too-many-filters', 'input');
+  if (!before && all.length >= limits.filtersMax) return { ok: false, error: { code: 'too-many-filters', field: [] } };
   const { expiresAt: until } = filter;
   const timed = until === null ? {} : { term: { until, seconds: Math.ceil((until - clock.now()) / 1_000) } };
   const keywords = filter.keywords.map((each) => ({ ...each, id: idOfWord(each.keyword) }));
@@ -40,25 +40,25 @@ export async function saveAsWordGroup(
     .filter(({ keyword }) => before?.expiresAt !== until || !before.mutedWords.includes(keyword))
     .map(({ keyword }): Command => ({ type: 'MuteWord', word: keyword, ...timed }));
   // Muting comes first, so that a rejected word removes nothing.
-  const payload = await sendAll(context, [...mutes, ...dropped.map(unmute)]);
-  if (payload.userErrors.length > 0) return payload;
+  const result = await sendAll(context, [...mutes, ...dropped.map(unmute)]);
+  if (!result.ok) return result;
   await saveWordGroup(database, viewerOf(context), filter);
-  return { ...payload, filter: { ...filter, contexts: filterContexts, keywords } };
+  return { ...result, filter: { ...filter, contexts: filterContexts, keywords } };
 }
 
-export async function deleteUnconverted(context: Context, filter: ListedFilter, all: readonly ListedFilter[]): Promise<Payload> {
-  const payload = await sendAll(context, exclusiveWordsOf(filter, all).map(unmute));
-  if (payload.userErrors.length === 0) await deleteWordGroup(context.services.database, viewerOf(context), filter.id);
-  return payload;
+export async function deleteUnconverted(context: Context, filter: ListedFilter, all: readonly ListedFilter[]): Promise<Result> {
+  const result = await sendAll(context, exclusiveWordsOf(filter, all).map(unmute));
+  if (result.ok) await deleteWordGroup(context.services.database, viewerOf(context), filter.id);
+  return result;
 }
 
 const unmute = (word: string): Command => ({ type: 'UnmuteWord', word });
 
-async function sendAll(context: Context, commands: readonly Command[]): Promise<Payload> {
-  let payload: Payload = { userErrors: [] };
+async function sendAll(context: Context, commands: readonly Command[]): Promise<Result> {
+  let result: Result = { ok: true };
   for (const command of commands) {
-    payload = payloadOf(await sendCommand(context, command, null), 'keywords');
-    if (payload.userErrors.length > 0) break;
+    result = resultOf(await sendCommand(context, command, null), 'keywords');
+    if (!result.ok) break;
   }
-  return payload;
+  return result;
 }

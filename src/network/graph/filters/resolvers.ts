@@ -1,70 +1,53 @@
-import { viewerOf } from '../../../gateway/context.ts';
-import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import type { AtLeast } from '../../model/read-your-writes.ts';
-import type { Context } from '../../model/context.ts';
-import type { PostRow } from '../../model/post-row.ts';
 import { when } from '../../../platform/maybe-promise.ts';
+import { fromEnum, toEnum } from '../../model/graphql/enums.ts';
+import { toPayload } from '../../model/graphql/payload.ts';
+import type { Resolvers } from '../../model/graphql/resolvers.ts';
+import type { UpdateFilterInput } from '../../model/graphql/schema.generated.ts';
 import type { FilterInput } from './apply-input.ts';
-import type { Filter, FilterAction, FilterContext } from './filter.ts';
-import { listFilters } from './list-filters.ts';
+import type { Filter } from './filter.ts';
 import type { ListedFilter } from './list-filters.ts';
-import { createFilter, deleteFilter, updateFilter } from './service/manage.ts';
-import { matchingFilters, matchingRules } from './service/matches.ts';
-import { changeMutedWord } from './service/muted-words.ts';
-import type { WordInput } from './service/muted-words.ts';
-import { findRules } from './queries.ts';
 import { effectiveMutedWords } from './rules.ts';
+import { createFilter, deleteFilter, getFilters, updateFilter } from './service/manage.ts';
+import { matchingFilters, matchingRules } from './service/matches.ts';
+import { listMutedWords, muteWord, unmuteWord } from './service/muted-words.ts';
 
-interface GraphqlFilterInput extends Omit<FilterInput, 'action' | 'contexts'> {
-  readonly action?: Uppercase<FilterAction> | null;
-  readonly contexts?: readonly Uppercase<FilterContext>[] | null;
+declare module '../../model/graphql/sources.ts' {
+  interface Sources {
+    Filter: Filter & Partial<ListedFilter>;
+    FilterMatch: Filter;
+  }
 }
 
 const enums = {
-  action: ({ action }: Filter) => action.toUpperCase(),
-  contexts: ({ contexts }: Filter) => contexts.map((context) => context.toUpperCase()),
+  action: ({ action }: Filter) => toEnum(action),
+  contexts: ({ contexts }: Filter) => contexts.map(toEnum),
 };
 
-export const filters = {
+export const resolvers = {
   Query: {
-    async mutedWords(_: unknown, { atLeast }: AtLeast, context: Context) {
-      const viewerId = viewerOf(context);
-      await waitForAtLeast(context, ['network'], atLeast);
-      return effectiveMutedWords(await findRules(context.services.database, viewerId), context.services.clock.now());
-    },
-
-    async filters(_: unknown, { atLeast }: AtLeast, context: Context) {
-      const viewerId = viewerOf(context);
-      await waitForAtLeast(context, ['network'], atLeast);
-      return listFilters(context.services.database, viewerId);
-    },
+    mutedWords: (_, args, context) => listMutedWords(context, args),
+    filters: (_, args, context) => getFilters(context, args),
   },
 
   Mutation: {
-    muteWord: (_: unknown, { input }: { input: WordInput }, context: Context) => changeMutedWord(context, 'MuteWord', input),
-    unmuteWord: (_: unknown, { input }: { input: WordInput }, context: Context) => changeMutedWord(context, 'UnmuteWord', input),
-    createFilter: (_: unknown, { input }: { input: GraphqlFilterInput }, context: Context) => createFilter(context, readEnums(input)),
-    updateFilter: (_: unknown, { input }: { input: GraphqlFilterInput & { id: string } }, context: Context) =>
-      updateFilter(context, input.id, readEnums(input)),
-    deleteFilter: (_: unknown, { input }: { input: { id: string; commandId?: string | null } }, context: Context) =>
-      deleteFilter(context, input.id, input.commandId),
+    muteWord: (_, { input }, context) => toPayload(muteWord(context, input)),
+    unmuteWord: (_, { input }, context) => toPayload(unmuteWord(context, input)),
+    createFilter: (_, { input }, context) => toPayload(createFilter(context, readEnums(input))),
+    updateFilter: (_, { input }, context) => toPayload(updateFilter(context, input.id, readEnums(input))),
+    deleteFilter: (_, { input }, context) => toPayload(deleteFilter(context, input.id, input.commandId)),
   },
 
   Post: {
-    viewerMutedWords: (post: PostRow, _: unknown, context: Context) =>
+    viewerMutedWords: (post, _, context) =>
       when(matchingRules(post, context), (rules) => effectiveMutedWords(rules, context.services.clock.now()).map(({ word }) => word)),
-    viewerFilters: (post: PostRow, _: unknown, context: Context) => matchingFilters(post, context),
+    viewerFilters: (post, _, context) => matchingFilters(post, context),
   },
 
-  Filter: { ...enums, isMutedWord: ({ storedAs }: Partial<ListedFilter>) => storedAs === 'muted word' },
+  Filter: { ...enums, isMutedWord: ({ storedAs }) => storedAs === 'muted word' },
 
-  FilterMatch: { ...enums, filterId: ({ id }: Filter) => id, keywords: ({ keywords }: Filter) => keywords.map(({ keyword }) => keyword) },
-};
+  FilterMatch: { ...enums, filterId: ({ id }) => id, keywords: ({ keywords }) => keywords.map(({ keyword }) => keyword) },
+} satisfies Resolvers;
 
-function readEnums({ action, contexts, ...others }: GraphqlFilterInput): FilterInput {
-  return {
-    ...others,
-    action: action?.toLowerCase() as FilterAction | undefined,
-    contexts: contexts?.map((context) => context.toLowerCase() as FilterContext),
-  };
+function readEnums({ action, contexts, ...others }: Omit<UpdateFilterInput, 'id'>): FilterInput {
+  return { ...others, action: action && fromEnum(action), contexts: contexts?.map(fromEnum) };
 }

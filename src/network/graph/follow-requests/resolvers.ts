@@ -1,65 +1,37 @@
-import type { Position } from '../../../events/position.ts';
-import type { PageArguments } from '../../../gateway/connections.ts';
-import { sendCommand, viewerOf } from '../../../gateway/context.ts';
-import { limits } from '../../../config/limits.ts';
-import { findOther } from '../../model/lookups.ts';
-import { userConnection } from '../../identity/accounts/users-resolvers.ts';
-import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import type { AtLeast } from '../../model/read-your-writes.ts';
-import type { Context } from '../../model/context.ts';
-import { ofRelation } from '../follows/resolvers.ts';
-import { payloadOf, refused } from '../../model/payloads.ts';
-import type { UserRow } from '../../model/user-row.ts';
-import { findActiveOrSuspended } from '../relationships/suspended.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import { toPayload } from '../../model/graphql/payload.ts';
+import type { Payload } from '../../model/graphql/payload.ts';
+import type { Resolvers } from '../../model/graphql/resolvers.ts';
+import { loadUserAt } from '../../model/read-your-writes.ts';
+import { hasRelationship, ownUserConnection } from '../relationships/service.ts';
+import { acceptFollower, removeFollower, setAccountLocked } from './service.ts';
 
-interface Input {
-  readonly commandId?: string | null;
+declare module '../../model/graphql/sources.ts' {
+  interface Sources {
+    LockPayload: Payload;
+  }
 }
 
-export const locks = {
+export const resolvers = {
   Query: {
-    async followRequests(_: unknown, args: PageArguments & AtLeast, context: Context) {
-      const viewerId = viewerOf(context);
-      await waitForAtLeast(context, ['network'], args.atLeast);
-      return userConnection('requests', viewerId, args, context);
-    },
+    followRequests: (_, args, context) => ownUserConnection(context, 'requests', args),
   },
 
   Mutation: {
-    lockAccount: changeLock(true),
-    unlockAccount: changeLock(false),
-    acceptFollower: changeFollower('AcceptFollower'),
-    refuseFollower: changeFollower('RemoveFollower'),
-    removeFollower: changeFollower('RemoveFollower'),
+    lockAccount: (_, { input }, context) => toPayload(setAccountLocked(context, { ...input, locked: true })),
+    unlockAccount: (_, { input }, context) => toPayload(setAccountLocked(context, { ...input, locked: false })),
+    acceptFollower: (_, { input }, context) => toPayload(acceptFollower(context, input)),
+    refuseFollower: (_, { input }, context) => toPayload(removeFollower(context, input)),
+    removeFollower: (_, { input }, context) => toPayload(removeFollower(context, input)),
   },
 
   LockPayload: {
-    async viewer({ position }: { position?: Position }, _: unknown, context: Context) {
-      await waitForAtLeast(context, ['network'], position);
-      return context.loaders.users.load(viewerOf(context));
-    },
+    viewer: ({ position }, _, context) => loadUserAt(context, viewerOf(context), position),
   },
 
   User: {
-    locked: ({ id }: UserRow, _: unknown, { loaders }: Context) => loaders.shownRelation(id, 'locked'),
-    viewerRequested: ofRelation('requested'),
-    requestedViewer: ofRelation('requestedBy'),
+    locked: ({ id }, _, { loaders }) => loaders.shownRelation(id, 'locked'),
+    viewerRequested: ({ id }, _, context) => hasRelationship(context, id, 'requested'),
+    requestedViewer: ({ id }, _, context) => hasRelationship(context, id, 'requestedBy'),
   },
-};
-
-function changeLock(locked: boolean) {
-  return async (_: unknown, { input }: { input?: Input | null }, context: Context) =>
-    payloadOf(await sendCommand(context, { type: 'ChangeLock', locked }, input?.commandId), 'commandId');
-}
-
-function changeFollower(type: 'AcceptFollower' | 'RemoveFollower') {
-  return async (_: unknown, { input }: { input: Input & { readonly handle: string } }, context: Context) => {
-    viewerOf(context);
-    const followerId = await (type === 'AcceptFollower' ? findOther : findActiveOrSuspended)(input.handle, context);
-    if (followerId === undefined) return refused('user-not-found', 'input', 'handle');
-    const result = await sendCommand(context, { type, followerId }, input.commandId);
-    // From then on it holds at every gateway.
-    if (result.accepted) await context.services.caughtUp.waitFor(['network'], result.position, limits.caughtUpTimeoutMs);
-    return { ...payloadOf(result, 'handle'), ...(result.accepted && { otherId: followerId }) };
-  };
-}
+} satisfies Resolvers;

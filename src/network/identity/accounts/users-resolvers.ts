@@ -1,10 +1,5 @@
 import { userIdOf } from '../../../events/ids.ts';
-import type { PostId } from '../../model/post-id.ts';
-import type { UserId } from '../../../events/ids.ts';
-import type { UserList } from '../../graph/relationships/user-lists.ts';
 import type { UserRow } from '../../model/user-row.ts';
-import { Edge, connectionOf, pageRange } from '../../../gateway/connections.ts';
-import type { CursorKind, PageArguments } from '../../../gateway/connections.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { apiError } from '../../../gateway/errors.ts';
@@ -36,12 +31,3 @@ export const users = {
     url: ({ handle }: UserRow, _: unknown, { clientInfo }: Context) => `${clientInfo.publicUrl}/@${handle}`,
   },
 };
-
-/** A page of a list of users that a user or a post has. */
-export async function userConnection(list: UserList, owner: UserId | PostId, args: PageArguments, { services, loaders }: Context) {
-  const kind: CursorKind = `${list}/${owner}`;
-  const page = await loaders.userLists(list).load(owner, pageRange(args, kind, services.logId));
-  return connectionOf(page, services.logId, ({ position, user, relatedAt }) =>
-    Object.assign(new Edge(kind, position, user.id, user), { followedAt: relatedAt }),
-  );
-}

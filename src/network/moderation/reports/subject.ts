@@ -1,5 +1,5 @@
 import { viewerOf } from '../../../gateway/context.ts';
-import { findActiveOrSuspended } from '../../graph/blocks/suspended.ts';
+import { findActiveOrSuspended } from '../../graph/relationships/suspended.ts';
 import { asReported, parseMessageId } from '../../messaging/direct-messages/events.ts';
 import { findSentMessage } from '../../messaging/direct-messages/queries/messages.ts';
 import type { Context } from '../../model/context.ts';

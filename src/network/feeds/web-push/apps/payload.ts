@@ -1,17 +1,19 @@
 import type { UserId } from '../../../../events/ids.ts';
 import { numberOf } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
-import type { Session } from '../../../../projections/postgres/database.ts';
 import type { Translate } from '../../../../i18n/catalogue.ts';
-import { findMessage } from '../../../messaging/direct-messages/queries/messages.ts';
+import type { Session } from '../../../../projections/postgres/database.ts';
+import { findPosts } from '../../../content/posts/queries.ts';
+import { findNotificationWarning } from '../../../graph/filters/queries.ts';
+import { findRelations } from '../../../graph/relationships/queries.ts';
 import { pushOfMessage } from '../../../messaging/direct-messages/push.ts';
-import type { ReadModel } from '../../../read-model.ts';
+import { findMessage } from '../../../messaging/direct-messages/queries/messages.ts';
+import { findNotifications } from '../../notifications/queries.ts';
 import { bodyOf, fitted } from '../message.ts';
 import type { AppAlerts, Subscription } from '../tables.ts';
 import { typeOfKind } from './notification-types.ts';
 
 interface Ports {
-  readonly readModel: ReadModel;
   readonly database: Session;
 }
 
@@ -55,17 +57,17 @@ export async function payloadForApp(
   return `{"notification_id":${numberOf(wanted.position)},${JSON.stringify(rest).slice(1)}`;
 }
 
-async function ofNotification({ readModel }: Ports, wanted: Wanted, t: Translate) {
-  const [told] = (await readModel.notificationsAt([wanted])).notifications;
+async function ofNotification({ database }: Ports, wanted: Wanted, t: Translate) {
+  const [told] = (await findNotifications(database, wanted.position.logId, [wanted])).notifications;
   if (!told) return undefined;
   const { kind, actor, postId } = told;
-  const [post] = postId === null ? [] : await readModel.postsById([{ id: postId, viewer: wanted.recipient }]);
+  const [post] = postId === null ? [] : await findPosts(database, wanted.position.logId, [{ id: postId, viewer: wanted.recipient }]);
   if (post === null) return undefined;
   return {
     type: typeOfKind[kind],
     from: actor.id,
     title: t(titles[kind], { name: actor.name }),
-    body: post ? bodyOf(post, await readModel.notificationWarning(wanted.recipient, post), t) : `@${actor.handle}`,
+    body: post ? bodyOf(post, await findNotificationWarning(database, wanted.recipient, post), t) : `@${actor.handle}`,
   };
 }
 
@@ -75,8 +77,10 @@ async function ofMessage({ database }: Ports, { recipient, position }: Wanted, t
   return message ? { ...push, type: 'mention', from: message.sender.id } : undefined;
 }
 
-async function fitsPolicy({ readModel }: Ports, { policy }: AppAlerts, recipient: UserId, from: UserId): Promise<boolean> {
+async function fitsPolicy({ database }: Ports, { policy }: AppAlerts, recipient: UserId, from: UserId): Promise<boolean> {
   if (policy === 'all' || policy === 'none') return policy === 'all';
-  const [relation] = await (policy === 'followed' ? readModel.relations(recipient, [from]) : readModel.relations(from, [recipient]));
+  const [relation] = await (policy === 'followed'
+    ? findRelations(database, recipient, [from])
+    : findRelations(database, from, [recipient]));
   return relation!.follows;
 }

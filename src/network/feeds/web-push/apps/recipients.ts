@@ -1,14 +1,15 @@
+import { limits } from '../../../../config/limits.ts';
 import type { RecordedCommit } from '../../../../events/event-log.ts';
 import type { DomainEvent } from '../../../../events/event-types.ts';
 import type { LogId, UserId } from '../../../../events/ids.ts';
 import { placeText } from '../../../../events/position.ts';
 import type { Position } from '../../../../events/position.ts';
-import { limits } from '../../../../config/limits.ts';
+import type { Session } from '../../../../projections/postgres/database.ts';
 import type { CaughtUp } from '../../../../projections/runner/caught-up.ts';
-import type { ReadModel } from '../../../read-model.ts';
+import { findToldOfPost } from '../../notifications/post-news.ts';
 
 export interface AppPushPorts {
-  readonly readModel: ReadModel;
+  readonly database: Session;
   readonly caughtUp: CaughtUp;
 }
 
@@ -24,10 +25,10 @@ export async function concernedInApps(ports: AppPushPorts, logId: LogId, commits
   return told;
 }
 
-async function concernedBy({ readModel, caughtUp }: AppPushPorts, event: DomainEvent, position: Position): Promise<UserId[]> {
+async function concernedBy({ database, caughtUp }: AppPushPorts, event: DomainEvent, position: Position): Promise<UserId[]> {
   if (event.type === 'UserFollowed') return [event.followeeId];
   if (event.type === 'PostLiked' || event.type === 'PostReposted') return [event.authorId];
   if (event.type !== 'PostEdited' && event.type !== 'PollEnded') return [];
   if (!(await caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs, true))) throw new Error('the read model is behind');
-  return readModel.toldOfPost(event.postId, position);
+  return findToldOfPost(database, event.postId, position);
 }

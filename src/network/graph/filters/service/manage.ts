@@ -1,10 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Command } from '../../../../actors/decider.ts';
 import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
-import { waitForLogTail, waitForPosition } from '../../../model/read-your-writes.ts';
 import type { Context } from '../../../model/context.ts';
-import { payloadOf, refused } from '../../../model/payloads.ts';
-import type { Payload } from '../../../model/graphql/payload.ts';
+import { waitForLogTail, waitForPosition, waitForAtLeast } from '../../../model/read-your-writes.ts';
+import type { AtLeast } from '../../../model/read-your-writes.ts';
+import { fail, resultOf } from '../../../model/result.ts';
+import type { Result } from '../../../model/result.ts';
 import { applyInput, hashOfInput, newId } from '../apply-input.ts';
 import type { FilterInput } from '../apply-input.ts';
 import { deleteUnconverted, fitsWordGroup, isUpgrading, saveAsWordGroup } from '../during-upgrade.ts';
@@ -14,43 +15,48 @@ import { conversionOf, listFilters, plainFilter } from '../list-filters.ts';
 import type { ListedFilter } from '../list-filters.ts';
 import { deleteWordGroup } from '../word-groups.ts';
 
-interface FilterPayload extends Payload {
-  readonly filter?: Filter | undefined;
+/** The filter is missing only after a retry, if it has been deleted since. */
+type FilterResult = Result<{ readonly filter?: Filter | undefined }>;
+
+export async function getFilters(context: Context, { atLeast }: AtLeast = {}): Promise<ListedFilter[]> {
+  const viewerId = viewerOf(context);
+  await waitForAtLeast(context, ['network'], atLeast);
+  return listFilters(context.services.database, viewerId);
 }
 
-export async function createFilter(context: Context, input: FilterInput): Promise<FilterPayload> {
+export async function createFilter(context: Context, input: FilterInput): Promise<FilterResult> {
   const { services } = context;
   viewerOf(context);
   const blank: Filter = { id: newId(services.random), title: '', action: 'warn', contexts: filterContexts, expiresAt: null, keywords: [] };
   const filter = applyInput(blank, input, services);
-  if ('code' in filter) return { userErrors: [filter] };
+  if ('error' in filter) return filter;
   if (isUpgrading(services) && fitsWordGroup(filter)) return saveAsWordGroup(context, filter, await currentFilters(context));
   return save(context, { type: 'CreateFilter', filter, replacedWords: [], inputHash: hashOfInput(input) }, filter, input);
 }
 
-export async function updateFilter(context: Context, id: string, input: FilterInput): Promise<FilterPayload> {
+export async function updateFilter(context: Context, id: string, input: FilterInput): Promise<FilterResult> {
   const { services } = context;
   const all = await currentFilters(context);
   const listed = all.find((each) => each.id === id);
-  if (listed === undefined) return refused('filter-not-found', 'input', 'id');
+  if (listed === undefined) return fail('filter-not-found', 'id');
   const before = plainFilter(listed);
   const filter = applyInput(before, input, services);
-  if ('code' in filter) return { userErrors: [filter] };
+  if ('error' in filter) return filter;
   if (listed.storedAs !== 'filter') {
     if (isUpgrading(services) && fitsWordGroup(filter)) return saveAsWordGroup(context, filter, all);
     const converted = await sendCommand(context, conversionOf(listed, all), null);
-    if (!converted.accepted) return refused(converted.rejection, 'input', 'id');
+    if (!converted.accepted) return fail(converted.rejection, 'id');
     await waitForPosition(services, ['network'], converted.position);
     await deleteWordGroup(services.database, viewerOf(context), id);
   }
   return save(context, updateCommand(before, filter, hashOfInput(input)), filter, input);
 }
 
-export async function deleteFilter(context: Context, id: string, commandId?: string | null): Promise<Payload> {
+export async function deleteFilter(context: Context, id: string, commandId?: string | null): Promise<Result> {
   const all = await currentFilters(context);
   const listed = all.find((each) => each.id === id);
   // Only the actor recognizes a retry of a deletion that has succeeded.
-  if (!listed && !(commandId && isFilterId(id))) return refused('filter-not-found', 'input', 'id');
+  if (!listed && !(commandId && isFilterId(id))) return fail('filter-not-found', 'id');
   if (listed && listed.storedAs !== 'filter') {
     // Converting it first makes the deletion atomic and safe to retry.
     const isConverted = !isUpgrading(context.services) && (await sendCommand(context, conversionOf(listed, all), null)).accepted;
@@ -58,7 +64,7 @@ export async function deleteFilter(context: Context, id: string, commandId?: str
   }
   // A group that a conversion has left behind would reappear.
   await deleteWordGroup(context.services.database, viewerOf(context), id);
-  return payloadOf(await sendCommand(context, { type: 'DeleteFilter', filterId: id }, commandId), 'id');
+  return resultOf(await sendCommand(context, { type: 'DeleteFilter', filterId: id }, commandId), 'id');
 }
 
 async function currentFilters(context: Context): Promise<ListedFilter[]> {
@@ -80,11 +86,10 @@ function updateCommand(before: Filter, { id: filterId, keywords, ...settings }: 
   };
 }
 
-async function save(context: Context, command: Command, filter: Filter, { commandId }: FilterInput): Promise<FilterPayload> {
+async function save(context: Context, command: Command, filter: Filter, { commandId }: FilterInput): Promise<FilterResult> {
   const result = await sendCommand(context, command, commandId);
-  const payload = payloadOf(result, 'keywords');
-  if (!result.accepted) return payload;
-  if (!result.repeated) return { ...payload, filter };
-  // The first attempt chose other ids.
-  return { ...payload, filter: (await currentFilters(context)).find(({ id }) => id === (result.filterId ?? filter.id)) };
+  // After a retry, the first attempt has chosen other ids.
+  const saved =
+    result.accepted && result.repeated ? (await currentFilters(context)).find(({ id }) => id === (result.filterId ?? filter.id)) : filter;
+  return resultOf(result, 'keywords', { filter: saved });
 }

@@ -1,14 +1,18 @@
 import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
 import type { CommandResult } from '../../../../gateway/context.ts';
 import type { Context } from '../../../model/context.ts';
+import { waitForAtLeast } from '../../../model/read-your-writes.ts';
+import type { AtLeast } from '../../../model/read-your-writes.ts';
+import { fail, resultOf } from '../../../model/result.ts';
+import type { Result } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
-import { payloadOf, refused } from '../../../model/payloads.ts';
-import type { Payload } from '../../../model/graphql/payload.ts';
 import { termOf } from '../../relationships/mute-duration.ts';
 import { actsAsMutedWord, isActive } from '../filter.ts';
 import { parseMutedWord } from '../parse-word.ts';
 import { patternOf } from '../patterns.ts';
 import { findRules } from '../queries.ts';
+import { effectiveMutedWords } from '../rules.ts';
+import type { MutedWord } from '../rules.ts';
 
 export interface WordInput {
   readonly word: string;
@@ -16,14 +20,23 @@ export interface WordInput {
   readonly commandId?: string | null;
 }
 
-export async function changeMutedWord(context: Context, type: 'MuteWord' | 'UnmuteWord', input: WordInput): Promise<Payload> {
+export const muteWord = (context: Context, input: WordInput): Promise<Result> => changeMutedWord(context, 'MuteWord', input);
+export const unmuteWord = (context: Context, input: WordInput): Promise<Result> => changeMutedWord(context, 'UnmuteWord', input);
+
+export async function listMutedWords(context: Context, { atLeast }: AtLeast = {}): Promise<readonly MutedWord[]> {
+  const viewerId = viewerOf(context);
+  await waitForAtLeast(context, ['network'], atLeast);
+  return effectiveMutedWords(await findRules(context.services.database, viewerId), context.services.clock.now());
+}
+
+async function changeMutedWord(context: Context, type: 'MuteWord' | 'UnmuteWord', input: WordInput): Promise<Result> {
   viewerOf(context);
   checkStorable(input.word, 'word');
   const valid = parseMutedWord(input.word);
-  if (typeof valid === 'string') return refused(valid, 'input', 'word');
+  if (typeof valid === 'string') return fail(valid, 'word');
   const command = { type, word: valid.word, ...termOf(input.seconds, context.services.clock) };
   const rejected = type === 'UnmuteWord' ? await removeFromFilters(context, valid.word) : undefined;
-  return payloadOf(rejected ?? (await sendCommand(context, command, input.commandId)), 'word');
+  return resultOf(rejected ?? (await sendCommand(context, command, input.commandId)), 'word');
 }
 
 /** Removes the keywords that `effectiveMutedWords` presents as this word, which would otherwise stay muted. Returns a rejection, if there is one. */

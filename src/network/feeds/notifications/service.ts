@@ -1,0 +1,78 @@
+import { limits } from '../../../config/limits.ts';
+import { comparePositions, positionOf, placeText } from '../../../events/position.ts';
+import type { Position } from '../../../events/position.ts';
+import { startOf, startOfLog } from '../../../gateway/connections.ts';
+import type { Since } from '../../../gateway/connections.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import { badUserInput } from '../../../gateway/errors.ts';
+import { LiveStream } from '../../../gateway/live/live-stream.ts';
+import type { Page, PageRange } from '../../../projections/pages.ts';
+import type { Context } from '../../model/context.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import type { AtLeast } from '../../model/read-your-writes.ts';
+import type { Result } from '../../model/result.ts';
+import { NotificationItem } from '../timelines/subscriptions/items.ts';
+import { countNotifications, readNotifications } from './queries.ts';
+import type { NotificationList, NotificationRow } from './queries.ts';
+
+/** More unread notifications are not counted. */
+const unreadMax = 100;
+
+interface Only {
+  readonly only?: NotificationList | null;
+}
+
+export async function listNotifications(
+  context: Context,
+  range: PageRange,
+  { only, exceptGroups, atLeast }: Only & AtLeast & { readonly exceptGroups?: readonly string[] | null },
+): Promise<Page<NotificationRow>> {
+  const { database, logId } = context.services;
+  const viewerId = viewerOf(context);
+  await waitForAtLeast(context, ['network'], atLeast);
+  return readNotifications(database, logId, viewerId, range, only ?? 'ALL', checkGroups(exceptGroups ?? []));
+}
+
+/** One of the viewer's own, by its id; null for any other id. */
+export async function getNotification({ services, viewerId }: Context, id: string): Promise<NotificationRow | null> {
+  const [, digits, recipient] = /^1(\d{17})-(.+)$/.exec(id) ?? [];
+  if (digits === undefined || viewerId === null || recipient !== viewerId) return null;
+  const position = positionOf(services.logId, digits);
+  const older = { ...position, index: position.index - 1 };
+  const findIn = async (list: NotificationList) => {
+    const { rows } = await readNotifications(services.database, services.logId, viewerId, { take: 'last', count: 1, before: older }, list);
+    return rows.find((row) => comparePositions(row.position, position) === 0);
+  };
+  return (await findIn('ALL')) ?? (await findIn('STRANGERS')) ?? null;
+}
+
+export async function countUnreadNotifications(context: Context, { only, atLeast }: Only & AtLeast): Promise<number> {
+  const viewerId = viewerOf(context);
+  await waitForAtLeast(context, ['network'], atLeast);
+  return countNotifications(context.services.database, viewerId, await getReadMarker(context), unreadMax, only ?? 'ALL');
+}
+
+export function watchNotifications(context: Context, args: Since): LiveStream<NotificationItem> {
+  const { services } = context;
+  return services.liveFeed.notifications(viewerOf(context), startOf(args, 'notifications', services));
+}
+
+/** The position up to which the viewer has read their notifications. */
+export function getReadMarker(context: Context): Promise<Position> {
+  const { readMarks, logId } = context.services;
+  return context.loaders.once('read mark', async () => {
+    const place = await readMarks.find(viewerOf(context));
+    return place === null ? startOfLog(logId) : positionOf(logId, place);
+  });
+}
+
+/** The marker never moves back. */
+export async function markNotificationsRead(context: Context, upTo: Position): Promise<Result> {
+  await context.services.readMarks.set(viewerOf(context), placeText(upTo));
+  return { ok: true };
+}
+
+function checkGroups(groups: readonly string[]): readonly string[] {
+  if (groups.length <= limits.pageSizeMax && groups.every((group) => /^(?:LIKE|REPOST)-[\da-f-]{36}$/.test(group))) return groups;
+  throw badUserInput(`"exceptGroups" takes up to ${limits.pageSizeMax} values of Notification.group.`);
+}

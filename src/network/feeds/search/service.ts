@@ -1,0 +1,89 @@
+import { limits } from '../../../config/limits.ts';
+import { userIdOf } from '../../../events/ids.ts';
+import type { UserId, LogId } from '../../../events/ids.ts';
+import { Edge, connectionOf, pageRange } from '../../../gateway/connections.ts';
+import type { CursorKind, PageArguments, Connection } from '../../../gateway/connections.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import { badUserInput } from '../../../gateway/errors.ts';
+import type { Page, PageRange } from '../../../projections/pages.ts';
+import { parseHashtagPrefix } from '../../../text/entities.ts';
+import { searchWordsOf } from '../../../text/search-words.ts';
+import { withoutMutedWords } from '../../graph/filters/muted-words.ts';
+import { patternOf } from '../../graph/filters/patterns.ts';
+import { hidesIn, matchRules } from '../../graph/filters/rules.ts';
+import type { Context } from '../../model/context.ts';
+import { postEdge } from '../../model/edges.ts';
+import { readHandle } from '../../model/lookups.ts';
+import type { PostRow } from '../../model/post-row.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import type { AtLeast } from '../../model/read-your-writes.ts';
+import type { UserRow } from '../../model/user-row.ts';
+import { hasAnyTerm, parsePostSearch } from './parse-search.ts';
+import { searchPosts } from './queries.ts';
+import type { Best, HashtagRow } from './queries.ts';
+import { searchHashtags } from './search-hashtags.ts';
+import { searchUsers } from './search-users.ts';
+
+export interface SearchInput extends PageArguments, AtLeast {
+  readonly text: string;
+}
+
+type SearchType = 'USERS' | 'POSTS' | 'HASHTAGS';
+
+export const searchCursorKind = (type: SearchType, text: string): CursorKind => `search/${type}/${text}`;
+
+export async function searchForPosts(context: Context, input: SearchInput): Promise<Connection<PostRow>> {
+  const { text, kind, range } = await prepare(context, 'POSTS', input);
+  const { database, logId, clock } = context.services;
+  const { excluded, ...wanted } = parsePostSearch(text, (typed) => authorOf(typed, context), clock.now());
+  const viewer = wanted.inLibrary ? viewerOf(context) : context.viewerId;
+  const read = async (part: PageRange) =>
+    connectionOf(await searchPosts(database, logId, viewer, wanted, part), logId, (row) => postEdge(kind, row));
+  return withoutMutedWords(context, 'public', range, read, excluded.length > 0 ? (post) => !hasAnyTerm(post, excluded) : undefined);
+}
+
+export async function searchForUsers(context: Context, input: SearchInput): Promise<Connection<UserRow>> {
+  const { text, kind, range } = await prepare(context, 'USERS', input);
+  const { database, logId, popular } = context.services;
+  const wanted = { words: searchWordsOf(text), handle: readHandle(text) ?? null, isLookup: text.trim().startsWith('@') };
+  return rankedConnection(await searchUsers(database, logId, context.viewerId, wanted, popular), kind, range, logId);
+}
+
+export async function searchForHashtags(context: Context, input: SearchInput): Promise<Connection<HashtagRow>> {
+  const { text, kind, range } = await prepare(context, 'HASHTAGS', input);
+  const { database, logId, mutedWords, popular, clock } = context.services;
+  const { rows, position } = await searchHashtags(database, logId, parseHashtagPrefix(text.replaceAll(/\s/g, '')) ?? null, popular);
+  const rules = await mutedWords.of(context.viewerId, position ?? undefined);
+  const isMuted = (written: string) => hidesIn('public', matchRules(rules, written, clock.now()));
+  return rankedConnection({ rows: rows.filter(({ tag }) => !isMuted(patternOf(`#${tag}`))), position }, kind, range, logId);
+}
+
+async function prepare(context: Context, type: SearchType, args: SearchInput) {
+  const { text } = args;
+  if (text.length > limits.searchLengthMax)
+    throw badUserInput(`A search has at most ${limits.searchLengthMax} characters; this one has ${text.length.toLocaleString('en')}.`);
+  const kind = searchCursorKind(type, text);
+  const range = pageRange(args, kind, context.services.logId);
+  await waitForAtLeast(context, ['network'], args.atLeast);
+  return { text, kind, range };
+}
+
+/** `from:me` is the viewer, and `from:@me` the user of that handle. Null for what cannot be a handle. */
+function authorOf(typed: string, context: Context): UserId | null {
+  if (typed.toLowerCase() === 'me') return viewerOf(context);
+  const handle = readHandle(typed);
+  return handle === undefined ? null : userIdOf(handle, context.services.namespace);
+}
+
+/** Ranked results have no log position, so a cursor holds the rank. */
+function rankedConnection<Row>(best: Best<Row>, kind: CursorKind, range: PageRange, logId: LogId): Connection<Row> {
+  return connectionOf(pageOfBest(best, range), logId, ({ rank, row }) => new Edge(kind, { logId, commit: rank, index: 0 }, noId, row));
+}
+
+const noId = '00000000-0000-0000-0000-000000000000';
+
+function pageOfBest<Row>({ rows, position }: Best<Row>, { after, count }: PageRange): Page<{ readonly rank: number; readonly row: Row }> {
+  const start = after?.commit ?? 0;
+  const ranked = rows.map((row, index) => ({ rank: index + 1, row }));
+  return { rows: ranked.slice(start, start + count), hasNextPage: start + count < rows.length, hasPreviousPage: start > 0, position };
+}

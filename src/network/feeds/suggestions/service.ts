@@ -1,0 +1,13 @@
+import { pageRange } from '../../../gateway/connections.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import type { AtLeast } from '../../model/read-your-writes.ts';
+import type { Context } from '../../model/context.ts';
+import { findSuggestions } from './queries.ts';
+import type { Suggestion } from './queries.ts';
+
+export async function listSuggestions(context: Context, args: { readonly first: number | null } & AtLeast): Promise<Suggestion[]> {
+  const { database, logId, clock, suggested = [] } = context.services;
+  const { count } = pageRange(args, 'suggestions', logId);
+  await waitForAtLeast(context, ['network'], args.atLeast);
+  return findSuggestions(database, context.viewerId, { count, chosen: suggested, now: clock.now() });
+}

@@ -1,0 +1,67 @@
+import DataLoader from 'dataloader';
+import { parseUserId } from '../../../events/ids.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { pageRange } from '../../../gateway/connections.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import type { MaybePromise } from '../../../platform/maybe-promise.ts';
+import type { Context } from '../../model/context.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import type { AtLeast } from '../../model/read-your-writes.ts';
+import { checkStorable } from '../../model/storable.ts';
+import { termOf } from '../relationships/mute-duration.ts';
+import { changeRelationship } from '../relationships/service.ts';
+import type { OtherUserInput, RelationshipResult } from '../relationships/service.ts';
+import { findSuspended, findSuspendedByHandle, listSuspended } from '../relationships/suspended.ts';
+import type { SuspendedAccount, SuspendedRelation } from '../relationships/suspended.ts';
+import { findMuteEnds } from './queries.ts';
+
+export function blockUser(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
+  return changeRelationship(context, input, (otherId) => ({ type: 'BlockUser', otherId }));
+}
+
+export function unblockUser(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
+  return changeRelationship(context, input, (otherId) => ({ type: 'UnblockUser', otherId }));
+}
+
+/** Without `seconds`, the mute does not expire. */
+export function muteUser(context: Context, input: OtherUserInput & { readonly seconds?: number | null }): Promise<RelationshipResult> {
+  return changeRelationship(context, input, (otherId) => ({ type: 'MuteUser', otherId, ...termOf(input.seconds, context.services.clock) }));
+}
+
+export function unmuteUser(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
+  return changeRelationship(context, input, (otherId) => ({ type: 'UnmuteUser', otherId }));
+}
+
+export function getMuteExpiry({ viewerId, loaders, services }: Context, otherId: UserId): MaybePromise<number | null> {
+  if (viewerId === null) return null;
+  const read = (others: readonly UserId[]) => findMuteEnds(services.database, viewerId, others);
+  return loaders.once('mute ends', () => new DataLoader(read)).load(otherId);
+}
+
+export async function getSuspendedAccount(
+  context: Context,
+  { idOrHandle, atLeast }: { readonly idOrHandle: string } & AtLeast,
+): Promise<SuspendedAccount | undefined> {
+  viewerOf(context);
+  await waitForAtLeast(context, ['network'], atLeast);
+  const id = parseUserId(idOrHandle);
+  return id ? findSuspended(context.services.database, id) : findSuspendedByHandle(idOrHandle, context);
+}
+
+interface SuspendedList extends AtLeast {
+  readonly among: SuspendedRelation;
+  readonly first: number | null;
+  /** A handle. */
+  readonly after?: string | null;
+}
+
+export async function listSuspendedAccounts(
+  context: Context,
+  { among, first, after, atLeast }: SuspendedList,
+): Promise<SuspendedAccount[]> {
+  const viewerId = viewerOf(context);
+  const { database, logId } = context.services;
+  checkStorable(after ?? '', 'after');
+  await waitForAtLeast(context, ['network'], atLeast);
+  return listSuspended(database, viewerId, among, after ?? '', pageRange({ first }, 'suspended', logId).count);
+}

@@ -1,0 +1,34 @@
+import { limits } from '../../../config/limits.ts';
+import { sendCommand } from '../../../gateway/context.ts';
+import type { Context } from '../../model/context.ts';
+import { findOther } from '../../model/lookups.ts';
+import { resultOf } from '../../model/result.ts';
+import type { Idempotent, Result } from '../../model/result.ts';
+import { changeRelationship } from '../relationships/service.ts';
+import type { OtherUserInput, RelationshipResult } from '../relationships/service.ts';
+
+/** A locked account approves its followers. Unlocking it accepts all pending requests. */
+export async function setAccountLocked(
+  context: Context,
+  { locked, commandId }: { readonly locked: boolean } & Idempotent,
+): Promise<Result> {
+  return resultOf(await sendCommand(context, { type: 'ChangeLock', locked }, commandId), 'commandId');
+}
+
+export async function acceptFollower(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
+  return onceInForce(
+    context,
+    await changeRelationship(context, input, (followerId) => ({ type: 'AcceptFollower', followerId }), findOther),
+  );
+}
+
+/** Also declines a follow request. */
+export async function removeFollower(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
+  return onceInForce(context, await changeRelationship(context, input, (followerId) => ({ type: 'RemoveFollower', followerId })));
+}
+
+/** These changes decide who can read followers-only posts, so they should apply at every gateway before they are confirmed. */
+async function onceInForce({ services }: Context, result: RelationshipResult): Promise<RelationshipResult> {
+  if (result.ok && result.position) await services.caughtUp.waitFor(['network'], result.position, limits.caughtUpTimeoutMs);
+  return result;
+}

@@ -1,0 +1,41 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { Position } from '../../../events/position.ts';
+import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import type { Context } from '../../model/context.ts';
+import { findOther } from '../../model/lookups.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import { fail, resultOf } from '../../model/result.ts';
+import { changeRelationship } from '../relationships/service.ts';
+import type { OtherUserInput, RelationshipResult } from '../relationships/service.ts';
+
+/** Following a private account sends a follow request. */
+export async function followUser(context: Context, { handle, commandId }: OtherUserInput): Promise<RelationshipResult> {
+  viewerOf(context);
+  const followeeId = await findOther(handle, context);
+  if (followeeId === undefined) return fail('user-not-found', 'handle');
+  if (await hasBlockWith(followeeId, context)) return fail('blocked', 'handle');
+  const reply = await sendCommand(context, { type: 'FollowUser', followeeId }, commandId);
+  const isStale = reply.accepted && reply.repeated && (await hasNoFollow(followeeId, reply.position, context));
+  // The second command has its own id, because the result of the first must not change.
+  const last = isStale ? await sendCommand(context, { type: 'FollowUser', followeeId, again: true }, undefined) : reply;
+  return { ...resultOf(last, 'handle', { otherId: followeeId }), commandId: reply.commandId };
+}
+
+/** Also withdraws a follow request. */
+export function unfollowUser(context: Context, input: OtherUserInput): Promise<RelationshipResult> {
+  return changeRelationship(context, input, (followeeId) => ({ type: 'UnfollowUser', followeeId }));
+}
+
+async function hasBlockWith(otherId: UserId, context: Context): Promise<boolean> {
+  const viewerId = viewerOf(context);
+  if (otherId === viewerId) return false;
+  const { blocks, blockedBy } = await context.loaders.relations.load(otherId);
+  return blocks || blockedBy;
+}
+
+/** The viewer's actor does not learn when the other user ends a follow, so it may still hold one. */
+async function hasNoFollow(followeeId: UserId, position: Position, context: Context): Promise<boolean> {
+  await waitForAtLeast(context, ['network'], position);
+  const { follows: isInForce, requested } = await context.loaders.relations.clear(followeeId).load(followeeId);
+  return !isInForce && !requested;
+}

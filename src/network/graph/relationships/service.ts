@@ -1,0 +1,77 @@
+import type { Command } from '../../../actors/decider.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { Edge, connectionOf, pageRange } from '../../../gateway/connections.ts';
+import type { Connection, PageArguments } from '../../../gateway/connections.ts';
+import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import { apiError } from '../../../gateway/errors.ts';
+import type { MaybePromise } from '../../../platform/maybe-promise.ts';
+import type { Page, PageRange } from '../../../projections/pages.ts';
+import type { Context } from '../../model/context.ts';
+import { createPageLoader } from '../../model/page-loader.ts';
+import type { PostId } from '../../model/post-id.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
+import type { AtLeast } from '../../model/read-your-writes.ts';
+import { fail, resultOf } from '../../model/result.ts';
+import type { Idempotent, Result } from '../../model/result.ts';
+import type { UserRow } from '../../model/user-row.ts';
+import type { Relation } from '../../model/viewer-state.ts';
+import { findActiveOrSuspended } from './suspended.ts';
+import { readUserLists } from './user-lists.ts';
+import type { RelatedUserRow, UserList } from './user-lists.ts';
+
+export interface OtherUserInput extends Idempotent {
+  readonly handle: string;
+}
+
+export type RelationshipResult = Result<{ readonly otherId: UserId }>;
+export type ChangeRelationship = (context: Context, input: OtherUserInput) => Promise<RelationshipResult>;
+
+/** Sends a command about another user to the viewer's actor. By default, that user may be suspended. */
+export async function changeRelationship(
+  context: Context,
+  { handle, commandId }: OtherUserInput,
+  commandFor: (otherId: UserId) => Command,
+  find = findActiveOrSuspended,
+): Promise<RelationshipResult> {
+  viewerOf(context);
+  const otherId = await find(handle, context);
+  if (otherId === undefined) return fail('user-not-found', 'handle');
+  return resultOf(await sendCommand(context, commandFor(otherId), commandId), 'handle', { otherId });
+}
+
+/** Always false for an anonymous viewer. */
+export function hasRelationship({ viewerId, loaders }: Context, otherId: UserId, name: keyof Relation): MaybePromise<boolean> {
+  return viewerId !== null && loaders.shownRelation(otherId, name);
+}
+
+const privateLists: readonly UserList[] = ['requests', 'blocked', 'muted'];
+
+/** A page of the users related to a user, or to a post that the viewer can see. */
+export function readUserList(context: Context, list: UserList, owner: UserId | PostId, range: PageRange): Promise<Page<RelatedUserRow>> {
+  if (privateLists.includes(list) && owner !== viewerOf(context)) throw apiError('FORBIDDEN');
+  const { database, logId } = context.services;
+  const read = (owners: readonly (UserId | PostId)[], part: PageRange) =>
+    readUserLists(database, logId, context.viewerId, list, owners, part);
+  return context.loaders.once(list, () => createPageLoader(read)).load(owner, range);
+}
+
+/** `readUserList` with cursors. */
+export async function userConnection(
+  context: Context,
+  list: UserList,
+  owner: UserId | PostId,
+  args: PageArguments,
+): Promise<Connection<UserRow>> {
+  const { logId } = context.services;
+  const kind = `${list}/${owner}`;
+  const page = await readUserList(context, list, owner, pageRange(args, kind, logId));
+  return connectionOf(page, logId, ({ position, user, relatedAt }) =>
+    Object.assign(new Edge(kind, position, user.id, user), { followedAt: relatedAt }),
+  );
+}
+
+export async function ownUserConnection(context: Context, list: UserList, args: PageArguments & AtLeast): Promise<Connection<UserRow>> {
+  const viewerId = viewerOf(context);
+  await waitForAtLeast(context, ['network'], args.atLeast);
+  return userConnection(context, list, viewerId, args);
+}
