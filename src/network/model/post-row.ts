@@ -6,7 +6,10 @@ import type { Poll } from './poll.ts';
 import type { Position } from '../../events/position.ts';
 import { userColumns, userRow } from './user-row.ts';
 import type { UserRow, UserColumns, UserCounts } from './user-row.ts';
+import { column, selectList } from './selection.ts';
+import type { Complete, Selected } from './selection.ts';
 
+/** A post with its author. If you add a field, the compiler points at each function that has to set it. */
 export interface PostRow extends PostCounts {
   readonly id: PostId;
   readonly text: string;
@@ -14,72 +17,85 @@ export interface PostRow extends PostCounts {
   readonly position: Position;
   readonly author: UserRow;
   readonly inReplyTo: PostId | null;
-  /** Also of a parent that is gone. */
+  /** Set even if the parent was deleted. */
   readonly parentAuthorId: UserId | null;
   readonly contentWarning: string | null;
   readonly sensitive: boolean;
   /** BCP 47. */
   readonly language: string | null;
   readonly unlisted: boolean;
-  /** For followers. It is `unlisted` too. */
+  /** The post is followers-only. Such a post is also `unlisted`. */
   readonly closed?: true;
   /** It was imported from a personal archive. */
   readonly history?: Pick<PostHistory, 'parentUnavailable'>;
   readonly media?: readonly Picture[];
   readonly edited?: { readonly at: number; readonly count: number };
-  /** Also when the quote is revoked. */
+  /** Set even if the quote was revoked. */
   readonly quotedId?: PostId;
   readonly poll?: Poll;
-  /** Its author is limited. Only rows that are read for pushes say so. */
+  /** Its author is limited. Set only in rows that are read for subscriptions. */
   readonly limited?: true;
-  /** Where it stands in the list that was read, if that is not the place of the post itself: it was reposted, liked or bookmarked there. */
+  /** The repost, like or bookmark that put the post into the list that was read. */
   readonly entry?: { readonly position: Position; readonly repostedBy: UserId | null };
 }
 
-/** Also if the parent was deleted, or never was on this server. */
+export interface PostCounts {
+  readonly replyCount: number;
+  readonly repostCount: number;
+  readonly likeCount: number;
+}
+
+export interface CountsOfPost {
+  readonly post: PostCounts;
+  readonly author: UserCounts;
+}
+
+/** True even if the parent was deleted, or never was on this server. */
 export function isReply({ inReplyTo, history }: PostRow): boolean {
   return inReplyTo !== null || history?.parentUnavailable === true;
 }
-export const postCountColumns = 'post.reply_count, post.repost_count, post.like_count';
 
-export interface PostCountColumns {
-  readonly reply_count: string;
-  readonly repost_count: string;
-  readonly like_count: string;
-}
+const countSelection = {
+  reply_count: column<string>('post.reply_count'),
+  repost_count: column<string>('post.repost_count'),
+  like_count: column<string>('post.like_count'),
+};
+
+const selection = {
+  post_id: column<PostId>('post.id'),
+  text: column<string>('post.text'),
+  post_created_at: column<string>('post.created_at'),
+  post_place: column<string>('post.place'),
+  in_reply_to: column<PostId | null>('post.in_reply_to'),
+  parent_author_id: column<UserId | null>('post.parent_author_id'),
+  content_warning: column<string | null>('post.content_warning'),
+  sensitive: column<boolean>('post.sensitive'),
+  language: column<string | null>('post.language'),
+  unlisted: column<boolean>('post.unlisted'),
+  closed: column<boolean>('post.closed'),
+  media: column<string | null>('post.media'),
+  edited_at: column<string | null>('post.edited_at'),
+  edit_count: column<number | null>('post.edit_count'),
+  quoted_id: column<PostId | null>('post.quoted_id'),
+  poll: column<string | null>('post.poll'),
+  history: column<boolean>('post.history'),
+  parent_unavailable: column<boolean>('post.parent_unavailable'),
+  ...countSelection,
+};
+
+/** Selects a post from the alias `post`, and its author from `users`. */
+export const postColumns = `${selectList(selection)}, ${userColumns}`;
+export type PostColumns = Selected<typeof selection> & UserColumns;
+
+export const postCountColumns = selectList(countSelection);
+export type PostCountColumns = Selected<typeof countSelection>;
 
 export function postCounts(found: PostCountColumns): PostCounts {
   return { replyCount: Number(found.reply_count), repostCount: Number(found.repost_count), likeCount: Number(found.like_count) };
 }
 
-export interface PostColumns extends UserColumns, PostCountColumns {
-  readonly post_id: PostId;
-  readonly text: string;
-  readonly post_created_at: string;
-  readonly post_place: string;
-  readonly in_reply_to: PostId | null;
-  readonly parent_author_id: UserId | null;
-  readonly content_warning: string | null;
-  readonly sensitive: boolean;
-  readonly language: string | null;
-  readonly unlisted: boolean;
-  readonly closed: boolean;
-  readonly history: boolean;
-  readonly parent_unavailable: boolean;
-  readonly media: string | null;
-  readonly edited_at: string | null;
-  readonly edit_count: number | null;
-  readonly quoted_id: PostId | null;
-  readonly poll: string | null;
-}
-
-/** Of a post from `post`, an alias, and its author from `users`. */
-export const postColumns = `post.id as post_id, post.text, post.created_at as post_created_at, post.place as post_place,
-  post.in_reply_to, post.parent_author_id, post.content_warning, post.sensitive, post.language, post.unlisted, post.closed, post.media,
-  post.edited_at, post.edit_count, post.quoted_id, post.poll, post.history, post.parent_unavailable, ${postCountColumns}, ${userColumns}`;
-
 export function postRow(logId: LogId, found: PostColumns): PostRow {
-  return {
+  const row = {
     id: found.post_id,
     text: found.text,
     createdAt: Number(found.post_created_at),
@@ -98,10 +114,11 @@ export function postRow(logId: LogId, found: PostColumns): PostRow {
     ...(found.quoted_id !== null && { quotedId: found.quoted_id }),
     ...(found.poll !== null && { poll: JSON.parse(found.poll) as Poll }),
     ...(found.media !== null && { media: JSON.parse(found.media) as Picture[] }),
-  };
+  } satisfies PostRow;
+  return row satisfies Complete<typeof row, Omit<PostRow, 'limited' | 'entry'>>;
 }
 
-/** Field by field, so that all rows of a page have one shape. */
+/** Copies field by field, so that all rows of a page have the same hidden class in V8. */
 export function countedRow(row: PostRow, { replyCount, repostCount, likeCount }: PostCounts, author: UserRow): PostRow {
   const counted: Record<keyof PostRow, unknown> = {
     id: row.id,
@@ -128,17 +145,6 @@ export function countedRow(row: PostRow, { replyCount, repostCount, likeCount }:
     likeCount,
   };
   return counted as PostRow;
-}
-
-export interface PostCounts {
-  readonly replyCount: number;
-  readonly repostCount: number;
-  readonly likeCount: number;
-}
-
-export interface CountsOfPost {
-  readonly post: PostCounts;
-  readonly author: UserCounts;
 }
 
 /**

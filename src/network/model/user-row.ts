@@ -1,5 +1,7 @@
 import type { Handle, UserId } from '../../events/ids.ts';
 import type { Picture } from './picture.ts';
+import { column, selectList } from './selection.ts';
+import type { Complete, Selected } from './selection.ts';
 
 export interface UserRow extends UserCounts {
   readonly id: UserId;
@@ -11,15 +13,34 @@ export interface UserRow extends UserCounts {
   readonly createdAt: number;
 }
 
-// Counts and times come as text, like every 64-bit integer.
-
-export const userCountColumns = 'users.post_count, users.follower_count, users.following_count';
-
-export interface UserCountColumns {
-  readonly post_count: string;
-  readonly follower_count: string;
-  readonly following_count: string;
+export interface UserCounts {
+  readonly postCount: number;
+  readonly followerCount: number;
+  readonly followingCount: number;
 }
+
+const countSelection = {
+  post_count: column<string>('users.post_count'),
+  follower_count: column<string>('users.follower_count'),
+  following_count: column<string>('users.following_count'),
+};
+
+const selection = {
+  user_id: column<UserId>('users.id'),
+  handle: column<Handle>('users.handle'),
+  name: column<string>('users.name'),
+  bio: column<string>('users.bio'),
+  avatar: column<string | null>('users.avatar'),
+  header: column<string | null>('users.header'),
+  user_created_at: column<string>('users.created_at'),
+  ...countSelection,
+};
+
+export const userColumns = selectList(selection);
+export type UserColumns = Selected<typeof selection>;
+
+export const userCountColumns = selectList(countSelection);
+export type UserCountColumns = Selected<typeof countSelection>;
 
 export function userCounts(found: UserCountColumns): UserCounts {
   return {
@@ -29,22 +50,8 @@ export function userCounts(found: UserCountColumns): UserCounts {
   };
 }
 
-/** Columns of a user as queries select them from `users`. */
-export const userColumns = `users.id as user_id, users.handle, users.name, users.bio, users.avatar, users.header,
-  users.created_at as user_created_at, ${userCountColumns}`;
-
-export interface UserColumns extends UserCountColumns {
-  readonly user_id: UserId;
-  readonly handle: Handle;
-  readonly name: string;
-  readonly bio: string;
-  readonly avatar: string | null;
-  readonly header: string | null;
-  readonly user_created_at: string;
-}
-
 export function userRow(found: UserColumns): UserRow {
-  return {
+  const row = {
     id: found.user_id,
     handle: found.handle,
     name: found.name,
@@ -54,12 +61,5 @@ export function userRow(found: UserColumns): UserRow {
     ...(found.avatar !== null && { avatar: JSON.parse(found.avatar) as Picture }),
     ...(found.header !== null && { header: JSON.parse(found.header) as Picture }),
   };
-}
-
-// What others change of users and posts all the time.
-
-export interface UserCounts {
-  readonly postCount: number;
-  readonly followerCount: number;
-  readonly followingCount: number;
+  return row satisfies Complete<typeof row, UserRow>;
 }

@@ -3,6 +3,7 @@ import type { Position } from '../../../events/position.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import type { UserRow } from '../../model/user-row.ts';
 import { isOpen, isPublic } from './details.ts';
+import type { Complete } from '../../model/selection.ts';
 
 /** The row that the read model will have for a new post, with zero counts. Not for imported history, which is only read from PostgreSQL. */
 export function rowOfNewPost(
@@ -11,7 +12,7 @@ export function rowOfNewPost(
   position: Position,
   time: number,
 ): PostRow {
-  return {
+  const row = {
     id: postId,
     text,
     createdAt: time,
@@ -30,5 +31,6 @@ export function rowOfNewPost(
     ...(details?.media && { media: details.media }),
     ...(details?.quote && { quotedId: details.quote.postId }),
     ...(details?.poll && { poll: details.poll }),
-  };
+  } satisfies PostRow;
+  return row satisfies Complete<typeof row, Omit<PostRow, 'history' | 'edited' | 'limited' | 'entry'>>;
 }
