@@ -1,8 +1,5 @@
-import type { Position } from '../../../events/position.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
-import type { PostCreated } from '../../../network/content/posts/events.ts';
-import { rowOfNewPost } from '../../../network/content/posts/new-row.ts';
 import { originalOf } from '../entities/status.ts';
 import { postAt, postIn } from '../ids.ts';
 import { fromMastodonLanguage } from '../languages.ts';
@@ -13,13 +10,14 @@ import type { Params } from '../transport/params.ts';
 import { found, invalid, lacking, notFound } from '../transport/refusal.ts';
 import { commandIdOf, commit } from '../write.ts';
 import { mediaIn } from './media.ts';
-import { defaultsOf, loadOwnUser } from './profile.ts';
+import { defaultsOf } from './profile.ts';
 import { sendDirect } from './sending.ts';
 import { editPost } from '../../../network/content/edits/service/edit.ts';
 import type { EditPostInput } from '../../../network/content/edits/service/edit.ts';
 import type { PostVisibility } from '../../../network/content/posts/input.ts';
 import { createPost } from '../../../network/content/posts/service/create.ts';
 import type { CreatePostInput } from '../../../network/content/posts/service/create.ts';
+import { getOwnPostFromLog } from '../../../network/content/posts/service/positions.ts';
 
 const visibilities = new Map<unknown, PostVisibility>([
   ['public', 'PUBLIC'],
@@ -32,8 +30,8 @@ export const postingRoutes = [route('POST statuses', 'write:statuses', create), 
 async function create(call: Call) {
   const { params, context } = call;
   if (params.has('scheduled_at')) throw lacking('scheduled posts');
-  const [answered, quoted] = [params.text('in_reply_to_id'), params.text('quoted_status_id')];
-  const parent = answered ? found((await postAt(answered, context)) ?? (await messageAt(answered, context))) : undefined;
+  const [repliedTo, quoted] = [params.text('in_reply_to_id'), params.text('quoted_status_id')];
+  const parent = repliedTo ? found((await postAt(repliedTo, context)) ?? (await messageAt(repliedTo, context))) : undefined;
   if (params.text('visibility') === 'direct' || (parent && 'sender' in parent)) return sendDirect(call, contentIn(params).text, parent);
   const input: CreatePostInput = {
     ...contentIn(params),
@@ -45,10 +43,11 @@ async function create(call: Call) {
     commandId: commandIdOf(call),
   };
   const { postId, position, isLate } = await commit(context, createPost(context, input));
-  return originalOf(isLate ? await postInLog(position!, context) : found(await context.loaders.posts.load(postId)), context);
+  const post = await (isLate && position ? getOwnPostFromLog(context, position) : context.loaders.posts.load(postId));
+  return originalOf(found(post), context);
 }
 
-/** Apps send the whole post, so what they leave out goes. */
+/** Apps send the whole post, so whatever they omit is removed. */
 async function edit(call: Call) {
   const { params, context } = call;
   const post = await postIn(call);
@@ -62,7 +61,7 @@ async function edit(call: Call) {
   const { language, ...content } = contentIn(params);
   const input: EditPostInput = {
     ...content,
-    // The app was not told the region.
+    // Apps receive the language without its region, which an edit must not drop.
     ...(language && language !== before.language && { language }),
     id: post.id,
     media: await mediaIn(call, post.media),
@@ -72,11 +71,6 @@ async function edit(call: Call) {
   const { isLate } = await commit(context, editPost(context, input));
   const { text, contentWarning } = content;
   return originalOf(isLate ? { ...post, text, contentWarning } : found(await context.loaders.posts.load(post.id)), context);
-}
-
-async function postInLog(position: Position, context: Context): Promise<PostRow> {
-  const { events, time } = found(await context.services.evidenceLog.commitAt(position));
-  return rowOfNewPost(events[position.index] as PostCreated, await loadOwnUser(context), position, time);
 }
 
 function contentIn(params: Params) {
@@ -98,7 +92,7 @@ function pollIn(params: Params) {
   };
 }
 
-/** Null leaves it to the network, which closes the posts of a locked account and answers to closed ones. */
+/** Null leaves the default to `createPost`. */
 async function visibilityOf(named: string | undefined, parent: PostRow | undefined, context: Context) {
   if (named !== undefined && !visibilities.has(named)) throw invalid('A visibility is public, unlisted, private or direct.');
   if (named !== undefined || parent?.closed) return visibilities.get(named) ?? null;

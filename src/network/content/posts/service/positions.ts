@@ -6,6 +6,11 @@ import { asEntry } from '../../../model/entry-row.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import { findEntryAt, findLastPositionBefore } from '../position-queries.ts';
 import { loadPlaces } from '../summary-queries.ts';
+import { viewerOf } from '../../../../gateway/context.ts';
+import { rowOfNewPost } from '../new-row.ts';
+import { userStreamOf } from '../../../../events/ids.ts';
+import { apiError } from '../../../../gateway/errors.ts';
+import { loadViewer } from '../../../model/viewer.ts';
 
 // For APIs that identify posts by their position in the log, as the Mastodon API does.
 
@@ -33,4 +38,15 @@ export async function getPostPositions(
   const { place, author_place } = await loadPlaces(id, context);
   const { logId } = context.services;
   return place === null ? null : { post: positionOf(logId, place), author: positionOf(logId, author_place) };
+}
+
+/** Reads a post that the viewer has just created from the log, for when the read model is behind. */
+export async function getOwnPostFromLog(context: Context, position: Position): Promise<PostRow | null> {
+  const { evidenceLog } = context.services;
+  const viewerId = viewerOf(context);
+  const [recorded, author] = await Promise.all([evidenceLog.commitAt(position), loadViewer({ ...context, viewerId })]);
+  if (author === null) throw apiError('UNAUTHENTICATED');
+  if (recorded?.stream !== userStreamOf(viewerId)) return null;
+  const event = recorded.events[position.index];
+  return event?.type === 'PostCreated' ? rowOfNewPost(event, author, position, recorded.time) : null;
 }
