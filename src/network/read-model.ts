@@ -14,7 +14,7 @@ import {
 } from './feeds/timelines/subscriptions/queries.ts';
 import { readHomeTimeline } from './feeds/timelines/home.ts';
 import { countNotifications, findNotifications, readNotifications } from './feeds/notifications/queries.ts';
-import { findMarks, findReposts, readMarkedPosts } from './content/reactions/queries.ts';
+import { findMarks, findReposts, readReactedPosts } from './content/reactions/queries.ts';
 import { findMentions, findPostCounts, findPosts } from './content/posts/queries.ts';
 import { findPostIdAt } from './content/posts/position-queries.ts';
 import { findRelations } from './graph/relationships/queries.ts';
@@ -24,7 +24,7 @@ import { findNotificationWarning } from './graph/filters/queries.ts';
 import { searchHashtags } from './feeds/search/search-hashtags.ts';
 import { searchUsers } from './feeds/search/search-users.ts';
 import { findFollowsBegun } from './graph/follow-requests/queries.ts';
-import { findClosedAnswers, findThreadIds, readAncestors, readThread, readReplies } from './content/threads/queries.ts';
+import { findFollowersOnlyReplies, findThreadIds, readAncestors, readThread, readReplies } from './content/threads/queries.ts';
 import { readHashtagTimeline, readPublicTimeline, readUserTimelines } from './feeds/timelines/queries.ts';
 import { findCredentials, findUserByHandle, findUsersById } from './identity/accounts/queries.ts';
 import { findRunsById, readRuns, readTotals } from '../projections/statistics/queries.ts';
@@ -59,13 +59,13 @@ export function createReadModel(database: Database, logId: LogId) {
     mentions: findMentions.bind(null, database),
     relations: findRelations.bind(null, database),
     followsBegun: findFollowsBegun.bind(null, database, logId),
-    closedAnswers: findClosedAnswers.bind(null, database),
+    closedAnswers: findFollowersOnlyReplies.bind(null, database),
     marks: findMarks.bind(null, database),
     homeTimeline: readHomeTimeline.bind(null, database, logId),
     publicTimeline: readPublicTimeline.bind(null, database, logId),
     hashtagTimeline: readHashtagTimeline.bind(null, database, logId),
-    likedPosts: readMarkedPosts.bind(null, database, logId, 'likes'),
-    bookmarkedPosts: readMarkedPosts.bind(null, database, logId, 'bookmarks'),
+    likedPosts: readReactedPosts.bind(null, database, logId, 'likes'),
+    bookmarkedPosts: readReactedPosts.bind(null, database, logId, 'bookmarks'),
     notifications: readNotifications.bind(null, database, logId),
     notificationsAt: findNotifications.bind(null, database, logId),
     goneEntries: findGoneEntries.bind(null, database, logId),

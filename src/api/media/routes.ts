@@ -14,7 +14,7 @@ import { createRarely } from '../../platform/rarely.ts';
 import { parseCaption } from '../../network/instance/media/caption.ts';
 import { crops } from '../../network/model/picture.ts';
 import type { Purpose } from '../../network/model/picture.ts';
-import { takeUpload } from '../../network/instance/media/service/uploads.ts';
+import { uploadPicture } from '../../network/instance/media/service/uploads.ts';
 import { createDownloadAuthorizer } from '../../network/instance/media/service/download.ts';
 
 type ClientInfoOf = Parameters<Routes>[1]['clientInfoOf'];
@@ -38,7 +38,7 @@ function addUpload(app: FastifyInstance, services: NetworkServices, clientInfoOf
   app.post('/media', { config: { slowBody: true } }, async ({ raw, headers }, reply) => {
     const session = await findSession(sessions, headers.authorization);
     if (session === null) throw apiError('UNAUTHENTICATED');
-    const picture = await takeUpload(createContext(services, session, clientInfoOf(raw)) as Context, {
+    const picture = await uploadPicture(createContext(services, session, clientInfoOf(raw)) as Context, {
       send: async (path) => parseFields(await receiveForm(raw, path)),
       isWaiting: () => !reply.raw.destroyed,
     });

@@ -1,6 +1,6 @@
 import { Refusal, RestPage } from './endpoint.ts';
 import type { Call, Endpoint, Example, GraphqlData, Input } from './endpoint.ts';
-import { parseAnswerRule } from '../../network/content/threads/events.ts';
+import { parseReplyRule } from '../../network/content/threads/events.ts';
 
 const rules = 'everybody, followed, mentioned or nobody';
 const whoMayAnswer: Input = { says: `Who may answer in the thread: ${rules}.`, example: 'everybody' };
@@ -88,7 +88,7 @@ function change(method: 'POST' | 'DELETE', name: string, mutation: string, says:
 }
 
 function ruleOf({ input: { who_may_answer: typed } }: Call): string | undefined {
-  if (typed !== undefined && parseAnswerRule(typed) === undefined)
+  if (typed !== undefined && parseReplyRule(typed) === undefined)
     throw new Refusal(400, 'BAD_USER_INPUT', `"who_may_answer" is ${rules}.`);
   return typed?.toUpperCase();
 }

@@ -17,7 +17,7 @@ export const entryRows: Rows<EntryColumns, PostRow> = {
   from: `entry join ${live}.posts post on post.id = entry.post_id join ${live}.users on users.id = post.author_id`,
   toRow(logId, found) {
     const post = postRow(logId, found);
-    // Elsewhere than the post itself, where somebody reposted, liked or bookmarked it.
+    // The places differ for a repost, like or bookmark.
     if (found.place === found.post_place) return post;
     return asEntry(post, positionOf(logId, found.place), found.reposted_by);
   },

@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
-import { restSweeper } from '../../network/instance/media/uploads.ts';
+import { pauseSweeper } from '../../network/instance/media/uploads.ts';
 import { markStateRestored } from '../../network/state-loss.ts';
 import { sessionsState, allStateTables } from '../../network/state-tables.ts';
 import { uploadsState } from '../../network/instance/media/feature.ts';
@@ -74,7 +74,7 @@ export async function loadRows(session: Session, rows: AsyncIterable<SavedRow>):
   await insertRows(session, current, batch);
   await advanceIdentities(session);
   await session.query({ text: 'update trackers.sources set reader = null' });
-  await restSweeper(session);
+  await pauseSweeper(session);
   await markStateRestored(session);
 }
 

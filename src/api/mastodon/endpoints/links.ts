@@ -18,8 +18,8 @@ const missing = {
 
 /** Where the addresses in entities lead, unless the site has them. */
 export const linkRoutes = [
-  ...Object.entries(missing).map(([faces, png]) =>
-    route(`GET /${faces}/original/missing.png`, null, ({ reply }) =>
+  ...Object.entries(missing).map(([folder, png]) =>
+    route(`GET /${folder}/original/missing.png`, null, ({ reply }) =>
       reply.type('image/png').header('cache-control', 'public, max-age=604800').send(Buffer.from(png, 'base64')),
     ),
   ),

@@ -6,10 +6,10 @@ import type { PostRow } from '../../model/post-row.ts';
 import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import type { WantedPost } from '../../model/viewer-state.ts';
 
-// A push names a post, which is read for each viewer when it is sent. So it is the newest text, and only for who may see that.
+// A queued event holds only a post id. The post is read for each viewer at send time, so its text and visibility are current.
 
-/** So many changed posts are remembered, for who begins to watch later. To watch any others costs no statement. */
-const latelyMax = 10_000;
+/** How many changed posts are remembered for later subscribers. Subscribing to other posts needs no query. */
+const recentMax = 10_000;
 
 export interface PostChange {
   readonly postId: PostId;
@@ -40,8 +40,8 @@ export class PostWatchers {
   readonly #byPost = new SetsByKey<PostId, Stream>();
   readonly #homes = new Map<Stream, UserId>();
   /** The oldest first. */
-  #lately = new Set<PostId>();
-  #recalling: Promise<void> | undefined;
+  #recent = new Set<PostId>();
+  #loadingRecent: Promise<void> | undefined;
 
   constructor(ports: Ports) {
     this.#ports = ports;
@@ -49,7 +49,7 @@ export class PostWatchers {
 
   /** Without `ids`: the posts of the viewer's home. `reads`: gathers what many viewers ask at once. */
   async watch(viewer: UserId | null, ids: readonly PostId[] | undefined, reads: PostReader): Promise<Stream> {
-    if (ids) await (this.#recalling ??= this.#recall());
+    if (ids) await (this.#loadingRecent ??= this.#loadRecent());
     const { subscribers } = this.#ports.metrics;
     const watched = [...new Set(ids)];
     const stream: Stream = new LiveStream<PostChange>({
@@ -69,15 +69,15 @@ export class PostWatchers {
     this.streams.add(stream);
     if (!ids && viewer) this.#homes.set(stream, viewer);
     for (const id of watched) this.#byPost.add(id, stream);
-    stream.begin(watched.filter((id) => this.#lately.has(id)).map(changeOf));
+    stream.begin(watched.filter((id) => this.#recent.has(id)).map(changeOf));
     return stream;
   }
 
   /** The read model has applied their changes. It does no harm when they come again. */
   async push(changed: readonly PostId[]): Promise<void> {
     for (const postId of new Set(changed)) {
-      this.#lately.delete(postId);
-      if (this.#lately.add(postId).size > latelyMax) this.#lately.delete(this.#lately.values().next().value!);
+      this.#recent.delete(postId);
+      if (this.#recent.add(postId).size > recentMax) this.#recent.delete(this.#recent.values().next().value!);
       for (const stream of this.#byPost.get(postId)) stream.push(changeOf(postId));
       if (this.#homes.size === 0) continue;
       const viewers = new Set(await this.#ports.readModel.homesWith(postId, [...this.#homes.values()]));
@@ -85,13 +85,13 @@ export class PostWatchers {
     }
   }
 
-  /** What was edited before this gateway started. */
-  async #recall(): Promise<void> {
+  /** Loads the posts that were edited before this gateway started. */
+  async #loadRecent(): Promise<void> {
     try {
-      const before = await this.#ports.readModel.lastEdited(latelyMax);
-      this.#lately = new Set([...before, ...this.#lately]);
+      const before = await this.#ports.readModel.lastEdited(recentMax);
+      this.#recent = new Set([...before, ...this.#recent]);
     } catch (error) {
-      this.#recalling = undefined;
+      this.#loadingRecent = undefined;
       throw error;
     }
   }

@@ -6,7 +6,7 @@ import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { pollSecondsMin } from '../../model/poll.ts';
 
-const firstLookMs = 5_000;
+const firstCheckMs = 5_000;
 const pauseMs = 1_000;
 
 type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'>;
@@ -15,7 +15,7 @@ type Ports = Pick<GatewayServices, 'database' | 'commands' | 'clock' | 'logger'>
 export function startEndingPolls(ports: Ports): () => Promise<void> {
   const failure = 'polls whose time is up could not be ended: it is tried every minute';
   // No poll that begins between two looks ends before the second.
-  return repeat(ports, { firstMs: firstLookMs, everyMs: pollSecondsMin * 1_000, failure }, (signal) => endDuePolls(ports, signal));
+  return repeat(ports, { firstMs: firstCheckMs, everyMs: pollSecondsMin * 1_000, failure }, (signal) => endDuePolls(ports, signal));
 }
 
 /** Returns in how many milliseconds there is more to do. Actors of suspended accounts decide nothing. */

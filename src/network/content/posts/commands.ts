@@ -19,26 +19,26 @@ import { fitIntoPost } from '../../model/picture.ts';
 import { chargesOfPost, withoutBystanders } from './charges.ts';
 import { rejectionOfPostText, rejectionOfHistoryText } from './text-rules.ts';
 
-/** Characters of a language tag, which are 35 in the longest that BCP 47 asks programs to take. */
+/** The longest language tag that BCP 47 asks implementations to support. */
 const languageLengthMax = 35;
 
 export interface PostsState {
   posts: IdSet | undefined;
-  /** Kept apart for ever: to delete a post again is no mistake, and its id never comes back. */
+  /** Kept forever, so that deleting a post again succeeds and its id is never reused. */
   deletedPosts: IdSet | undefined;
 }
 
-/** `postId` is proposed by the sender; when the command is a repeated one, the answer names the post of the first time. */
+/** The sender proposes `postId`. A retry returns the id of the original post. */
 export type CreatePost = {
   readonly type: 'CreatePost';
   readonly postId: PostId;
   readonly text: string;
-  /** Without its author when the parent is gone: then only a command that is a repeated one is accepted. */
+  /** `authorId` is absent if the parent is unavailable. Only a retry is accepted then. */
   readonly inReplyTo?: { readonly postId: PostId; readonly authorId?: UserId };
   readonly details?: PostDetails;
-  /** Where the details name no visibility: is it for followers? Without this it is, if the account is locked. */
+  /** Whether the post is followers-only if `details` has no visibility. Defaults to whether the account is locked. */
   readonly closed?: boolean;
-  /** What it quotes is gone: only a command that is a repeated one is accepted. */
+  /** The quoted post is unavailable, so only a retry is accepted. */
   readonly quotesNothing?: true;
 };
 /** Creates a post from a personal archive: see `PostHistory`. */
@@ -78,7 +78,7 @@ const createPost: Entry<CreatePost> = {
   },
   fingerprintFields({ text, inReplyTo, details }) {
     const plain = [text, inReplyTo?.postId ?? null];
-    // `to` was looked up, and may be another at the next try.
+    // `to` comes from a lookup, and may differ in a retry.
     if (details === undefined || Object.keys(details).join() === 'to') return plain;
     const { contentWarning = null, sensitive = null, language = null, visibility = null } = details;
     const pictures = details.media?.map(({ id, description = null, focus }) => [id, description, focus?.x ?? null, focus?.y ?? null]) ?? [];
@@ -89,7 +89,7 @@ const createPost: Entry<CreatePost> = {
   },
   conflictKey: ({ postId }) => postId,
   decide: (command, state) => decidePost(command, state),
-  // A post that was only noted had been there already under the id that the command brought.
+  // If no event was recorded, the post already existed under the proposed id.
   made: ({ postId }, recorded) => ({ postId: recorded.find((event) => event.type === 'PostCreated')?.postId ?? postId }),
 };
 
@@ -117,7 +117,7 @@ function decidePost(
   if (inReplyTo !== undefined && inReplyTo.authorId === undefined) return reject('post-not-found');
   const rejection = history ? rejectionOfHistoryText(text) : rejectionOfPostText(text);
   if (rejection !== undefined && !(rejection === 'post-empty' && details?.media)) return reject(rejection);
-  // An id that derives from content (an import begun again) comes twice, even when the command itself is forgotten.
+  // A restarted import sends the same ids again, even after the actor has forgotten the commands.
   if (state.posts?.has(postId) || state.deletedPosts?.has(postId)) return accept();
   const parent = inReplyTo?.authorId && { postId: inReplyTo.postId, authorId: inReplyTo.authorId };
   return accept({
@@ -158,7 +158,7 @@ function parseParent(body: unknown): CreatePost['inReplyTo'] {
 }
 
 export function parseDetails(details: unknown): PostDetails | undefined {
-  if (!areDetails(details) || !isBuilt(details)) return undefined;
+  if (!areDetails(details) || !isSupported(details)) return undefined;
   const { contentWarning = '', language = '', media, to = [], quote, poll } = details;
   if ((quote && !parseParent(quote)) || (poll && !isFitPoll(poll))) return undefined;
   if (to.length > limits.addresseesMax || !to.every((id) => parseUserId(id))) return undefined;
@@ -166,8 +166,8 @@ export function parseDetails(details: unknown): PostDetails | undefined {
   return isStorable(contentWarning) && isStorable(language) && (!media || fitIntoPost(media)) ? details : undefined;
 }
 
-/** Events can say more than is carried out so far. To drop such a wish could make a closed post public. */
-function isBuilt(details: PostDetails): boolean {
+/** Rejects a visibility that this version does not implement, because ignoring it could make a restricted post public. */
+function isSupported(details: PostDetails): boolean {
   return isOpen(details) || details.visibility === 'followers';
 }
 

@@ -6,26 +6,26 @@ import type { Picture } from '../../model/picture.ts';
 import type { Poll } from '../../model/poll.ts';
 import type { PostId } from '../../model/post-id.ts';
 
-/** What an author may add to a post. Each is there only if it says something. */
+/** The optional parts of a post. A field is absent if it has its default value. */
 export interface PostDetails {
   readonly contentWarning?: string;
   readonly sensitive?: true;
   /** BCP 47. */
   readonly language?: string;
-  /** Ask `isPublic` or `isOpen`, so that a value which nobody thought of is closed. */
+  /** Use `isPublic` or `isOpen`, which treat an unknown value as followers-only. */
   readonly visibility?: 'unlisted' | 'followers';
   readonly media?: readonly Picture[];
   readonly quote?: { readonly postId: PostId; readonly authorId: UserId };
   readonly poll?: Poll;
-  /** Who takes part in the conversation, without being named in the text. */
+  /** Participants of the thread who are notified although the text does not mention them. */
   readonly to?: readonly UserId[];
-  /** Who may answer, if not everybody. */
+  /** Who can reply, if not everybody. */
   readonly answers?: 'followed' | 'mentioned' | 'nobody';
 }
 
-/** Does it stand in the public timeline, hashtags, search and trackers? */
+/** Whether the post appears in the public timeline, hashtag timelines, search and trackers. */
 export const isPublic = (details: PostDetails | undefined): boolean => details?.visibility === undefined;
-/** May everybody read it? Other posts are closed: see `may-see.ts`. */
+/** Whether everybody may read the post. Otherwise it is followers-only. */
 export const isOpen = (details: PostDetails | undefined): boolean => isPublic(details) || details?.visibility === 'unlisted';
 
 const isListOf = (list: unknown, fits: (entry: unknown) => boolean) => Array.isArray(list) && list.length > 0 && list.every(fits);
@@ -42,7 +42,7 @@ const detailChecks: { readonly [Name in keyof PostDetails]-?: (value: unknown) =
   answers: (answers) => answers === 'followed' || answers === 'mentioned' || answers === 'nobody',
 };
 
-/** Unknown ones are refused: a node that passed over one would show what was meant to be hidden. */
+/** Rejects unknown fields: a node that ignored one might show something that was meant to be hidden. */
 export function areDetails(details: unknown): details is PostDetails {
   return (
     isRecord(details) &&

@@ -18,7 +18,7 @@ export type PostCreated = {
   readonly history?: PostHistory;
 };
 
-/** What a new post and an edit both say. */
+/** The fields that a new post and an edit have in common. */
 export type PostContent = Pick<PostCreated, 'postId' | 'text' | 'details' | 'history'>;
 
 export type PostDeleted = { readonly type: 'PostDeleted'; readonly postId: PostId } & Operated;

@@ -4,14 +4,14 @@ import { entitiesOf } from '../../../text/entities.ts';
 import { isPublic } from './details.ts';
 import type { PostCreated } from './events.ts';
 
-// Most subjects care for one part of a post. They name it, and a post without it never reaches them.
+// Most features need only one part of a new post. These helpers skip the posts that lack it.
 
 const partsOfPost = {
   parent: ({ inReplyTo }: PostCreated) => inReplyTo,
   quote: ({ details }: PostCreated) => details?.quote,
   poll: ({ details }: PostCreated) => details?.poll,
-  answerRule: ({ details }: PostCreated) => details?.answers,
-  talk: ({ details }: PostCreated) => details?.to,
+  replyRule: ({ details }: PostCreated) => details?.answers,
+  addressees: ({ details }: PostCreated) => details?.to,
   mention: ({ text }: PostCreated) => entitiesOf(text).handles[0],
 };
 
@@ -37,12 +37,12 @@ export function changeIfPostHas<State>(name: Part, change: (state: State, post: 
   return (state, post) => partsOfPost[name](post) !== undefined && change(state, post);
 }
 
-/** The keys of the hashtags by which a new post may come into homes. */
+/** The keys of the hashtags through which a new post can reach home timelines. */
 export function publicTagsOf({ text, details }: PostCreated): string[] {
   return /[#\uff03]/.test(text) && isPublic(details) ? entitiesOf(text).hashtags.map(({ key }) => key) : [];
 }
 
-/** Who is told of an answer as a part of the talk: never its author, nor who is answered. */
-export function othersToldOf({ inReplyTo, details }: PostCreated, author: UserId): UserId[] {
+/** The participants who are notified about a reply, excluding its author and the parent's author. */
+export function notifiedParticipantsOf({ inReplyTo, details }: PostCreated, author: UserId): UserId[] {
   return details?.to ? details.to.filter((user) => user !== author && user !== inReplyTo?.authorId) : [];
 }

@@ -41,7 +41,7 @@ export async function findEntryAt(session: Session, position: Position): Promise
   return found;
 }
 
-/** The post that was created there, whoever may see it. */
+/** The post that was created at a position. Does not check visibility. */
 export async function findPostIdAt(session: Session, position: Position): Promise<PostId | null> {
   const [found] = await session.query<{ id: PostId }>({
     name: 'post-at',

@@ -1,7 +1,7 @@
 import { live } from '../../model/live-schema.ts';
 import { maySee } from '../../visibility/sql.ts';
 import { threadOf } from '../threads/rules.ts';
-import { loaderOfPosts } from '../../model/post-loader.ts';
+import { createPostLoader } from '../../model/post-loader.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
 import type { Marks } from '../../model/viewer-state.ts';
 
@@ -26,7 +26,7 @@ export const readSummaries = sharedStatement<PostSummary, 'ids'>(
 );
 
 /** `place` is null if the viewer may not see the post. */
-export const loadPlaces = loaderOfPosts<{ place: string | null; author_place: string }>(
+export const loadPlaces = createPostLoader<{ place: string | null; author_place: string }>(
   'status-parents',
   `select parent.* from unnest($1::uuid[]) with ordinality as wanted (id, number) left join lateral (
     select place, (select place from ${live}.users where id = posts.author_id) as author_place

@@ -5,8 +5,8 @@ import { parsePostId } from '../../model/post-id.ts';
 import { loadOrWait } from '../../model/read-your-writes.ts';
 import { fail } from '../../model/result.ts';
 import type { Failure, Idempotent, Result } from '../../model/result.ts';
-import { addresseesOfAnswer } from '../threads/addressees.ts';
-import { loadStanding } from '../threads/state.ts';
+import { addresseesOfReply } from '../threads/addressees.ts';
+import { loadThreadState } from '../threads/state.ts';
 import type { CreatePost } from './commands.ts';
 import type { PostDetails } from './details.ts';
 
@@ -45,8 +45,11 @@ export async function resolveReplyTarget(
 
   const parent = await loadOrWait(context, context.loaders.posts, postId);
   if (parent === null) return unlessRetry(fail('post-not-found', 'inReplyTo'));
-  const [thread, addressees] = await Promise.all([loadStanding(postId, context), addresseesOfAnswer(parent, text, without ?? [], context)]);
-  if (!thread.mayAnswer) return unlessRetry(fail('answers-closed', 'inReplyTo'));
+  const [thread, addressees] = await Promise.all([
+    loadThreadState(postId, context),
+    addresseesOfReply(parent, text, without ?? [], context),
+  ]);
+  if (!thread.mayReply) return unlessRetry(fail('answers-closed', 'inReplyTo'));
   return {
     ok: true,
     reference: { postId, authorId: parent.author.id },

@@ -2,7 +2,7 @@ import { limits } from '../../../config/limits.ts';
 import { isVisible } from '../../../text/visible-text.ts';
 import { isLongerThan } from '../../../text/text-length.ts';
 
-/** Why a text cannot be a post, or undefined when it can. The cheap questions come first, so that a megabyte costs no more than a line. */
+/** Returns undefined for a valid text. The cheap checks come first, so that a megabyte costs no more than a line. */
 export function rejectionOfPostText(text: string): 'post-empty' | 'post-too-long' | undefined {
   if (text.length > limits.postBytesMax) return 'post-too-long';
   if (!isVisible(text)) return 'post-empty';
@@ -11,7 +11,7 @@ export function rejectionOfPostText(text: string): 'post-empty' | 'post-too-long
   return undefined;
 }
 
-/** The same for history, which only had to fit where it was written. */
+/** The same for an imported post, which only had to meet the limits of the site where it was written. */
 export function rejectionOfHistoryText(text: string): 'post-empty' | 'post-too-long' | undefined {
   // Commands travel as JSON, where a control character takes six bytes.
   if (Buffer.byteLength(JSON.stringify(text).slice(1, -1)) > limits.historyPostBytesMax) return 'post-too-long';

@@ -1,4 +1,4 @@
-import { loaderOfPosts } from '../../model/post-loader.ts';
+import { createPostLoader } from '../../model/post-loader.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import { readPages } from '../../../projections/pages.ts';
 import type { List, PageRange } from '../../../projections/pages.ts';
@@ -60,7 +60,7 @@ export async function listHiddenQuotes(session: Session, viewer: UserId, quotedI
 }
 
 /** Counts the posts that `Post.quotes` lists for the viewer. */
-export const loadQuoteCount = loaderOfPosts<{ readonly count: number }>(
+export const loadQuoteCount = createPostLoader<{ readonly count: number }>(
   'quote-counts',
   `select (select count(*)::int from ${live}.quotes join ${live}.posts on posts.id = quotes.post_id
       where quotes.quoted_id = wanted.id and not ${isCutOff} and ${maySee('$2::uuid')}) as count

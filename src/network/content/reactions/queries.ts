@@ -42,7 +42,7 @@ export async function findReposts(session: Session, logId: LogId, reposts: reado
 }
 
 /** What `$3` likes, or has bookmarked. */
-const marked = (table: 'likes' | 'bookmarks'): List => ({
+const reactionList = (table: 'likes' | 'bookmarks'): List => ({
   name: table,
   schema: live,
   entries: (condition) => `
@@ -50,16 +50,16 @@ const marked = (table: 'likes' | 'bookmarks'): List => ({
     where user_id = $3 and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$3')})
       and ${condition}`,
 });
-const markedLists = { likes: marked('likes'), bookmarks: marked('bookmarks') };
+const reactionLists = { likes: reactionList('likes'), bookmarks: reactionList('bookmarks') };
 
-export function readMarkedPosts(
+export function readReactedPosts(
   session: Session,
   logId: LogId,
-  table: keyof typeof markedLists,
+  table: keyof typeof reactionLists,
   user: UserId,
   range: PageRange,
 ): Promise<Page<PostRow>> {
-  return readPage(session, logId, markedLists[table], entryRows, range, [user]);
+  return readPage(session, logId, reactionLists[table], entryRows, range, [user]);
 }
 
 export async function findRepostPosition(session: Session, logId: LogId, user: UserId, post: PostId): Promise<Position | undefined> {

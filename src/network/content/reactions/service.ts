@@ -17,7 +17,7 @@ import type { Marks } from '../../model/viewer-state.ts';
 import type { PostActionInput } from '../posts/input.ts';
 import type { PostResult } from '../posts/result.ts';
 import type { ReactionType } from './commands.ts';
-import { readMarkedPosts, findRepostPosition, findRepostTimes } from './queries.ts';
+import { readReactedPosts, findRepostPosition, findRepostTimes } from './queries.ts';
 import { placeText } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
 
@@ -94,5 +94,5 @@ async function listReactedPosts(
   const viewerId = viewerOf(context);
   const range = pageRange(args, kind, logId);
   await waitForAtLeast(context, ['network'], args.atLeast);
-  return connectionOf(await readMarkedPosts(database, logId, kind, viewerId, range), logId, (row) => postEdge(kind, row));
+  return connectionOf(await readReactedPosts(database, logId, kind, viewerId, range), logId, (row) => postEdge(kind, row));
 }

@@ -7,17 +7,17 @@ import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import { isInAudience } from '../../visibility/sql.ts';
 import type { PostRow } from '../../model/post-row.ts';
-import { loaderOfPosts } from '../../model/post-loader.ts';
+import { createPostLoader } from '../../model/post-loader.ts';
 
-// Who was told of a post is told of its answers. Who has left the thread stays in these lists, so that nobody sees it.
+// Everyone who was notified about a post is also notified about replies to it. Users who left the thread stay listed, so that leaving is private.
 
-/** Posts above an answer whose authors go first, where not all names fit. */
+/** If there are too many participants, the authors of this many nearest ancestors take priority. */
 const speakersMax = 40;
 
 /** The first generation of events in which a post can have `to`. */
 const addresseesGeneration = 4;
 
-const loadTold = loaderOfPosts<{ readonly ids: readonly UserId[] }>(
+const loadNotified = createPostLoader<{ readonly ids: readonly UserId[] }>(
   'told-of-posts',
   `select array(
     with recursive speakers (id, parent_id, number) as (
@@ -36,26 +36,26 @@ const loadTold = loaderOfPosts<{ readonly ids: readonly UserId[] }>(
   from unnest($1::uuid[]) with ordinality as wanted (id, at) order by at`,
 );
 
-/** Whom an answer of the viewer would reach, besides the author of the post. */
-export async function othersInTalk({ id, author, inReplyTo, text }: PostRow, context: Context): Promise<UserId[]> {
+/** The users whom the viewer's reply would notify, besides the post's author. */
+export async function otherParticipants({ id, author, inReplyTo, text }: PostRow, context: Context): Promise<UserId[]> {
   if (inReplyTo === null && entitiesOf(text).handles.length === 0) return [];
-  const { ids } = await loadTold(id, context);
+  const { ids } = await loadNotified(id, context);
   return ids.filter((user) => user !== author.id && user !== context.viewerId).slice(0, limits.addresseesMax);
 }
 
-/** `to` of a new answer. Whom its text mentions is told by that. */
-export async function addresseesOfAnswer(parent: PostRow, text: string, without: readonly string[], context: Context): Promise<UserId[]> {
+/** The `to` of a new reply. It omits mentioned users, whom the mention notifies. */
+export async function addresseesOfReply(parent: PostRow, text: string, without: readonly string[], context: Context): Promise<UserId[]> {
   const { namespace, cluster } = context.services;
-  const others = await othersInTalk(parent, context);
+  const others = await otherParticipants(parent, context);
   if (others.length === 0 || text.length > limits.postBytesMax) return [];
-  // While a cluster is upgraded, answers go on as they did before.
+  // Older nodes cannot read `to`, so replies omit it during an upgrade.
   if (cluster.nodes().some(({ understands }) => understands.events < addresseesGeneration)) return [];
   const mentioned = entitiesOf(text).handles.map((handle) => userIdOf(handle as Handle, namespace));
   return others.filter((user) => !mentioned.includes(user) && !without.includes(user));
 }
 
-/** `to` of a post that is there, without those whom a block hides from the viewer, and those to whom it is closed. */
-export const loadAddressees = loaderOfPosts<{ readonly ids: readonly UserId[] }>(
+/** The `to` of an existing post, without users who are outside its audience or have a block with the viewer. */
+export const loadAddressees = createPostLoader<{ readonly ids: readonly UserId[] }>(
   'addressees',
   `select array(select recipient::text from ${live}.notifications
     join ${live}.posts on posts.id = about and ${isInAudience('notifications.recipient', 'posts')}

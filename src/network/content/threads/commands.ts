@@ -3,8 +3,8 @@ import type { CommandEntry } from '../../../actors/decider.ts';
 import type { PostsState } from '../posts/commands.ts';
 import { parsePostId } from '../../model/post-id.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { parseAnswerRule } from './events.ts';
-import type { AnswerRule } from './events.ts';
+import { parseReplyRule } from './events.ts';
+import type { ReplyRule } from './events.ts';
 
 // Where a post stands in its thread was looked up by the gateway. Actors remember nothing of this: the tables do not mind what is said twice.
 
@@ -13,12 +13,12 @@ type About<Type> = { readonly type: Type; readonly postId: PostId };
 const rejections = ['not-your-thread', 'post-not-found'] as const;
 type Entry<Command extends { readonly type: string }> = CommandEntry<Command, PostsState, (typeof rejections)[number]>;
 
-const changeAnswerRule: Entry<About<'ChangeAnswerRule'> & { readonly rule: AnswerRule }> = {
+const changeReplyRule: Entry<About<'ChangeAnswerRule'> & { readonly rule: ReplyRule }> = {
   type: 'ChangeAnswerRule',
   rateLimit: 'own-counter',
   format: 6,
   parse(body) {
-    const [postId, rule] = [parsed(body['postId'], parsePostId), parseAnswerRule(body['rule'])];
+    const [postId, rule] = [parsed(body['postId'], parsePostId), parseReplyRule(body['rule'])];
     return postId && rule && { type: 'ChangeAnswerRule', postId, rule };
   },
   fingerprintFields: ({ postId, rule }) => [postId, rule],
@@ -50,7 +50,7 @@ export const threadCommands = {
   initial: {},
   rejections,
   commands: [
-    changeAnswerRule,
+    changeReplyRule,
     { ...recording('HideAnswer', 'AnswerHidden'), rateLimit: 'own-counter' },
     recording('UnhideAnswer', 'AnswerUnhidden'),
     { ...recording('LeaveThread', 'ThreadLeft'), rateLimit: 'own-counter' },

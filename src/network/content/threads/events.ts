@@ -3,22 +3,22 @@ import type { PostId } from '../../model/post-id.ts';
 
 // A thread is named by its first post.
 
-const answerRules = ['everybody', 'followed', 'mentioned', 'nobody'] as const;
+const replyRules = ['everybody', 'followed', 'mentioned', 'nobody'] as const;
 /** Who may answer in a thread, besides who began it. `followed` includes `mentioned`. */
-export type AnswerRule = (typeof answerRules)[number];
+export type ReplyRule = (typeof replyRules)[number];
 
-export const parseAnswerRule = (value: unknown): AnswerRule | undefined => answerRules.find((rule) => rule === value);
+export const parseReplyRule = (value: unknown): ReplyRule | undefined => replyRules.find((rule) => rule === value);
 
 type About<Type> = { readonly type: Type; readonly postId: PostId };
-export type AnswerRuleChanged = About<'AnswerRuleChanged'> & { readonly rule: AnswerRule };
+export type AnswerRuleChanged = About<'AnswerRuleChanged'> & { readonly rule: ReplyRule };
 
 export const threadEvents = {
-  AnswerRuleChanged: defineEvent<AnswerRuleChanged, [PostId, AnswerRule]>({
+  AnswerRuleChanged: defineEvent<AnswerRuleChanged, [PostId, ReplyRule]>({
     version: 1,
     generation: 4,
     personal: [],
     toFields: ({ postId, rule }) => [postId, rule],
-    fits: ([postId, rule, ...rest]) => isId(postId) && parseAnswerRule(rule) !== undefined && rest.length === 0,
+    fits: ([postId, rule, ...rest]) => isId(postId) && parseReplyRule(rule) !== undefined && rest.length === 0,
     fromFields: ([postId, rule]) => ({ type: 'AnswerRuleChanged', postId, rule }),
   }),
   AnswerHidden: eventAbout<About<'AnswerHidden'>>('AnswerHidden', 'postId', 4),

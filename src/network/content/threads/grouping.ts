@@ -4,18 +4,18 @@ import type { Context } from '../../model/context.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { hidesIn, noRules } from '../../graph/filters/rules.ts';
-import { aboveMax, recallAbove, readAbove } from './page-ancestors.ts';
+import { ancestorsMax, ancestorsFromCache, ancestorsFromDatabase } from './page-ancestors.ts';
 
-// A page in the order of its talk. Posts that hang together make one group, which stands where the newest of them does. Entries and cursors stay as they are.
+// Groups the posts of a page by thread. Each group takes the place of its newest post. Entries and cursors do not change.
 
 type PostEdge = Connection<PostRow>['edges'][number];
 
 export interface GroupedPost {
   readonly node: PostRow;
-  /** Null for a post that was brought along. */
+  /** Null for an ancestor that was included for context. */
   readonly edge: PostEdge | null;
   startsGroup: boolean;
-  /** Posts right above it that are left out, the nearest first. */
+  /** Its omitted ancestors, nearest first. */
   readonly foldedIds: PostId[];
 }
 
@@ -30,11 +30,12 @@ export async function groupPage({ edges, pageInfo }: Connection<PostRow>, contex
   const rules = loose.length === 0 ? noRules : await mutedWords.of(context.viewerId, pageInfo.position);
   const parents = new Map<PostId, PostId | null>();
   const { facts } = context.loaders;
-  const above = loose.length === 0 ? [] : await (facts ? recallAbove(loose, facts, context.viewerId) : readAbove(loose, context));
-  for (const { id, parentId, brought } of above) {
+  const above =
+    loose.length === 0 ? [] : await (facts ? ancestorsFromCache(loose, facts, context.viewerId) : ancestorsFromDatabase(loose, context));
+  for (const { id, parentId, included } of above) {
     parents.set(id, parentId);
-    if (!brought || (publicOnly && brought.unlisted)) continue;
-    if (!hidesIn(publicOnly ? 'public' : 'home', mutedWords.foundIn(brought, context.viewerId, rules))) add(brought, null);
+    if (!included || (publicOnly && included.unlisted)) continue;
+    if (!hidesIn(publicOnly ? 'public' : 'home', mutedWords.foundIn(included, context.viewerId, rules))) add(included, null);
   }
   // So `inReplyTo` needs no statement of its own.
   for (const { node } of facts ? [] : edges)
@@ -49,10 +50,10 @@ function inOrder(posts: ReadonlyMap<PostId, GroupedPost>, parents: ReadonlyMap<P
   const topOf = (post: GroupedPost): GroupedPost => (above.has(post) ? topOf(above.get(post)!) : post);
   for (const post of posts.values()) {
     let id = post.node.inReplyTo;
-    for (; id !== null && !posts.has(id) && parents.has(id) && post.foldedIds.length < aboveMax; id = parents.get(id)!)
+    for (; id !== null && !posts.has(id) && parents.has(id) && post.foldedIds.length < ancestorsMax; id = parents.get(id)!)
       post.foldedIds.push(id);
     const parent = id === null ? undefined : posts.get(id);
-    // Imported posts may answer each other in a circle.
+    // Imported replies can form a cycle.
     if (parent === undefined || topOf(parent) === post) continue;
     above.set(post, parent);
     below.set(parent, [...(below.get(parent) ?? []), post]);
@@ -60,7 +61,7 @@ function inOrder(posts: ReadonlyMap<PostId, GroupedPost>, parents: ReadonlyMap<P
   const ordered: GroupedPost[] = [];
   const walk = (post: GroupedPost) => {
     ordered.push(post);
-    for (const answer of below.get(post)?.toSorted(authorFirst) ?? []) walk(answer);
+    for (const reply of below.get(post)?.toSorted(authorFirst) ?? []) walk(reply);
   };
   for (const post of posts.values()) {
     const top = topOf(post);
@@ -71,7 +72,7 @@ function inOrder(posts: ReadonlyMap<PostId, GroupedPost>, parents: ReadonlyMap<P
   return ordered;
 }
 
-/** How an author goes on stands before what others answer, and the older before the newer. */
+/** An author's own continuation comes before replies by others, and older replies come before newer ones. */
 function authorFirst({ node: a }: GroupedPost, { node: b }: GroupedPost): number {
   return Number(b.author.id === b.parentAuthorId) - Number(a.author.id === a.parentAuthorId) || comparePositions(a.position, b.position);
 }

@@ -4,22 +4,22 @@ import { isHidden } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
 import { isInAudience } from '../../visibility/sql.ts';
-import { isHiddenAnswer, mayHide, starterOf } from './rules.ts';
-import { loaderOfPosts } from '../../model/post-loader.ts';
+import { isHiddenReply, mayHide, starterOf } from './rules.ts';
+import { createPostLoader } from '../../model/post-loader.ts';
 
-/** The place of a post in its thread, for one viewer. Every id has one. */
+/** A post's place in its thread, from the viewer's perspective. Deleted and unknown posts also have one. */
 export interface ThreadLine {
   readonly id: PostId;
   readonly parentId: PostId | null;
   readonly deleted: boolean;
-  /** Its author is muted, blocked or away, or it is closed to the viewer. */
+  /** Its author is muted, blocked or inactive, or the viewer is not in its audience. */
   readonly unwanted: boolean;
   readonly hidden: boolean;
   readonly viewerMayHide: boolean;
   readonly viewerMayUnhide: boolean;
 }
 
-export const loadLine = loaderOfPosts<ThreadLine>(
+export const loadLine = createPostLoader<ThreadLine>(
   'thread-lines',
   `select wanted.id, (select parent_id from ${live}.thread_links where post_id = wanted.id) as "parentId", posts.id is null as deleted,
     ${isHidden('$2::uuid', 'posts.author_id')} or ${isInAudience('$2::uuid', 'posts')} is false as unwanted, state.hidden, state.may as "viewerMayHide",
@@ -27,12 +27,12 @@ export const loadLine = loaderOfPosts<ThreadLine>(
       (select bool_or(user_id = $2) from ${live}.hidden_answers where post_id = wanted.id and hides),
       ${starterOf('wanted.id')} = $2, false) as "viewerMayUnhide"
   from unnest($1::uuid[]) with ordinality as wanted (id, number) left join ${live}.posts on posts.id = wanted.id
-  cross join lateral (select ${isHiddenAnswer('posts.id')} as hidden, ${mayHide('$2')} as may offset 0) state
+  cross join lateral (select ${isHiddenReply('posts.id')} as hidden, ${mayHide('$2')} as may offset 0) state
   order by wanted.number`,
 );
 
-/** The newest answers of `author` that the viewer may hide, and has not hidden. */
-export async function findAnswersToHide(session: Session, viewer: UserId, author: UserId, count: number): Promise<PostId[]> {
+/** The newest replies by `author` that the viewer may hide and has not hidden yet. */
+export async function findRepliesToHide(session: Session, viewer: UserId, author: UserId, count: number): Promise<PostId[]> {
   const found = await session.query<{ id: PostId }>({
     name: 'answers-to-hide',
     text: `select id from ${live}.posts where author_id = $2 and in_reply_to is not null and ${mayHide('$1::uuid')}

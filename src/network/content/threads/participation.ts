@@ -1,10 +1,10 @@
 import { limits } from '../../../config/limits.ts';
 import { live } from '../../model/live-schema.ts';
 import { isInAudience } from '../../visibility/sql.ts';
-import { loaderOfPosts } from '../../model/post-loader.ts';
+import { createPostLoader } from '../../model/post-loader.ts';
 
 /** Keyed by thread, so that all posts of a thread share one search. */
-export const loadParticipation = loaderOfPosts<{ readonly takesPart: boolean }>(
+export const loadParticipation = createPostLoader<{ readonly takesPart: boolean }>(
   'thread-participation',
   `select exists (
       select from (select thread.id union all (

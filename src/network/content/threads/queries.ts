@@ -49,7 +49,7 @@ export async function readThread(
   count: number,
 ): Promise<readonly PostRow[]> {
   // Of the answers to one post, the first so many are enough: each stands in the thread itself, before the next one.
-  const answers = (parent: string) => `
+  const replies = (parent: string) => `
     select replies.post_id, replies.parent_id, replies.place from ${live}.replies join ${live}.posts on posts.id = replies.post_id
     where replies.parent_id = ${parent} and ${isShown} order by replies.place limit $3`;
   const found = await session.query<Link>({
@@ -57,9 +57,9 @@ export async function readThread(
     text: `
       with recursive ${hiddenFrom('$1::uuid')},
       below (id, parent_id, place) as (
-        (${answers('$2')})
+        (${replies('$2')})
         union all
-        select answers.* from below cross join lateral (${answers('below.id')}) answers)
+        select answers.* from below cross join lateral (${replies('below.id')}) answers)
       select id, parent_id from (select * from below limit ${threadPostsMax}) found order by place`,
     values: [viewer, post, skip + count],
   });
@@ -83,15 +83,15 @@ export async function readIdsAbove(session: Session, post: PostId, count: number
 
 /** All that ever stood below a post, depth first. A closed answer that the viewer may not see is left out, unless others hang below it. */
 export async function readIdsBelow(session: Session, viewer: UserId | null, post: PostId): Promise<PostId[]> {
-  const answers = (parent: string) => `
+  const replies = (parent: string) => `
     select post_id, parent_id, place, closed from ${live}.thread_links where parent_id = ${parent} and post_id <> $1 order by place`;
   const found = await session.query<Link & { readonly shown: boolean }>({
     name: 'ids-below',
     text: `
       with recursive below (id, parent_id, place, closed) as (
-        (${answers('$1')})
+        (${replies('$1')})
         union all
-        select answers.* from below cross join lateral (${answers('below.id')}) answers)
+        select answers.* from below cross join lateral (${replies('below.id')}) answers)
       select id, parent_id, not closed or exists (select from ${live}.posts where posts.id = found.id and ${maySee('$2::uuid')} offset 0) as shown
       from (select * from below limit ${threadPostsMax}) found order by place`,
     values: [post, viewer],
@@ -101,8 +101,8 @@ export async function readIdsBelow(session: Session, viewer: UserId | null, post
   return depthFirst(found, post, threadPostsMax).flatMap(({ id }) => (kept.has(id) ? id : []));
 }
 
-/** Those of `posts` that are closed answers, or were. */
-export async function findClosedAnswers(session: Session, posts: readonly PostId[]): Promise<PostId[]> {
+/** Includes deleted replies. */
+export async function findFollowersOnlyReplies(session: Session, posts: readonly PostId[]): Promise<PostId[]> {
   const text = `select post_id as id from ${live}.thread_links where post_id = any($1::uuid[]) and closed`;
   return (await session.query<{ id: PostId }>({ name: 'closed-answers', text, values: [plainArray(posts)] })).map(({ id }) => id);
 }
@@ -119,13 +119,13 @@ interface Link {
 }
 
 function depthFirst(links: readonly Link[], start: PostId, count: number): { readonly id: PostId }[] {
-  const answersTo = new Map(links.map(({ parent_id: parent }): [PostId, PostId[]] => [parent, []]));
-  for (const { id, parent_id: parent } of links) answersTo.get(parent)!.push(id);
+  const repliesTo = new Map(links.map(({ parent_id: parent }): [PostId, PostId[]] => [parent, []]));
+  for (const { id, parent_id: parent } of links) repliesTo.get(parent)!.push(id);
   const found: { readonly id: PostId }[] = [];
-  const waiting = (answersTo.get(start) ?? []).toReversed();
+  const waiting = (repliesTo.get(start) ?? []).toReversed();
   for (let id = waiting.pop(); id !== undefined && found.length < count; id = waiting.pop()) {
     found.push({ id });
-    waiting.push(...(answersTo.get(id) ?? []).toReversed());
+    waiting.push(...(repliesTo.get(id) ?? []).toReversed());
   }
   return found;
 }
@@ -141,8 +141,8 @@ async function findPosts(session: Session, logId: LogId, viewer: UserId | null, 
   return posts.filter((post) => post !== null);
 }
 
-/** Direct answers to the post `owner`, as `$4` sees them. */
-const answers: List = {
+/** Direct replies to the post `owner` that the viewer `$4` may see. */
+const directReplies: List = {
   name: 'replies',
   schema: live,
   entries: (condition) => `
@@ -158,5 +158,5 @@ export function readReplies(
   posts: readonly PostId[],
   range: PageRange,
 ): Promise<Page<PostRow>[]> {
-  return readPages(session, logId, answers, entryRows, range, posts, [viewer]);
+  return readPages(session, logId, directReplies, entryRows, range, posts, [viewer]);
 }

@@ -13,7 +13,7 @@ export const starterOf = (post: string): string =>
   `(select opening.author_id from ${live}.posts opening where opening.id = ${threadOf(post)})`;
 
 /** Over a row `said` of `answer_rules`: may the user answer? `isFollowed`: by who began the thread. */
-export const ruleAdmits = (user: UserSql, isFollowed: string): string => `(said.rule = 'everybody' or said.starter = ${user}
+export const ruleAllows = (user: UserSql, isFollowed: string): string => `(said.rule = 'everybody' or said.starter = ${user}
   or (said.rule = 'followed' and ${isFollowed})
   or (said.rule <> 'nobody' and exists (select from ${live}.mentions named
     where named.post_id = said.thread_id and named.handle = (select who.handle from ${live}.users who where who.id = ${user}))))`;
@@ -23,13 +23,13 @@ export const ruleAdmits = (user: UserSql, isFollowed: string): string => `(said.
  * gateway's word stands. An imported reply was allowed where it was written.
  */
 const cameTooLate = (post: string): string => `(
-  select not ${ruleAdmits(`(select late.author_id from ${live}.posts late where late.id = answer.post_id)`, 'true')}
+  select not ${ruleAllows(`(select late.author_id from ${live}.posts late where late.id = answer.post_id)`, 'true')}
   from ${live}.thread_links answer cross join lateral (
     select * from ${live}.answer_rules where thread_id = answer.thread_id and place < answer.place order by place desc limit 1) said
   where answer.post_id = ${post} and not exists (select from ${live}.history_dates dated where dated.place = answer.place))`;
 
 /** Is the answer folded for everybody? One that came too late is, until somebody unhides it. */
-export const isHiddenAnswer = (post: string): string =>
+export const isHiddenReply = (post: string): string =>
   `coalesce((select bool_or(mark.hides) from ${live}.hidden_answers mark where mark.post_id = ${post}), ${cameTooLate(post)}, false)`;
 
 /** Over a row of `posts`. Who began the thread may hide an answer, and who is answered by it; nobody their own, or one of who began. */
@@ -41,5 +41,5 @@ export const hadLeftThread = (user: string, post: string, place: string): string
   select from ${live}.left_threads quit where quit.user_id = ${user} and quit.thread_id = ${threadOf(post)} and quit.place < ${place})`;
 
 /** Is a notification held back? Nobody is told of a hidden answer, or of anything in a thread after leaving it. */
-export const isHushed = (recipient: string, kind: string, post: string, place: string): string =>
-  `(${hadLeftThread(recipient, post, place)} or (${kind} in ('REPLY', 'CONVERSATION', 'MENTION') and ${isHiddenAnswer(post)}))`;
+export const isNotificationSuppressed = (recipient: string, kind: string, post: string, place: string): string =>
+  `(${hadLeftThread(recipient, post, place)} or (${kind} in ('REPLY', 'CONVERSATION', 'MENTION') and ${isHiddenReply(post)}))`;

@@ -1,23 +1,23 @@
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
-import type { AnswerRule } from './events.ts';
-import { ruleAdmits, starterOf, threadOf } from './rules.ts';
-import { loaderOfPosts } from '../../model/post-loader.ts';
+import type { ReplyRule } from './events.ts';
+import { ruleAllows, starterOf, threadOf } from './rules.ts';
+import { createPostLoader } from '../../model/post-loader.ts';
 
-/** The thread of a post, for one viewer. */
-export interface ThreadStanding {
+/** The thread of a post, from the viewer's perspective. */
+export interface ThreadState {
   readonly threadId: PostId;
-  readonly rule: AnswerRule;
-  readonly mayAnswer: boolean;
+  readonly rule: ReplyRule;
+  readonly mayReply: boolean;
   readonly began: boolean;
   readonly left: boolean;
 }
 
-export const loadStanding = loaderOfPosts<ThreadStanding>(
+export const loadThreadState = createPostLoader<ThreadState>(
   'thread-standing',
   `select thread.id as "threadId", coalesce(said.rule, 'everybody') as rule,
     $2::uuid is not null and (said.rule is null
-      or ${ruleAdmits('$2', `exists (select from ${live}.follows where follower = said.starter and followee = $2)`)}) as "mayAnswer",
+      or ${ruleAllows('$2', `exists (select from ${live}.follows where follower = said.starter and followee = $2)`)}) as "mayReply",
     coalesce(${starterOf('wanted.id')} = $2, false) as began,
     exists (select from ${live}.left_threads where user_id = $2 and thread_id = thread.id) as left
   from unnest($1::uuid[]) with ordinality as wanted (id, number) cross join lateral (select ${threadOf('wanted.id')} as id offset 0) thread

@@ -60,12 +60,12 @@ const threadLinks = readModelTable({
 });
 
 /** Who may answer in a thread from a place of the log on. Without a row: everybody. */
-const answerRules = readModelTable({
+const replyRules = readModelTable({
   name: 'answer_rules',
   columns: { thread_id: 'uuid not null', place: 'bigint not null', starter: 'uuid not null', rule: 'text not null' },
   key: ['thread_id', 'place'],
   addedBy: {
-    PostCreated: rowsIfPostHas(['answerRule'], ({ postId }, { user }, rule) => ({ thread_id: postId, starter: user, rule })),
+    PostCreated: rowsIfPostHas(['replyRule'], ({ postId }, { user }, rule) => ({ thread_id: postId, starter: user, rule })),
     AnswerRuleChanged: ({ postId, rule }, { user }) => ({ thread_id: postId, starter: user, rule }),
   },
   removedBy: { PostDeleted: ({ postId }) => ({ thread_id: postId }) },
@@ -73,7 +73,7 @@ const answerRules = readModelTable({
 });
 
 /** What somebody said last of an answer below their post. */
-const hiddenAnswers = readModelTable({
+const hiddenReplies = readModelTable({
   name: 'hidden_answers',
   columns: { post_id: 'uuid not null', user_id: 'uuid not null', place: 'bigint not null', hides: 'boolean not null' },
   key: ['post_id', 'user_id'],
@@ -101,4 +101,4 @@ const leftThreads = readModelTable({
   onAccountDeletion: { deleteBy: ['user_id'] },
 });
 
-export const threadTables = [threadLinks, answerRules, hiddenAnswers, leftThreads];
+export const threadTables = [threadLinks, replyRules, hiddenReplies, leftThreads];

@@ -9,9 +9,9 @@ import { SetsByKey } from '../../../platform/collections/large-collections.ts';
 import { changesAccount, otherUserOf } from '../../model/live/account-events.ts';
 import type { FeedEvent, LiveUpdates } from '../../model/live/watchers.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { findClosedAnswers, findThreadIds } from './queries.ts';
+import { findFollowersOnlyReplies, findThreadIds } from './queries.ts';
 
-// A push names a post, and its line is read for each viewer when it is sent. So it is never out of date, and does no harm when it comes twice.
+// A queued event holds only a post id. Its line is read for each viewer at send time, so it is never stale and duplicates are harmless.
 
 export interface ThreadChange {
   readonly position: Position;
@@ -64,21 +64,21 @@ export class ThreadWatchers {
     const { database } = this.#ports;
     const posts = events.flatMap((each) => changedPost(each) ?? []);
     const [threadIds, closed] =
-      posts.length === 0 ? [[], []] : await Promise.all([findThreadIds(database, posts), findClosedAnswers(database, posts)]);
+      posts.length === 0 ? [[], []] : await Promise.all([findThreadIds(database, posts), findFollowersOnlyReplies(database, posts)]);
     const threadOf = new Map(posts.map((post, at) => [post, threadIds[at]!]));
     return events.flatMap((each) => {
       const postId = changedPost(each);
-      const streams = postId === null ? this.#whoReadsAgain(each) : this.#by.get(threadOf.get(postId)!);
-      // Not even the id of a closed answer is for everybody.
+      const streams = postId === null ? this.#streamsToReload(each) : this.#by.get(threadOf.get(postId)!);
+      // Even the id of a followers-only reply is private.
       const named = closed.some((id) => id === postId) ? null : postId;
       return streams.size === 0 ? [] : [[itemOf({ position: each.position, postId: named }), streams]];
     });
   }
 
-  #whoReadsAgain({ event, user }: FeedEvent): ReadonlySet<Stream> {
+  #streamsToReload({ event, user }: FeedEvent): ReadonlySet<Stream> {
     if (event.type === 'AnswerRuleChanged') return this.#by.get(event.postId);
     if (changesAccount(event)) return this.#all;
-    // Who is muted must not notice it.
+    // A muted user must not notice the mute.
     if (event.type === 'UserBlocked' || event.type === 'UserUnblocked')
       return new Set([...this.#by.get(user), ...this.#by.get(event.blockedId)]);
     return otherUserOf(event) === undefined ? new Set() : this.#by.get(user);

@@ -9,7 +9,7 @@ export const postPatterns = readModelTable({
   columns: { post_id: 'uuid not null', place: 'bigint not null', pattern: 'text collate "C" not null' },
   key: ['post_id'],
   addedBy: {
-    PostCreated: rowsIfPostHas(['parent', 'talk', 'quote', 'mention', 'poll'], ({ postId, text, details }) => ({
+    PostCreated: rowsIfPostHas(['parent', 'addressees', 'quote', 'mention', 'poll'], ({ postId, text, details }) => ({
       post_id: postId,
       pattern: patternOfPost({ ...details, text, poll: undefined }),
     })),

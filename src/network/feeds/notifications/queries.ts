@@ -11,7 +11,7 @@ import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow } from '../../model/user-row.ts';
 import type { UserColumns, UserRow } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
-import { isHushed } from '../../content/threads/rules.ts';
+import { isNotificationSuppressed } from '../../content/threads/rules.ts';
 import { Edge } from '../../../gateway/connections.ts';
 import { hasMutedWord } from '../../graph/filters/queries.ts';
 import { hasRequested } from '../../graph/follow-requests/queries.ts';
@@ -85,7 +85,7 @@ const events = (
         ${exceptGroups ? `and kind || '-' || about <> all(${exceptGroups}::text[])` : ''}
         and (not ${isWritten} or (select ${isInAudience(recipient, 'told')} from ${live}.posts told where told.id = notifications.about) is not false)
         and not (${isWritten} and ${hasMutedWord(recipient, 'notifications.about')})
-        and not ${isHushed(recipient, 'notifications.kind', 'notifications.about', 'notifications.place')} and ${condition})
+        and not ${isNotificationSuppressed(recipient, 'notifications.kind', 'notifications.about', 'notifications.place')} and ${condition})
     union all
     (select mentions.place, 'MENTION', posts.author_id, posts.id,
         coalesce((select edited_at from ${live}.post_edits where post_edits.place = mentions.place), posts.created_at)
@@ -96,7 +96,7 @@ const events = (
           and exists (select from ${live}.posts where posts.id = post_id and author_id <> ${recipient}
             and parent_author_id is distinct from ${recipient} and not ${hides('posts.author_id')}
             and ${belongs(list, recipient, 'posts.author_id')} and not ${hasMutedWord(recipient, 'posts.id')}
-            and not ${isHushed(recipient, "'MENTION'", 'posts.id', 'mentions.place')})
+            and not ${isNotificationSuppressed(recipient, "'MENTION'", 'posts.id', 'mentions.place')})
           and ${condition}) mentions
       join ${live}.posts on posts.id = mentions.post_id)
     ${list === 'MENTIONS' ? '' : `union all (${renewedRequests(list, recipient, hides)} and ${condition})`}

@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { readModelTable } from '../../model/table.ts';
-import { othersToldOf, rowsIfPostHas } from '../../content/posts/parts.ts';
+import { notifiedParticipantsOf, rowsIfPostHas } from '../../content/posts/parts.ts';
 import { wasDeleted } from '../../identity/accounts/absences.ts';
 
 const notified = (recipient: UserId, kind: string, actor: UserId, about: string) => ({ recipient, kind, actor, about });
@@ -35,7 +35,7 @@ export const notifications = readModelTable({
       if (event.history) return [];
       const { postId, inReplyTo, details } = event;
       // One event tells one user one thing: the last of these.
-      const kinds = new Map(othersToldOf(event, user).map((other) => [other, 'CONVERSATION']));
+      const kinds = new Map(notifiedParticipantsOf(event, user).map((other) => [other, 'CONVERSATION']));
       if (details?.quote) kinds.set(details.quote.authorId, 'QUOTE');
       if (inReplyTo) kinds.set(inReplyTo.authorId, 'REPLY');
       kinds.delete(user);

@@ -62,7 +62,7 @@ export async function startPictures(ports: PicturePorts, { media, mediaUrl }: Pi
     throw new MediaRefused('media-unavailable', 'This network has no place for pictures yet. Its operator names one with STARLING_MEDIA.');
   }
 
-  async function takeIn(folder: string, owner: UserId, sender: Sender): Promise<Picture> {
+  async function encodeAndStore(folder: string, owner: UserId, sender: Sender): Promise<Picture> {
     const path = join(folder, 'sent');
     const { purpose, ...caption } = await sender.send(path);
     const measure = metrics.mediaSeconds.startTimer();
@@ -97,14 +97,14 @@ export async function startPictures(ports: PicturePorts, { media, mediaUrl }: Pi
         throw new MediaRefused('media-too-many-uploads', `Send at most ${limits.uploadsAtOncePerUserMax} pictures at the same time.`);
       try {
         if ((await uploads.countUnused(owner)) >= limits.uploadsUnusedMax) throw new MediaRefused('media-too-many-uploads');
-        return await requireStorage().withFolder((folder) => takeIn(folder, owner, sender));
+        return await requireStorage().withFolder((folder) => encodeAndStore(folder, owner, sender));
       } finally {
         await sending.free(owner);
       }
     },
 
     /** As `take`, without the limits on how many somebody sends. */
-    takeFromOperator: (owner: UserId, sender: Sender) => requireStorage().withFolder((folder) => takeIn(folder, owner, sender)),
+    takeFromOperator: (owner: UserId, sender: Sender) => requireStorage().withFolder((folder) => encodeAndStore(folder, owner, sender)),
 
     /** Refuses the files that `take` would, and keeps nothing. */
     check: (sender: Sender): Promise<void> =>

@@ -117,7 +117,7 @@ export function createUploads(database: Database) {
   };
 }
 
-export async function restSweeper(session: Session): Promise<void> {
+export async function pauseSweeper(session: Session): Promise<void> {
   await session.query({ text: 'insert into starling.sweeper_rests default values' });
 }
 

@@ -9,7 +9,7 @@ import type { Idempotent } from '../../../model/result.ts';
 import { checkStorable } from '../../../model/storable.ts';
 import { parsePoll } from '../../polls/input.ts';
 import type { PollInput } from '../../polls/input.ts';
-import type { AnswerRule } from '../../threads/events.ts';
+import type { ReplyRule } from '../../threads/events.ts';
 import type { CreatePost } from '../commands.ts';
 import type { PostDetails } from '../details.ts';
 import { normalizeText, parsePostOptions } from '../input.ts';
@@ -24,7 +24,7 @@ export interface CreatePostInput extends PostOptions, Idempotent {
   /** The ids of thread participants who should not be notified about this reply. */
   readonly without?: readonly string[] | null;
   /** Who can reply in the thread that this post starts. Defaults to everybody. */
-  readonly replyRule?: AnswerRule | null;
+  readonly replyRule?: ReplyRule | null;
   readonly poll?: PollInput | null;
   /** The id of the post to quote. */
   readonly quote?: string | null;

@@ -10,7 +10,7 @@ import { fail, resultOf } from '../../../model/result.ts';
 import type { Result } from '../../../model/result.ts';
 import type { PostActionInput } from '../../posts/input.ts';
 import type { PostResult } from '../../posts/result.ts';
-import { findAnswersToHide, loadLine } from '../lines.ts';
+import { findRepliesToHide, loadLine } from '../lines.ts';
 
 /** Some replies may have been hidden even if the result is a failure. */
 export type HideRepliesResult = Result & { readonly count: number; readonly position?: Position };
@@ -30,7 +30,7 @@ export async function hideRepliesOf(context: Context, { handle }: { readonly han
   const authorId = await findActiveOrSuspended(handle, context);
   if (authorId === undefined) return { ...fail('user-not-found', 'handle'), count: 0 };
   await catchUp(context);
-  const ids = await findAnswersToHide(context.services.database, viewerId, authorId, limits.commandsTogetherMax);
+  const ids = await findRepliesToHide(context.services.database, viewerId, authorId, limits.commandsTogetherMax);
   const outcomes = await Promise.all(ids.map((postId) => sendCommand(context, { type: 'HideAnswer', postId }, null)));
   const positions = outcomes.flatMap((outcome) => (outcome.accepted ? outcome.position : [])).toSorted(comparePositions);
   const progress = { count: positions.length, position: positions.at(-1) };

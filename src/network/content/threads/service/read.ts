@@ -12,13 +12,13 @@ import { createPageLoader } from '../../../model/page-loader.ts';
 import type { PostId } from '../../../model/post-id.ts';
 import type { PostRow } from '../../../model/post-row.ts';
 import type { UserRow } from '../../../model/user-row.ts';
-import { loadAddressees, othersInTalk } from '../addressees.ts';
+import { loadAddressees, otherParticipants } from '../addressees.ts';
 import { loadParticipation } from '../participation.ts';
 import { readAncestors, readIdsAbove, readIdsBelow, readReplies, readThread } from '../queries.ts';
 import { loadLine } from '../lines.ts';
-import { loadStanding } from '../state.ts';
+import { loadThreadState } from '../state.ts';
 import type { ThreadLine } from '../lines.ts';
-import type { ThreadStanding } from '../state.ts';
+import type { ThreadState } from '../state.ts';
 
 /** The most ancestors or descendants that one call returns. */
 const postsMax = 4_096;
@@ -80,8 +80,8 @@ export function getPostOfLine({ loaders }: Context, { id, deleted, unwanted }: T
   return deleted || unwanted ? null : loaders.posts.load(id);
 }
 
-export function getThread(context: Context, { id }: PostRow): Promise<ThreadStanding> {
-  return loadStanding(id, context);
+export function getThread(context: Context, { id }: PostRow): Promise<ThreadState> {
+  return loadThreadState(id, context);
 }
 
 /** The participants who were notified about a reply without being mentioned or replied to. */
@@ -91,7 +91,7 @@ export async function listAddressees(context: Context, { id }: PostRow): Promise
 
 /** The users whom the viewer's reply would notify, besides the post's author. */
 export async function listOtherParticipants(context: Context, post: PostRow): Promise<UserRow[]> {
-  return loadUsers(context, await othersInTalk(post, context));
+  return loadUsers(context, await otherParticipants(post, context));
 }
 
 /** Whether the viewer wrote a post in the thread, or was mentioned in or notified about one. */

@@ -7,13 +7,13 @@ import type { PostId } from '../../../model/post-id.ts';
 import { fail, resultOf } from '../../../model/result.ts';
 import type { PostActionInput } from '../../posts/input.ts';
 import type { PostResult } from '../../posts/result.ts';
-import type { AnswerRule } from '../events.ts';
-import { loadStanding } from '../state.ts';
+import type { ReplyRule } from '../events.ts';
+import { loadThreadState } from '../state.ts';
 
 // These use cases apply to a whole thread, and accept the id of any post in it.
 
 export interface ReplyRuleInput extends PostActionInput {
-  readonly rule: AnswerRule;
+  readonly rule: ReplyRule;
 }
 
 /** Changes who can reply in a thread that the viewer started. */
@@ -41,6 +41,6 @@ async function changeThread(
   viewerOf(context);
   const post = await findPost(id, context);
   if (post === undefined) return fail('post-not-found', 'id');
-  const { threadId } = await loadStanding(post.id, context);
+  const { threadId } = await loadThreadState(post.id, context);
   return resultOf(await sendCommand(context, commandFor(threadId), commandId), 'id', { postId: post.id });
 }

@@ -9,7 +9,7 @@ import type { CaptionInput } from '../caption.ts';
 import type { Upload } from '../uploads.ts';
 
 /** Stores a picture that the viewer sends through any API. @throws RATE_LIMITED @throws {MediaRefused} @throws {MediaStoreUnavailable} */
-export async function takeUpload(context: Context, sender: Sender): Promise<Picture> {
+export async function uploadPicture(context: Context, sender: Sender): Promise<Picture> {
   const { pictures, limitUpload, metrics } = context.services;
   const picture = await limitUpload(context, () => pictures.take(viewerOf(context), sender));
   metrics.mediaUploads.inc({ outcome: 'taken' });
