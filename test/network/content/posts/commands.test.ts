@@ -1,0 +1,60 @@
+import { describe, test } from 'vitest';
+import type { Command } from '../../../../src/actors/decider.ts';
+import type { UserEvent } from '../../../../src/events/event-types.ts';
+import { ann, annRegistered, bob, given, post1, post2 } from '../../../support/given.ts';
+
+const posted: UserEvent = { type: 'PostCreated', postId: post1, text: 'hello' };
+const deleted: UserEvent = { type: 'PostDeleted', postId: post1 };
+const post = (text: string): Command => ({ type: 'CreatePost', postId: post1, text });
+const deletePost = (authorId = ann): Command => ({ type: 'DeletePost', postId: post1, authorId });
+
+describe('posting', () => {
+  test('is recorded', () => given(annRegistered).when(post('hello')).isAcceptedWith(posted));
+  test('a reply names its parent', () => {
+    const inReplyTo = { postId: post2, authorId: bob };
+    given(annRegistered)
+      .when({ type: 'CreatePost', postId: post1, text: 'yes', inReplyTo })
+      .isAcceptedWith({ type: 'PostCreated', postId: post1, text: 'yes', inReplyTo });
+  });
+  test('a reply to what is gone is refused', () =>
+    given(annRegistered)
+      .when({ type: 'CreatePost', postId: post1, text: 'yes', inReplyTo: { postId: post2 } })
+      .isRejectedWith('post-not-found'));
+  test('an id that was there before changes nothing', () =>
+    given(annRegistered, posted).when(post('hello')).isAcceptedWithNothingToRecord());
+  test('does not bring a deleted post back', () =>
+    given(annRegistered, posted, deleted).when(post('hello')).isAcceptedWithNothingToRecord());
+
+  test.each([
+    ['nothing', ''],
+    ['blanks', ' \t\n\u3000\u00a0'],
+    ['joiners and fillers that nobody sees', '\u200b\u200d\ufeff\u3164\u2800'],
+    ['controls', '\u0001\u0002'],
+  ])('%s is refused', (_what, text) => given(annRegistered).when(post(text)).isRejectedWith('post-empty'));
+
+  const family = '👨‍👩‍👧‍👦';
+  test.each([
+    ['500 letters', 'a'.repeat(500)],
+    ['500 letters with an accent each', 'e\u0301'.repeat(500)],
+    ['300 families of four', family.repeat(300)],
+    ['one grapheme of 1,000 combining marks', `a${'\u0301'.repeat(1_000)}`],
+    ['500 ideographs', '椋'.repeat(500)],
+    ['one visible letter among blanks', `${' '.repeat(499)}a`],
+  ])('%s are a post', (_what, text) => given(annRegistered).when(post(text)).isAcceptedWith({ type: 'PostCreated', postId: post1, text }));
+
+  test.each([
+    ['501 letters', 'a'.repeat(501)],
+    ['501 letters with an accent each', 'e\u0301'.repeat(501)],
+    ['one grapheme of 5,000 combining marks, 10 kB', `a${'\u0301'.repeat(5_000)}`],
+    ['a megabyte', 'a'.repeat(1 << 20)],
+    ['a megabyte of one grapheme', `a${'\u0301'.repeat(1 << 19)}`],
+    ['a megabyte of blanks', ' '.repeat(1 << 20)],
+  ])('%s are too long', (_what, text) => given(annRegistered).when(post(text)).isRejectedWith('post-too-long'));
+});
+
+describe('deleting a post', () => {
+  test('is recorded', () => given(annRegistered, posted).when(deletePost()).isAcceptedWith(deleted));
+  test('twice changes nothing', () => given(annRegistered, posted, deleted).when(deletePost()).isAcceptedWithNothingToRecord());
+  test('of somebody else is refused', () => given(annRegistered).when(deletePost(bob)).isRejectedWith('not-the-author'));
+  test('that never was is refused', () => given(annRegistered).when(deletePost()).isRejectedWith('post-not-found'));
+});
