@@ -12,7 +12,7 @@ import { Refusal } from './transport/refusal.ts';
 /** What was read of a list, newest first. */
 export interface Part<Row> {
   readonly rows: readonly Row[];
-  /** How far it was read, if it goes on in that direction. */
+  /** Where to continue reading. Undefined at the end of the list. */
   readonly goesOnAt: Position | undefined;
 }
 
@@ -26,15 +26,15 @@ export interface Placed {
 
 interface Listing<Row> {
   readonly read: Reader<Row>;
-  /** Null for what has gone meanwhile. */
+  /** Null if the row has been deleted since it was read. */
   readonly show: (row: Row) => Promise<object | null>;
-  /** Of a page by default. Twice as many are the most. */
+  /** The default page size. The maximum is twice this. */
   readonly size: number;
   /** Apps expect a link to the next page also at its end. */
   readonly isTimeline?: boolean;
 }
 
-/** Reads to fill one page of a sieved list. Then it stays short, and its link leads behind all that was looked at. */
+/** The most reads for one filtered page. After that the page stays short, and its link continues after the last row examined. */
 const readsMax = 20;
 
 const positionIn = ({ entry, position }: Placed) => entry?.position ?? position;
@@ -74,10 +74,10 @@ export async function present<Row>(rows: readonly Promise<Row | null | undefined
   return (await Promise.all(rows)).filter((row) => row !== null && row !== undefined);
 }
 
-/** Too much is cut, not refused. */
+/** A limit above the maximum is clamped. */
 export const limitOf = ({ params }: Call, size: number, max = 2 * size): number => Math.min(params.count('limit') || size, max);
 
-/** A mark need not name anything, nor look like our ids. @throws {Refusal} */
+/** Parses a pagination bound. It need not be the id of anything, or even look like our ids. @throws {Refusal} */
 export function markOf(name: string, { params, context: { services } }: Call): Position | undefined {
   const mark = params.text(name);
   if (mark === undefined) return undefined;
@@ -100,21 +100,18 @@ export function fromPages<Row extends Placed>(read: (range: PageRange) => Promis
   };
 }
 
-/** `read` gets the range also as a resolver takes it. */
-export function fromConnection<Row>(
-  kind: CursorKind,
-  read: (args: PageArguments, range: PageRange) => Promise<Connection<Row>>,
-): Reader<Row> {
+/** Adapts a use case that takes cursors. */
+export function fromConnection<Row>(kind: CursorKind, read: (args: PageArguments) => Promise<Connection<Row>>): Reader<Row> {
   const cursorAt = (position?: Position) => (position ? formatCursor(kind, position, '0'.repeat(32)) : null);
   return async (range) => {
     const { take, count, after, before } = range;
-    const { edges, pageInfo } = await read({ [take]: count, after: cursorAt(after), before: cursorAt(before) }, range);
+    const { edges, pageInfo } = await read({ [take]: count, after: cursorAt(after), before: cursorAt(before) });
     const cursor = take === 'first' ? pageInfo.hasNextPage && pageInfo.endCursor : pageInfo.hasPreviousPage && pageInfo.startCursor;
     return { rows: edges.map(({ node }) => node), goesOnAt: cursor ? parseCursor(kind, cursor, pageInfo.position.logId) : undefined };
   };
 }
 
-/** For wishes that no index serves. */
+/** Applies a filter that no index supports, reading more rows until the page is full. */
 export function sieved<Row extends Placed>(read: Reader<Row>, isWanted: (row: Row) => boolean): Reader<Row> {
   return async (range) => {
     // The reader's order is kept, since imported history is not ordered by position.
@@ -138,7 +135,7 @@ export function merged<Row extends Placed>(readers: readonly Reader<Row>[]): Rea
 function cut<Row extends Placed>(parts: readonly Part<Row>[], { take, count }: PageRange): Part<Row> {
   const order = (a: Position, b: Position) => (take === 'first' ? comparePositions(b, a) : comparePositions(a, b));
   const byPlace = (a: Row, b: Row) => order(positionIn(a), positionIn(b));
-  // Behind it, one of the lists has entries that were not read.
+  // Beyond this position, one of the lists has unread entries.
   const [end] = parts.flatMap(({ goesOnAt }) => goesOnAt ?? []).toSorted(order);
   const all = parts
     .flatMap(({ rows }) => rows)

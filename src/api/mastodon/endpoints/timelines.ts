@@ -1,27 +1,27 @@
-import { viewerOf } from '../../../gateway/context.ts';
 import { entitiesOf, parseHashtag } from '../../../text/entities.ts';
 import type { Hashtag } from '../../../text/entities.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
 import { getHashtagTimeline, getHomeTimeline, getPublicTimeline, getUserTimeline } from '../../../network/feeds/timelines/service.ts';
 import { statusOf } from '../entities/status.ts';
 import { userIn } from '../ids.ts';
-import { answerPage, fromConnection, fromPages, limitOf, merged, present, sieved } from '../paging.ts';
+import { answerPage, fromConnection, limitOf, merged, present, sieved } from '../paging.ts';
 import type { Reader } from '../paging.ts';
 import { openRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { invalid } from '../transport/refusal.ts';
 import { listPinnedPosts } from '../../../network/content/pins/service.ts';
+import { listBookmarkedPosts, listLikedPosts } from '../../../network/content/reactions/service.ts';
 
-/** Of `any`, `all` and `none`, each; as in Mastodon. */
+/** Mastodon's limit for each of `any`, `all` and `none`. */
 const furtherTagsMax = 4;
 
 export const timelineRoutes = [
   route('GET timelines/home', 'read:statuses', home),
-  openRoute('GET timelines/public', 'read:statuses', everybody),
+  openRoute('GET timelines/public', 'read:statuses', publicTimeline),
   openRoute('GET timelines/tag/:name', 'read:statuses', tagged),
   openRoute('GET accounts/:id/statuses', 'read:statuses', profile),
-  route('GET favourites', 'read:favourites', (call) => marked('likedPosts', call)),
-  route('GET bookmarks', 'read:bookmarks', (call) => marked('bookmarkedPosts', call)),
+  route('GET favourites', 'read:favourites', (call) => reactedPosts('likes', call)),
+  route('GET bookmarks', 'read:bookmarks', (call) => reactedPosts('bookmarks', call)),
 ];
 
 export async function answerStatuses(call: Call, all: Reader<PostRow>, isTimeline = true): Promise<object[]> {
@@ -35,7 +35,7 @@ function home(call: Call) {
   return answerStatuses(call, read);
 }
 
-function everybody(call: Call) {
+function publicTimeline(call: Call) {
   const read = fromConnection('public', (page) => getPublicTimeline(call.context, page));
   return answerStatuses(call, read);
 }
@@ -65,12 +65,13 @@ async function profile(call: Call) {
   return answerStatuses(call, sieved(read, isWanted));
 }
 
-function marked(list: 'likedPosts' | 'bookmarkedPosts', call: Call) {
-  const read = fromPages((range) => call.context.services.readModel[list](viewerOf(call.context), range));
+function reactedPosts(kind: 'likes' | 'bookmarks', call: Call) {
+  const list = kind === 'likes' ? listLikedPosts : listBookmarkedPosts;
+  const read = fromConnection(kind, (page) => list(call.context, page));
   return answerStatuses(call, read, false);
 }
 
-/** Undefined for what no post can have. */
+/** An invalid hashtag is undefined, and matches no post. */
 function tagsIn(name: string, { params }: Call): (Hashtag | undefined)[] {
   const typed = params.list(name);
   if (typed.length > furtherTagsMax) throw invalid(`"${name}" takes at most ${furtherTagsMax} hashtags.`);

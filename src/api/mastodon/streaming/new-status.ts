@@ -5,12 +5,12 @@ import type { PostRow } from '../../../network/model/post-row.ts';
 import { statusOf } from '../entities/status.ts';
 import { filterResultOf } from '../entities/filter.ts';
 
-/** All who are pushed a post get the same row. */
+/** Keyed by the row, which all subscribers to a post share. */
 const made = new WeakMap<PostRow, { readonly root: string; readonly status: Promise<object | null> }>();
 
 const untouched = { favourited: false, reblogged: false, bookmarked: false, muted: false };
 
-/** A post that has just come. A plain one is made once for all its readers, and costs none of them a statement. */
+/** Renders a new post. If it looks the same to every viewer, it is rendered once and needs no query per viewer. */
 export async function newStatusOf(post: PostRow, context: Context): Promise<object | null> {
   const { services, clientInfo, viewerId } = context;
   const differsByReader = post.entry?.repostedBy || post.inReplyTo || post.closed || post.quotedId || post.poll || /[@＠]/.test(post.text);

@@ -1,6 +1,6 @@
 import { numberOf } from '../../../events/position.ts';
 import type { Position } from '../../../events/position.ts';
-import { createContext, viewerOf } from '../../../gateway/context.ts';
+import { createContext } from '../../../gateway/context.ts';
 import type { LiveStream, Pushed } from '../../../gateway/live/live-stream.ts';
 import { waitForPosition } from '../../../network/model/read-your-writes.ts';
 import type { Context } from '../../../network/model/context.ts';
@@ -10,8 +10,11 @@ import { PostItem } from '../../../network/feeds/timelines/subscriptions/post-it
 import type { FeedItem } from '../../../network/model/live/feed-item.ts';
 import { Removal } from '../../../network/feeds/timelines/subscriptions/items.ts';
 import { newStatusOf } from './new-status.ts';
+import { watchPostChanges } from '../../../network/content/edits/service/read.ts';
+import { watchNotifications } from '../../../network/feeds/notifications/service.ts';
+import { watchFilterChanges } from '../../../network/graph/filters/service/watch.ts';
 
-// The pushes of GraphQL's subscriptions, as the events that apps know. Who gets what is decided there.
+// Translates subscription items into Mastodon's streaming events. The use cases decide who receives them.
 
 /** One stream of one client. */
 export interface Listener {
@@ -22,7 +25,7 @@ export interface Listener {
   room(): Promise<void> | undefined;
   /** `payload`: JSON, or a bare id. */
   send(event: string, payload: string): void;
-  /** A source has ended by itself. The client has to come again, and ask what it missed. */
+  /** A source ended unexpectedly. The client must reconnect and fetch what it missed. */
   broke(): void;
 }
 
@@ -38,15 +41,14 @@ export function relayPosts<Item extends FeedItem>(listener: Listener, field: str
 }
 
 export async function relayEdits(listener: Listener): Promise<void> {
-  const { liveFeed, readModel } = listener.context.services;
-  const stream = await liveFeed.posts.watch(viewerOf(listener.context), undefined, readModel);
+  const stream = await watchPostChanges(listener.context);
   relay(listener, 'postChanges', stream, async ({ postChanges: post }, context) => [
     ['status.update', post && (await statusOf(post, context))],
   ]);
 }
 
 export function relayNotifications(listener: Listener): void {
-  const stream = listener.context.services.liveFeed.notifications(viewerOf(listener.context), undefined);
+  const stream = watchNotifications(listener.context, {});
   relay(listener, 'notifications', stream, async ({ notifications: edge }, context) => [
     ['notification', edge && (await notificationOf(edge.node, context))],
   ]);
@@ -61,7 +63,7 @@ export function relayFilterChanges(listener: Listener): void {
     // The event has no data, but clients may parse the payload of every event.
     if (!signal.aborted) listener.send('filters_changed', '{}');
   }
-  context.services.mutedWords.watch(viewerOf(context), signal, (position) => void announce(position).catch(() => listener.broke()));
+  watchFilterChanges(context, signal, (position) => void announce(position).catch(() => listener.broke()));
 }
 
 /** `field`: of the Subscription type, for the metrics. */

@@ -1,4 +1,3 @@
-import { viewerOf } from '../../../gateway/context.ts';
 import { parseHashtag } from '../../../text/entities.ts';
 import { listAt } from '../endpoints/lists.ts';
 import { allows } from '../transport/access.ts';
@@ -7,24 +6,23 @@ import { found, Refusal } from '../transport/refusal.ts';
 import { relayMessages } from './direct.ts';
 import { relayEdits, relayFilterChanges, relayNotifications, relayPosts } from './sources.ts';
 import type { Listener } from './sources.ts';
+import { watchHashtagTimeline, watchHomeTimelineChanges, watchPublicTimeline } from '../../../network/feeds/timelines/service.ts';
+import { watchListTimeline } from '../../../network/feeds/lists/service/read.ts';
 
 /** As frames name it: `["user"]`, `["hashtag", "cats"]`. */
 export type StreamName = readonly [kind: string, about?: string];
 
 type Open = (listener: Listener, about: string) => Promise<void> | void;
 
-const everybody =
+const publicTimeline =
   (onlyMedia: boolean): Open =>
   (listener) => {
-    const { services, viewerId } = listener.context;
-    relayPosts(listener, 'publicTimeline', services.liveFeed.publicTimeline(viewerId, null, undefined), onlyMedia);
+    relayPosts(listener, 'publicTimeline', watchPublicTimeline(listener.context, {}), onlyMedia);
   };
 
-const hashtag: Open = (listener, typed) => {
-  const { services, viewerId } = listener.context;
-  const tag = parseHashtag(typed);
-  if (tag === undefined) throw new Refusal(400, '"tag" has letters, digits and underscores, and at least one letter.');
-  relayPosts(listener, 'hashtagTimeline', services.liveFeed.publicTimeline(viewerId, tag.key, undefined));
+const hashtag: Open = (listener, tag) => {
+  if (parseHashtag(tag) === undefined) throw new Refusal(400, '"tag" has letters, digits and underscores, and at least one letter.');
+  relayPosts(listener, 'hashtagTimeline', watchHashtagTimeline(listener.context, { tag }));
 };
 
 const otherServers: Open = () => undefined;
@@ -33,7 +31,7 @@ const streams: Readonly<Record<string, Open>> = {
   async user(listener) {
     const { context } = listener;
     const mayBeNotified = allows(context.session!, 'read:notifications');
-    relayPosts(listener, 'homeTimelineChanges', context.services.liveFeed.homeTimelineChanges(viewerOf(context), undefined));
+    relayPosts(listener, 'homeTimelineChanges', watchHomeTimelineChanges(context, {}));
     relayFilterChanges(listener);
     if (mayBeNotified) relayNotifications(listener);
     await Promise.all([relayEdits(listener), relayMessages(listener, mayBeNotified ? ['notification', 'delete'] : ['delete'])]);
@@ -46,21 +44,22 @@ const streams: Readonly<Record<string, Open>> = {
   async list(listener, number) {
     const { context } = listener;
     const { id } = found(await listAt(number, context));
-    relayPosts(listener, 'listTimeline', context.services.liveFeed.listTimeline(viewerOf(context), id, undefined));
+    relayPosts(listener, 'listTimeline', await watchListTimeline(context, { id }, true));
   },
   hashtag,
   'hashtag:local': hashtag,
-  public: everybody(false),
-  'public:local': everybody(false),
-  'public:media': everybody(true),
-  'public:local:media': everybody(true),
+  public: publicTimeline(false),
+  'public:local': publicTimeline(false),
+  'public:media': publicTimeline(true),
+  'public:local:media': publicTimeline(true),
   'public:remote': otherServers,
   'public:remote:media': otherServers,
 };
 
 export const streamKinds = Object.keys(streams);
 
-export const scopeOfStream = (kind: string) => (kind === 'user:notification' ? 'read:notifications' : 'read:statuses');
+export const scopeOfStream = (kind: string): 'read:notifications' | 'read:statuses' =>
+  kind === 'user:notification' ? 'read:notifications' : 'read:statuses';
 
 /** @throws {Refusal} */
 export function parseStream(kind: string, params: Params): StreamName {
@@ -70,7 +69,7 @@ export function parseStream(kind: string, params: Params): StreamName {
   return [params.flag('only_media') && streamKinds.includes(`${kind}:media`) ? `${kind}:media` : kind];
 }
 
-/** From now on: apps ask for what they have missed. @throws {Refusal} */
+/** Streams start at the present. Apps fetch what they missed over REST. @throws {Refusal} */
 export async function openStream([kind, about = '']: StreamName, listener: Listener): Promise<void> {
   const scope = scopeOfStream(kind);
   if (!allows(listener.context.session!, scope))
