@@ -4,42 +4,46 @@ import type { UserId } from '../../events/ids.ts';
 import { comparePositions } from '../../events/position.ts';
 import type { Position } from '../../events/position.ts';
 import { FlagLoader } from './flag-loader.ts';
-import type { Marks, Relation } from './viewer-state.ts';
+import type { Marks, Relation, WantedPost } from './viewer-state.ts';
 import type { PostRow } from './post-row.ts';
 import type { UserRow } from './user-row.ts';
-import type { ReadModel } from '../read-model.ts';
 import { when } from '../../platform/maybe-promise.ts';
 import type { HydrationCache } from './hydration.ts';
 import type { MaybePromise } from '../../platform/maybe-promise.ts';
-import { known } from './graphql/asks-for-counts.ts';
 
-interface Reads {
-  readonly readModel: ReadModel;
+/** The reads that most features need. Each returns one result per key, in the same order. */
+export interface SharedReads {
+  /** Null for a missing or inactive account. */
+  readonly usersById: (ids: readonly UserId[]) => Promise<(UserRow | null)[]>;
+  /** Null for a post that is missing, or that its viewer may not see. */
+  readonly postsById: (wanted: readonly WantedPost[]) => Promise<(PostRow | null)[]>;
+  readonly relations: (viewer: UserId | null, others: readonly UserId[]) => Promise<Relation[]>;
+  readonly marks: (viewer: UserId, posts: readonly PostId[]) => Promise<Marks[]>;
 }
 
 /**
- * Reads of one operation in few statements. What is asked for in one turn of the event loop is read at once, and no row twice.
+ * Batches and caches the reads of one request. Most requests use at most one loader, so each is created on first use.
  *
- * Most operations use none or one of the loaders, so each is made at its first use.
+ * The `shown…` methods try the hydration cache first, and are only for display. The checks before a command use the loaders directly.
  */
 export class Loaders {
-  readonly #readModel: ReadModel;
+  readonly #readModel: SharedReads;
   readonly #viewerId: UserId | null;
   #made: Map<string, unknown> | undefined;
   #madeAt: Position | undefined;
   #facts: HydrationCache | undefined;
 
-  constructor({ readModel }: Reads, viewerId: UserId | null) {
+  constructor({ readModel }: { readonly readModel: SharedReads }, viewerId: UserId | null) {
     this.#readModel = readModel;
     this.#viewerId = viewerId;
   }
 
-  /** There once a page has found the gateway's memory up to date. They are for showing: what decides on a command asks the loaders below. */
+  /** Undefined until a timeline page or `hydration.attachCache` has found the cache up to date. */
   get facts(): HydrationCache | undefined {
     return this.#facts;
   }
 
-  /** `position`: they are no older than this. */
+  /** Ignores a cache that is older than a position this request has waited for. */
   useCache(facts: HydrationCache, position: Position): void {
     if (this.#madeAt === undefined || comparePositions(position, this.#madeAt) >= 0) this.#facts = facts;
   }
@@ -73,12 +77,12 @@ export class Loaders {
     return this.once('relations', () => new FlagLoader((others) => this.#readModel.relations(this.#viewerId, others)));
   }
 
-  /** What the viewer did with a post. Only with a session. */
+  /** The viewer's reactions to a post. Requires a signed-in viewer. */
   get marks(): FlagLoader<PostId, Marks> {
     return this.once('marks', () => new FlagLoader((posts) => this.#readModel.marks(this.#viewer(), posts)));
   }
 
-  /** The read model has reached a position that a field needs. Forgets what other fields have read: it may be older. */
+  /** The read model has reached a position that a field needs. Discards earlier results, which may be older. */
   reached(position: Position): void {
     // Once for each position, so that fields which ask for the same one share their statements.
     if (this.#madeAt !== undefined && comparePositions(position, this.#madeAt) <= 0) return;
@@ -92,7 +96,7 @@ export class Loaders {
     return this.#madeAt;
   }
 
-  /** A loader that only one subject uses stands there, and is kept here by its name. */
+  /** Returns a feature's own loader for this request, creating it on first use. */
   once<Loader>(name: string, make: () => Loader): Loader {
     this.#made ??= new Map();
     if (!this.#made.has(name)) this.#made.set(name, make());

@@ -2,17 +2,10 @@ import { visit, BREAK } from 'graphql';
 import type { GraphQLResolveInfo, OperationDefinitionNode } from 'graphql';
 
 /** Fields of posts and users that others change all the time. */
-export const counts: ReadonlySet<string> = new Set([
-  'replyCount',
-  'repostCount',
-  'likeCount',
-  'postCount',
-  'followerCount',
-  'followingCount',
-]);
+const counts: ReadonlySet<string> = new Set(['replyCount', 'repostCount', 'likeCount', 'postCount', 'followerCount', 'followingCount']);
 
 /** Operations that come often are the same object each time. */
-export const known = new WeakMap<OperationDefinitionNode, boolean>();
+const known = new WeakMap<OperationDefinitionNode, boolean>();
 
 /** Does the operation ask for counts anywhere? */
 export function asksForCounts({ operation, fragments }: Pick<GraphQLResolveInfo, 'operation' | 'fragments'>): boolean {
