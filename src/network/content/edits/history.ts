@@ -1,10 +1,10 @@
-import { doesFollow } from '../../visibility/accounts-sql.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { readVersions } from './versions.ts';
 import type { Version } from './versions.ts';
 import { withPolls } from './versions.ts';
+import { isInBaseAudience } from '../../visibility/sql.ts';
 
 /** Returns up to `count` of the versions that the viewer may read, newest first. The viewer must be allowed to see the post. */
 export async function readHistory(post: PostRow, count: number, context: Context): Promise<Version[]> {
@@ -33,7 +33,7 @@ async function countReadableVersions(post: PostRow, { services, viewerId }: Cont
   if (!post.closed) return Infinity;
   const [found] = await services.database.query<{ readsAll: boolean | null; sinceMention: number }>({
     name: 'readable versions',
-    text: `select $2 in (author_id, parent_author_id) or ${doesFollow('$2', 'posts.author_id')} or mentions.place = posts.place as "readsAll",
+    text: `select ${isInBaseAudience('$2', 'posts')} or mentions.place = posts.place as "readsAll",
         (select count(*)::int from ${live}.post_edits where post_id = $1 and post_edits.place >= mentions.place) as "sinceMention"
       from ${live}.posts left join ${live}.mentions on post_id = $1 and handle = (select handle from ${live}.users where id = $2)
       where posts.id = $1`,
