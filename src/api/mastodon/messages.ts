@@ -2,8 +2,8 @@ import { positionOfNumber } from '../../events/position.ts';
 import type { MessageRow } from '../../network/messaging/direct-messages/queries/messages.ts';
 import { loadMessage, loadNotifyingMessage, pageInbox } from '../../network/messaging/direct-messages/service/read.ts';
 import type { Context } from '../../network/model/context.ts';
-import { fromPages } from './paging.ts';
-import type { Reader } from './paging.ts';
+import { fromPages } from './readers.ts';
+import type { Reader } from './readers.ts';
 
 export async function messageAt(number: string, context: Context): Promise<MessageRow | undefined> {
   const position = positionOfNumber(context.services.logId, number);
