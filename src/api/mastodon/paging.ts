@@ -5,7 +5,7 @@ import type { Call } from './route.ts';
 import { lastPositionBefore } from '../../network/content/posts/service/positions.ts';
 import { timeOfId } from './time-ids.ts';
 import { Refusal } from './transport/refusal.ts';
-import { positionIn, sieved } from './readers.ts';
+import { positionIn, filterReader } from './readers.ts';
 import type { Reader, Placed } from './readers.ts';
 
 interface Listing<Row> {
@@ -19,12 +19,12 @@ interface Listing<Row> {
 }
 
 /** The page that `max_id`, `since_id`, `min_id` and `limit` ask for, with its header `Link`. */
-export async function answerPage<Row extends Placed>(call: Call, { read, show, size, isTimeline }: Listing<Row>): Promise<object[]> {
+export async function respondWithPage<Row extends Placed>(call: Call, { read, show, size, isTimeline }: Listing<Row>): Promise<object[]> {
   const above = call.params.has('min_id');
-  const { rows, goesOnAt } = await (await boundedByIds(read, call))({ take: above ? 'last' : 'first', count: limitOf(call, size) });
+  const { rows, continuesAt } = await (await boundedByIds(read, call))({ take: above ? 'last' : 'first', count: limitOf(call, size) });
   const [newest, oldest] = [rows[0], rows.at(-1)].map((row) => row && positionIn(row));
-  const next = above ? oldest : (goesOnAt ?? (isTimeline ? oldest : undefined));
-  const previous = (above ? goesOnAt : undefined) ?? newest;
+  const next = above ? oldest : (continuesAt ?? (isTimeline ? oldest : undefined));
+  const previous = (above ? continuesAt : undefined) ?? newest;
   // In this order: toot finds `next` only at the beginning.
   const links = [next && linkTo(call, 'next', 'max_id', next), previous && linkTo(call, 'prev', 'min_id', previous)].filter(Boolean);
   if (links.length > 0) call.reply.header('link', links.join(', '));
@@ -45,7 +45,7 @@ export async function boundedByIds<Row extends Placed>(read: Reader<Row>, call: 
   // Imported history is not ordered by position, so its dates are compared one by one.
   const isInPeriod = ({ entry, createdAt }: Row) =>
     entry !== undefined || createdAt === undefined || (createdAt >= (since ?? 0) && createdAt < (until ?? Infinity));
-  const inPeriod = (since ?? until) === undefined ? read : sieved(read, isInPeriod);
+  const inPeriod = (since ?? until) === undefined ? read : filterReader(read, isInPeriod);
   return (range) => inPeriod({ ...(after && { after }), ...(before && { before }), ...range });
 }
 

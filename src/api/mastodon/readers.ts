@@ -9,7 +9,7 @@ import type { Page, PageRange } from '../../projections/pages.ts';
 export interface Part<Row> {
   readonly rows: readonly Row[];
   /** Where to continue reading. Undefined at the end of the list. */
-  readonly goesOnAt: Position | undefined;
+  readonly continuesAt: Position | undefined;
 }
 
 export type Reader<Row> = (range: PageRange) => Promise<Part<Row>>;
@@ -29,7 +29,7 @@ export function fromPages<Row extends Placed>(read: (range: PageRange) => Promis
   return async (range) => {
     const { rows, hasNextPage, hasPreviousPage } = await read(range);
     const last = range.take === 'first' ? hasNextPage && rows.at(-1) : hasPreviousPage && rows[0];
-    return { rows, goesOnAt: last ? positionIn(last) : undefined };
+    return { rows, continuesAt: last ? positionIn(last) : undefined };
   };
 }
 
@@ -40,23 +40,23 @@ export function fromConnection<Row>(kind: CursorKind, read: (args: PageArguments
     const { take, count, after, before } = range;
     const { edges, pageInfo } = await read({ [take]: count, after: cursorAt(after), before: cursorAt(before) });
     const cursor = take === 'first' ? pageInfo.hasNextPage && pageInfo.endCursor : pageInfo.hasPreviousPage && pageInfo.startCursor;
-    return { rows: edges.map(({ node }) => node), goesOnAt: cursor ? parseCursor(kind, cursor, pageInfo.position.logId) : undefined };
+    return { rows: edges.map(({ node }) => node), continuesAt: cursor ? parseCursor(kind, cursor, pageInfo.position.logId) : undefined };
   };
 }
 
 /** Applies a filter that no index supports, reading more rows until the page is full. */
-export function sieved<Row extends Placed>(read: Reader<Row>, isWanted: (row: Row) => boolean): Reader<Row> {
+export function filterReader<Row extends Placed>(read: Reader<Row>, isWanted: (row: Row) => boolean): Reader<Row> {
   return async (range) => {
     // The reader's order is kept, since imported history is not ordered by position.
     const inReadingOrder = (rows: Row[]) => (range.take === 'first' ? rows : rows.toReversed());
     let part = await read(range);
     const rows = inReadingOrder(part.rows.filter(isWanted));
-    for (let reads = 1; rows.length < range.count && part.goesOnAt && reads < readsMax; reads += 1) {
-      part = await read({ ...range, count: limits.pageSizeMax, [range.take === 'first' ? 'after' : 'before']: part.goesOnAt });
+    for (let reads = 1; rows.length < range.count && part.continuesAt && reads < readsMax; reads += 1) {
+      part = await read({ ...range, count: limits.pageSizeMax, [range.take === 'first' ? 'after' : 'before']: part.continuesAt });
       rows.push(...inReadingOrder(part.rows.filter(isWanted)));
     }
     const kept = rows.slice(0, range.count);
-    return { rows: inReadingOrder(kept), goesOnAt: rows.length > kept.length ? positionIn(kept.at(-1)!) : part.goesOnAt };
+    return { rows: inReadingOrder(kept), continuesAt: rows.length > kept.length ? positionIn(kept.at(-1)!) : part.continuesAt };
   };
 }
 
@@ -69,11 +69,11 @@ function cut<Row extends Placed>(parts: readonly Part<Row>[], { take, count }: P
   const order = (a: Position, b: Position) => (take === 'first' ? comparePositions(b, a) : comparePositions(a, b));
   const byPlace = (a: Row, b: Row) => order(positionIn(a), positionIn(b));
   // Beyond this position, one of the lists has unread entries.
-  const [end] = parts.flatMap(({ goesOnAt }) => goesOnAt ?? []).toSorted(order);
+  const [end] = parts.flatMap(({ continuesAt }) => continuesAt ?? []).toSorted(order);
   const all = parts
     .flatMap(({ rows }) => rows)
     .toSorted(byPlace)
     .filter((row, at, sorted) => (at === 0 || byPlace(sorted[at - 1]!, row) !== 0) && (!end || order(positionIn(row), end) <= 0));
   const rows = all.slice(0, count);
-  return { rows: take === 'first' ? rows : rows.toReversed(), goesOnAt: all.length > count ? positionIn(rows.at(-1)!) : end };
+  return { rows: take === 'first' ? rows : rows.toReversed(), continuesAt: all.length > count ? positionIn(rows.at(-1)!) : end };
 }

@@ -19,9 +19,9 @@ export interface HydrationCache {
   /** The post with its current counts and author. Null if it was deleted. */
   counted(row: PostRow): MaybePromise<PostRow | null>;
   /** Does not check visibility. */
-  known(id: PostId): MaybePromise<KnownPost | null>;
+  uncheckedPost(id: PostId): MaybePromise<CachedPost | null>;
   /** Whether a feed may show the post as the ancestor of a reply. */
-  showsAbove(viewer: UserId | null, post: KnownPost): boolean;
+  showsAsAncestor(viewer: UserId | null, post: CachedPost): boolean;
   /** `id` is the quoting post. */
   quoteState(viewer: UserId | null, id: PostId): MaybePromise<'SHOWN' | 'REVOKED' | 'UNAVAILABLE'>;
   /** Undefined if only the database knows. */
@@ -31,8 +31,8 @@ export interface HydrationCache {
 }
 
 /** The row's counts and its author's profile may be stale. */
-export interface KnownPost extends ResolvedPost {
-  readonly isHiddenAnswer: boolean;
+export interface CachedPost extends ResolvedPost {
+  readonly isHiddenReply: boolean;
   /** Null also when the quote is revoked. */
   readonly quotedAuthorId: UserId | null;
 }

@@ -31,7 +31,7 @@ export class Loaders {
   readonly #viewerId: UserId | null;
   #made: Map<string, unknown> | undefined;
   #madeAt: Position | undefined;
-  #facts: HydrationCache | undefined;
+  #cache: HydrationCache | undefined;
 
   constructor({ readModel }: { readonly readModel: SharedReads }, viewerId: UserId | null) {
     this.#readModel = readModel;
@@ -39,29 +39,29 @@ export class Loaders {
   }
 
   /** Undefined until a timeline page or `hydration.attachCache` has found the cache up to date. */
-  get facts(): HydrationCache | undefined {
-    return this.#facts;
+  get cache(): HydrationCache | undefined {
+    return this.#cache;
   }
 
   /** Ignores a cache that is older than a position this request has waited for. */
-  useCache(facts: HydrationCache, position: Position): void {
-    if (this.#madeAt === undefined || comparePositions(position, this.#madeAt) >= 0) this.#facts = facts;
+  useCache(cache: HydrationCache, position: Position): void {
+    if (this.#madeAt === undefined || comparePositions(position, this.#madeAt) >= 0) this.#cache = cache;
   }
 
   shownUser(id: UserId): MaybePromise<UserRow | null> {
-    return this.#facts ? this.#facts.user(id) : this.users.load(id);
+    return this.#cache ? this.#cache.user(id) : this.users.load(id);
   }
 
   shownPost(id: PostId): MaybePromise<PostRow | null> {
-    return this.#facts ? this.#facts.post(this.#viewerId, id) : this.posts.load(id);
+    return this.#cache ? this.#cache.post(this.#viewerId, id) : this.posts.load(id);
   }
 
   shownRelation(other: UserId, name: keyof Relation): MaybePromise<boolean> {
-    return when(this.#facts?.relation(this.#viewerId, other, name), (known) => known ?? this.relations.flag(other, name));
+    return when(this.#cache?.relation(this.#viewerId, other, name), (known) => known ?? this.relations.flag(other, name));
   }
 
   shownMark(post: PostRow, name: keyof Marks): MaybePromise<boolean> {
-    return when(this.#facts?.mark(this.#viewer(), post, name), (known) => known ?? this.marks.flag(post.id, name));
+    return when(this.#cache?.mark(this.#viewer(), post, name), (known) => known ?? this.marks.flag(post.id, name));
   }
 
   get users(): DataLoader<UserId, UserRow | null> {
@@ -87,7 +87,7 @@ export class Loaders {
     // Once for each position, so that fields which ask for the same one share their statements.
     if (this.#madeAt !== undefined && comparePositions(position, this.#madeAt) <= 0) return;
     this.#made = undefined;
-    this.#facts = undefined;
+    this.#cache = undefined;
     this.#madeAt = position;
   }
 

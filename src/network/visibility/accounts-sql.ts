@@ -38,7 +38,7 @@ export function hiddenFrom(viewer: string): string {
 }
 
 /** Needs `hiddenFrom`. This form makes PostgreSQL use a hash table, because there may be thousands of rows. `user` may be null. */
-export function isInHidden(user: string): string {
+export function isMutedOrBlocked(user: string): string {
   return `coalesce(${user} in (select id from hidden), false)`;
 }
 

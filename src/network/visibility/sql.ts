@@ -1,5 +1,5 @@
 import { live } from '../model/live-schema.ts';
-import { isBlocked, isInHidden, isInactive, isLimited } from './accounts-sql.ts';
+import { isBlocked, isMutedOrBlocked, isInactive, isLimited } from './accounts-sql.ts';
 import type { UserSql } from './accounts-sql.ts';
 
 // Post visibility in SQL. policy.ts explains the rules, and has the same functions in the same order.
@@ -7,7 +7,7 @@ import type { UserSql } from './accounts-sql.ts';
 // Each function returns a boolean SQL expression. `viewer` evaluates to null for an anonymous viewer, and `post` is the alias of a row of `posts`.
 // `offset 0` keeps a subquery a single index lookup. Without it, PostgreSQL may first collect all of the viewer's follows or mentions.
 
-export function maySee(viewer: UserSql, post = 'posts'): string {
+export function canViewPost(viewer: UserSql, post = 'posts'): string {
   return `(not ${isBlocked(viewer, `${post}.author_id`)} and ${isMeantFor(viewer, post)})`;
 }
 
@@ -33,18 +33,18 @@ export function isInBaseAudience(viewer: UserSql, post: string): string {
 
 // The rules for feeds read the row `posts`, and need `hiddenFrom(viewer)` in the statement's `with` clause.
 
-export function showsNobodyUnwanted(viewer: string): string {
+export function passesMutesAndBlocks(viewer: string): string {
   // Most viewers hide nobody. The count is evaluated once per statement.
   return `((select count(*) from hidden) = 0 or posts.author_id = ${viewer} or not (
-    ${isInHidden('posts.author_id')} or ${isInHidden('posts.parent_author_id')}
+    ${isMutedOrBlocked('posts.author_id')} or ${isMutedOrBlocked('posts.parent_author_id')}
     or exists (select from ${live}.mentions join ${live}.users on users.handle = mentions.handle
-      where mentions.post_id = posts.id and ${isInHidden('users.id')})))`;
+      where mentions.post_id = posts.id and ${isMutedOrBlocked('users.id')})))`;
 }
 
-export function showsNobodyHidden(viewer: string): string {
-  return `(${showsNobodyUnwanted(viewer)} and not ${isInactive('posts.author_id')})`;
+export function passesFeedRules(viewer: string): string {
+  return `(${passesMutesAndBlocks(viewer)} and not ${isInactive('posts.author_id')})`;
 }
 
 export function isListedFor(viewer: string): string {
-  return `(not posts.unlisted and ${showsNobodyHidden(viewer)} and not ${isLimited('posts.author_id')})`;
+  return `(not posts.unlisted and ${passesFeedRules(viewer)} and not ${isLimited('posts.author_id')})`;
 }

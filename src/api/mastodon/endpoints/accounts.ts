@@ -12,7 +12,7 @@ import { accountOf } from '../entities/account.ts';
 import { relationshipOf } from '../entities/relationship.ts';
 import { timeOrNull } from '../entities/time.ts';
 import { postIn, userAt, userIn } from '../ids.ts';
-import { answerPage, limitOf, present } from '../paging.ts';
+import { respondWithPage, limitOf, present } from '../paging.ts';
 import { fromPages } from '../readers.ts';
 import { openRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
@@ -66,7 +66,7 @@ function listed(list: UserList, ownerIn: (call: Call) => Promise<{ readonly id: 
   return async (call: Call) => {
     const { id } = await ownerIn(call);
     const read = fromPages((range) => readUserList(call.context, list, id, range));
-    return answerPage(call, { read, size: 40, show: ({ user }) => show(user, call.context) });
+    return respondWithPage(call, { read, size: 40, show: ({ user }) => show(user, call.context) });
   };
 }
 

@@ -18,7 +18,7 @@ import { accountOf } from '../entities/account.ts';
 import { conversationOf, directStatusOf } from '../entities/direct.ts';
 import { hexOfNumber } from '../../../network/model/numeric-ids.ts';
 import { messageAt } from '../messages.ts';
-import { answerPage } from '../paging.ts';
+import { respondWithPage } from '../paging.ts';
 import { fromPages, merged } from '../readers.ts';
 import { route } from '../route.ts';
 import type { Call, Route } from '../route.ts';
@@ -86,13 +86,13 @@ const mayRead = ({ session }: Context) => allows(session!, 'read:statuses');
 function list(call: Call) {
   const { context } = call;
   const readers = [false, true].map((requests) => fromPages((range) => pageConversations(context, requests, range)));
-  return answerPage<ListedConversation>(call, { read: merged(readers), size: 20, show: (row) => conversationOf(row, context) });
+  return respondWithPage<ListedConversation>(call, { read: merged(readers), size: 20, show: (row) => conversationOf(row, context) });
 }
 
 function timeline(call: Call) {
   const { context } = call;
   const read = fromPages((range) => pageInbox(context, 'accepted', range));
-  return answerPage(call, { read, size: 20, isTimeline: true, show: (row) => directStatusOf(row, context) });
+  return respondWithPage(call, { read, size: 20, isTimeline: true, show: (row) => directStatusOf(row, context) });
 }
 
 async function conversationIn({ params, context }: Call): Promise<ConversationId> {

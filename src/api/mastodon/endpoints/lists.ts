@@ -15,14 +15,14 @@ import type { Context } from '../../../network/model/context.ts';
 import { numberOfHex } from '../../../network/model/numeric-ids.ts';
 import { accountOf } from '../entities/account.ts';
 import { userAt, userIn } from '../ids.ts';
-import { answerPage } from '../paging.ts';
+import { respondWithPage } from '../paging.ts';
 import { fromConnection, fromPages } from '../readers.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { found, invalid, lacking } from '../transport/refusal.ts';
 import { commit } from '../write.ts';
 import { idsIn } from './accounts.ts';
-import { answerStatuses } from './timelines.ts';
+import { respondWithStatuses } from './timelines.ts';
 
 export const listRoutes = [
   route('GET lists', 'read:lists', async ({ context }) => (await getLists(context)).map(listOf)),
@@ -53,7 +53,7 @@ export const listRoutes = [
   route('GET timelines/list/:id', 'read:lists', async (call) => {
     const { id } = await listIn(call);
     const read = fromConnection('home', (args) => getListTimeline(call.context, { ...args, id }));
-    return answerStatuses(call, read);
+    return respondWithStatuses(call, read);
   }),
 ];
 
@@ -82,7 +82,7 @@ async function members(call: Call) {
   const list = await listIn(call);
   const whole = params.count('limit') === 0 && { count: limits.listMembersMax };
   const read = fromPages((range) => listMembers(context, list, { ...range, ...whole }));
-  return answerPage(call, { read, size: 40, show: ({ user }) => accountOf(user, context) });
+  return respondWithPage(call, { read, size: 40, show: ({ user }) => accountOf(user, context) });
 }
 
 async function changeMembers(useCase: typeof addToList, call: Call) {

@@ -11,8 +11,8 @@ import { directNotificationOf } from '../entities/direct.ts';
 import { notificationOf } from '../entities/notification.ts';
 import { userAt } from '../ids.ts';
 import { notifyingMessageAt, notifyingMessages } from '../messages.ts';
-import { answerPage, limitOf } from '../paging.ts';
-import { fromPages, merged, sieved } from '../readers.ts';
+import { respondWithPage, limitOf } from '../paging.ts';
+import { fromPages, merged, filterReader } from '../readers.ts';
 import type { Reader } from '../readers.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
@@ -34,7 +34,7 @@ const fixedPolicy = {
 
 export const notificationRoutes = [
   route('GET notifications', 'read:notifications', async (call) =>
-    answerPage(call, { read: await readerOf(call), size: 40, isTimeline: true, show: (row) => show(row, call.context) }),
+    respondWithPage(call, { read: await readerOf(call), size: 40, isTimeline: true, show: (row) => show(row, call.context) }),
   ),
   route('GET notifications/:id', 'read:notifications', notificationIn),
   route('GET notifications/unread_count', 'read:notifications', countUnread),
@@ -59,7 +59,7 @@ async function readerOf({ params, context }: Call): Promise<Reader<Told>> {
   const list = types.every((type) => type === 'mention') ? 'MENTIONS' : 'ALL';
   const lists = params.flag('include_filtered') ? ([list, 'STRANGERS'] as const) : ([list] as const);
   const readers = lists.map((each) => fromPages((range) => listNotifications(context, range, { only: each })));
-  const read = sieved(merged<Told>([...readers, ...(types.includes('mention') ? [notifyingMessages(context)] : [])]), (row) => {
+  const read = filterReader(merged<Told>([...readers, ...(types.includes('mention') ? [notifyingMessages(context)] : [])]), (row) => {
     const [isAsked, by] = 'sender' in row ? [true, row.sender] : [types.includes(typeOfKind[row.kind]), row.actor];
     return isAsked && (!actor || actor.id === by.id) && !dismissed.has(numberOf(row.position));
   });

@@ -94,7 +94,7 @@ async function findPosts(typed: string, count: number, call: Call): Promise<read
       ...(after && { after }),
     });
     rows.push(...part.rows);
-    after = part.goesOnAt;
+    after = part.continuesAt;
   }
   return rows;
 }

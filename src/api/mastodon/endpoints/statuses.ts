@@ -18,7 +18,7 @@ import type { Call } from '../route.ts';
 import { found, notFound } from '../transport/refusal.ts';
 import { commit } from '../write.ts';
 import { idsIn } from './accounts.ts';
-import { answerStatuses } from './timelines.ts';
+import { respondWithStatuses } from './timelines.ts';
 import { listPostVersions } from '../../../network/content/edits/service/read.ts';
 import { deletePost } from '../../../network/content/posts/service/delete.ts';
 import { listQuotes } from '../../../network/content/quotes/service.ts';
@@ -38,7 +38,7 @@ export const statusRoutes = [
   openRoute('GET statuses/:id/quotes', 'read:statuses', async (call) => {
     const post = await postIn(call);
     const read = fromConnection(`quotes/${post.id}`, (args) => listQuotes(call.context, post, args));
-    return answerStatuses(call, read, false);
+    return respondWithStatuses(call, read, false);
   }),
   route('DELETE statuses/:id', 'write:statuses', remove),
 ];

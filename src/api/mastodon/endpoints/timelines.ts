@@ -4,8 +4,8 @@ import type { PostRow } from '../../../network/model/post-row.ts';
 import { getHashtagTimeline, getHomeTimeline, getPublicTimeline, getUserTimeline } from '../../../network/feeds/timelines/service.ts';
 import { statusOf } from '../entities/status.ts';
 import { userIn } from '../ids.ts';
-import { answerPage, limitOf, present } from '../paging.ts';
-import { fromConnection, merged, sieved } from '../readers.ts';
+import { respondWithPage, limitOf, present } from '../paging.ts';
+import { fromConnection, merged, filterReader } from '../readers.ts';
 import type { Reader } from '../readers.ts';
 import { openRoute, route } from '../route.ts';
 import type { Call } from '../route.ts';
@@ -25,20 +25,20 @@ export const timelineRoutes = [
   route('GET bookmarks', 'read:bookmarks', (call) => reactedPosts('bookmarks', call)),
 ];
 
-export async function answerStatuses(call: Call, all: Reader<PostRow>, isTimeline = true): Promise<object[]> {
+export async function respondWithStatuses(call: Call, all: Reader<PostRow>, isTimeline = true): Promise<object[]> {
   if (call.params.flag('remote')) return [];
-  const read = call.params.flag('only_media') ? sieved(all, ({ media }) => Boolean(media?.length)) : all;
-  return answerPage(call, { read, size: 20, isTimeline, show: (row) => statusOf(row, call.context) });
+  const read = call.params.flag('only_media') ? filterReader(all, ({ media }) => Boolean(media?.length)) : all;
+  return respondWithPage(call, { read, size: 20, isTimeline, show: (row) => statusOf(row, call.context) });
 }
 
 function home(call: Call) {
   const read = fromConnection('home', (page) => getHomeTimeline(call.context, page));
-  return answerStatuses(call, read);
+  return respondWithStatuses(call, read);
 }
 
 function publicTimeline(call: Call) {
   const read = fromConnection('public', (page) => getPublicTimeline(call.context, page));
-  return answerStatuses(call, read);
+  return respondWithStatuses(call, read);
 }
 
 function tagged(call: Call) {
@@ -47,7 +47,7 @@ function tagged(call: Call) {
     .filter((tag) => tag !== undefined)
     .map(({ name }) => fromConnection(`tag/${name}`, (page) => getHashtagTimeline(call.context, { ...page, tag: name })));
   const isWanted = (post: PostRow) => all.every((tag) => hasTag(post, tag)) && !none.some((tag) => hasTag(post, tag));
-  return answerStatuses(call, sieved(merged(readers), isWanted));
+  return respondWithStatuses(call, filterReader(merged(readers), isWanted));
 }
 
 async function profile(call: Call) {
@@ -63,13 +63,13 @@ async function profile(call: Call) {
   const isOwnOnly = params.flag('exclude_reblogs') || params.flag('only_media') || tags.length > 0;
   const replies = params.flag('exclude_replies') ? 'to-self' : true;
   const read = fromConnection(`user/${user.id}`, (page) => getUserTimeline(context, user.id, { ...page, replies, reposts: !isOwnOnly }));
-  return answerStatuses(call, sieved(read, isWanted));
+  return respondWithStatuses(call, filterReader(read, isWanted));
 }
 
 function reactedPosts(kind: 'likes' | 'bookmarks', call: Call) {
   const list = kind === 'likes' ? listLikedPosts : listBookmarkedPosts;
   const read = fromConnection(kind, (page) => list(call.context, page));
-  return answerStatuses(call, read, false);
+  return respondWithStatuses(call, read, false);
 }
 
 /** An invalid hashtag is undefined, and matches no post. */

@@ -49,7 +49,7 @@ async function sendEvents(kind: string, { context, params, reply }: Call, ending
     signal,
     room: () => (body.writableNeedDrain ? drained() : undefined),
     send: (event, payload) => void body.write(`event: ${event}\ndata: ${payload}\n\n`),
-    broke: () => ending.abort(),
+    fail: () => ending.abort(),
   });
 
   async function keepOpen(): Promise<void> {

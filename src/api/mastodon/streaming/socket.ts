@@ -66,7 +66,7 @@ function converse(services: NetworkServices, client: Client, session: SignedIn, 
         signal: ending.signal,
         room: () => client.room(),
         send: (event, payload) => client.write(JSON.stringify({ stream: name, event, payload })),
-        broke: comeAgain,
+        fail: comeAgain,
       });
     } catch (error) {
       ending.abort();

@@ -26,7 +26,7 @@ export interface Listener {
   /** `payload`: JSON, or a bare id. */
   send(event: string, payload: string): void;
   /** A source ended unexpectedly. The client must reconnect and fetch what it missed. */
-  broke(): void;
+  fail(): void;
 }
 
 /** Without a payload it is not sent. */
@@ -63,7 +63,7 @@ export function relayFilterChanges(listener: Listener): void {
     // The event has no data, but clients may parse the payload of every event.
     if (!signal.aborted) listener.send('filters_changed', '{}');
   }
-  watchFilterChanges(context, signal, (position) => void announce(position).catch(() => listener.broke()));
+  watchFilterChanges(context, signal, (position) => void announce(position).catch(() => listener.fail()));
 }
 
 /** `field`: of the Subscription type, for the metrics. */
@@ -89,7 +89,7 @@ export function relay<Item extends Pushed>(
     },
     ended(error) {
       if (error && services.maskError(error).extensions?.['code'] === 'CONSUMER_TOO_SLOW') services.metrics.slowSubscribers.inc();
-      if (!signal.aborted) listener.broke();
+      if (!signal.aborted) listener.fail();
     },
   });
 }

@@ -3,7 +3,7 @@ import { collectionOf } from '../../model/export/activity-streams.ts';
 import type { ExportedFile, ExportSource } from '../../model/export/exporter.ts';
 import { urlOf } from '../posts/export-links.ts';
 import { live } from '../../model/live-schema.ts';
-import { maySee } from '../../visibility/sql.ts';
+import { canViewPost } from '../../visibility/sql.ts';
 import type { Poll } from '../../model/poll.ts';
 import { isChosen } from './results.ts';
 
@@ -11,7 +11,7 @@ type Vote = { place: string; choices: number; poll: Poll; handle: string; post_p
 
 const ownVotes = `select votes.place, choices, posts.poll::json, author.handle, posts.place as post_place from ${live}.votes
   join ${live}.posts on posts.id = votes.post_id join ${live}.users author on author.id = posts.author_id
-  where votes.user_id = $1 and ${maySee('$1')}`;
+  where votes.user_id = $1 and ${canViewPost('$1')}`;
 
 export async function* files(source: ExportSource): AsyncGenerator<ExportedFile> {
   yield collectionOf('votes.json', batchesOf<Vote>(source, ownVotes), ({ choices, poll, handle, post_place }) => ({

@@ -1,5 +1,5 @@
 import { numberOf, positionOf } from '../../../events/position.ts';
-import { maySee } from '../../visibility/sql.ts';
+import { canViewPost } from '../../visibility/sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { ExportSource } from '../../model/export/exporter.ts';
 
@@ -11,7 +11,7 @@ export interface ExportedAction {
   readonly other_place: string | null;
 }
 
-export const visiblePosts = `(${live}.posts other join ${live}.users author on author.id = other.author_id and ${maySee('$1', 'other')})`;
+export const visiblePosts = `(${live}.posts other join ${live}.users author on author.id = other.author_id and ${canViewPost('$1', 'other')})`;
 export const otherColumns = 'author.handle as other_handle, other.place as other_place';
 
 export const actionsIn = (table: string, time = 'mark.reacted_at') => `select mark.place, ${time}::float8 as time, ${otherColumns}

@@ -8,7 +8,7 @@ import { isBlocked } from '../../visibility/accounts-sql.ts';
 import { postColumns, postCountColumns, postCounts, postRow } from '../../model/post-row.ts';
 import { userColumns, userCountColumns, userCounts, userRow } from '../../model/user-row.ts';
 import { live } from '../../model/live-schema.ts';
-import { maySee } from '../../visibility/sql.ts';
+import { canViewPost } from '../../visibility/sql.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
 import type { WantedPost } from '../../model/viewer-state.ts';
 
@@ -26,7 +26,7 @@ export async function findPosts(session: Session, logId: LogId, wanted: readonly
 
 const visiblePostsSql = `
   select wanted.number, ${postColumns} from unnest($1::uuid[], $2::uuid[]) with ordinality as wanted (id, viewer, number)
-  join ${live}.posts post on post.id = wanted.id join ${live}.users on users.id = post.author_id where ${maySee('wanted.viewer', 'post')}`;
+  join ${live}.posts post on post.id = wanted.id join ${live}.users on users.id = post.author_id where ${canViewPost('wanted.viewer', 'post')}`;
 
 export async function findPostCounts(session: Session, ids: readonly PostId[]): Promise<ReadonlyMap<PostId, CountsOfPost>> {
   const found = await session.query<PostCountColumns & UserCountColumns & { id: PostId }>({

@@ -1,5 +1,5 @@
 import { live } from '../../model/live-schema.ts';
-import { maySee } from '../../visibility/sql.ts';
+import { canViewPost } from '../../visibility/sql.ts';
 import { threadOf } from '../threads/rules.ts';
 import { createPostLoader } from '../../model/post-loader.ts';
 import { sharedStatement } from '../../model/shared-statement.ts';
@@ -30,5 +30,5 @@ export const loadPlaces = createPostLoader<{ place: string | null; author_place:
   'status-parents',
   `select parent.* from unnest($1::uuid[]) with ordinality as wanted (id, number) left join lateral (
     select place, (select place from ${live}.users where id = posts.author_id) as author_place
-    from ${live}.posts where id = wanted.id and ${maySee('$2::uuid')} limit 1) parent on true order by number`,
+    from ${live}.posts where id = wanted.id and ${canViewPost('$2::uuid')} limit 1) parent on true order by number`,
 );

@@ -25,7 +25,7 @@ export const posts = readModelTable({
     language: 'text',
     // Also of a closed one.
     unlisted: 'boolean not null',
-    // Not everybody may see it: ask `maySee`.
+    // Not everybody may see it: ask `canViewPost`.
     closed: 'boolean not null',
     // Imported from a personal archive: see `PostHistory`.
     history: 'boolean not null',

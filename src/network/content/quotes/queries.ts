@@ -7,7 +7,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import { isBlocked, isHidden } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
-import { maySee } from '../../visibility/sql.ts';
+import { canViewPost } from '../../visibility/sql.ts';
 import { entryRows } from '../../model/entry-row.ts';
 
 export type QuoteState = 'SHOWN' | 'REVOKED' | 'UNAVAILABLE';
@@ -34,7 +34,7 @@ const quoting: List = {
   schema: live,
   entries: (condition) => `
     select place, post_id, null::uuid as reposted_by from ${live}.quotes where quoted_id = owner.id and not ${isCutOff}
-      and exists (select from ${live}.posts where posts.id = quotes.post_id and ${maySee('$4::uuid')}) and ${condition}`,
+      and exists (select from ${live}.posts where posts.id = quotes.post_id and ${canViewPost('$4::uuid')}) and ${condition}`,
 };
 
 export function readQuotes(session: Session, logId: LogId, viewer: UserId | null, posts: readonly PostId[], range: PageRange) {
@@ -53,7 +53,7 @@ export async function findOwnQuotedPost(session: Session, author: UserId, quotin
 
 export async function listHiddenQuotes(session: Session, viewer: UserId, quotedId: PostId): Promise<PostId[]> {
   const found = await session.query<{ id: PostId }>({
-    text: `select posts.id from ${live}.quotes join ${live}.posts on posts.id = quotes.post_id where quotes.quoted_id = $2 and not ${maySee('$1::uuid')}`,
+    text: `select posts.id from ${live}.quotes join ${live}.posts on posts.id = quotes.post_id where quotes.quoted_id = $2 and not ${canViewPost('$1::uuid')}`,
     values: [viewer, quotedId],
   });
   return found.map(({ id }) => id);
@@ -63,6 +63,6 @@ export async function listHiddenQuotes(session: Session, viewer: UserId, quotedI
 export const loadQuoteCount = createPostLoader<{ readonly count: number }>(
   'quote-counts',
   `select (select count(*)::int from ${live}.quotes join ${live}.posts on posts.id = quotes.post_id
-      where quotes.quoted_id = wanted.id and not ${isCutOff} and ${maySee('$2::uuid')}) as count
+      where quotes.quoted_id = wanted.id and not ${isCutOff} and ${canViewPost('$2::uuid')}) as count
   from unnest($1::uuid[]) with ordinality as wanted (id, number) order by wanted.number`,
 );

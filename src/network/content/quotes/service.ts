@@ -85,7 +85,7 @@ async function loadQuote({ loaders, services, viewerId }: Context, id: PostId, q
     'quote states',
     () => new DataLoader((posts: readonly PostId[]) => findQuoteStates(services.database, viewerId, posts)),
   );
-  const [state, post] = await Promise.all([loaders.facts?.quoteState(viewerId, id) ?? states.load(id), loaders.shownPost(quotedId)]);
+  const [state, post] = await Promise.all([loaders.cache?.quoteState(viewerId, id) ?? states.load(id), loaders.shownPost(quotedId)]);
   if (state !== 'SHOWN') return { state };
   return post && !post.closed ? { state, post } : { state: 'UNAVAILABLE' };
 }

@@ -2,7 +2,7 @@ import { readPage } from '../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../projections/pages.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { entryRows } from '../../model/entry-row.ts';
-import { maySee } from '../../visibility/sql.ts';
+import { canViewPost } from '../../visibility/sql.ts';
 import type { LogId, UserId } from '../../../events/ids.ts';
 import type { PostId } from '../../model/post-id.ts';
 import type { Position } from '../../../events/position.ts';
@@ -47,7 +47,7 @@ const reactionList = (table: 'likes' | 'bookmarks'): List => ({
   schema: live,
   entries: (condition) => `
     select place, post_id, null::uuid as reposted_by from ${live}.${table}
-    where user_id = $3 and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$3')})
+    where user_id = $3 and exists (select from ${live}.posts where posts.id = post_id and ${canViewPost('$3')})
       and ${condition}`,
 });
 const reactionLists = { likes: reactionList('likes'), bookmarks: reactionList('bookmarks') };

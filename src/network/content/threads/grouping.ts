@@ -29,16 +29,16 @@ export async function groupPage({ edges, pageInfo }: Connection<PostRow>, contex
   const { mutedWords } = context.services;
   const rules = loose.length === 0 ? noRules : await mutedWords.of(context.viewerId, pageInfo.position);
   const parents = new Map<PostId, PostId | null>();
-  const { facts } = context.loaders;
+  const { cache } = context.loaders;
   const above =
-    loose.length === 0 ? [] : await (facts ? ancestorsFromCache(loose, facts, context.viewerId) : ancestorsFromDatabase(loose, context));
+    loose.length === 0 ? [] : await (cache ? ancestorsFromCache(loose, cache, context.viewerId) : ancestorsFromDatabase(loose, context));
   for (const { id, parentId, included } of above) {
     parents.set(id, parentId);
     if (!included || (publicOnly && included.unlisted)) continue;
     if (!hidesIn(publicOnly ? 'public' : 'home', mutedWords.foundIn(included, context.viewerId, rules))) add(included, null);
   }
   // So `inReplyTo` needs no statement of its own.
-  for (const { node } of facts ? [] : edges)
+  for (const { node } of cache ? [] : edges)
     if (node.inReplyTo && posts.has(node.inReplyTo)) context.loaders.posts.prime(node.inReplyTo, posts.get(node.inReplyTo)!.node);
   return inOrder(posts, parents);
 }

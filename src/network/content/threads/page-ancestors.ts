@@ -1,6 +1,6 @@
 import type { UserId } from '../../../events/ids.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
-import { showsNobodyHidden, isMeantFor } from '../../visibility/sql.ts';
+import { passesFeedRules, isMeantFor } from '../../visibility/sql.ts';
 import type { Context } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
 import type { PostId } from '../../model/post-id.ts';
@@ -26,16 +26,16 @@ interface Ancestor {
 const firstStepsOf = ({ entry }: PostRow) => (entry ? includedMax : 0);
 
 /** As `ancestorsSql`, from the gateway's memory. */
-export async function ancestorsFromCache(replies: readonly PostRow[], facts: HydrationCache, viewer: UserId | null): Promise<Ancestor[]> {
+export async function ancestorsFromCache(replies: readonly PostRow[], cache: HydrationCache, viewer: UserId | null): Promise<Ancestor[]> {
   const found: Ancestor[] = [];
   const climb = async (reply: PostRow) => {
     let [below, steps] = [reply, firstStepsOf(reply)];
     for (let number = 0; number < ancestorsMax && below.inReplyTo !== null; number += 1) {
-      const post = await facts.known(below.inReplyTo);
-      if (post === null || !facts.showsAbove(viewer, post)) return;
+      const post = await cache.uncheckedPost(below.inReplyTo);
+      if (post === null || !cache.showsAsAncestor(viewer, post)) return;
       if (steps > 0 || post.row.author.id !== below.author.id) steps += 1;
       below = post.row;
-      found.push({ id: below.id, parentId: below.inReplyTo, included: steps <= includedMax ? await facts.counted(below) : null });
+      found.push({ id: below.id, parentId: below.inReplyTo, included: steps <= includedMax ? await cache.counted(below) : null });
     }
   };
   await Promise.all(replies.map(climb));
@@ -56,7 +56,7 @@ const ancestorsSql = `
     select next.*, case when steps = 0 and next.author_id = above.author_id then 0 else steps + 1 end, number + 1
     from above cross join lateral (
       select id, in_reply_to, author_id from ${live}.posts
-      where id = above.parent_id and ${showsNobodyHidden('asked.viewer')} and ${isMeantFor('asked.viewer')}
+      where id = above.parent_id and ${passesFeedRules('asked.viewer')} and ${isMeantFor('asked.viewer')}
         and not exists (select from ${live}.hidden_answers where post_id = posts.id and hides) limit 1) next
     where number < ${ancestorsMax} and above.parent_id is not null)
   select above.id, parent_id, steps, whole.* from above left join lateral (

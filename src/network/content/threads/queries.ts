@@ -7,7 +7,7 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import type { PostRow } from '../../model/post-row.ts';
 import { findPosts as readPosts } from '../posts/queries.ts';
 import { hiddenFrom } from '../../visibility/accounts-sql.ts';
-import { showsNobodyHidden, isMeantFor, maySee } from '../../visibility/sql.ts';
+import { passesFeedRules, isMeantFor, canViewPost } from '../../visibility/sql.ts';
 import { live } from '../../model/live-schema.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { threadOf } from './rules.ts';
@@ -15,7 +15,7 @@ import { threadOf } from './rules.ts';
 /** Posts of one thread that are looked at, the nearest to its start first: of a larger one the rest is left out. */
 const threadPostsMax = 20_000;
 
-const isShown = `${showsNobodyHidden('$1::uuid')} and ${isMeantFor('$1::uuid')}`;
+const isShown = `${passesFeedRules('$1::uuid')} and ${isMeantFor('$1::uuid')}`;
 
 /** Posts above one, at most `count`, the one that it answers last. What is above a deleted or hidden post is not found. */
 export async function readAncestors(
@@ -92,7 +92,7 @@ export async function readIdsBelow(session: Session, viewer: UserId | null, post
         (${replies('$1')})
         union all
         select answers.* from below cross join lateral (${replies('below.id')}) answers)
-      select id, parent_id, not closed or exists (select from ${live}.posts where posts.id = found.id and ${maySee('$2::uuid')} offset 0) as shown
+      select id, parent_id, not closed or exists (select from ${live}.posts where posts.id = found.id and ${canViewPost('$2::uuid')} offset 0) as shown
       from (select * from below limit ${threadPostsMax}) found order by place`,
     values: [post, viewer],
   });
@@ -147,7 +147,7 @@ const directReplies: List = {
   schema: live,
   entries: (condition) => `
     select place, post_id, null::uuid as reposted_by from ${live}.replies
-    where parent_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$4::uuid')})
+    where parent_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${canViewPost('$4::uuid')})
       and ${condition}`,
 };
 

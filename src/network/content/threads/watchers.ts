@@ -49,7 +49,7 @@ export class ThreadWatchers {
     });
   }
 
-  async hear(events: readonly FeedEvent[]): Promise<void> {
+  async onEvents(events: readonly FeedEvent[]): Promise<void> {
     const slice = new TimeSlice(this.#ports.clock);
     for (const [item, streams] of await this.#pushesOf(events)) {
       for (const stream of streams) {

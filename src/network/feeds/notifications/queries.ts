@@ -6,7 +6,7 @@ import { readPage } from '../../../projections/pages.ts';
 import type { List, Page, PageRange, Rows } from '../../../projections/pages.ts';
 import { plainArray, textArray } from '../../../projections/postgres/database.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { doesFollow, hiddenFrom, isInHidden, isInactive, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
+import { doesFollow, hiddenFrom, isMutedOrBlocked, isInactive, isHidden, isLimited } from '../../visibility/accounts-sql.ts';
 import type { UserSql } from '../../visibility/accounts-sql.ts';
 import { userColumns, userRow } from '../../model/user-row.ts';
 import type { UserColumns, UserRow } from '../../model/user-row.ts';
@@ -123,7 +123,7 @@ const listOf = (list: NotificationList, exceptGroups?: '$4'): List => ({
   name: `notifications ${list}`,
   schema: live,
   with: `${hiddenFrom('$3')},`,
-  entries: (condition) => events(list, '$3', (other) => `(${isInHidden(other)} or ${isInactive(other)})`, condition, exceptGroups),
+  entries: (condition) => events(list, '$3', (other) => `(${isMutedOrBlocked(other)} or ${isInactive(other)})`, condition, exceptGroups),
 });
 
 interface Columns extends UserColumns {

@@ -8,7 +8,7 @@ import type { PostColumns, PostRow } from '../../model/post-row.ts';
 import { spanBits, spansOfPost, termsOfPost } from './tables.ts';
 import { authorWord } from './terms.ts';
 import { hiddenFrom, isLimited } from '../../visibility/accounts-sql.ts';
-import { showsNobodyHidden } from '../../visibility/sql.ts';
+import { passesFeedRules } from '../../visibility/sql.ts';
 import { entryRows } from '../../model/entry-row.ts';
 import { postColumns, postRow } from '../../model/post-row.ts';
 import { live } from '../../model/live-schema.ts';
@@ -49,7 +49,7 @@ const library = `select id as post_id from ${live}.posts where author_id = $3::u
   union select post_id from ${live}.mentions where handle = (select handle from ${live}.users where id = $3::uuid)`;
 
 /** Who is limited is found by nobody else. */
-const shows = `${showsNobodyHidden('$3::uuid')} and (not ${isLimited('posts.author_id')} or posts.author_id = $3::uuid)`;
+const shows = `${passesFeedRules('$3::uuid')} and (not ${isLimited('posts.author_id')} or posts.author_id = $3::uuid)`;
 
 /** The first word names the author. So what an account that is away or hidden has written is left out without looking at each post. */
 const byAuthorsWhoShow = `words[1] not in (

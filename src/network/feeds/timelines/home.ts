@@ -3,8 +3,8 @@ import { readPage } from '../../../projections/pages.ts';
 import type { List, Page, PageRange } from '../../../projections/pages.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { PostRow } from '../../model/post-row.ts';
-import { hiddenFrom, isInHidden, isInactive } from '../../visibility/accounts-sql.ts';
-import { showsNobodyUnwanted, showsNobodyHidden, isWithheld, isListedFor } from '../../visibility/sql.ts';
+import { hiddenFrom, isMutedOrBlocked, isInactive } from '../../visibility/accounts-sql.ts';
+import { passesMutesAndBlocks, passesFeedRules, isWithheld, isListedFor } from '../../visibility/sql.ts';
 import { entryRows } from '../../model/entry-row.ts';
 import { live } from '../../model/live-schema.ts';
 
@@ -36,13 +36,13 @@ export function homeWith(viewer: string, known = viewerAndFollowees(viewer), rep
 const postShows = (viewer: string): string => `
   not posts.history and (posts.author_id = ${viewer} or (
     (posts.parent_author_id is null or posts.parent_author_id = posts.author_id or posts.parent_author_id in (select id from reply_targets))
-    and ${showsNobodyUnwanted(viewer)}))`;
+    and ${passesMutesAndBlocks(viewer)}))`;
 
 /**
  * Entries (place, post_id, reposted_by) of each user in `from`. `condition`: on `place`; it may end with an order and a limit.
  */
 export function entriesOfOwners(viewer: string, condition: string, from = 'present'): string {
-  const repostShows = `${showsNobodyHidden(viewer)} and not ${isWithheld(viewer, 'posts.author_id')} and not (
+  const repostShows = `${passesFeedRules(viewer)} and not ${isWithheld(viewer, 'posts.author_id')} and not (
     reacted_at - posts.created_at < ${freshMs} and posts.author_id in (select id from known) and ${postShows(viewer)})`;
   return `
     select newest.* from ${from} owner cross join lateral (
@@ -50,7 +50,7 @@ export function entriesOfOwners(viewer: string, condition: string, from = 'prese
         where author_id = owner.id and ${postShows(viewer)} and ${condition})
       union all
       (select place, post_id, user_id from ${live}.reposts
-        where user_id = owner.id and not ${isInHidden('owner.id')}
+        where user_id = owner.id and not ${isMutedOrBlocked('owner.id')}
           and exists (select from ${live}.posts where posts.id = post_id and ${repostShows}) and ${condition})
     ) newest`;
 }

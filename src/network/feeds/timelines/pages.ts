@@ -207,9 +207,9 @@ export class TimelinePages implements Hydration {
     const { position } = index;
     const found = homePage(index, viewer, true, { count: limit, before: after });
     if (found === undefined || found.hasNextPage) return undefined;
-    const standing = index.relations.relationsOf(viewer);
+    const relations = index.relations.relationsOf(viewer);
     const rows = await this.#counts.rowsOf(found.entries);
     const entries = rows?.map((row, at) => ({ row, mentionedIds: found.entries[at]!.mentionedIds }));
-    return entries && { position, ...standing, entries: entries.toReversed() };
+    return entries && { position, ...relations, entries: entries.toReversed() };
   }
 }

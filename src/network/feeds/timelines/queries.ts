@@ -7,7 +7,7 @@ import { hiddenFrom, isBlocked } from '../../visibility/accounts-sql.ts';
 import { entryRows } from '../../model/entry-row.ts';
 import { postColumns, postRow } from '../../model/post-row.ts';
 import { live } from '../../model/live-schema.ts';
-import { isMeantFor, maySee, isListedFor } from '../../visibility/sql.ts';
+import { isMeantFor, canViewPost, isListedFor } from '../../visibility/sql.ts';
 import { plainArray } from '../../../projections/postgres/database.ts';
 import { readPagesWithHistory } from './history-pages.ts';
 
@@ -68,7 +68,7 @@ const profile = ({ replies, reposts }: ProfileFilter): List => ({
     const own = `select place, id as post_id, null::uuid as reposted_by from ${live}.posts
       where not history and ${isOnProfile(replies)} and ${condition}`;
     const reposted = `select place, post_id, user_id from ${live}.reposts
-      where user_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$4::uuid')})
+      where user_id = owner.id and exists (select from ${live}.posts where posts.id = post_id and ${canViewPost('$4::uuid')})
         and ${condition}`;
     const all = reposts ? `(${own}) union all (${reposted})` : own;
     return `select * from (${all}) entries where not ${isBlocked('$4::uuid', 'owner.id')} and ${condition}`;

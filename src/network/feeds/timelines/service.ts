@@ -51,7 +51,7 @@ export async function getHomeTimeline(
     services.timelinePages.home(viewerId, input.own ?? true, part, counts && loaders),
   );
   // A deleted user may still have a session. Checking can cost a statement, so it is only done for empty pages.
-  const mayBeDeleted = page.edges.length === 0 && !(await loaders.facts?.user(viewerId));
+  const mayBeDeleted = page.edges.length === 0 && !(await loaders.cache?.user(viewerId));
   if (mayBeDeleted && (await isViewerGone({ ...context, viewerId }))) throw apiError('UNAUTHENTICATED');
   return page;
 }

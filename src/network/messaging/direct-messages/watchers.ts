@@ -72,7 +72,7 @@ export class MessageWatchers {
   }
 
   /** Takes events that the read model has applied. */
-  async hear(events: readonly FeedEvent[]): Promise<void> {
+  async onEvents(events: readonly FeedEvent[]): Promise<void> {
     const { database } = this.#ports;
     const written = events.flatMap(({ event }) => (changesMessage(event) ? event.messageId : []));
     const changed = events.flatMap(({ event, user }) => (changesAccount(event) ? user : []));

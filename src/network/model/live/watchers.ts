@@ -14,7 +14,7 @@ export interface FeedEvent {
 
 /** The open subscriptions of one feature. While there are any, it receives the live feed's events, at least once each. A new event type must be added to `relevantEvents`. */
 export interface Watchers {
-  hear(events: readonly FeedEvent[]): Promise<void>;
+  onEvents(events: readonly FeedEvent[]): Promise<void>;
 }
 
 /** Lets a feature serve subscriptions from the gateway's single subscription to the log. */

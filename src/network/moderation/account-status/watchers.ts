@@ -28,7 +28,7 @@ export class AccountStatusWatchers {
   }
 
   /** Takes events that the read model has applied. Notes and dismissed reports send nothing to their subject, who must not learn of them. */
-  async hear(events: readonly FeedEvent[]): Promise<void> {
+  async onEvents(events: readonly FeedEvent[]): Promise<void> {
     const recorded = events.filter(({ event }) => (event.type === 'PostDeleted' ? event.byOperator : event.type in record.addedBy));
     if (recorded.length === 0) return;
     const reportIds = recorded.flatMap(({ event }) =>

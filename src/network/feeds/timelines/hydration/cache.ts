@@ -15,7 +15,7 @@ import type { UserRow } from '../../../model/user-row.ts';
 import { rowOfNewPost } from '../../../content/posts/new-row.ts';
 import { isDeletionInProgress, readCounts, readNewestMarks, readUsers, readPosts } from './queries.ts';
 import type { CachedUser, NewestMarks } from './queries.ts';
-import type { KnownPost, HydrationCache } from '../../../model/hydration.ts';
+import type { CachedPost, HydrationCache } from '../../../model/hydration.ts';
 import { placeOf } from '../memory/entry-lists.ts';
 import type { TimelineIndex } from '../memory/timeline-index.ts';
 import { when } from '../../../../platform/maybe-promise.ts';
@@ -36,7 +36,7 @@ export class IndexedHydrationCache implements HydrationCache {
   readonly deletions: AccountDeletions;
   readonly #index: TimelineIndex;
   readonly #counts: RowCache<PostId, PostCounts>;
-  readonly #posts: RowCache<PostId, KnownPost>;
+  readonly #posts: RowCache<PostId, CachedPost>;
   readonly #users: RowCache<UserId, CachedUser>;
   readonly #marks: RowCache<UserId, NewestMarks>;
 
@@ -124,7 +124,7 @@ export class IndexedHydrationCache implements HydrationCache {
     // Only the read model can resolve mentions and quotes.
     if (details?.quote || entitiesOf(text).handles.length > 0) return this.#posts.forget(postId);
     const row = rowOfNewPost(post, author.row, position, time);
-    this.#posts.prime(postId, { row, mentionedIds: noMentions, isHiddenAnswer: false, quotedAuthorId: null });
+    this.#posts.prime(postId, { row, mentionedIds: noMentions, isHiddenReply: false, quotedAuthorId: null });
   }
 
   /** The entries' posts with current counts. Undefined if any of them was deleted. */
@@ -139,29 +139,29 @@ export class IndexedHydrationCache implements HydrationCache {
     return rowOf(row, counts, author);
   }
 
-  known(id: PostId): MaybePromise<KnownPost | null> {
+  uncheckedPost(id: PostId): MaybePromise<CachedPost | null> {
     return this.#posts.get(id);
   }
 
   post(viewerId: UserId | null, id: PostId): MaybePromise<PostRow | null> {
     const { relations } = this.#index;
-    return when(this.known(id), (post) =>
+    return when(this.uncheckedPost(id), (post) =>
       post && canViewPost(relations.viewer(viewerId), post, relations.stateOf(post.row.author.id)) ? this.counted(post.row) : null,
     );
   }
 
   /** Mirrors `aboveSql`. */
-  showsAbove(viewerId: UserId | null, post: KnownPost): boolean {
+  showsAsAncestor(viewerId: UserId | null, post: CachedPost): boolean {
     const { relations } = this.#index;
     const viewer = relations.viewer(viewerId);
     const authorState = relations.stateOf(post.row.author.id);
-    return !post.isHiddenAnswer && passesFeedRules(viewer, post, authorState) && isMeantFor(viewer, post, authorState);
+    return !post.isHiddenReply && passesFeedRules(viewer, post, authorState) && isMeantFor(viewer, post, authorState);
   }
 
   /** Mirrors `findQuoteStates`. */
   quoteState(viewerId: UserId | null, id: PostId): MaybePromise<QuoteState> {
     const { relations } = this.#index;
-    return when(this.known(id), (post): QuoteState => {
+    return when(this.uncheckedPost(id), (post): QuoteState => {
       if (!post?.quotedAuthorId) return 'REVOKED';
       const state = relations.stateOf(post.quotedAuthorId);
       const isCutOff = isBlocked(relations.viewer(post.row.author.id), post.quotedAuthorId, state);

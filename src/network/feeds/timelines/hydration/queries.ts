@@ -8,7 +8,7 @@ import { postColumns, postCountColumns, postCounts, postRow } from '../../../mod
 import { userColumns, userRow } from '../../../model/user-row.ts';
 import type { PostColumns, PostCountColumns, PostCounts } from '../../../model/post-row.ts';
 import type { UserColumns, UserRow } from '../../../model/user-row.ts';
-import type { KnownPost } from '../../../model/hydration.ts';
+import type { CachedPost } from '../../../model/hydration.ts';
 import { mentionsColumn, resolvedPost } from '../../../model/resolved-post.ts';
 import type { MentionsColumn, ResolvedPost } from '../../../model/resolved-post.ts';
 
@@ -23,19 +23,19 @@ export async function readCounts(session: Session, ids: readonly PostId[]): Prom
   return new Map(found.map((columns) => [columns.id, postCounts(columns)]));
 }
 
-export async function readPosts(session: Session, logId: LogId, ids: readonly PostId[]): Promise<Map<PostId, KnownPost>> {
-  const found = await session.query<PostColumns & MentionsColumn & Omit<KnownPost, keyof ResolvedPost>>({
+export async function readPosts(session: Session, logId: LogId, ids: readonly PostId[]): Promise<Map<PostId, CachedPost>> {
+  const found = await session.query<PostColumns & MentionsColumn & Omit<CachedPost, keyof ResolvedPost>>({
     name: 'known-posts',
     text: `select ${postColumns}, ${mentionsColumn},
-        exists (select from ${live}.hidden_answers where post_id = post.id and hides offset 0) as "isHiddenAnswer",
+        exists (select from ${live}.hidden_answers where post_id = post.id and hides offset 0) as "isHiddenReply",
         (select quoted_author_id from ${live}.quotes where post_id = post.id) as "quotedAuthorId"
       from ${live}.posts post join ${live}.users on users.id = post.author_id where post.id = any($1::uuid[])`,
     values: [plainArray(ids)],
   });
   return new Map(
     found.map((columns) => {
-      const { isHiddenAnswer, quotedAuthorId } = columns;
-      return [columns.post_id, { isHiddenAnswer, quotedAuthorId, ...resolvedPost(postRow(logId, columns), columns) }];
+      const { isHiddenReply, quotedAuthorId } = columns;
+      return [columns.post_id, { isHiddenReply, quotedAuthorId, ...resolvedPost(postRow(logId, columns), columns) }];
     }),
   );
 }

@@ -43,18 +43,18 @@ export class RetryingReader {
     await this.retry('read the posts of a batch', async () => {
       const reposts = wanted.filter(({ repost }) => repost !== null);
       // In parallel, because pages are waiting.
-      const [standing, found] = await Promise.all([
+      const [repostStates, found] = await Promise.all([
         reposts.length > 0 ? readModel.repostsAsOf(reposts.map(({ position }) => position)) : undefined,
         readModel[query](wanted.map(({ postId }) => postId)),
       ]);
-      checkNotBehind(standing?.position ?? null, reposts);
+      checkNotBehind(repostStates?.position ?? null, reposts);
       checkNotBehind(found.position, wanted);
       for (const [at, posted] of wanted.entries()) {
         const [post, { position, repost }] = [found.posts[at], posted];
         if (post) rows.set(posted, repost ? { ...post, row: asEntry(post.row, position, repost.by) } : post);
       }
       // A repeated repost adds no entry.
-      for (const [at, posted] of reposts.entries()) if (!standing?.inForce[at]) rows.delete(posted);
+      for (const [at, posted] of reposts.entries()) if (!repostStates?.inForce[at]) rows.delete(posted);
     });
     return rows;
   }

@@ -210,7 +210,7 @@ export class LiveFeed implements LiveUpdates {
       await this.#items.reuseIndexEntries(wanted, enriched, invalidations, this.#streamsWithCounts > 0);
       await this.#items.load(wanted);
       await this.#items.addRemovals(events);
-      for (const watchers of [...this.#watchers.keys()]) await watchers.hear(events);
+      for (const watchers of [...this.#watchers.keys()]) await watchers.onEvents(events);
       if (this.#subscriber.reader.isClosed) return;
     }
     // From here on, the events count as delivered. A catch-up that finishes while `#deliver` is paused takes them from its recording.

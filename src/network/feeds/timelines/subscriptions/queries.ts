@@ -4,12 +4,12 @@ import { placeText, positionOf, positionOrNull } from '../../../../events/positi
 import type { Position } from '../../../../events/position.ts';
 import { plainArray } from '../../../../projections/postgres/database.ts';
 import type { Session } from '../../../../projections/postgres/database.ts';
-import { hiddenFrom, isInHidden, isBlocked } from '../../../visibility/accounts-sql.ts';
+import { hiddenFrom, isMutedOrBlocked, isBlocked } from '../../../visibility/accounts-sql.ts';
 import { homeEntries, homeWith } from '../home.ts';
 import { entryRows } from '../../../model/entry-row.ts';
 import type { EntryColumns } from '../../../model/entry-row.ts';
 import { live } from '../../../model/live-schema.ts';
-import { isMeantFor, maySee, isListedFor } from '../../../visibility/sql.ts';
+import { isMeantFor, canViewPost, isListedFor } from '../../../visibility/sql.ts';
 import { mentionsColumn, resolvedPost } from '../../../model/resolved-post.ts';
 import type { MentionsColumn, ResolvedPost } from '../../../model/resolved-post.ts';
 
@@ -70,7 +70,7 @@ const homeChanges: Timeline = {
     (select string_agg(concat_ws(' ', post_id, owner_id, place, ended), ',') from (
       select entries.* from known cross join lateral (
         select post_id, owner_id, place, ended from ${live}.entries where owner_id = known.id and ended > $2 order by ended limit $3
-      ) entries where not ${isInHidden('known.id')} order by ended limit $3
+      ) entries where not ${isMutedOrBlocked('known.id')} order by ended limit $3
     ) entries) as gone,
     exists (
       select from ${live}.ended_relations where user_id = $1 and place > $2
@@ -93,7 +93,7 @@ const ofUser: Timeline = {
         where author_id = $4 and not history and ${isMeantFor('$1::uuid')} and ${afterCursor})
       union all
       (select place, post_id, user_id from ${live}.reposts
-        where user_id = $4 and exists (select from ${live}.posts where posts.id = post_id and ${maySee('$1::uuid')})
+        where user_id = $4 and exists (select from ${live}.posts where posts.id = post_id and ${canViewPost('$1::uuid')})
           and ${afterCursor})
     ) entries where not ${isBlocked('$1::uuid', '$4::uuid')} order by place limit $3`,
 };
@@ -221,7 +221,7 @@ export async function readCatchUp<More extends object>(
     name,
     text: `
       ${before === undefined ? '' : `with ${before}`}
-      select standing.*, rows.*
+      select relations.*, rows.*
       from (select 1::bigint as row_number,
           (select place from starling.checkpoints where projection = '${live}') as read_at,
           ${ids('followee', 'follows where follower')} as followees,
@@ -230,24 +230,24 @@ export async function readCatchUp<More extends object>(
           ${ids('tag', 'followed_tags where user_id')} as tags,
           ${ids('muted', 'mutes where muter')} as muted
           ${more}
-      ) standing
+      ) relations
       full join (
         select row_number() over (order by entry.place), ${entryRows.columns}, ${mentionsColumn} from (${entries}) ${entryRows.from}
       ) rows using (row_number)
       order by rows.place`,
     values,
   });
-  const [standing] = found;
+  const [relations] = found;
   const catchUp = {
-    position: positionOrNull(logId, standing?.read_at ?? null),
-    followees: idsOf(standing?.followees),
-    blocked: idsOf(standing?.blocked),
-    blockedBy: idsOf(standing?.blocked_by),
-    muted: idsOf(standing?.muted),
-    ...(standing?.tags ? { tags: standing.tags.split(',') } : {}),
+    position: positionOrNull(logId, relations?.read_at ?? null),
+    followees: idsOf(relations?.followees),
+    blocked: idsOf(relations?.blocked),
+    blockedBy: idsOf(relations?.blocked_by),
+    muted: idsOf(relations?.muted),
+    ...(relations?.tags ? { tags: relations.tags.split(',') } : {}),
     entries: found.filter(({ place }) => place !== null).map((columns) => resolvedPost(entryRows.toRow(logId, columns), columns)),
   };
-  return { catchUp, more: standing };
+  return { catchUp, more: relations };
 }
 
 export function idsOf(text: string | null | undefined): readonly UserId[] {

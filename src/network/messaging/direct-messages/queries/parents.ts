@@ -3,7 +3,7 @@ import { placeText } from '../../../../events/position.ts';
 import { plainArray } from '../../../../projections/postgres/database.ts';
 import type { Session } from '../../../../projections/postgres/database.ts';
 import { live } from '../../../model/live-schema.ts';
-import { maySee } from '../../../visibility/sql.ts';
+import { canViewPost } from '../../../visibility/sql.ts';
 import type { MessageRow } from './messages.ts';
 import { isReadable } from './rules.ts';
 
@@ -20,7 +20,7 @@ const select = `
     select json_build_object('place', place::text, 'authorId', sender) from (
       (${readable} and wanted.parent is null and got.conversation = wanted.conversation and got.place < wanted.place order by got.place desc limit 1)
       union all ${readable} and got.message_id = wanted.parent
-      union all select posts.place, posts.author_id from ${live}.posts where posts.id = wanted.parent and ${maySee('$1')}) found
+      union all select posts.place, posts.author_id from ${live}.posts where posts.id = wanted.parent and ${canViewPost('$1')}) found
     limit 1) as parent
   from unnest($2::uuid[], $3::uuid[], $4::bigint[]) with ordinality as wanted (parent, conversation, place, number) order by number`;
 
