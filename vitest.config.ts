@@ -45,7 +45,7 @@ export default defineConfig({
       project('unit', ['test/unit/**/*.test.ts', 'test/network/**/commands.test.ts'], 30_000),
       project('contracts', 'test/contracts/**/*.test.ts', 30_000),
       project('simulation', 'test/simulation/**/*.test.ts', 120_000, { exclude: [] }),
-      project('integration', 'test/integration/**/*.test.ts', 60_000, { globalSetup }),
+      project('integration', ['test/integration/**/*.test.ts', 'test/network/visibility/*.test.ts'], 60_000, { globalSetup }),
       project('e2e', 'test/e2e/**/*.test.ts', 120_000, { globalSetup }),
       project('cluster', ofClusters, 120_000, { exclude: ['test/simulation/**', lab], globalSetup }),
       // Within which time somebody else takes over is what it looks at: no other servers may run beside it.
