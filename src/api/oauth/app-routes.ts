@@ -1,7 +1,7 @@
 import { messageOf } from '../../network/errors.ts';
 import { limits } from '../../config/limits.ts';
 import type { Context } from '../../network/model/context.ts';
-import { register } from '../../network/identity/registration/register.ts';
+import { register } from '../../network/identity/registration/service/register.ts';
 import { route } from '../mastodon/route.ts';
 import { bearerOf } from '../mastodon/transport/bearer.ts';
 import type { Params } from '../mastodon/transport/params.ts';

@@ -8,16 +8,16 @@ import { htmlOf } from '../entities/html.ts';
 import { timeOf } from '../entities/time.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
-import { readFacts } from './facts.ts';
-import type { HydrationCache } from './facts.ts';
+import { readSiteInfo } from './site-info.ts';
+import type { SiteInfo } from './site-info.ts';
 import { linkLengthMax } from '../../../text/text-length.ts';
 
 /** From 4.3 on, and from version 2 of the API, apps would ask for grouped notifications. */
 const claimed = { version: '4.2.0', api: 1 };
 
 export const instanceRoutes = [
-  route('GET /api/v2/instance', null, async ({ context }) => instanceV2(await readFacts(context))),
-  route('GET instance', null, async ({ context }) => instanceV1(await readFacts(context))),
+  route('GET /api/v2/instance', null, async ({ context }) => instanceV2(await readSiteInfo(context))),
+  route('GET instance', null, async ({ context }) => instanceV1(await readSiteInfo(context))),
   route('GET instance/rules', null, async ({ context }) => rulesOf(await context.services.about.read())),
   route(
     'GET instance/extended_description',
@@ -33,10 +33,10 @@ export const instanceRoutes = [
   ...['peers', 'activity', 'languages', 'domain_blocks'].map((list) => route(`GET instance/${list}`, null, () => [])),
 ];
 
-function instanceV2(facts: HydrationCache) {
-  const { root, counts, isOpen, needsApproval } = facts;
+function instanceV2(site: SiteInfo) {
+  const { root, counts, isOpen, needsApproval } = site;
   return {
-    ...bothOf(facts),
+    ...bothOf(site),
     domain: new URL(root).host,
     source_url: `${root}/about`,
     api_versions: { mastodon: claimed.api },
@@ -51,13 +51,13 @@ function instanceV2(facts: HydrationCache) {
       min_age: null,
       url: null,
     },
-    contact: { email: emailOf(facts), account: null },
+    contact: { email: emailOf(site), account: null },
   };
 }
 
-function instanceV1(facts: HydrationCache) {
-  const { root, about, counts, isOpen, needsApproval } = facts;
-  const both = bothOf(facts);
+function instanceV1(site: SiteInfo) {
+  const { root, about, counts, isOpen, needsApproval } = site;
+  const both = bothOf(site);
   return {
     ...both,
     uri: new URL(root).host,
@@ -68,12 +68,12 @@ function instanceV1(facts: HydrationCache) {
     registrations: isOpen,
     approval_required: needsApproval,
     invites_enabled: false,
-    email: emailOf(facts),
+    email: emailOf(site),
     contact_account: null,
   };
 }
 
-function bothOf({ about, root, version, pushKey }: HydrationCache) {
+function bothOf({ about, root, version, pushKey }: SiteInfo) {
   const pages = { about: `${root}/about`, privacy_policy: `${root}/privacy`, status: null, terms_of_service: null };
   return {
     title: about.name,
@@ -128,7 +128,7 @@ function rulesOf({ rules }: About) {
 }
 
 /** Apps need an address. Where the operator names none, it is one that reaches nobody (RFC 2606). */
-function emailOf({ about }: HydrationCache): string {
+function emailOf({ about }: SiteInfo): string {
   return about.contact.split(/[\s<>(),]+/).find(mailtoOf) ?? 'nobody@contact.invalid';
 }
 

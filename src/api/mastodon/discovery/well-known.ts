@@ -2,7 +2,7 @@ import { readHandle } from '../../../network/model/lookups.ts';
 import { html } from '../../../platform/html.ts';
 import { route } from '../route.ts';
 import { found } from '../transport/refusal.ts';
-import { readFacts } from './facts.ts';
+import { readSiteInfo } from './site-info.ts';
 
 /** How programs find out what runs here, and who lives here. Nothing points to ActivityPub: Starling does not federate. */
 export const wellKnownRoutes = [
@@ -13,7 +13,7 @@ export const wellKnownRoutes = [
   })),
 
   route('GET /nodeinfo/2.0', null, async ({ context }) => {
-    const { about, counts, isOpen, version } = await readFacts(context);
+    const { about, counts, isOpen, version } = await readSiteInfo(context);
     return {
       version: '2.0',
       software: { name: 'starling', version },

@@ -2,45 +2,22 @@ import DataLoader from 'dataloader';
 import type { Handle, UserId } from '../../../events/ids.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { live } from '../../../network/model/live-schema.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
 import { numberOfHex } from '../../../network/model/numeric-ids.ts';
 import { numberOfPlace } from '../ids.ts';
 import { htmlOf } from './html.ts';
 import { dayOf } from './time.ts';
-import { sharedStatement } from '../../../network/model/shared-statement.ts';
 import { pictureUrl } from '../../../network/instance/media/urls.ts';
+import { readSummaries } from '../../../network/content/posts/service/account-summary.ts';
+import type { AccountSummary } from '../../../network/content/posts/service/account-summary.ts';
 
 export type Account = ReturnType<typeof shape>;
-
-/** What apps want of a user beyond the row. */
-interface HydrationCache {
-  readonly place: string;
-  readonly locked: boolean;
-  readonly posted_at: number | null;
-}
-
-/** The day of the last post is that of an open one. So many are looked at, since a private account may have none among thousands. */
-const lastPostsMax = 20;
-
-const readFacts = sharedStatement<HydrationCache, 'ids'>(
-  'account-facts',
-  ['ids'],
-  `select coalesce((select place from ${live}.users where id = wanted.id), 0) as place,
-    exists (select from ${live}.locks where user_id = wanted.id and ended is null) as locked,
-    (select max(created_at)::float8 from (
-      (select created_at, closed from ${live}.posts where author_id = wanted.id and not history order by place desc limit ${lastPostsMax})
-      union all
-      (select created_at, closed from ${live}.posts where author_id = wanted.id and history order by created_at desc limit ${lastPostsMax})
-    ) recent where not closed) as posted_at
-  from unnest(asked.ids::uuid[]) with ordinality as wanted (id, number) order by number`,
-);
 
 /** Made once for each user of an answer. */
 export function accountOf(user: UserRow, context: Context): Promise<Account> {
   async function read(users: readonly UserRow[]): Promise<Account[]> {
-    const facts = await readFacts(context.services.database, { viewer: null, ids: users.map(({ id }) => id) });
-    return users.map((each, at) => shape(each, facts[at]!, context));
+    const summary = await readSummaries(context.services.database, { viewer: null, ids: users.map(({ id }) => id) });
+    return users.map((each, at) => shape(each, summary[at]!, context));
   }
   return context.loaders.once('accounts', () => new DataLoader<UserRow, Account, UserId>(read, { cacheKeyFn: ({ id }) => id })).load(user);
 }
@@ -53,12 +30,12 @@ export async function unavailableAccountOf(id: UserId, context: Context): Promis
   return { ...shape(user, { place: '0', locked: false, posted_at: null }, context), id: numberOfHex(id) };
 }
 
-function shape(user: UserRow, facts: HydrationCache, context: Context) {
+function shape(user: UserRow, summary: AccountSummary, context: Context) {
   const root = context.clientInfo.publicUrl;
   const [avatar, avatarStill] = linksTo('avatar', user, context);
   const [header, headerStill] = linksTo('header', user, context);
   return {
-    id: numberOfPlace(facts.place, context),
+    id: numberOfPlace(summary.place, context),
     username: user.handle,
     acct: user.handle,
     display_name: user.name,
@@ -70,11 +47,11 @@ function shape(user: UserRow, facts: HydrationCache, context: Context) {
     header,
     header_static: headerStill,
     created_at: `${dayOf(user.createdAt)}T00:00:00.000Z`,
-    last_status_at: facts.posted_at === null ? null : dayOf(facts.posted_at),
+    last_status_at: summary.posted_at === null ? null : dayOf(summary.posted_at),
     followers_count: user.followerCount,
     following_count: user.followingCount,
     statuses_count: user.postCount,
-    locked: facts.locked,
+    locked: summary.locked,
     bot: false,
     group: false,
     noindex: false,

@@ -9,8 +9,8 @@ import { countMail } from '../../instance/mail/allowance.ts';
 import { enqueue } from '../../instance/mail/queue.ts';
 import { compose } from '../../instance/mail/letter.ts';
 import type { WriteLetter } from '../../instance/mail/letter.ts';
-import { dropLinks, findOpenLinks, makeLink, takeLink } from '../../instance/mail/links.ts';
-import type { Link } from '../../instance/mail/links.ts';
+import { dropLinks, findOpenLinks, makeLink, takeLink } from './links.ts';
+import type { Link } from './links.ts';
 import type { Recipient } from '../../instance/mail/recipient.ts';
 import { findAddress, lockAddress, setEstablished, storeAddress } from './table.ts';
 

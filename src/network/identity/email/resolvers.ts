@@ -9,7 +9,7 @@ import { loadViewer } from '../../model/viewer.ts';
 import { waitForLogTail, waitForPosition } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { countMail } from '../../instance/mail/allowance.ts';
-import { dropLinks, findLink, findOpenLinks } from '../../instance/mail/links.ts';
+import { dropLinks, findLink, findOpenLinks } from './links.ts';
 import { nearestLanguage, parseRecipient } from '../../instance/mail/recipient.ts';
 import { refused } from '../../model/payloads.ts';
 import type { Payload } from '../../model/graphql/payload.ts';

@@ -3,7 +3,7 @@ import { findAddress, lockAddress } from '../email/table.ts';
 import type { OwnedAddress } from '../email/table.ts';
 import type { NetworkServices } from '../../model/context.ts';
 import { countMail } from '../../instance/mail/allowance.ts';
-import { makeLink } from '../../instance/mail/links.ts';
+import { makeLink } from '../email/links.ts';
 
 /** One mail for each mailbox, with a link for each account. It goes to the address as it was confirmed, never as it was typed. */
 export async function mailResetLinks(services: NetworkServices, owners: readonly OwnedAddress[]): Promise<void> {

@@ -3,7 +3,7 @@ import type { GatewayServices } from '../../../gateway/context.ts';
 import { limits } from '../../../config/limits.ts';
 import { commandLine } from '../accounts/issuers.ts';
 import type { Issuer } from '../accounts/issuers.ts';
-import { makeLink } from '../../instance/mail/links.ts';
+import { makeLink } from '../email/links.ts';
 
 /**
  * A link to pass on by hand. It opens the account, so the caller checks who may have it.

@@ -16,8 +16,8 @@ import { waitForLogTail, waitForPosition } from '../../model/read-your-writes.ts
 import type { Context } from '../../model/context.ts';
 import { readAddress } from '../../../config/addresses/mail-address.ts';
 import { countMail } from '../../instance/mail/allowance.ts';
-import { findLink, takeLink } from '../../instance/mail/links.ts';
-import type { Link } from '../../instance/mail/links.ts';
+import { findLink, takeLink } from '../email/links.ts';
+import type { Link } from '../email/links.ts';
 import { checkStorable } from '../../model/storable.ts';
 import { refused } from '../../model/payloads.ts';
 import type { Payload } from '../../model/graphql/payload.ts';

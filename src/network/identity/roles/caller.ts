@@ -4,7 +4,8 @@ import { sendCommand } from '../../../gateway/context.ts';
 import type { CommandResult } from '../../../gateway/context.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
-import { admitModerator, admitOperator } from './roles.ts';
+import { admitModerator } from './roles.ts';
+import { admitOperator } from '../../model/operators.ts';
 
 /** The first argument of a staff use case that both the APIs and the command line offer. */
 export type Caller = Context | CommandLine;

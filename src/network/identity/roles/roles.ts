@@ -18,13 +18,6 @@ export async function roleOf({ operators, database }: Services, userId: UserId):
   return found.length > 0 ? 'MODERATOR' : null;
 }
 
-/** The viewer, who is an operator by name. @throws UNAUTHENTICATED @throws FORBIDDEN */
-export function admitOperator(context: GatewayContext): UserId {
-  const viewerId = viewerOf(context);
-  if (context.services.operators.named.includes(viewerId)) return viewerId;
-  throw apiError('FORBIDDEN', 'Only operators do this. The setting --operators names them by their handles.');
-}
-
 /** The viewer, who is a moderator or an operator by name. @throws UNAUTHENTICATED @throws FORBIDDEN */
 export async function admitModerator(context: GatewayContext): Promise<UserId> {
   const viewerId = viewerOf(context);

@@ -1,15 +1,15 @@
-import { AppendOutcomeUnknown, LogUnavailable } from '../../../events/event-log.ts';
 import { apiError, badUserInput, retryAfterMs } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
 import { languageNames } from '../../../i18n/text.ts';
 import type { Language } from '../../../i18n/text.ts';
 import type { Context } from '../../model/context.ts';
-import { admitOperator } from '../../identity/roles/roles.ts';
+import { admitOperator } from '../../model/operators.ts';
 import { userError } from '../../model/user-errors.ts';
 import type { About } from './about.ts';
 import { aboutEvents } from './events.ts';
 import type { Description } from './events.ts';
 import { parseLine, parseText } from './typed-text.ts';
+import { explainAppendFailure } from '../../model/append-failure.ts';
 
 type DescribeSiteInput = Omit<About, 'language'> & { readonly language: string };
 
@@ -45,11 +45,4 @@ function parseDescription(input: DescribeSiteInput): Description {
     privacy: parseText(input.privacy, 'privacy', limits.sitePrivacyLengthMax),
     language: input.language as Language,
   };
-}
-
-export function explainAppendFailure(error: unknown): never {
-  if (error instanceof AppendOutcomeUnknown) throw apiError('TIMEOUT', 'No answer came in time. Send it again, which does no harm.');
-  if (error instanceof LogUnavailable)
-    throw apiError('OVERLOADED', 'Nothing can be written at the moment, and nothing was. Try again.', { retryAfterMs });
-  throw error;
 }

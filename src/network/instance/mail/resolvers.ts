@@ -1,6 +1,6 @@
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
-import { findLink } from './links.ts';
+import { findLink } from '../../identity/email/links.ts';
 
 export const mail = {
   Query: {

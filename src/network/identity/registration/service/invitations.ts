@@ -7,7 +7,7 @@ import { admitIssuer } from '../../accounts/issuers.ts';
 import { findUsersById } from '../../accounts/queries.ts';
 import { authorizeModerator, catchUp, isCommandLine } from '../../roles/caller.ts';
 import type { Caller, CommandLine } from '../../roles/caller.ts';
-import { record, recordIfPossible } from '../admissions.ts';
+import { record, recordIfPossible } from './applications.ts';
 import { createInvitation, endInvitation, listInvitations } from '../invitations.ts';
 import type { Invitation, WantedInvitation } from '../invitations.ts';
 

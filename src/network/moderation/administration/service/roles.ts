@@ -1,6 +1,6 @@
 import { sendCommand } from '../../../../gateway/context.ts';
-import { admitOperator } from '../../../identity/roles/roles.ts';
-import { dropLinks } from '../../../instance/mail/links.ts';
+import { admitOperator } from '../../../model/operators.ts';
+import { dropLinks } from '../../../identity/email/links.ts';
 import type { Context } from '../../../model/context.ts';
 import { waitForLogTail } from '../../../model/read-your-writes.ts';
 import { fail, resultOf } from '../../../model/result.ts';

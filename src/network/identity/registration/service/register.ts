@@ -1,19 +1,19 @@
-import { placeText } from '../../../events/position.ts';
-import { isLongEnough } from '../../../gateway/sessions/passwords.ts';
-import type { AppGrant } from '../../../gateway/sessions/sessions.ts';
-import { allowAttempt, checkPassword } from '../accounts/check-password.ts';
-import { parseName } from '../accounts/names.ts';
-import { readHandle } from '../../model/lookups.ts';
-import { signIn } from '../accounts/sessions-resolvers.ts';
-import type { SessionPayload } from '../accounts/sessions-resolvers.ts';
-import { waitForPosition } from '../../model/read-your-writes.ts';
-import type { Context } from '../../model/context.ts';
-import { parseRecipient } from '../../instance/mail/recipient.ts';
-import { checkStorable } from '../../model/storable.ts';
-import { payloadOf, refused } from '../../model/payloads.ts';
-import { isPasswordOf } from './applicants.ts';
-import { join } from './join.ts';
-import { greet } from './mails.ts';
+import { placeText } from '../../../../events/position.ts';
+import { isLongEnough } from '../../../../gateway/sessions/passwords.ts';
+import type { AppGrant } from '../../../../gateway/sessions/sessions.ts';
+import { allowAttempt, checkPassword } from '../../accounts/check-password.ts';
+import { parseName } from '../../accounts/names.ts';
+import { readHandle } from '../../../model/lookups.ts';
+import { signIn } from '../../accounts/sessions-resolvers.ts';
+import type { SessionPayload } from '../../accounts/sessions-resolvers.ts';
+import { waitForPosition } from '../../../model/read-your-writes.ts';
+import type { Context } from '../../../model/context.ts';
+import { parseRecipient } from '../../../instance/mail/recipient.ts';
+import { checkStorable } from '../../../model/storable.ts';
+import { payloadOf, refused } from '../../../model/payloads.ts';
+import { isPasswordOf } from '../applicants.ts';
+import { join } from '../join.ts';
+import { greet } from '../mails.ts';
 
 interface RegisterInput {
   readonly handle: string;

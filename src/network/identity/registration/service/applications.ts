@@ -1,22 +1,22 @@
-import { userIdOf } from '../../../events/ids.ts';
-import type { UserId } from '../../../events/ids.ts';
-import { sendCommand } from '../../../gateway/context.ts';
-import { apiError, badUserInput } from '../../../gateway/errors.ts';
-import { limits } from '../../../config/limits.ts';
-import type { Context } from '../../model/context.ts';
-import { withIdentity } from '../oidc/ownership.ts';
-import { admitModerator } from '../roles/roles.ts';
-import { checkStorable } from '../../model/storable.ts';
-import { refused } from '../../model/payloads.ts';
-import { userErrorMessages } from '../../errors.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
-import { markApproved, markRefused, removeApplication } from './applications.ts';
-import type { Application } from './applications.ts';
-import { joiningEvents } from './events.ts';
-import type { Admission } from './events.ts';
-import { openAccount } from './join.ts';
-import type { Joined } from './join.ts';
-import { tellOfApproval } from './mails.ts';
+import { userIdOf } from '../../../../events/ids.ts';
+import type { UserId } from '../../../../events/ids.ts';
+import { sendCommand } from '../../../../gateway/context.ts';
+import { apiError, badUserInput } from '../../../../gateway/errors.ts';
+import { limits } from '../../../../config/limits.ts';
+import type { Context } from '../../../model/context.ts';
+import { withIdentity } from '../../oidc/ownership.ts';
+import { admitModerator } from '../../roles/roles.ts';
+import { checkStorable } from '../../../model/storable.ts';
+import { refused } from '../../../model/payloads.ts';
+import { userErrorMessages } from '../../../errors.ts';
+import type { Payload } from '../../../model/graphql/payload.ts';
+import { markApproved, markRefused, removeApplication } from '../applications.ts';
+import type { Application } from '../applications.ts';
+import { joiningEvents } from '../events.ts';
+import type { Admission } from '../events.ts';
+import { openAccount } from '../join.ts';
+import type { Joined } from '../join.ts';
+import { tellOfApproval } from '../mails.ts';
 
 // How staff let people in or keep them out. Each function checks the viewer's role and adds an entry to the moderation record.
 

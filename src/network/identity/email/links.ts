@@ -4,11 +4,11 @@ import type { Session } from '../../../projections/postgres/database.ts';
 import type { Random } from '../../../platform/random.ts';
 import { isInactive } from '../../visibility/accounts-sql.ts';
 import { live } from '../../model/live-schema.ts';
-import type { Recipient } from './recipient.ts';
-import { inMs } from './tables.ts';
+import type { Recipient } from '../../instance/mail/recipient.ts';
+import { inMs } from '../../instance/mail/tables.ts';
 import type { GatewayServices } from '../../../gateway/context.ts';
-import { hasValidIssuer } from '../../identity/accounts/issuers.ts';
-import type { Issuer } from '../../identity/accounts/issuers.ts';
+import { hasValidIssuer } from '../accounts/issuers.ts';
+import type { Issuer } from '../accounts/issuers.ts';
 
 /** Also the page that the link opens. */
 export type Purpose = 'reset' | 'confirm' | 'undo';

@@ -1,0 +1,29 @@
+import { isInactive } from '../../visibility/accounts-sql.ts';
+import type { NetworkServices } from '../../model/context.ts';
+import { live } from '../../model/live-schema.ts';
+
+/** Counting reads all users, and Elk asks with every page. */
+const countsKeptMs = 60_000;
+const monthMs = 30 * 24 * 3_600_000;
+
+type Counts = Record<'users' | 'posts' | 'activeUsers', number>;
+const counted = new WeakMap<NetworkServices, { readonly at: number; readonly counts: Promise<Counts> }>();
+
+export function recentCounts(services: NetworkServices): Promise<Counts> {
+  const [kept, at] = [counted.get(services), services.clock.monotonicMs()];
+  if (kept && at - kept.at < countsKeptMs) return kept.counts;
+  const counts = count(services);
+  counted.set(services, { at, counts });
+  counts.catch(() => counted.delete(services));
+  return counts;
+}
+
+async function count({ database, clock }: NetworkServices): Promise<Counts> {
+  const [counts] = await database.query<Counts>({
+    text: `select count(*)::float8 as users, coalesce(sum(post_count), 0)::float8 as posts,
+        (select count(distinct user_id)::float8 from starling.sessions where coalesce(last_used_at, created_at) > $1) as "activeUsers"
+      from ${live}.users where not ${isInactive('users.id')}`,
+    values: [clock.now() - monthMs],
+  });
+  return counts!;
+}
