@@ -30,7 +30,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
   const { createPostgresAttemptLimits } = await built('dist/gateway/attempts/attempt-limits-postgres.js');
   const { createReadMarks } = await built('dist/network/feeds/notifications/read-marks.js');
   const { Loaders } = await built('dist/network/model/loaders.js');
-  const { networkApi } = await built('dist/api/graphql/api.js');
+  const { loadNetworkApi } = await built('dist/api/graphql/api.js');
   const { Operators } = await built('dist/gateway/operators.js');
   const { createPasswords } = await built('dist/gateway/sessions/passwords.js');
   const { connectionOf } = await built('dist/gateway/connections.js');
@@ -82,7 +82,7 @@ export async function startConstantGateway(node: Node): Promise<ConstantGateway>
   };
   let connection: object | undefined;
   let payload: object | undefined;
-  const schema = createSchema(networkApi);
+  const schema = createSchema(await loadNetworkApi());
   attachResolvers(schema, {
     Query: { homeTimeline: () => connection },
     Mutation: { createPost: () => payload },

@@ -1,51 +1,55 @@
 import { fileURLToPath } from 'node:url';
-import type { Config } from '../config/config.ts';
-import { readSiteKey } from '../platform/disk/site-key-file.ts';
-import { createSiteKey } from '../platform/site-key.ts';
-import { startDependencyHealth } from '../network/instance/health/health.ts';
-import type { GatewayServices } from '../gateway/context.ts';
-import { alone } from '../gateway/siblings.ts';
-import { createAbout } from '../network/instance/about/about.ts';
-import { createRegistrationMode, startRegistrationSync } from '../network/identity/registration/registration-mode.ts';
-import { startRebuildingUploads } from '../network/instance/media/rebuild-uploads.ts';
-import { startVisibilityMigration } from '../network/identity/privacy/default-visibility.ts';
-import { Dashboard } from '../network/reporting/dashboard/dashboard.ts';
-import { startEndingPolls } from '../network/content/polls/expiry.ts';
-import { AccountStatusWatchers } from '../network/moderation/account-status/watchers.ts';
-import { startMeasureExpiry } from '../network/moderation/decisions/expiry.ts';
-import { createReadMarks } from '../network/feeds/notifications/read-marks.ts';
-import { startEndingMutes } from '../network/graph/filters/expiry.ts';
-import { Popular } from '../network/feeds/search/popular.ts';
-import { MutedWords } from '../network/graph/filters/muted-words.ts';
-import { startRateLimiter } from '../network/instance/rate-limits/limiter.ts';
-import { Loaders } from '../network/model/loaders.ts';
-import { shareReads, createReadModel } from '../network/read-model.ts';
-import { subscribeActivity } from '../meters/activity-reports.ts';
-import { createSources } from '../network/reporting/trackers/sources/sources.ts';
-import { createProvider } from '../network/identity/oidc/provider.ts';
-import { createTrackerStore } from '../network/reporting/trackers/store.ts';
-import type { ShutdownStack } from './shutdown-stack.ts';
-import { applyOperatorChanges } from '../network/identity/accounts/issuers.ts';
-import { isEnded } from '../network/identity/accounts/ended-sessions.ts';
-import type { ApiModule, GatewayPorts, StartedApi } from './application.ts';
-import { networkApi } from '../api/graphql/api.ts';
+import { loadNetworkApi } from '../api/graphql/api.ts';
 import { streamingSocket } from '../api/mastodon/streaming/socket.ts';
 import { networkRoutes } from '../api/routes.ts';
-import type { NetworkServices } from '../network/model/context.ts';
-import { startWebPush } from '../network/feeds/web-push/web-push.ts';
+import type { Config } from '../config/config.ts';
+import type { GatewayServices } from '../gateway/context.ts';
+import { alone } from '../gateway/siblings.ts';
+import { subscribeActivity } from '../meters/activity-reports.ts';
+import { decider } from '../network/commands.ts';
+import { startEndingPolls } from '../network/content/polls/expiry.ts';
+import { ThreadWatchers } from '../network/content/threads/watchers.ts';
+import { createReadMarks } from '../network/feeds/notifications/read-marks.ts';
+import { Popular } from '../network/feeds/search/popular.ts';
+import { createTimelineReads } from '../network/feeds/timelines/reads.ts';
 import { startTimelines } from '../network/feeds/timelines/start.ts';
-import { MessageWatchers } from '../network/messaging/direct-messages/watchers.ts';
+import { startWebPush } from '../network/feeds/web-push/web-push.ts';
+import { startEndingMutes } from '../network/graph/filters/expiry.ts';
+import { MutedWords } from '../network/graph/filters/muted-words.ts';
+import { isEnded } from '../network/identity/accounts/ended-sessions.ts';
+import { applyOperatorChanges } from '../network/identity/accounts/issuers.ts';
+import { findAddresses } from '../network/identity/email/table.ts';
+import { createProvider } from '../network/identity/oidc/provider.ts';
+import { startVisibilityMigration } from '../network/identity/privacy/default-visibility.ts';
+import { createRegistrationMode, startRegistrationSync } from '../network/identity/registration/registration-mode.ts';
+import { createAbout } from '../network/instance/about/about.ts';
+import { startDependencyHealth } from '../network/instance/health/health.ts';
 import { startMail } from '../network/instance/mail/mail.ts';
 import { startPictures } from '../network/instance/media/pictures.ts';
+import { startRebuildingUploads } from '../network/instance/media/rebuild-uploads.ts';
 import { startSweeper } from '../network/instance/media/sweeper.ts';
-import { ThreadWatchers } from '../network/content/threads/watchers.ts';
-import { decider } from '../network/commands.ts';
-import { createTimelineReads } from '../network/feeds/timelines/reads.ts';
+import { startRateLimiter } from '../network/instance/rate-limits/limiter.ts';
+import { MessageWatchers } from '../network/messaging/direct-messages/watchers.ts';
+import type { NetworkServices } from '../network/model/context.ts';
+import { Loaders } from '../network/model/loaders.ts';
+import { AccountStatusWatchers } from '../network/moderation/account-status/watchers.ts';
+import { startMeasureExpiry } from '../network/moderation/decisions/expiry.ts';
+import { shareReads, createReadModel } from '../network/read-model.ts';
+import { Dashboard } from '../network/reporting/dashboard/dashboard.ts';
+import { createSources } from '../network/reporting/trackers/sources/sources.ts';
+import { createTrackerStore } from '../network/reporting/trackers/store.ts';
+import { projections } from '../network/tables.ts';
+import { readSiteKey } from '../platform/disk/site-key-file.ts';
+import { createSiteKey } from '../platform/site-key.ts';
+import type { ApiModule, GatewayPorts, StartedApi } from './application.ts';
+import type { ShutdownStack } from './shutdown-stack.ts';
 
 /** Where the build puts the pages of `web/`. */
 const site = fileURLToPath(new URL('../../dist/web', import.meta.url));
 
-export const networkApiModule: ApiModule = { api: networkApi, isSessionEnded: isEnded, start };
+export async function loadNetworkApiModule(): Promise<ApiModule> {
+  return { api: await loadNetworkApi(), isSessionEnded: isEnded, start };
+}
 
 async function start(machine: GatewayServices, ports: GatewayPorts, config: Config, stack: ShutdownStack): Promise<StartedApi> {
   const { database, logId, metrics, sessions, throughput, siblings = alone } = machine;
@@ -73,7 +77,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
     posts: dashboard.posts,
   });
   stack.push('timelines', close);
-  const mail = startMail({ ...ports, about, health }, config);
+  const mail = startMail({ ...ports, about, health, findAddresses }, config);
   stack.push('mail', () => mail.close());
   const readMarks = createReadMarks(database);
   const webPush = startWebPush({ ...ports, about, health, siteKey, readMarks }, config.pushServices);
@@ -83,7 +87,7 @@ async function start(machine: GatewayServices, ports: GatewayPorts, config: Conf
   const services: NetworkServices = {
     ...machine,
     about,
-    registrationMode: createRegistrationMode(ports),
+    registrationMode: createRegistrationMode({ ...ports, projections }),
     Loaders,
     readModel: shareReads(readModel),
     liveFeed,

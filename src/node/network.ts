@@ -18,5 +18,5 @@ export const network: Application = {
     const trackers = startTrackerWorker({ ...ports, node: ports.nodeId, sourceOf, keepDays: config.keepDays });
     stack.push('trackers', () => trackers.stop());
   },
-  loadApi: async () => (await import('./network-api.ts')).networkApiModule,
+  loadApi: async () => (await import('./network-api.ts')).loadNetworkApiModule(),
 };

@@ -12,7 +12,7 @@ import { makeFreshData } from './fresh-data.ts';
 import { makeLivedInData } from './lived-in/lived-in-data.ts';
 import { makeTempDir } from './temp-dir.ts';
 import { projections } from '../../src/network/tables.ts';
-import { networkApiModule } from '../../src/node/network-api.ts';
+import { loadNetworkApiModule } from '../../src/node/network-api.ts';
 
 export interface WholeSystem {
   readonly node: Node;
@@ -48,7 +48,7 @@ export async function startWholeSystem({
   const ready = async () => ({ ready: true, details: {} });
   const meters = { count: () => undefined, stop: async () => undefined };
   const second = await startGateway(
-    networkApiModule,
+    await loadNetworkApiModule(),
     { nodeId: node.id, ...node, ...readSide, space: node.log.id, meters, cluster, ready },
     config,
     stack,

@@ -2,14 +2,11 @@ import { createHash } from 'node:crypto';
 import { hasCode } from '../../gateway/errors.ts';
 import { limits } from '../../config/limits.ts';
 import type { Context } from '../../network/model/context.ts';
-import type { Payload } from '../../network/model/graphql/payload.ts';
 import type { UserError, UserErrorCode } from '../../network/model/user-errors.ts';
 import { messageOf } from '../../network/errors.ts';
 import type { Failure, Success } from '../../network/model/result.ts';
 import type { Call } from './route.ts';
 import { invalid, notFound, Refusal } from './transport/refusal.ts';
-
-export type Mutation<Input, Result = Payload> = (root: unknown, args: { input: Input }, context: Context) => Result | Promise<Result>;
 
 const statuses: Partial<Record<UserErrorCode, number>> = {
   'account-suspended': 403,
@@ -19,19 +16,6 @@ const statuses: Partial<Record<UserErrorCode, number>> = {
   'post-closed': 403,
   'too-fast': 429,
 };
-
-/**
- * Runs a mutation of GraphQL and waits for the read model, since apps cannot send `atLeast`. `isLate`: that wait ended first. It was written all the same,
- * so answer from what was asked for. @throws {Refusal}
- */
-export async function write<Input, Result extends Payload>(context: Context, mutation: Mutation<Input, Result>, input: NoInfer<Input>) {
-  const payload = await validating(() => mutation(null, { input }, context));
-  const { userErrors, position } = payload;
-  if (userErrors[0]) throw refusalFor(userErrors[0]);
-  const isLate = position !== undefined && !(await context.services.caughtUp.waitFor(['network'], position, limits.caughtUpTimeoutMs));
-  if (position && !isLate) context.loaders.reached(position);
-  return { ...payload, isLate };
-}
 
 /**
  * Awaits a use case and then the read model, because apps cannot send `atLeast`. If `isLate` is set, the change is durable but cannot be read yet,

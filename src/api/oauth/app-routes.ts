@@ -1,17 +1,16 @@
-import { messageOf } from '../../network/errors.ts';
 import { limits } from '../../config/limits.ts';
+import { messageOf } from '../../network/errors.ts';
+import { findAppToken, registerApp } from '../../network/identity/oauth/apps.ts';
+import type { App } from '../../network/identity/oauth/apps.ts';
+import { isRedirectUri } from '../../network/identity/oauth/request.ts';
+import { covers, knownScopes, parseScopes } from '../../network/identity/oauth/scopes.ts';
+import { getAppOfToken, registerThroughApp } from '../../network/identity/oauth/service.ts';
 import type { Context } from '../../network/model/context.ts';
-import { register } from '../../network/identity/registration/service/register.ts';
+import type { UserError, UserErrorCode } from '../../network/model/user-errors.ts';
 import { route } from '../mastodon/route.ts';
 import { bearerOf } from '../mastodon/transport/bearer.ts';
 import type { Params } from '../mastodon/transport/params.ts';
 import { invalid, invalidToken, Refusal } from '../mastodon/transport/refusal.ts';
-import type { UserError, UserErrorCode } from '../../network/model/user-errors.ts';
-import { findApp, findAppToken, registerApp } from '../../network/identity/oauth/apps.ts';
-import type { App } from '../../network/identity/oauth/apps.ts';
-import { makeAppPermanent } from '../../network/identity/oauth/idle-apps.ts';
-import { isRedirectUri } from '../../network/identity/oauth/request.ts';
-import { covers, knownScopes, parseScopes } from '../../network/identity/oauth/scopes.ts';
 import { tokenOf } from './token-routes.ts';
 
 /** What an app does before it has a user. */
@@ -23,9 +22,7 @@ export const appRoutes = [
 
   route('GET apps/verify_credentials', null, async (call) => {
     const { context } = call;
-    const token = bearerOf(call);
-    const grant = (await context.services.sessions.find(token))?.app ?? (await findAppToken(context, token));
-    const app = grant && (await findApp(context, grant.id));
+    const app = await getAppOfToken(context, bearerOf(call));
     if (!app) throw invalidToken();
     return applicationOf(app, context);
   }),
@@ -45,10 +42,9 @@ export const appRoutes = [
       reason: params.text('reason') ?? null,
       invitation: params.text('invite_code') ?? null,
     };
-    const { userErrors, session } = await register(null, { input, app }, context);
-    if (userErrors[0]) throw whyNotJoined(userErrors[0]);
-    await makeAppPermanent(context.services.database, app.id);
-    return tokenOf({ token: (await session!).token!, scopes: app.scopes }, context);
+    const result = await registerThroughApp(context, app, input);
+    if (!result.ok) throw whyNotJoined(result.error);
+    return tokenOf({ token: (await result.session).token!, scopes: app.scopes }, context);
   }),
 ];
 

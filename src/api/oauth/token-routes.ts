@@ -1,13 +1,14 @@
 import { unescape } from 'node:querystring';
-import type { Context } from '../../network/model/context.ts';
-import { route } from '../mastodon/route.ts';
-import type { Call } from '../mastodon/route.ts';
-import { Refusal } from '../mastodon/transport/refusal.ts';
-import { endAppToken, findApp, findAppToken, makeAppToken } from '../../network/identity/oauth/apps.ts';
+import { findApp, makeAppToken } from '../../network/identity/oauth/apps.ts';
 import type { App } from '../../network/identity/oauth/apps.ts';
 import { redeemCode } from '../../network/identity/oauth/codes.ts';
 import type { Granted } from '../../network/identity/oauth/codes.ts';
 import { parseScopes } from '../../network/identity/oauth/scopes.ts';
+import { revokeToken } from '../../network/identity/oauth/service.ts';
+import type { Context } from '../../network/model/context.ts';
+import { route } from '../mastodon/route.ts';
+import type { Call } from '../mastodon/route.ts';
+import { Refusal } from '../mastodon/transport/refusal.ts';
 
 export const tokenRoutes = [
   route('POST /oauth/token', null, async (call) => {
@@ -22,10 +23,7 @@ export const tokenRoutes = [
     const app = await authenticate(call);
     const token = params.text('token');
     if (token === undefined) throw refusal(400, 'invalid_request', '"token" is missing.');
-    const session = await context.services.sessions.find(token);
-    const holder = session ? session.app : ((await findAppToken(context, token)) ?? app);
-    if (holder?.id !== app.id) throw refusal(403, 'unauthorized_client', 'An app can revoke only its own tokens.');
-    await (session ? context.services.sessions.end(session.sessionId) : endAppToken(context, token));
+    if (!(await revokeToken(context, app, token))) throw refusal(403, 'unauthorized_client', 'An app can revoke only its own tokens.');
     return {};
   }),
 ];

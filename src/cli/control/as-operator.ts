@@ -8,7 +8,7 @@ import type { CommandLine } from '../../network/identity/roles/caller.ts';
 import { createAbout } from '../../network/instance/about/about.ts';
 import type { Failure } from '../../network/model/result.ts';
 import type { UserErrorCode } from '../../network/model/user-errors.ts';
-import { networkProjection } from '../../network/tables.ts';
+import { networkProjection, projections } from '../../network/tables.ts';
 import type { Node } from '../../node/node.ts';
 import { readProjectionStatus } from '../../projections/runner/statuses.ts';
 import { readSideOf } from './job.ts';
@@ -20,7 +20,7 @@ export function asOperator(node: Node, context: JobContext): CommandLine {
   const { log, clock, random, logger } = node;
   const { database } = readSideOf(node);
   const cluster = { understands: (generation: number) => generation <= node.membership.understood().events };
-  const registrationMode = createRegistrationMode({ log, database, clock, cluster });
+  const registrationMode = createRegistrationMode({ log, database, clock, cluster, projections });
   return {
     kind: 'command-line',
     services: { database, namespace: log.namespace, evidenceLog: log, clock, random, logger, about: createAbout(node), registrationMode },

@@ -1,4 +1,5 @@
 import type { EventOf } from '../../events/event-types.ts';
+import type { Api, Resolvers } from '../../gateway/graphql/schema.ts';
 import type { StateTableSql } from '../../projections/migrate.ts';
 import type { AfterBatchHook } from '../../projections/tables/projection-of.ts';
 import type { Exporter } from './export/exporter.ts';
@@ -20,6 +21,8 @@ export interface FeatureParts {
   readonly afterBatch?: readonly AfterBatchHook[];
   /** Tables outside the log, for secrets and for state that is not worth an event. List a table after the tables that it references. */
   readonly state?: { readonly migrations: readonly StateTableSql[]; readonly tables: readonly StateTable[] };
+  /** For the feature's `schema.graphql`. Only gateways load them. */
+  readonly resolvers?: () => Promise<{ readonly resolvers: Resolvers | readonly Resolvers[] } & Pick<Api, 'typeResolvers'>>;
   /** What a user's archive gets from this feature. */
   readonly export: (() => Promise<Exporter>) | { readonly noneBecause: string };
 }

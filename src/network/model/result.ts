@@ -38,5 +38,9 @@ export function resultOf<Value extends object>(reply: CommandResult, field: stri
 export function resultOf(reply: CommandResult, field: string, value?: object): Result {
   const { commandId } = reply;
   if (reply.accepted) return { ok: true, commandId, position: reply.position, ...value };
-  return { commandId, ...fail(reply.rejection, reply.rejection === 'command-id-reused' ? 'commandId' : field) };
+  return failureOf(reply, field);
+}
+
+export function failureOf({ commandId, rejection }: Extract<CommandResult, { accepted: false }>, field: string): Failure {
+  return { commandId, ...fail(rejection, rejection === 'command-id-reused' ? 'commandId' : field) };
 }

@@ -18,10 +18,3 @@ export interface UserError {
   readonly message?: string;
   readonly field: readonly string[] | null;
 }
-
-/** `field`: the path of the input that it is about. */
-export function userError(code: UserErrorCode, ...field: string[]): UserError {
-  // Whoever is signed in is asked for the password alone.
-  const message = code === 'wrong-credentials' && field.length > 0 ? 'This password is wrong.' : undefined;
-  return { code, message, field: field.length > 0 ? field : null };
-}

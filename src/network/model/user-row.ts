@@ -63,3 +63,5 @@ export function userRow(found: UserColumns): UserRow {
   };
   return row satisfies Complete<typeof row, UserRow>;
 }
+
+export const profileUrl = (publicUrl: string, { handle }: UserRow): string => `${publicUrl}/@${handle}`;

@@ -10,7 +10,7 @@ import { eventually } from '../../support/wait-for.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
 import { compiledAfter } from '../../../src/gateway/graphql/compiled-operations.ts';
-import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkApi } from '../../support/network-api.ts';
 import { networkRoutes } from '../../../src/api/routes.ts';
 import { memoryAfterCollection } from '../../support/heap.ts';
 

@@ -7,7 +7,7 @@ import { limits } from '../../../src/config/limits.ts';
 import { gqlAnswer } from '../../support/graphql-client.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
-import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkApi } from '../../support/network-api.ts';
 
 let system: System;
 beforeAll(async () => (system = await startSystem()));

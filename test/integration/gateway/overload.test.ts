@@ -7,7 +7,7 @@ import { databasePoolSize } from '../../../src/projections/postgres/pg-database.
 import { sendImpatiently } from '../../support/impatient-clients.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
-import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkApi } from '../../support/network-api.ts';
 import { networkRoutes } from '../../../src/api/routes.ts';
 
 let system: System;

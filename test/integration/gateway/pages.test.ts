@@ -12,7 +12,7 @@ import { makeTempDir } from '../../support/temp-dir.ts';
 import type { TempDir } from '../../support/temp-dir.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
-import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkApi } from '../../support/network-api.ts';
 import { networkRoutes } from '../../../src/api/routes.ts';
 
 const index = `<!doctype html><html lang="en"><head><meta charset="utf-8" /><title>Starling</title></head>

@@ -2,7 +2,7 @@ import { graphql } from 'graphql';
 import { expect, onTestFinished, test } from 'vitest';
 import type { UserId } from '../../../src/events/ids.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
-import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkApi } from '../../support/network-api.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
 import { waitForLogTail } from '../../../src/network/model/read-your-writes.ts';
 import { startSystem } from './system.ts';

@@ -46,7 +46,7 @@ import { startTestPostgres } from '../../support/postgres.ts';
 import { decider } from '../../../src/network/commands.ts';
 import { eventTypes } from '../../../src/network/events.ts';
 import { isEnded } from '../../../src/network/identity/accounts/ended-sessions.ts';
-import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkApi } from '../../support/network-api.ts';
 import { networkRoutes } from '../../../src/api/routes.ts';
 import type { PushCounts, Throughput } from '../../../src/gateway/live/throughput.ts';
 import { startTimelines } from '../../../src/network/feeds/timelines/start.ts';
@@ -107,7 +107,7 @@ export async function startSystem(
     ...ports,
     database: counted,
     mail: { on: false, toUsers: async () => undefined } as unknown as NetworkServices['mail'],
-    registrationMode: createRegistrationMode({ log, database, clock: systemClock, cluster: { understands: () => true } }),
+    registrationMode: createRegistrationMode({ projections, log, database, clock: systemClock, cluster: { understands: () => true } }),
     about: createAbout({ log, clock: systemClock }),
     Loaders,
     logId: log.id,

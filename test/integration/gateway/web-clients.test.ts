@@ -7,7 +7,7 @@ import type { Gateway } from '../../../src/gateway/http/server.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { startSystem } from './system.ts';
 import type { System } from './system.ts';
-import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkApi } from '../../support/network-api.ts';
 import { networkRoutes } from '../../../src/api/routes.ts';
 
 let system: System;

@@ -16,7 +16,7 @@ import type { UserRow } from '../../../src/network/model/user-row.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
 import { createWorld, postRow } from '../../unit/live/world.ts';
 import type { World } from '../../unit/live/world.ts';
-import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkApi } from '../../support/network-api.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
 import { PushCounts } from '../../../src/gateway/live/throughput.ts';
 

@@ -33,7 +33,7 @@ import { startMeters, subscribeMeters } from '../../../src/meters/meter-reports.
 import type { TestPostgres } from '../../support/postgres.ts';
 import { createFakeSessions } from './live-gateway.ts';
 import { eventTypes } from '../../../src/network/events.ts';
-import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkApi } from '../../support/network-api.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
 import { PushCounts, Throughput } from '../../../src/gateway/live/throughput.ts';
 import { LogSubscriber } from '../../../src/network/feeds/timelines/log/subscriber.ts';

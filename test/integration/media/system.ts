@@ -8,7 +8,7 @@ import { createManualClock } from '../../support/manual-clock.ts';
 import { postPictures, upload } from '../../support/pictures.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';
 import { startSystem } from '../gateway/system.ts';
-import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkApi } from '../../support/network-api.ts';
 import { networkRoutes } from '../../../src/api/routes.ts';
 
 export type PictureSystem = Awaited<ReturnType<typeof startPictureSystem>>;

@@ -13,7 +13,7 @@ import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
 import { generateOperation, oneOf } from './generate-operation.ts';
 import type { Generated, OperationKind } from './generate-operation.ts';
-import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkApi } from '../../support/network-api.ts';
 
 // Whatever is asked, by whomever: never INTERNAL, and never what is another user's alone.
 

@@ -12,7 +12,7 @@ import type { PostId } from '../../../src/network/model/post-id.ts';
 import { isDeletionInProgress, newestMarksMax } from '../../../src/network/feeds/timelines/hydration/queries.ts';
 import { IndexedHydrationCache } from '../../../src/network/feeds/timelines/hydration/cache.ts';
 import type { TimelineIndex } from '../../../src/network/feeds/timelines/memory/timeline-index.ts';
-import { networkApiModule } from '../../../src/node/network-api.ts';
+import { loadNetworkApiModule } from '../../../src/node/network-api.ts';
 import { createShutdownStack } from '../../../src/node/shutdown-stack.ts';
 import { startGateway } from '../../../src/node/start-gateway.ts';
 import type { Database } from '../../../src/projections/postgres/database.ts';
@@ -85,7 +85,7 @@ async function startElsewhere(timelineMemoryMb: number) {
   const folder = await makeTempDir('gateway');
   stack.push('folder', () => folder.remove());
   const config = { ...readConfig({ data: folder.path, port: '0' }, {}, false), timelineMemoryMb, publicUrl: 'https://town.example' };
-  return { ...(await startGateway(networkApiModule, ports, config, stack)), statements, caughtUp };
+  return { ...(await startGateway(await loadNetworkApiModule(), ports, config, stack)), statements, caughtUp };
 }
 
 async function append(user: UserId, event: DomainEvent, ...more: DomainEvent[]) {

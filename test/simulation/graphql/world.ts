@@ -2,7 +2,7 @@ import { crc32 } from 'node:zlib';
 import { getNullableType, isAbstractType, isEnumType, isListType, isObjectType } from 'graphql';
 import type { GraphQLObjectType, GraphQLOutputType, GraphQLSchema } from 'graphql';
 import { apiError } from '../../../src/gateway/errors.ts';
-import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkApi } from '../../support/network-api.ts';
 import { attachResolvers, createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import type { Random } from '../../../src/platform/random.ts';

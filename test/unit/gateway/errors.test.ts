@@ -9,7 +9,7 @@ import { createMetrics } from '../../../src/platform/metrics.ts';
 import { DatabaseUnavailable } from '../../../src/projections/postgres/database.ts';
 import { createManualClock } from '../../support/manual-clock.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
-import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkApi } from '../../support/network-api.ts';
 
 const logged: { fields: Record<string, unknown>; message: string }[] = [];
 const logger = {

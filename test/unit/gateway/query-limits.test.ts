@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { checkComplexity, measure, parseDocument, prepareDocument } from '../../../src/gateway/graphql/documents.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { limits } from '../../../src/config/limits.ts';
-import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkApi } from '../../support/network-api.ts';
 
 const schema = createSchema(networkApi);
 const measured = (source: string) => measure(schema, parse(source));

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { attachResolvers, createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { compile } from './compile.ts';
 import { unheardFailures } from '../../support/unheard-failures.ts';
-import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkApi } from '../../support/network-api.ts';
 
 function fail(): never {
   throw new Error('a bug');

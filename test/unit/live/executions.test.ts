@@ -5,7 +5,7 @@ import { dependsOnViewer, traitsOf } from '../../../src/gateway/websocket/docume
 import { Executions } from '../../../src/gateway/websocket/operations.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { postRow, userIdNumber } from './world.ts';
-import { networkApi } from '../../../src/api/graphql/api.ts';
+import { networkApi } from '../../support/network-api.ts';
 import { Entry } from '../../../src/network/feeds/timelines/entry.ts';
 import { PostItem } from '../../../src/network/feeds/timelines/subscriptions/post-item.ts';
 

@@ -1,16 +1,17 @@
-import { readVersion } from '../../../platform/version.ts';
+import { getRegistrationMode } from '../../../network/identity/registration/service/mode.ts';
 import type { Context } from '../../../network/model/context.ts';
-import { readWay } from '../../../network/identity/registration/ways.ts';
 import { recentCounts } from '../../../network/reporting/statistics/site-counts.ts';
+import { readVersion } from '../../../platform/version.ts';
 
 export type SiteInfo = Awaited<ReturnType<typeof readSiteInfo>>;
 let version: string | undefined;
 
 /** What the documents about this server say, each in its own way. */
-export async function readSiteInfo({ services, clientInfo }: Context) {
+export async function readSiteInfo(context: Context) {
+  const { services, clientInfo } = context;
   const [about, way, counts, pushKey] = await Promise.all([
     services.about.read(),
-    readWay(services.database),
+    getRegistrationMode(context),
     recentCounts(services),
     services.webPush.publicKey(),
   ]);

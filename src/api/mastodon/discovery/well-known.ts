@@ -1,4 +1,4 @@
-import { readHandle } from '../../../network/model/lookups.ts';
+import { getUser } from '../../../network/identity/accounts/service/profile.ts';
 import { html } from '../../../platform/html.ts';
 import { route } from '../route.ts';
 import { found } from '../transport/refusal.ts';
@@ -35,8 +35,8 @@ export const wellKnownRoutes = [
 
   route('GET /.well-known/webfinger', null, async ({ context, params, reply }) => {
     const root = context.clientInfo.publicUrl;
-    const asked = found(readHandle(nameIn(params.required('resource'), root) ?? ''));
-    const { handle } = found(await context.services.readModel.userByHandle(asked));
+    const asked = nameIn(params.required('resource'), root) ?? '';
+    const { handle } = found(await getUser(context, { handle: asked }));
     return reply.type('application/jrd+json; charset=utf-8').send({
       subject: `acct:${handle}@${new URL(root).host}`,
       aliases: [`${root}/@${handle}`, `${root}/users/${handle}`],

@@ -4,7 +4,7 @@ import { listSuggestions } from '../../../network/feeds/suggestions/service.ts';
 import { getMuteExpiry } from '../../../network/graph/blocks/service.ts';
 import { readUserList } from '../../../network/graph/relationships/service.ts';
 import type { UserList } from '../../../network/graph/relationships/user-lists.ts';
-import { users } from '../../../network/identity/accounts/users-resolvers.ts';
+import { getUser } from '../../../network/identity/accounts/service/profile.ts';
 import type { Context } from '../../../network/model/context.ts';
 import type { PostId } from '../../../network/model/post-id.ts';
 import type { UserRow } from '../../../network/model/user-row.ts';
@@ -25,7 +25,7 @@ const viewerIn = async ({ context }: Call) => ({ id: viewerOf(context) });
 export const accountRoutes = [
   openRoute('GET accounts/:id', 'read:accounts', async (call) => accountOf(await userIn(call), call.context)),
   openRoute('GET accounts/lookup', 'read:accounts', async ({ params, context }) =>
-    accountOf(found(await users.Query.user(null, { handle: withoutHost(params.required('acct'), context) }, context)), context),
+    accountOf(found(await getUser(context, { handle: withoutHost(params.required('acct'), context) })), context),
   ),
   openRoute('GET accounts', 'read:accounts', several(40, accountOf)),
   route('GET accounts/relationships', 'read:follows', several(200, relationshipOf)),

@@ -1,8 +1,9 @@
-import { users } from '../../../network/identity/accounts/users-resolvers.ts';
-import { route } from '../route.ts';
-import { found } from '../transport/refusal.ts';
 import { postUrl } from '../../../network/content/posts/presentation.ts';
 import { getPost } from '../../../network/content/posts/service/read.ts';
+import { getUser } from '../../../network/identity/accounts/service/profile.ts';
+import { profileUrl } from '../../../network/model/user-row.ts';
+import { route } from '../route.ts';
+import { found } from '../transport/refusal.ts';
 
 /** PNG: a head and shoulders, and a plain grey. */
 const missing = {
@@ -24,8 +25,8 @@ export const linkRoutes = [
     ),
   ),
   route('GET /users/:handle', null, async ({ params, context, reply }) => {
-    const user = found(await users.Query.user(null, { handle: params.required('handle') }, context));
-    return reply.redirect(users.User.url(user, null, context));
+    const user = found(await getUser(context, { handle: params.required('handle') }));
+    return reply.redirect(profileUrl(context.clientInfo.publicUrl, user));
   }),
   route('GET /objects/:id', null, async ({ params, context, reply }) => {
     const post = found(await getPost(context, { id: params.required('id') }));

@@ -4,7 +4,7 @@ import type { NotificationRow } from '../../../network/feeds/notifications/queri
 import { getNotification, getReadMarker, listNotifications, markNotificationsRead } from '../../../network/feeds/notifications/service.ts';
 import { typeOfKind } from '../../../network/feeds/web-push/apps/notification-types.ts';
 import { notesOf } from '../../../network/identity/oauth/app-state.ts';
-import { privacy } from '../../../network/identity/privacy/resolvers.ts';
+import { changePrivacySettings, getPrivacySettings } from '../../../network/identity/privacy/service.ts';
 import type { MessageRow } from '../../../network/messaging/direct-messages/queries/messages.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { directNotificationOf } from '../entities/direct.ts';
@@ -17,8 +17,7 @@ import type { Reader } from '../readers.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import { found, lacking, notFound } from '../transport/refusal.ts';
-import { write } from '../write.ts';
-import { choicesOf } from './profile.ts';
+import { commit } from '../write.ts';
 
 type Told = NotificationRow | MessageRow;
 
@@ -90,7 +89,7 @@ async function clear({ context }: Call) {
 
 async function policyOf(context: Context) {
   const summary = { pending_requests_count: 0, pending_notifications_count: 0 };
-  return { for_not_following: (await choicesOf(context)).strangersApart ? 'filter' : 'accept', ...fixedPolicy, summary };
+  return { for_not_following: (await getPrivacySettings(context)).strangersApart ? 'filter' : 'accept', ...fixedPolicy, summary };
 }
 
 async function changePolicy({ params, context }: Call) {
@@ -98,7 +97,7 @@ async function changePolicy({ params, context }: Call) {
   const asksForMore = Object.entries(fixedPolicy).some(([name, value]) => (params.text(name) ?? value) !== value);
   if (asksForMore || !['accept', 'filter', undefined].includes(wish))
     throw lacking('policy for notifications but to filter those of people whom you do not follow');
-  const choices = { commandId: null, strangersApart: wish === 'filter' };
-  if (wish) await write(context, privacy.Mutation.changePrivacy, choices);
+  const choices = { strangersApart: wish === 'filter' };
+  if (wish) await commit(context, changePrivacySettings(context, choices));
   return policyOf(context);
 }

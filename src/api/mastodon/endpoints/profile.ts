@@ -1,19 +1,18 @@
 import { limits } from '../../../config/limits.ts';
 import { setAccountLocked } from '../../../network/graph/follow-requests/service.ts';
 import { ownUserConnection } from '../../../network/graph/relationships/service.ts';
-import { accounts } from '../../../network/identity/accounts/resolvers.ts';
-import { users } from '../../../network/identity/accounts/users-resolvers.ts';
+import { getViewer, updateProfile } from '../../../network/identity/accounts/service/profile.ts';
 import { notesOf } from '../../../network/identity/oauth/app-state.ts';
 import { chooseDefaultVisibility, readDefaultVisibility } from '../../../network/identity/privacy/default-visibility.ts';
 import type { DefaultVisibility } from '../../../network/identity/privacy/events.ts';
-import { privacy } from '../../../network/identity/privacy/resolvers.ts';
+import { changePrivacySettings, getPrivacySettings } from '../../../network/identity/privacy/service.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { accountOf } from '../entities/account.ts';
 import { route } from '../route.ts';
 import type { Call } from '../route.ts';
 import type { Params } from '../transport/params.ts';
 import { found, invalid, lacking } from '../transport/refusal.ts';
-import { write, commit } from '../write.ts';
+import { commit } from '../write.ts';
 import { takePictures } from './media.ts';
 
 /** What apps fill their composer with. */
@@ -27,7 +26,7 @@ export const profileRoutes = [
   },
   ...['avatar', 'header'].map((face) =>
     route(`DELETE profile/${face}`, 'write:accounts', async ({ context }) => {
-      await write(context, accounts.Mutation.updateProfile, { [face]: null });
+      await commit(context, updateProfile(context, { [face]: null }));
       return credentialsOf(context);
     }),
   ),
@@ -43,18 +42,14 @@ export const profileRoutes = [
   }),
 ];
 
-export const loadOwnUser = async (context: Context) => found(await users.Query.viewer(null, {}, context));
-
-export async function choicesOf(context: Context) {
-  return (await privacy.Query.privacy(null, {}, context)) as { strangersApart: boolean; notSuggested: boolean };
-}
+export const loadOwnUser = async (context: Context) => found(await getViewer(context));
 
 async function credentialsOf(context: Context) {
   const user = await loadOwnUser(context);
   const [account, defaults, { notSuggested }, requests] = await Promise.all([
     accountOf(user, context),
     defaultsOf(context),
-    choicesOf(context),
+    getPrivacySettings(context),
     ownUserConnection(context, 'requests', { first: limits.pageSizeMax }),
   ]);
   const source = {
@@ -94,13 +89,13 @@ async function update({ params, context }: Call) {
   const defaults = defaultsIn(params);
   const [avatar, header] = [params.text('avatar'), params.text('header')];
   const texts = { name: params.raw('display_name') ?? null, bio: params.raw('note')?.replaceAll('\r\n', '\n') ?? null };
-  await write(context, accounts.Mutation.updateProfile, { ...texts, ...(avatar && { avatar }), ...(header && { header }) });
+  await commit(context, updateProfile(context, { ...texts, ...(avatar && { avatar }), ...(header && { header }) }));
   if (locked !== before.locked) await commit(context, setAccountLocked(context, { locked }));
-  const choices = { commandId: null, notSuggested: !discoverable };
-  if (discoverable !== before.discoverable) await write(context, privacy.Mutation.changePrivacy, choices);
+  const choices = { notSuggested: !discoverable };
+  if (discoverable !== before.discoverable) await commit(context, changePrivacySettings(context, choices));
   if (defaults.privacy && defaults.privacy !== before.source.privacy) {
     const visibility = defaults.privacy === 'private' ? 'followers' : (defaults.privacy as DefaultVisibility);
-    await write(context, () => chooseDefaultVisibility(context, { visibility, whileLocked: locked }), {});
+    await commit(context, chooseDefaultVisibility(context, { visibility, whileLocked: locked }));
   }
   for (const name of ['sensitive', 'language'] as const) {
     const value = defaults[name];

@@ -4,7 +4,7 @@ import type { Connection } from '../../../gateway/connections.ts';
 import { getPost, getPostByUrl } from '../../../network/content/posts/service/read.ts';
 import { searchCursorKind, searchForHashtags, searchForPosts, searchForUsers } from '../../../network/feeds/search/service.ts';
 import type { SearchInput } from '../../../network/feeds/search/service.ts';
-import { users } from '../../../network/identity/accounts/users-resolvers.ts';
+import { getUser } from '../../../network/identity/accounts/service/profile.ts';
 import type { Context } from '../../../network/model/context.ts';
 import { readHandle } from '../../../network/model/lookups.ts';
 import type { PostRow } from '../../../network/model/post-row.ts';
@@ -61,7 +61,7 @@ async function searchAll(call: Call) {
 async function findPeople(text: string, { params, context }: Call): Promise<readonly UserRow[]> {
   if (isUrl(text)) {
     const [, handle = ''] = /^\/(?:@|users\/)(\w+)$/.exec(ownPathOf(text, context)) ?? [];
-    return present([users.Query.user(null, { handle }, context)]);
+    return present([getUser(context, { handle })]);
   }
   const name = withoutHost(text, context);
   // Apps look a user up this way before they unblock or unmute them, with or without the @.

@@ -1,23 +1,23 @@
 import DataLoader from 'dataloader';
 import type { Handle, UserId } from '../../../events/ids.ts';
 import { translatorOf } from '../../../i18n/catalogue.ts';
+import { getAccountSummaries } from '../../../network/content/posts/service/account-summary.ts';
+import type { AccountSummary } from '../../../network/content/posts/service/account-summary.ts';
+import { pictureUrl } from '../../../network/instance/media/urls.ts';
 import type { Context } from '../../../network/model/context.ts';
-import type { UserRow } from '../../../network/model/user-row.ts';
 import { numberOfHex } from '../../../network/model/numeric-ids.ts';
+import type { UserRow } from '../../../network/model/user-row.ts';
 import { numberOfPlace } from '../ids.ts';
 import { htmlOf } from './html.ts';
 import { dayOf } from './time.ts';
-import { pictureUrl } from '../../../network/instance/media/urls.ts';
-import { readSummaries } from '../../../network/content/posts/service/account-summary.ts';
-import type { AccountSummary } from '../../../network/content/posts/service/account-summary.ts';
 
 export type Account = ReturnType<typeof shape>;
 
 /** Made once for each user of an answer. */
 export function accountOf(user: UserRow, context: Context): Promise<Account> {
   async function read(users: readonly UserRow[]): Promise<Account[]> {
-    const summary = await readSummaries(context.services.database, { viewer: null, ids: users.map(({ id }) => id) });
-    return users.map((each, at) => shape(each, summary[at]!, context));
+    const summaries = await getAccountSummaries(context, users);
+    return users.map((each, at) => shape(each, summaries[at]!, context));
   }
   return context.loaders.once('accounts', () => new DataLoader<UserRow, Account, UserId>(read, { cacheKeyFn: ({ id }) => id })).load(user);
 }

@@ -10,6 +10,7 @@ export const editsFeature: Feature<'edits'> = {
   commands: [editCommands],
   errors: editErrors,
   tables: [postEdits],
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'posts are exported in their latest version' },
 };
 

@@ -9,6 +9,7 @@ export const pinsFeature: Feature<'pins'> = {
   commands: [pinCommands],
   errors: pinErrors,
   tables: [pins],
+  resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };
 

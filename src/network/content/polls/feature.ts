@@ -9,6 +9,7 @@ export const pollsFeature: Feature<'polls'> = {
   commands: [pollCommands],
   errors: pollErrors,
   tables: pollTables,
+  resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };
 

@@ -10,6 +10,7 @@ export const postsFeature: Feature<'posts'> = {
   commands: [postCommands],
   errors: postErrors,
   tables: [posts, historyDates, pictureUses, hashtags, mentions],
+  resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };
 

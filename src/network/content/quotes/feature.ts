@@ -9,6 +9,7 @@ export const quotesFeature: Feature<'quotes'> = {
   commands: [quoteCommands],
   errors: quoteErrors,
   tables: [quotes],
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'quotes are exported with their posts' },
 };
 

@@ -7,6 +7,7 @@ export const reactionsFeature: Feature<'reactions'> = {
   events: reactionEvents,
   commands: [reactionCommands],
   tables: [likes, reposts, bookmarks],
+  resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };
 

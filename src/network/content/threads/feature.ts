@@ -10,6 +10,7 @@ export const threadsFeature: Feature<'threads'> = {
   commands: [threadCommands],
   errors: threadErrors,
   tables: [replies, ...threadTables],
+  resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };
 

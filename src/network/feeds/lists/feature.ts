@@ -10,6 +10,7 @@ export const listsFeature: Feature<'lists'> = {
   commands: [listCommands],
   errors: listErrors,
   tables: listTables,
+  resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };
 

@@ -21,6 +21,7 @@ export const notificationsFeature: Feature = {
       },
     ],
   },
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it is derived from other features' },
 };
 

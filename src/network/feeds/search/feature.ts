@@ -4,6 +4,7 @@ import { postWords, historyWords, userWords } from './tables.ts';
 
 export const searchFeature: Feature = {
   tables: [postWords, historyWords, userWords],
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it is derived from other features' },
 };
 

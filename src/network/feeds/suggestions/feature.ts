@@ -2,6 +2,7 @@ import type { Handle } from '../../../events/ids.ts';
 import type { Feature } from '../../model/feature.ts';
 
 export const suggestionsFeature: Feature = {
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it is derived from other features' },
 };
 

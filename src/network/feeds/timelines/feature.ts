@@ -5,6 +5,7 @@ import type { LiveFeed } from './subscriptions/live-feed.ts';
 
 export const timelinesFeature: Feature = {
   tables: [entries, endedRelations, accountChanges],
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it is derived from other features' },
 };
 

@@ -41,6 +41,7 @@ export const webPushFeature: Feature = {
       },
     ],
   },
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it stores credentials' },
 };
 

@@ -9,6 +9,7 @@ export const blocksFeature: Feature<'blocks'> = {
   commands: [blockCommands],
   errors: blockErrors,
   tables: [blocks, mutes, muteEnds],
+  resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };
 

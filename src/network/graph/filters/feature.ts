@@ -11,6 +11,7 @@ export const filtersFeature: Feature<'filters'> = {
   commands: [wordMuteCommands, filterCommands],
   errors: filterErrors,
   tables: filterTables,
+  resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };
 

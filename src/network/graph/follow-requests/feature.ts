@@ -8,6 +8,7 @@ export const followRequestsFeature: Feature<'followRequests'> = {
   commands: [lockCommands],
   tables: lockTables,
   afterBatch: [movingOfFollows],
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'actor.json says whether the account is private, and approved requests are follows' },
 };
 

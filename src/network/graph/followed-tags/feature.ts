@@ -9,6 +9,7 @@ export const followedTagsFeature: Feature<'followedTags'> = {
   commands: [followedTagCommands],
   errors: followedTagErrors,
   tables: [followedTags],
+  resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };
 

@@ -9,6 +9,7 @@ export const followsFeature: Feature<'follows'> = {
   commands: [followCommands],
   errors: followErrors,
   tables: [follows],
+  resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };
 

@@ -1,11 +1,12 @@
-import type { Handle } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
-import type { Credentials } from './queries.ts';
-import type { Context, NetworkServices } from '../../model/context.ts';
-import { apiError } from '../../../gateway/errors.ts';
-import { findOwners } from '../email/table.ts';
-import { readHandle } from '../../model/lookups.ts';
+import type { Handle } from '../../../events/ids.ts';
 import type { Attempt } from '../../../gateway/attempts/attempt-limits.ts';
+import { apiError } from '../../../gateway/errors.ts';
+import type { Context, NetworkServices } from '../../model/context.ts';
+import { readHandle } from '../../model/lookups.ts';
+import { findOwners } from '../email/table.ts';
+import { findCredentials } from './queries.ts';
+import type { Credentials } from './queries.ts';
 
 /** Longer than any handle: it is looked up like one, and nobody has it. */
 const nobody = '_'.repeat(limits.handleLengthMax + 1) as Handle;
@@ -87,8 +88,8 @@ export async function attempt(
   });
 }
 
-async function whoHas(handle: Handle, password: string, { passwords, readModel }: NetworkServices): Promise<Credentials | null> {
-  const recorded = await readModel.credentials(handle);
+async function whoHas(handle: Handle, password: string, { passwords, database }: NetworkServices): Promise<Credentials | null> {
+  const recorded = await findCredentials(database, handle);
   const possible = [...password].length <= limits.passwordLengthMax;
   const fits = await passwords.verify(possible ? password : '', (possible && recorded?.passwordHash) || null);
   return fits ? recorded : null;

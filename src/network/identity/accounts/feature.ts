@@ -25,6 +25,7 @@ export const accountsFeature: Feature<'accounts'> = {
       },
     ],
   },
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'the profile is in every archive, and the rest are credentials' },
 };
 

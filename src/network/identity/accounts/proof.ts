@@ -1,35 +1,37 @@
-import { viewerOf } from '../../../gateway/context.ts';
 import { limits } from '../../../config/limits.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
 import type { Context } from '../../model/context.ts';
-import { refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
+import { fail } from '../../model/result.ts';
+import type { Failure, Result } from '../../model/result.ts';
 import { confirmPassword } from './check-password.ts';
 
-// A token alone must not be enough to take an account over. So what changes the ways in needs a fresh proof, of whatever kind.
+// A token alone must not be enough to take an account over. Changing its sign-in methods therefore needs reauthentication.
 
 /**
- * The refusal, unless the password is right or, without one, the session has a fresh proof. `field`: where the input has the password.
+ * Returns a failure unless the password is right or, without one, the user has authenticated recently. `field` names the password in the input.
  * @throws UNAUTHENTICATED @throws RATE_LIMITED
  */
-export async function demandProof(context: Context, password?: string | null, field = 'password'): Promise<Payload | undefined> {
-  if (context.session?.app) return refused('proof-needed');
+export async function demandProof(context: Context, password?: string | null, field = 'password'): Promise<Failure | undefined> {
+  if (context.session?.app) return fail('proof-needed');
   if (typeof password === 'string')
-    return (await confirmPassword(context, password)) ? undefined : refused('wrong-credentials', 'input', field);
+    return (await confirmPassword(context, password))
+      ? undefined
+      : { ok: false, error: { code: 'wrong-credentials', message: 'This password is wrong.', field: [field] } };
   const { database, clock } = context.services;
   const fresh = await database.query({
     text: 'select from starling.sessions where token_hash = $1 and coalesce(proved_at, created_at) > $2',
     values: [keyOfSession(context), clock.now() - limits.proofMs],
   });
-  return fresh.length > 0 ? undefined : refused('proof-needed');
+  return fresh.length > 0 ? undefined : fail('proof-needed');
 }
 
-/** The viewer has just shown a way in. */
-export async function noteProof(context: Context): Promise<Payload> {
+/** Records that the viewer has just authenticated. */
+export async function noteProof(context: Context): Promise<Result> {
   const { database, clock } = context.services;
   viewerOf(context);
   await setProvedAt(database, context.session!.sessionId, clock.now());
-  return { userErrors: [] };
+  return { ok: true };
 }
 
 /** `time`: milliseconds since the epoch. */

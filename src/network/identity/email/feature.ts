@@ -16,6 +16,7 @@ export const emailFeature: Feature<'email'> = {
       },
     ],
   },
+  resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };
 

@@ -3,7 +3,7 @@ import type { UserId } from '../../../events/ids.ts';
 import { limits } from '../../../config/limits.ts';
 import { challengesOf } from '../accounts/challenges.ts';
 import { findCredentials } from '../accounts/queries.ts';
-import { signIn } from '../accounts/sessions-resolvers.ts';
+import { signIn } from '../accounts/open-session.ts';
 import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context } from '../../model/context.ts';
 import { makeAppPermanent } from './idle-apps.ts';

@@ -36,5 +36,6 @@ export const oauthFeature: Feature = {
       },
     ],
   },
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it stores credentials' },
 };

@@ -1,29 +1,25 @@
-import { demandProof } from '../accounts/proof.ts';
-import { sendSecurityNotice } from '../accounts/security-notices.ts';
-import type { Context } from '../../model/context.ts';
-import { makeCode } from './codes.ts';
+import { toPayload } from '../../model/graphql/payload.ts';
+import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import { answerUrl, parseRequest } from './request.ts';
 import type { AppRequest } from './request.ts';
+import { allowApp } from './service.ts';
 
-/** For the page on which people allow an app. */
-export const oauth = {
+declare module '../../model/graphql/sources.ts' {
+  interface Sources {
+    AppRequest: AppRequest;
+  }
+}
+
+export const resolvers = {
   Query: {
-    appRequest: (_: unknown, { query }: { query: string }, context: Context) => parseRequest(context, query),
-  },
-
-  AppRequest: {
-    refusalUrl: (request: AppRequest) => answerUrl(request, 'error=access_denied'),
+    appRequest: (_, { query }, context) => parseRequest(context, query),
   },
 
   Mutation: {
-    async allowApp(_: unknown, { input }: { input: { query: string } }, context: Context) {
-      // Otherwise a stolen token could be made into one that never expires.
-      const refusal = await demandProof(context);
-      if (refusal) return refusal;
-      const request = await parseRequest(context, input.query);
-      const code = await makeCode(context, request);
-      await sendSecurityNotice(context.services, context.session!.userId, { kind: 'app-authorized', app: request.app.name });
-      return { code, url: answerUrl(request, `code=${code}`), userErrors: [] };
-    },
+    allowApp: (_, { input }, context) => toPayload(allowApp(context, input)),
   },
-};
+
+  AppRequest: {
+    refusalUrl: (request) => answerUrl(request, 'error=access_denied'),
+  },
+} satisfies Resolvers;

@@ -1,12 +1,12 @@
 import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import type { Context } from '../../model/context.ts';
+import { fail, resultOf } from '../../model/result.ts';
+import type { Result } from '../../model/result.ts';
 import { sendSecurityNotice } from '../accounts/security-notices.ts';
 import { noPassword } from '../accounts/ways-in.ts';
-import type { Context } from '../../model/context.ts';
 import { findApplicationState, removeApplicationsOf } from '../registration/applications.ts';
 import { join } from '../registration/join.ts';
 import type { Joined, Newcomer } from '../registration/join.ts';
-import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
 import { withIdentity } from './ownership.ts';
 
 /** Opens an account for an identity, or files its application. An identity has at most one of either. */
@@ -17,7 +17,7 @@ export function joinWithIdentity(
 ): Promise<Joined> {
   const { services } = context;
   return withIdentity(services, identity, async (owner) => {
-    if (owner) return { refusal: refused('identity-taken') };
+    if (owner) return { refusal: fail('identity-taken') };
     const state = await findApplicationState(services, identity);
     const joined = await join(context, {
       handle,
@@ -35,16 +35,16 @@ export function joinWithIdentity(
 }
 
 /** Links an identity to the viewer's account, and withdraws its application if it has one. */
-export function linkIdentity(context: Context, identity: string): Promise<Payload> {
+export function linkIdentity(context: Context, identity: string): Promise<Result> {
   const { services } = context;
   const viewerId = viewerOf(context);
   return withIdentity(services, identity, async (owner) => {
-    if (owner) return owner === viewerId ? { userErrors: [] } : refused('identity-taken');
+    if (owner) return owner === viewerId ? { ok: true } : fail('identity-taken');
     const result = await sendCommand(context, { type: 'LinkIdentity', identity }, null);
     if (result.accepted) {
       await sendSecurityNotice(services, viewerId, { kind: 'provider-linked' });
       await removeApplicationsOf(services, identity);
     }
-    return payloadOf(result, 'answer');
+    return resultOf(result, 'answer');
   });
 }

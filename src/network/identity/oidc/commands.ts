@@ -33,7 +33,7 @@ const changes: Changes<WaysState> = {
 };
 
 export const identityCommands = {
-  initial: { hasIdentity: false } as Pick<WaysState, 'hasIdentity'>,
+  initial: {},
   rejections: [],
   commands: [linkIdentity, unlinkIdentity],
   changes,

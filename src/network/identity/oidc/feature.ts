@@ -10,6 +10,7 @@ export const oidcFeature: Feature<'oidc'> = {
   commands: [identityCommands],
   errors: oidcErrors,
   tables: [identities],
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it stores credentials' },
 };
 

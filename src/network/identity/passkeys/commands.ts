@@ -47,7 +47,7 @@ const changes: Changes<WaysState> = {
 };
 
 export const passkeyCommands = {
-  initial: { passkeys: [] } as Pick<WaysState, 'passkeys'>,
+  initial: {},
   rejections: ['too-many-passkeys'],
   commands: [addPasskey, removePasskey],
   changes,

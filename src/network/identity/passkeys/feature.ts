@@ -9,6 +9,7 @@ export const passkeysFeature: Feature<'passkeys'> = {
   commands: [passkeyCommands],
   errors: passkeyErrors,
   tables: [passkeys],
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it stores credentials' },
 };
 

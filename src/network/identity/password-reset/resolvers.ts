@@ -1,79 +1,10 @@
-import { userIdOf } from '../../../events/ids.ts';
-import { positionOf } from '../../../events/position.ts';
-import { networkOf } from '../../../gateway/attempts/client-network.ts';
-import { sendCommand } from '../../../gateway/context.ts';
-import { badUserInput } from '../../../gateway/errors.ts';
-import { isLongEnough } from '../../../gateway/sessions/passwords.ts';
-import { allowAttempt } from '../accounts/check-password.ts';
-import { readHandle } from '../../model/lookups.ts';
-import type { Credentials } from '../accounts/queries.ts';
-import { sendSecurityNotice } from '../accounts/security-notices.ts';
-import { signIn } from '../accounts/sessions-resolvers.ts';
-import type { SessionPayload } from '../accounts/sessions-resolvers.ts';
-import { revokeUndoLinks } from '../email/confirm.ts';
-import { findAddresses, findOwners } from '../email/table.ts';
-import { waitForLogTail, waitForPosition } from '../../model/read-your-writes.ts';
-import type { Context } from '../../model/context.ts';
-import { readAddress } from '../../../config/addresses/mail-address.ts';
-import { countMail } from '../../instance/mail/allowance.ts';
-import { findLink, takeLink } from '../email/links.ts';
-import type { Link } from '../email/links.ts';
-import { checkStorable } from '../../model/storable.ts';
-import { refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
-import { mailResetLinks } from './by-mail.ts';
+import { toPayload } from '../../model/graphql/payload.ts';
+import type { Resolvers } from '../../model/graphql/resolvers.ts';
+import { requestPasswordReset, resetPassword } from './service.ts';
 
-export const reset = {
+export const resolvers = {
   Mutation: {
-    async requestPasswordReset(_: unknown, { input }: { input: { account: string } }, { services, clientInfo }: Context): Promise<Payload> {
-      const { database, mail, namespace } = services;
-      const address = readAddress(input.account);
-      const handle = address === undefined ? readHandle(input.account) : undefined;
-      if (!address && !handle) throw badUserInput('Give one handle or one e-mail address.');
-      if (!mail.on) return refused('no-mail');
-      allowAttempt(await countMail(services, 'requests of client', networkOf(clientInfo.address)));
-      mail.inBackground(async () => {
-        const owners = await (handle ? findAddresses(database, [userIdOf(handle, namespace)]) : findOwners(database, address!));
-        await mailResetLinks(services, owners);
-      });
-      return { userErrors: [] };
-    },
-
-    async resetPassword(_: unknown, { input }: { input: { token: string; password: string } }, context: Context): Promise<SessionPayload> {
-      const { services } = context;
-      checkStorable(input.password, 'password');
-      if (!isLongEnough(input.password)) return refused('password-too-short', 'input', 'password');
-      await waitForLogTail(services);
-      const link = await findLink(services, input.token);
-      const credentials = link?.purpose === 'reset' && (await changeOnce(context, link, input.password));
-      if (!link || !credentials) return refused('link-invalid', 'input', 'token');
-
-      const { userId } = link;
-      await sendSecurityNotice(services, userId, { kind: 'password-reset' });
-      const { sessionsFrom } = credentials;
-      return { position: positionOf(services.logId, sessionsFrom), userErrors: [], ...signIn(context, userId, sessionsFrom) };
-    },
+    requestPasswordReset: (_, { input }, context) => toPayload(requestPasswordReset(context, input)),
+    resetPassword: (_, { input }, context) => toPayload(resetPassword(context, input)),
   },
-};
-
-/**
- * The id of the command derives from the link, whose row goes afterwards. So it changes the password once, also on two gateways and across a crash.
- * Null unless `password` is the user's now: the actor says yes to a repeated id with any password.
- */
-async function changeOnce(context: Context, link: Link, password: string): Promise<Credentials | null> {
-  const { services } = context;
-  const passwordHash = await services.passwords.hash(password);
-  if (!link.outdated) {
-    // A moderator's link does not revoke them: they are the owner's remedy against that moderator.
-    if (link.issuerRole === 'OPERATOR') await revokeUndoLinks(services.database, link.userId);
-    const result = await sendCommand(context, { type: 'ChangePassword', passwordHash }, `reset-${link.hash}`, link.userId);
-    if (!result.accepted) return null;
-    await services.sessions.endAll(link.userId, result.position);
-    await waitForPosition(services, ['network'], result.position);
-  }
-  const credentials = await services.readModel.credentials(link.handle);
-  const isTaken = await takeLink(services.database, link);
-  if (credentials === null || credentials.passwordHash === passwordHash) return credentials;
-  // Who repeats a request that broke off gets in. A link is good for one such guess.
-  return isTaken && (await services.passwords.verify(password, credentials.passwordHash)) ? credentials : null;
-}
+} satisfies Resolvers;

@@ -3,8 +3,8 @@ import { sendCommand, viewerOf } from '../../../gateway/context.ts';
 import type { GatewayContext, GatewayServices } from '../../../gateway/context.ts';
 import { repeat } from '../../../platform/repeat.ts';
 import { live } from '../../model/live-schema.ts';
-import { payloadOf } from '../../model/payloads.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
+import { resultOf } from '../../model/result.ts';
+import type { Result } from '../../model/result.ts';
 import { privacyEvents, visibilitiesByReach } from './events.ts';
 import type { DefaultVisibility, VisibilityChoice } from './events.ts';
 
@@ -37,7 +37,7 @@ export async function readDefaultVisibility(context: GatewayContext, isLocked: b
   return visibilitiesByReach.find((each) => rows.some(({ visibility }) => visibility === each)) ?? (isLocked ? 'followers' : 'public');
 }
 
-export async function chooseDefaultVisibility(context: GatewayContext, { visibility, whileLocked }: VisibilityChoice): Promise<Payload> {
+export async function chooseDefaultVisibility(context: GatewayContext, { visibility, whileLocked }: VisibilityChoice): Promise<Result> {
   const { services } = context;
   const userId = viewerOf(context);
   // The row comes first. Otherwise the migration could take a narrower row for the latest choice.
@@ -52,8 +52,8 @@ export async function chooseDefaultVisibility(context: GatewayContext, { visibil
   // A node that has just started cannot tell yet whether the upgrade is complete, but an earlier event proves it.
   const canRecord =
     isUpgraded(services) || (await services.database.query({ text: recordedChoice, values: [userId, whileLocked] })).length > 0;
-  if (!canRecord) return { userErrors: [] };
-  return payloadOf(await sendCommand(context, { type: 'ChooseDefaultVisibility', visibility, whileLocked }, null), 'commandId');
+  if (!canRecord) return { ok: true };
+  return resultOf(await sendCommand(context, { type: 'ChooseDefaultVisibility', visibility, whileLocked }, null), 'commandId');
 }
 
 /** Records the choices that exist only as rows, as soon as every node can read the event. Returns a function that stops it. */

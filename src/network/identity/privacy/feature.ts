@@ -7,6 +7,7 @@ export const privacyFeature: Feature<'privacy'> = {
   events: privacyEvents,
   commands: [privacyCommands],
   tables: [privacy, defaultVisibilities],
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'these settings have no meaning on other networks' },
 };
 

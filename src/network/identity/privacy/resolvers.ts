@@ -1,26 +1,13 @@
-import { sendCommand, viewerOf } from '../../../gateway/context.ts';
-import { waitForAtLeast } from '../../model/read-your-writes.ts';
-import type { AtLeast } from '../../model/read-your-writes.ts';
-import type { Context } from '../../model/context.ts';
-import { payloadOf } from '../../model/payloads.ts';
-import { changePrivacyOf } from './commands.ts';
-import { privacyChoices } from './events.ts';
-import { hasChosen } from './table.ts';
+import { toPayload } from '../../model/graphql/payload.ts';
+import type { Resolvers } from '../../model/graphql/resolvers.ts';
+import { changePrivacySettings, getPrivacySettings } from './service.ts';
 
-const chosen = `select ${privacyChoices.map((choice) => `${hasChosen('$1', choice)} as "${choice}"`).join(', ')}`;
-
-export const privacy = {
+export const resolvers = {
   Query: {
-    async privacy(_: unknown, { atLeast }: AtLeast, context: Context) {
-      const viewerId = viewerOf(context);
-      await waitForAtLeast(context, ['network'], atLeast);
-      return (await context.services.database.query({ name: 'privacy', text: chosen, values: [viewerId] }))[0];
-    },
+    privacy: (_, args, context) => getPrivacySettings(context, args),
   },
 
   Mutation: {
-    async changePrivacy(_: unknown, { input }: { input: { readonly commandId?: string | null } }, context: Context) {
-      return payloadOf(await sendCommand(context, changePrivacyOf(input), input.commandId), 'commandId');
-    },
+    changePrivacy: (_, { input }, context) => toPayload(changePrivacySettings(context, input)),
   },
-};
+} satisfies Resolvers;

@@ -28,6 +28,7 @@ export const registrationFeature: Feature<'registration'> = {
       },
     ],
   },
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: "it is the staff's record" },
 };
 

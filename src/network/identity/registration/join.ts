@@ -1,17 +1,17 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { RegisterUser } from '../accounts/commands.ts';
+import { limits } from '../../../config/limits.ts';
 import { userIdOf } from '../../../events/ids.ts';
 import type { Handle, UserId } from '../../../events/ids.ts';
 import { parseChosenId, sendCommand } from '../../../gateway/context.ts';
 import type { CommandResult } from '../../../gateway/context.ts';
-import { limits } from '../../../config/limits.ts';
 import { parseText } from '../../instance/about/typed-text.ts';
-import { allowAttempt } from '../accounts/check-password.ts';
-import { waitForLogTail } from '../../model/read-your-writes.ts';
 import type { Context, NetworkServices } from '../../model/context.ts';
 import { live } from '../../model/live-schema.ts';
-import { payloadOf, refused } from '../../model/payloads.ts';
-import type { Payload } from '../../model/graphql/payload.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
+import { fail, failureOf } from '../../model/result.ts';
+import type { Failure } from '../../model/result.ts';
+import { allowAttempt } from '../accounts/check-password.ts';
+import type { RegisterUser } from '../accounts/commands.ts';
 import { apply, findApplication, removeApplication } from './applications.ts';
 import type { Applicant, Application } from './applications.ts';
 import { isInvited, takePlace } from './invitations.ts';
@@ -35,12 +35,12 @@ export interface Newcomer {
 }
 
 export type Joined =
-  | { readonly refusal: Payload }
+  | { readonly refusal: Failure }
   | { readonly userId: UserId; readonly result: Extract<CommandResult, { accepted: true }> };
 
-const no = (...error: Parameters<typeof refused>): Joined => ({ refusal: refused(...error) });
-const handleTaken = () => no('handle-taken', 'input', 'handle');
-const invitationInvalid = () => no('invitation-invalid', 'input', 'invitation');
+const no = (...error: Parameters<typeof fail>): Joined => ({ refusal: fail(...error) });
+const handleTaken = () => no('handle-taken', 'handle');
+const invitationInvalid = () => no('invitation-invalid', 'invitation');
 
 /** The one door for all who sign up by themselves. An application ends in the refusal `application-pending`. @throws RATE_LIMITED */
 export async function join(context: Context, newcomer: Newcomer): Promise<Joined> {
@@ -69,9 +69,9 @@ export async function join(context: Context, newcomer: Newcomer): Promise<Joined
   if (way === 'CLOSED') return no('registration-closed');
   const mustApply = way !== 'OPEN' && !code;
   if (mustApply && invitation) return invitationInvalid();
-  if (mustApply && way === 'INVITED') return no('invitation-needed', 'input', 'invitation');
+  if (mustApply && way === 'INVITED') return no('invitation-needed', 'invitation');
   if (mustApply && newcomer.hasPendingApplication) return no('application-pending');
-  if (mustApply && reason === '') return no('reason-needed', 'input', 'reason');
+  if (mustApply && reason === '') return no('reason-needed', 'reason');
   await countAttempt();
   const command = await newcomer.command();
   const isHeld = application !== undefined && application.state !== 'refused';
@@ -91,7 +91,7 @@ export async function openAccount(
   commandId: Newcomer['commandId'],
 ): Promise<Joined> {
   const result = await sendCommand(context, command, commandId, userId);
-  return result.accepted ? { userId, result } : { refusal: payloadOf(result, 'handle') };
+  return result.accepted ? { userId, result } : { refusal: failureOf(result, 'handle') };
 }
 
 async function askToJoin(context: Context, applicant: Applicant): Promise<Joined> {

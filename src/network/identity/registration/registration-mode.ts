@@ -1,10 +1,10 @@
 import { LogUnavailable } from '../../../events/event-log.ts';
 import type { EventLog, ExpectedVersion } from '../../../events/event-log.ts';
 import type { ClusterView, GatewayServices } from '../../../gateway/context.ts';
-import type { Session } from '../../../projections/postgres/database.ts';
-import { findLostEnd } from '../../../projections/runner/checkpoints.ts';
 import { repeat } from '../../../platform/repeat.ts';
-import { projections } from '../../tables.ts';
+import type { Session } from '../../../projections/postgres/database.ts';
+import type { Projection } from '../../../projections/projection.ts';
+import { findLostEnd } from '../../../projections/runner/checkpoints.ts';
 import { registrationEvents, registrationStream } from './events.ts';
 import { readWay, writeWay } from './ways.ts';
 import type { Way } from './ways.ts';
@@ -23,13 +23,14 @@ export interface RegistrationMode {
 
 interface Ports extends Pick<GatewayServices, 'database' | 'clock'> {
   readonly log: EventLog;
+  readonly projections: readonly Projection[];
   readonly cluster: Pick<ClusterView, 'understands'>;
 }
 
 const synchronizeEveryMs = 60_000;
 const retryMs = 1_000;
 
-export function createRegistrationMode({ log, database, clock, cluster }: Ports): RegistrationMode {
+export function createRegistrationMode({ log, database, clock, cluster, projections }: Ports): RegistrationMode {
   async function readRecorded(): Promise<{ readonly head: ExpectedVersion; readonly mode?: Way }> {
     const head = await log.head(registrationStream);
     if (head === 'no-stream') return { head };

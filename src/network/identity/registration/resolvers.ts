@@ -1,80 +1,59 @@
-import { pageRange } from '../../../gateway/connections.ts';
+import { viewerOf } from '../../../gateway/context.ts';
 import { explainAppendFailure } from '../../model/append-failure.ts';
-import type { Context } from '../../model/context.ts';
+import { toPayload } from '../../model/graphql/payload.ts';
 import type { Payload } from '../../model/graphql/payload.ts';
-import { refused } from '../../model/payloads.ts';
-import type { WaysIn } from '../accounts/ways-in-resolvers.ts';
-import { admitModerator } from '../roles/roles.ts';
-import { approveApplication, refuseApplications } from './service/applications.ts';
+import type { Resolvers } from '../../model/graphql/resolvers.ts';
+import { fail } from '../../model/result.ts';
 import { needsRecoveryCode } from './applicants.ts';
-import { countApplications, cursorOf, listApplications } from './applications.ts';
-import { isInvited, linkOf } from './invitations.ts';
-import type { Invitation, WantedInvitation } from './invitations.ts';
-import { register } from './service/register.ts';
+import { cursorOf } from './applications.ts';
+import type { Application } from './applications.ts';
+import { linkOf } from './invitations.ts';
+import type { Invitation } from './invitations.ts';
+import { approveApplication, countPendingApplications, listPendingApplications, refuseApplications } from './service/applications.ts';
 import { invite, listOpenInvitations, revokeInvitation } from './service/invitations.ts';
-import { setRegistrationMode } from './service/mode.ts';
-import { readWay } from './ways.ts';
-import type { Way } from './ways.ts';
+import { getRegistrationMode, setRegistrationMode } from './service/mode.ts';
+import { isInvitationValid, register } from './service/register.ts';
+
+declare module '../../model/graphql/sources.ts' {
+  interface Sources {
+    Application: Application;
+    Invitation: Invitation;
+  }
+}
 
 const done: Payload = { userErrors: [] };
 
-export const joining = {
+export const resolvers = {
   Query: {
-    invitationValid: async (_: unknown, { code }: { code: string }, { services }: Context) =>
-      (await readWay(services.database)) !== 'CLOSED' && isInvited(services, code, null),
-
-    invitations: (_: unknown, __: unknown, context: Context) => listOpenInvitations(context),
-
-    async applications(_: unknown, { first, after }: { first: number | null; after?: string | null }, context: Context) {
-      await admitModerator(context);
-      return listApplications(context.services, pageRange({ first }, 'applications', context.services.logId).count, after);
-    },
-
-    async applicationCount(_: unknown, __: unknown, context: Context) {
-      await admitModerator(context);
-      return countApplications(context.services);
-    },
+    invitationValid: (_, { code }, context) => isInvitationValid(context, code),
+    invitations: (_, __, context) => listOpenInvitations(context),
+    applications: (_, args, context) => listPendingApplications(context, args),
+    applicationCount: (_, __, context) => countPendingApplications(context),
   },
 
   Mutation: {
-    register,
-
-    async setJoining(_: unknown, { way }: { way: Way }, context: Context): Promise<Payload> {
-      await setRegistrationMode(context, way).catch(explainAppendFailure);
-      return done;
+    register: (_, { input }, context) => toPayload(register(context, input)),
+    setJoining: (_, { way }, context) => setRegistrationMode(context, way).then(() => done, explainAppendFailure),
+    createInvitation: async (_, { input }, context) => ({ ...done, invitation: await invite(context, input) }),
+    endInvitation: (_, { code }, context) => revokeInvitation(context, code).then(() => done),
+    async approveApplication(_, { id }, context) {
+      const result = await approveApplication(context, id);
+      // For compatibility, a rejected registration is reported under `input`, although this mutation has no such argument.
+      return toPayload(result, result.commandId ? ['input'] : []);
     },
-
-    async createInvitation(_: unknown, { input }: { input: WantedInvitation }, context: Context) {
-      return { ...done, invitation: await invite(context, input) };
-    },
-
-    async endInvitation(_: unknown, { code }: { code: string }, context: Context): Promise<Payload> {
-      await revokeInvitation(context, code);
-      return done;
-    },
-
-    approveApplication: (_: unknown, { id }: { id: string }, context: Context) => approveApplication(context, id),
-
-    async refuseApplication(_: unknown, { id }: { id: string }, context: Context): Promise<Payload> {
-      return (await refuseApplications(context, [id])) > 0 ? done : refused('application-not-found', 'id');
-    },
-
-    async refuseApplications(_: unknown, { ids }: { ids: readonly string[] }, context: Context) {
-      return { ...done, count: await refuseApplications(context, ids) };
-    },
+    refuseApplication: async (_, { id }, context) =>
+      (await refuseApplications(context, [id])) > 0 ? done : toPayload(fail('application-not-found', 'id'), []),
+    refuseApplications: async (_, { ids }, context) => ({ ...done, count: await refuseApplications(context, ids) }),
   },
+
+  About: { joining: (_, __, context) => getRegistrationMode(context) },
 
   Application: { cursor: cursorOf },
 
-  WaysIn: { needsRecoveryCode: ({ userId }: WaysIn, _: unknown, { services }: Context) => needsRecoveryCode(services, userId) },
-
-  About: {
-    joining: (_: unknown, __: unknown, { services }: Context) => readWay(services.database),
-  },
+  WaysIn: { needsRecoveryCode: (_, __, context) => needsRecoveryCode(context.services, viewerOf(context)) },
 
   Invitation: {
-    url: (invitation: Invitation, _: unknown, { clientInfo }: Context) => linkOf(invitation, clientInfo.publicUrl),
-    createdBy: async ({ issuerId }: Invitation, _: unknown, { loaders }: Context) =>
-      issuerId && (await loaders.users.load(issuerId))?.handle,
+    url: (invitation, _, { clientInfo }) => linkOf(invitation, clientInfo.publicUrl),
+    createdBy: async ({ issuerId }, _, { loaders }) => issuerId && (await loaders.users.load(issuerId))?.handle,
   },
-};
+} satisfies Resolvers;

@@ -6,6 +6,7 @@ import { moderators } from './table.ts';
 export const rolesFeature: Feature<'roles'> = {
   events: roleEvents,
   tables: [moderators],
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: "it is the staff's record" },
 };
 

@@ -6,6 +6,7 @@ import { aboutEvents } from './events.ts';
 export const aboutFeature: Feature<'about'> = {
   events: aboutEvents,
   errors: aboutErrors,
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it stores nothing about users' },
 };
 

@@ -1,48 +1,23 @@
-import { apiError, badUserInput, retryAfterMs } from '../../../gateway/errors.ts';
-import { limits } from '../../../config/limits.ts';
-import { languageNames } from '../../../i18n/text.ts';
-import type { Language } from '../../../i18n/text.ts';
-import type { Context } from '../../model/context.ts';
-import { admitOperator } from '../../model/operators.ts';
-import { userError } from '../../model/user-errors.ts';
+import { toPayload } from '../../model/graphql/payload.ts';
+import type { Resolvers } from '../../model/graphql/resolvers.ts';
 import type { About } from './about.ts';
-import { aboutEvents } from './events.ts';
-import type { Description } from './events.ts';
-import { parseLine, parseText } from './typed-text.ts';
-import { explainAppendFailure } from '../../model/append-failure.ts';
+import { describeSite } from './service.ts';
 
-type DescribeSiteInput = Omit<About, 'language'> & { readonly language: string };
+declare module '../../model/graphql/sources.ts' {
+  interface Sources {
+    About: About;
+  }
+}
 
-export const about = {
+export const resolvers = {
   Query: {
-    about: (_: unknown, __: unknown, { services }: Context) => services.about.read(),
+    about: (_, __, { services }) => services.about.read(),
   },
 
   Mutation: {
-    async describeSite(_: unknown, { input }: { input: DescribeSiteInput }, context: Context) {
-      const { services } = context;
-      const operator = admitOperator(context);
-      const description = parseDescription(input);
-      if (!services.cluster.understands?.(aboutEvents.SiteDescribed.generation))
-        throw apiError('OVERLOADED', 'A node of an older version could not read this. Upgrade all nodes first.', { retryAfterMs });
-      const isSaved = await services.about.describe(description, input.version, operator).catch(explainAppendFailure);
-      return { about: await services.about.read(), userErrors: isSaved ? [] : [userError('site-changed', 'input', 'version')] };
-    },
+    describeSite: async (_, { input }, context) => ({
+      ...(await toPayload(describeSite(context, input))),
+      about: await context.services.about.read(),
+    }),
   },
-};
-
-function parseDescription(input: DescribeSiteInput): Description {
-  const name = parseLine(input.name, 'name', limits.siteNameLengthMax);
-  if (name === '') throw badUserInput('A site needs a name.');
-  const rules = input.rules.map((rule) => parseLine(rule, 'rules', limits.siteTextLengthMax)).filter((rule) => rule !== '');
-  if (rules.length > limits.siteRulesMax) throw badUserInput(`A site has at most ${limits.siteRulesMax} rules.`);
-  if (!Object.hasOwn(languageNames, input.language)) throw badUserInput(`"language" is one of ${Object.keys(languageNames).join(', ')}.`);
-  return {
-    name,
-    description: parseText(input.description, 'description', limits.siteTextLengthMax),
-    rules,
-    contact: parseLine(input.contact, 'contact', limits.siteTextLengthMax),
-    privacy: parseText(input.privacy, 'privacy', limits.sitePrivacyLengthMax),
-    language: input.language as Language,
-  };
-}
+} satisfies Resolvers;

@@ -2,7 +2,6 @@ import type { UserId } from '../../../events/ids.ts';
 import { apiError, retryAfterMs } from '../../../gateway/errors.ts';
 import { limits } from '../../../config/limits.ts';
 import type { Session } from '../../../projections/postgres/database.ts';
-import { findAddresses } from '../../identity/email/table.ts';
 import { compose } from './letter.ts';
 import type { WriteLetter } from './letter.ts';
 import { enqueue } from './queue.ts';
@@ -27,10 +26,15 @@ export interface Mail {
   close(): Promise<void>;
 }
 
+interface MailPorts extends SenderPorts {
+  readonly about: { read(): Promise<{ readonly name: string }> };
+  findAddresses(session: Session, users: readonly UserId[]): Promise<readonly (Recipient & { userId: UserId; refused: boolean })[]>;
+}
+
 const backgroundMax = 1_000;
 
 export function startMail(
-  ports: SenderPorts & { readonly about: { read(): Promise<{ readonly name: string }> } },
+  ports: MailPorts,
   { mail: server, publicUrl = '' }: { readonly mail: MailServer | undefined; readonly publicUrl: string | undefined },
 ): Mail {
   const { database, logger, about } = ports;
@@ -57,7 +61,7 @@ export function startMail(
     async toUsers(users, write) {
       if (!sender) return;
       await transaction(async (session, send) => {
-        for (const to of await findAddresses(session, users)) if (!to.refused) await send(to, write);
+        for (const to of await ports.findAddresses(session, users)) if (!to.refused) await send(to, write);
       });
     },
 

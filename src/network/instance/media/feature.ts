@@ -27,6 +27,7 @@ export const mediaFeature: Feature<'media'> = {
       uploadsState,
     ],
   },
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'pictures are exported with the posts, messages and profiles that show them' },
 };
 

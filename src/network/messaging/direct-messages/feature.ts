@@ -25,6 +25,7 @@ export const directMessagesFeature: Feature<'directMessages'> = {
       },
     ],
   },
+  resolvers: () => import('./resolvers.ts'),
   export: () => import('./export.ts'),
 };
 

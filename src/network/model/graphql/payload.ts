@@ -18,7 +18,7 @@ export async function toPayload<Value extends Success>(
 ): Promise<Payload & Partial<Value>> {
   const result = await pending;
   if (result.ok) return { userErrors: [], ...result };
-  const { commandId, error } = result;
-  const payload: Payload = { commandId, userErrors: [{ ...error, field: error.field && [...path, ...error.field] }] };
+  const { error, ...rest } = result;
+  const payload: Payload = { ...rest, userErrors: [{ ...error, field: error.field && [...path, ...error.field] }] };
   return payload as Payload & Partial<Value>;
 }

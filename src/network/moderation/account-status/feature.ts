@@ -25,6 +25,7 @@ export const accountStatusFeature: Feature = {
       },
     ],
   },
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: "it is the staff's record" },
 };
 

@@ -4,6 +4,7 @@ import { administrationErrors } from './errors.ts';
 /** Staff actions outside of a case, most of them from the command line. */
 export const administrationFeature: Feature<'administration'> = {
   errors: administrationErrors,
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: "it is the staff's record" },
 };
 

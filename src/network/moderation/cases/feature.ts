@@ -17,6 +17,7 @@ export const casesFeature: Feature<'cases'> = {
       },
     ],
   },
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: "it is the staff's record" },
 };
 

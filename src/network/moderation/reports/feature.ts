@@ -7,6 +7,7 @@ export const reportsFeature: Feature<'reports'> = {
   events: reportEvents,
   commands: [reportCommands],
   tables: [reports],
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: "it is the staff's record" },
 };
 

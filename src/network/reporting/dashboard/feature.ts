@@ -2,6 +2,7 @@ import type { Feature } from '../../model/feature.ts';
 import type { Dashboard } from './dashboard.ts';
 
 export const dashboardFeature: Feature = {
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it stores nothing about users' },
 };
 

@@ -1,5 +1,6 @@
 import type { Feature } from '../../model/feature.ts';
 
 export const statisticsFeature: Feature = {
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: 'it stores nothing about users' },
 };

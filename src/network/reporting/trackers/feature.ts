@@ -34,6 +34,7 @@ export const trackersFeature: Feature<'trackers'> = {
       },
     ],
   },
+  resolvers: () => import('./resolvers.ts'),
   export: { noneBecause: "trackers collect other people's messages" },
 };
 

@@ -1,5 +1,7 @@
+import type { Context } from '../../../model/context.ts';
 import { live } from '../../../model/live-schema.ts';
 import { sharedStatement } from '../../../model/shared-statement.ts';
+import type { UserRow } from '../../../model/user-row.ts';
 
 /** What apps want of a user beyond the row. */
 export interface AccountSummary {
@@ -11,7 +13,7 @@ export interface AccountSummary {
 /** The day of the last post is that of an open one. So many are looked at, since a private account may have none among thousands. */
 const lastPostsMax = 20;
 
-export const readSummaries = sharedStatement<AccountSummary, 'ids'>(
+const readSummaries = sharedStatement<AccountSummary, 'ids'>(
   'account-facts',
   ['ids'],
   `select coalesce((select place from ${live}.users where id = wanted.id), 0) as place,
@@ -23,3 +25,7 @@ export const readSummaries = sharedStatement<AccountSummary, 'ids'>(
     ) recent where not closed) as posted_at
   from unnest(asked.ids::uuid[]) with ordinality as wanted (id, number) order by number`,
 );
+
+export function getAccountSummaries({ services }: Context, users: readonly UserRow[]): Promise<readonly AccountSummary[]> {
+  return readSummaries(services.database, { viewer: null, ids: users.map(({ id }) => id) });
+}

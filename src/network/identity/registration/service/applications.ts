@@ -1,16 +1,17 @@
+import { limits } from '../../../../config/limits.ts';
 import { userIdOf } from '../../../../events/ids.ts';
 import type { UserId } from '../../../../events/ids.ts';
+import { pageRange } from '../../../../gateway/connections.ts';
 import { sendCommand } from '../../../../gateway/context.ts';
 import { apiError, badUserInput } from '../../../../gateway/errors.ts';
-import { limits } from '../../../../config/limits.ts';
 import type { Context } from '../../../model/context.ts';
+import { fail } from '../../../model/result.ts';
+import type { Result } from '../../../model/result.ts';
+import { checkStorable } from '../../../model/storable.ts';
+import { commonErrors } from '../../../model/user-errors.ts';
 import { withIdentity } from '../../oidc/ownership.ts';
 import { admitModerator } from '../../roles/roles.ts';
-import { checkStorable } from '../../../model/storable.ts';
-import { refused } from '../../../model/payloads.ts';
-import { userErrorMessages } from '../../../errors.ts';
-import type { Payload } from '../../../model/graphql/payload.ts';
-import { markApproved, markRefused, removeApplication } from '../applications.ts';
+import { markApproved, markRefused, removeApplication, countApplications, listApplications } from '../applications.ts';
 import type { Application } from '../applications.ts';
 import { joiningEvents } from '../events.ts';
 import type { Admission } from '../events.ts';
@@ -20,20 +21,33 @@ import { tellOfApproval } from '../mails.ts';
 
 // How staff let people in or keep them out. Each function checks the viewer's role and adds an entry to the moderation record.
 
+export async function listPendingApplications(
+  context: Context,
+  { first, after }: { readonly first: number | null; readonly after?: string | null },
+): Promise<readonly Application[]> {
+  await admitModerator(context);
+  return listApplications(context.services, pageRange({ first }, 'applications', context.services.logId).count, after);
+}
+
+export async function countPendingApplications(context: Context): Promise<number> {
+  await admitModerator(context);
+  return countApplications(context.services);
+}
+
 /** An approval that fails halfway can be repeated: the application is removed last, and its id makes both commands idempotent. */
-export async function approveApplication(context: Context, id: string): Promise<Payload> {
+export async function approveApplication(context: Context, id: string): Promise<Result> {
   const { services } = context;
   const by = await admitModerator(context);
   checkStorable(id, 'id');
   const application = await markApproved(services, id);
-  if (application === undefined) return refused('application-not-found', 'id');
+  if (application === undefined) return fail('application-not-found', 'id');
   const joined = await openApprovedAccount(context, application);
   if ('userId' in joined)
     await record(context, { kind: 'APPLICATION_APPROVED', by, count: null, until: null }, joined.userId, `approval-${id}`);
   const isFirst = await removeApplication(services, id);
   if ('refusal' in joined) return joined.refusal;
   if (isFirst) await tellOfApproval(services, joined.userId, application);
-  return { userErrors: [] };
+  return { ok: true };
 }
 
 /** Returns how many of the applications were still pending. */
@@ -50,9 +64,9 @@ async function openApprovedAccount(context: Context, { id, handle, command }: Ap
   const { services } = context;
   const userId = userIdOf(handle, services.namespace);
   // The handle may have been added to `--operators` since the application was filed.
-  if (services.operators.reserve(userId)) return { refusal: refused('handle-taken') };
+  if (services.operators.reserve(userId)) return { refusal: fail('handle-taken') };
   const open = async (owner?: UserId): Promise<Joined> =>
-    owner && owner !== userId ? { refusal: refused('identity-taken') } : openAccount(context, userId, command, id);
+    owner && owner !== userId ? { refusal: fail('identity-taken') } : openAccount(context, userId, command, id);
   return command.identity === undefined ? open() : withIdentity(services, command.identity, open);
 }
 
@@ -60,7 +74,8 @@ export async function record(context: Context, admission: Admission, userId: Use
   // Older nodes cannot read the event, and people must still be able to join during a rolling upgrade.
   if (!context.services.cluster.understands?.(joiningEvents.AdmissionRecorded.generation)) return;
   const result = await sendCommand(context, { type: 'RecordAdmission', ...admission }, commandId, userId);
-  if (!result.accepted) throw apiError('FORBIDDEN', userErrorMessages[result.rejection]);
+  if (!result.accepted)
+    throw apiError('FORBIDDEN', commonErrors[result.rejection === 'command-id-reused' ? result.rejection : 'account-suspended']);
 }
 
 /** Keeping people out must work even while the event log is unavailable. */

@@ -1,21 +1,23 @@
 import { placeText } from '../../../../events/position.ts';
 import { isLongEnough } from '../../../../gateway/sessions/passwords.ts';
 import type { AppGrant } from '../../../../gateway/sessions/sessions.ts';
+import { parseRecipient } from '../../../instance/mail/recipient.ts';
+import type { Context } from '../../../model/context.ts';
+import { readHandle } from '../../../model/lookups.ts';
+import { waitForPosition } from '../../../model/read-your-writes.ts';
+import { fail, resultOf } from '../../../model/result.ts';
+import { checkStorable } from '../../../model/storable.ts';
 import { allowAttempt, checkPassword } from '../../accounts/check-password.ts';
 import { parseName } from '../../accounts/names.ts';
-import { readHandle } from '../../../model/lookups.ts';
-import { signIn } from '../../accounts/sessions-resolvers.ts';
-import type { SessionPayload } from '../../accounts/sessions-resolvers.ts';
-import { waitForPosition } from '../../../model/read-your-writes.ts';
-import type { Context } from '../../../model/context.ts';
-import { parseRecipient } from '../../../instance/mail/recipient.ts';
-import { checkStorable } from '../../../model/storable.ts';
-import { payloadOf, refused } from '../../../model/payloads.ts';
+import { signIn } from '../../accounts/open-session.ts';
+import type { SessionResult } from '../../accounts/open-session.ts';
 import { isPasswordOf } from '../applicants.ts';
+import { isInvited } from '../invitations.ts';
 import { join } from '../join.ts';
 import { greet } from '../mails.ts';
+import { getRegistrationMode } from './mode.ts';
 
-interface RegisterInput {
+export interface RegisterInput {
   readonly handle: string;
   readonly password: string;
   readonly name?: string | null;
@@ -27,18 +29,14 @@ interface RegisterInput {
 }
 
 /** Signing up with a password. `app`: gets the session. */
-export async function register(
-  _: unknown,
-  { input, app }: { input: RegisterInput; app?: AppGrant },
-  context: Context,
-): Promise<SessionPayload> {
+export async function register(context: Context, input: RegisterInput, app?: AppGrant): Promise<SessionResult> {
   const { services } = context;
   const { password, invitation, reason, commandId } = input;
   checkStorable(password, 'password');
   const typedName = parseName(input.name ?? '');
   const handle = readHandle(input.handle);
-  if (handle === undefined) return refused('handle-invalid', 'input', 'handle');
-  if (!isLongEnough(password)) return refused('password-too-short', 'input', 'password');
+  if (handle === undefined) return fail('handle-invalid', 'handle');
+  if (!isLongEnough(password)) return fail('password-too-short', 'password');
   const name = typedName ?? handle;
   const mailbox = input.email && services.mail.on ? parseRecipient(input.email, input.language) : null;
 
@@ -63,10 +61,14 @@ export async function register(
   let place = placeText(result.position);
   if (result.repeated && typeof commandId === 'string') {
     const credentials = await checkPassword(context, handle, password, () => waitForPosition(services, ['network'], result.position));
-    if (credentials === null) return refused('handle-taken', 'input', 'handle');
-    if (credentials.suspended) return refused('account-suspended');
+    if (credentials === null) return fail('handle-taken', 'handle');
+    if (credentials.suspended) return fail('account-suspended');
     place = credentials.sessionsFrom;
   }
   await greet(services, userId, { handle, mailbox }, context.clientInfo.address);
-  return { ...payloadOf(result, 'handle'), ...signIn(context, userId, place, app) };
+  return { ...resultOf(result, 'handle'), ...signIn(context, userId, place, app) };
+}
+
+export async function isInvitationValid(context: Context, code: string): Promise<boolean> {
+  return (await getRegistrationMode(context)) !== 'CLOSED' && isInvited(context.services, code, null);
 }

@@ -29,8 +29,8 @@ export async function giveResetLink(caller: Caller, { handle, password, publicUr
   // The link opens the account, so its holder would gain the account's role.
   if (context && (await roleOf(context.services, account.id)) !== null) return fail('no-link-for-staff', 'handle');
   if (account.suspended) return fail('account-suspended', 'handle');
-  const refusal = context && (await demandProof(context, password))?.userErrors[0];
-  if (refusal) return { ok: false, error: { ...refusal, field: refusal.field && ['password'] } };
+  const refusal = context && (await demandProof(context, password));
+  if (refusal) return refusal;
 
   // The entry comes first, so that no link is missing from the record.
   const recorded = resultOf(await sendAs(caller, account.id, { type: 'RecordResetLink', by: issuer.id }), 'handle');

@@ -1,0 +1,48 @@
+import type { UserId } from '../../../events/ids.ts';
+import type { Position } from '../../../events/position.ts';
+import { startOfLog } from '../../../gateway/connections.ts';
+import { deviceOf } from '../../../gateway/sessions/device.ts';
+import type { AppGrant } from '../../../gateway/sessions/sessions.ts';
+import type { Context } from '../../model/context.ts';
+import { fail } from '../../model/result.ts';
+import type { Failure, Success } from '../../model/result.ts';
+import { setProvedAt } from './proof.ts';
+import type { Credentials } from './queries.ts';
+
+export interface OpenedSession {
+  readonly userId: UserId;
+  /** The token is null if the current session continues. */
+  readonly session: Promise<{ readonly token: string | null; readonly expiresAt: number }>;
+}
+
+/** `suspendedId` is set if the user has authenticated, but is suspended. */
+export type SessionResult = (Success & OpenedSession) | (Failure & { readonly suspendedId?: UserId });
+
+/** The last step of every sign-in method. `provedAt`: when the user authenticated, if that was before this request. */
+export async function letIn(context: Context, credentials: Credentials, provedAt?: number): Promise<SessionResult> {
+  const { services } = context;
+  if (credentials.suspended) return { ...fail('account-suspended'), suspendedId: credentials.userId };
+  const position: Position = (await services.readModel.position('network')) ?? startOfLog(services.logId);
+  return { ok: true, position, ...signIn(context, credentials.userId, credentials.sessionsFrom, undefined, provedAt) };
+}
+
+/**
+ * `place`: where the log stood when the password was known to be right. If it has been changed since, or the account suspended, the session has ended
+ * before it begins.
+ */
+export function signIn(
+  { services, clientInfo }: Pick<Context, 'services' | 'clientInfo'>,
+  userId: UserId,
+  place: string,
+  app?: AppGrant,
+  provedAt?: number,
+): OpenedSession {
+  const opened = services.sessions.open(userId, { place, device: app?.name ?? deviceOf(clientInfo.userAgent), app });
+  const session = opened.then(async ({ token, session: { sessionId, expiresAt } }) => {
+    if (provedAt !== undefined) await setProvedAt(services.database, sessionId, provedAt);
+    return { token, expiresAt };
+  });
+  // Whoever awaits it reports the error. A new account exists regardless.
+  session.catch(() => undefined);
+  return { userId, session };
+}

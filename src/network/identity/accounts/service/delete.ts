@@ -1,0 +1,19 @@
+import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import type { Context } from '../../../model/context.ts';
+import { resultOf } from '../../../model/result.ts';
+import type { Result } from '../../../model/result.ts';
+import { demandProof } from '../proof.ts';
+
+interface DeleteAccountInput {
+  readonly password?: string | null;
+  readonly commandId?: string | null;
+}
+
+export async function deleteAccount(context: Context, input: DeleteAccountInput): Promise<Result> {
+  const viewerId = viewerOf(context);
+  const refusal = await demandProof(context, input.password);
+  if (refusal) return refusal;
+  const result = await sendCommand(context, { type: 'DeleteAccount' }, input.commandId);
+  if (result.accepted) await context.services.sessions.endAll(viewerId, result.position);
+  return resultOf(result, 'password');
+}

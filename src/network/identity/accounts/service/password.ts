@@ -1,0 +1,65 @@
+import { limits } from '../../../../config/limits.ts';
+import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { isLongEnough } from '../../../../gateway/sessions/passwords.ts';
+import type { Context } from '../../../model/context.ts';
+import { fail, failureOf, resultOf } from '../../../model/result.ts';
+import type { Result } from '../../../model/result.ts';
+import { checkStorable } from '../../../model/storable.ts';
+import { unlinkDuplicateIdentity } from '../../oidc/ownership.ts';
+import { confirmPassword } from '../check-password.ts';
+import type { SessionResult } from '../open-session.ts';
+import { demandProof, noteProof } from '../proof.ts';
+import { findCredentials } from '../queries.ts';
+import { sendSecurityNotice } from '../security-notices.ts';
+import { noPassword } from '../ways-in.ts';
+
+interface ChangePasswordInput {
+  readonly oldPassword?: string | null;
+  readonly newPassword: string;
+  readonly commandId?: string | null;
+}
+
+export async function changePassword(context: Context, input: ChangePasswordInput): Promise<SessionResult> {
+  const { services, session } = context;
+  const viewerId = viewerOf(context);
+  const isRepeatable = typeof input.commandId === 'string';
+  checkStorable(input.newPassword, 'newPassword');
+  if (!isLongEnough(input.newPassword)) return fail('password-too-short', 'newPassword');
+  const refusal = await demandProof(context, input.oldPassword, 'oldPassword');
+  // In a retry after a lost response, the old password is no longer valid.
+  if (refusal && !(isRepeatable && input.oldPassword != null && (await confirmPassword(context, input.newPassword)))) return refusal;
+
+  const passwordHash = await services.passwords.hash(input.newPassword);
+  const keptSession = session!.sessionId;
+  const result = await sendCommand(context, { type: 'ChangePassword', passwordHash, keptSession }, input.commandId);
+  if (!result.accepted) return failureOf(result, 'newPassword');
+  await services.sessions.endAll(viewerId, result.position, keptSession);
+  await services.caughtUp.waitFor(['network'], result.position, limits.caughtUpTimeoutMs);
+  if (result.repeated && isRepeatable && !(await confirmPassword(context, input.newPassword)))
+    return fail('command-id-reused', 'commandId');
+  // Without a client's id, `repeated` only means that the gateway had to resend the command.
+  if (!(result.repeated && isRepeatable)) await sendSecurityNotice(services, viewerId, { kind: 'password-changed' });
+  const { expiresAt } = session!;
+  return resultOf(result, 'newPassword', { userId: viewerId, session: Promise.resolve({ token: null, expiresAt }) });
+}
+
+export async function removePassword(context: Context): Promise<Result> {
+  const refusal = await demandProof(context);
+  if (refusal) return refusal;
+  const { userId, sessionId } = context.session!;
+  await unlinkDuplicateIdentity(context);
+  const hadPassword = await hasPassword(context);
+  const result = await sendCommand(context, { type: 'RemovePassword', keptSession: sessionId }, null);
+  if (!result.accepted) return fail(result.rejection);
+  await context.services.sessions.endAll(userId, result.position, sessionId);
+  if (hadPassword) await sendSecurityNotice(context.services, userId, { kind: 'method-removed' });
+  return { ok: true };
+}
+
+export async function reauthenticateByPassword(context: Context, input: { readonly password: string }): Promise<Result> {
+  return (await demandProof(context, input.password)) ?? noteProof(context);
+}
+
+export async function hasPassword(context: Context): Promise<boolean> {
+  return (await findCredentials(context.services.database, viewerOf(context), 'id'))?.passwordHash !== noPassword;
+}

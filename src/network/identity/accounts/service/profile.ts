@@ -1,0 +1,60 @@
+import { userIdOf } from '../../../../events/ids.ts';
+import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { apiError } from '../../../../gateway/errors.ts';
+import { claimPicture } from '../../../instance/media/service/claim.ts';
+import type { Context } from '../../../model/context.ts';
+import { readHandle } from '../../../model/lookups.ts';
+import { waitForAtLeast } from '../../../model/read-your-writes.ts';
+import type { AtLeast } from '../../../model/read-your-writes.ts';
+import { fail, resultOf } from '../../../model/result.ts';
+import type { Result } from '../../../model/result.ts';
+import type { UserRow } from '../../../model/user-row.ts';
+import { loadViewer } from '../../../model/viewer.ts';
+import { faces, facesOf } from '../events.ts';
+import type { Faces } from '../events.ts';
+import { parseBio, parseName } from '../names.ts';
+
+interface UpdateProfileInput {
+  readonly name?: string | null;
+  readonly bio?: string | null;
+  readonly avatar?: string | null;
+  readonly header?: string | null;
+  readonly commandId?: string | null;
+}
+
+export async function getViewer(context: Context, { atLeast }: AtLeast = {}): Promise<UserRow | null> {
+  const { viewerId } = context;
+  if (viewerId === null) return null;
+  await waitForAtLeast(context, ['network'], atLeast);
+  const viewer = await loadViewer({ ...context, viewerId });
+  if (viewer === null) throw apiError('UNAUTHENTICATED');
+  return viewer;
+}
+
+export async function getUser(context: Context, args: { readonly handle: string } & AtLeast): Promise<UserRow | null> {
+  await waitForAtLeast(context, ['network'], args.atLeast);
+  const handle = readHandle(args.handle);
+  if (handle === undefined) return null;
+  await context.services.hydration.attachCache(context.loaders);
+  return context.loaders.shownUser(userIdOf(handle, context.services.namespace));
+}
+
+export async function updateProfile(context: Context, input: UpdateProfileInput): Promise<Result> {
+  const viewerId = viewerOf(context);
+  const typed = typeof input.name === 'string' ? parseName(input.name) : undefined;
+  // An empty name falls back to the handle.
+  const name = input.name == null ? undefined : (typed ?? (await context.loaders.users.load(viewerId))?.handle);
+  const bio = input.bio == null ? undefined : parseBio(input.bio);
+  const changed: Faces = {};
+  for (const face of faces) {
+    const id = input[face];
+    if (id === undefined) continue;
+    changed[face] = id === null ? null : await claimPicture(context, face, { id });
+    if (changed[face] === undefined) return fail('media-not-found', face);
+  }
+  const texts = { ...(name !== undefined && { name }), ...(bio !== undefined && { bio }) };
+  const command = facesOf(changed)
+    ? ({ type: 'ChangeFaces', faces: changed, ...texts } as const)
+    : ({ type: 'UpdateProfile', ...texts } as const);
+  return resultOf(await sendCommand(context, command, input.commandId), 'commandId');
+}

@@ -1,0 +1,81 @@
+import { hash } from 'node:crypto';
+import { userIdOf } from '../../../../events/ids.ts';
+import type { UserId } from '../../../../events/ids.ts';
+import { placeText } from '../../../../events/position.ts';
+import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { isLongEnough } from '../../../../gateway/sessions/passwords.ts';
+import type { Context } from '../../../model/context.ts';
+import { readHandle } from '../../../model/lookups.ts';
+import { waitForLogTail } from '../../../model/read-your-writes.ts';
+import { fail, resultOf } from '../../../model/result.ts';
+import type { Result } from '../../../model/result.ts';
+import { checkStorable } from '../../../model/storable.ts';
+import { attempt } from '../check-password.ts';
+import { letIn, signIn } from '../open-session.ts';
+import type { SessionResult } from '../open-session.ts';
+import { demandProof } from '../proof.ts';
+import { findCredentials, findRecoveryCode } from '../queries.ts';
+import { sendSecurityNotice } from '../security-notices.ts';
+
+interface RecoverInput {
+  readonly handle: string;
+  readonly code: string;
+  readonly newPassword: string;
+}
+
+export async function createRecoveryCode(context: Context): Promise<Result<{ readonly code: string }>> {
+  const refusal = await demandProof(context);
+  if (refusal) return refusal;
+  const code = newCode(context);
+  const result = await sendCommand(context, { type: 'MakeRecoveryCode', codeHash: hashOfCode(viewerOf(context), code) }, null);
+  if (!result.accepted) return fail(result.rejection);
+  await sendSecurityNotice(context.services, viewerOf(context), { kind: 'recovery-code-created' });
+  return { ok: true, code };
+}
+
+export async function getRecoveryCodeDate(context: Context): Promise<number | undefined> {
+  return (await findRecoveryCode(context.services.database, viewerOf(context)))?.madeAt;
+}
+
+export async function recoverAccount(context: Context, input: RecoverInput): Promise<SessionResult> {
+  const { services, clientInfo } = context;
+  checkStorable(input.newPassword, 'newPassword');
+  if (!isLongEnough(input.newPassword)) return fail('password-too-short', 'newPassword');
+  const handle = readHandle(input.handle);
+  if (handle === undefined) return fail('wrong-recovery-code');
+  const userId = userIdOf(handle, services.namespace);
+  const codeHash = hashOfCode(userId, input.code);
+  // Counted apart from passwords: whoever comes here has often used those attempts up.
+  const credentials = await attempt(services, [`code of ${handle}`, clientInfo.address], async () => {
+    await waitForLogTail(services);
+    const fits = (await findRecoveryCode(services.database, userId))?.codeHash === codeHash;
+    return fits ? findCredentials(services.database, handle) : null;
+  });
+  if (credentials === null) return fail('wrong-recovery-code');
+  if (credentials.suspended) return letIn(context, credentials);
+
+  const passwordHash = await services.passwords.hash(input.newPassword);
+  const result = await sendCommand(context, { type: 'RecoverAccount', codeHash, passwordHash }, null, userId);
+  if (!result.accepted) return fail(result.rejection);
+  await services.sessions.endAll(userId, result.position);
+  await sendSecurityNotice(services, userId, { kind: 'account-recovered' });
+  return { ...resultOf(result, 'code'), ...signIn(context, userId, placeText(result.position)) };
+}
+
+/** Without I and O, which look like digits. */
+const letters = 'ABCDEFGHJKLMNPQRSTUVWXYZ';
+
+/** 16 letters in groups of four: 73 bits, too many to guess also from a fast hash. */
+function newCode({ services }: Context): string {
+  const letter = () => letters[Buffer.from(services.random.bytes(4)).readUInt32BE() % letters.length];
+  return Array.from({ length: 4 }, () => Array.from({ length: 4 }, letter).join('')).join('-');
+}
+
+function hashOfCode(userId: UserId, typed: string): string {
+  // Normalizing takes quadratic time in a run of combining marks.
+  const plain = typed
+    .replaceAll(/[\p{M}\p{Lm}]{2,}/gu, '')
+    .normalize('NFKC')
+    .replaceAll(/[^a-z]/gi, '');
+  return hash('sha256', `${userId} ${plain.toUpperCase()}`, 'base64url');
+}

@@ -1,0 +1,72 @@
+import { readAddress } from '../../../../config/addresses/mail-address.ts';
+import { sendCommand, viewerOf } from '../../../../gateway/context.ts';
+import { apiError } from '../../../../gateway/errors.ts';
+import type { OwnSession } from '../../../../gateway/sessions/sessions.ts';
+import type { Context, NetworkServices } from '../../../model/context.ts';
+import { fail, resultOf } from '../../../model/result.ts';
+import type { Failure, Result } from '../../../model/result.ts';
+import { whyNotLoggedIn } from '../../registration/applicants.ts';
+import { checkPassword, checkPasswordByEmail } from '../check-password.ts';
+import { letIn } from '../open-session.ts';
+import type { SessionResult } from '../open-session.ts';
+
+interface LoginInput {
+  readonly handle: string;
+  readonly password: string;
+}
+
+/** How long a log-in waits for the read model before it looks for the user. */
+const logInCaughtUpTimeoutMs = 1_000;
+
+const wrongEmailOrPassword: Failure = {
+  ok: false,
+  error: {
+    code: 'wrong-credentials',
+    message: 'Incorrect e-mail address or password. If the address is unconfirmed or shared by several accounts, use your handle.',
+    field: null,
+  },
+};
+
+export async function login(context: Context, input: LoginInput): Promise<SessionResult> {
+  const { services } = context;
+  const ready = () => catchUpForAMoment(services);
+  const email = readAddress(input.handle);
+  if (email !== undefined) {
+    const owner = await checkPasswordByEmail(context, email, input.password, ready);
+    return owner === null ? wrongEmailOrPassword : letIn(context, owner);
+  }
+  const credentials = await checkPassword(context, input.handle, input.password, ready);
+  if (credentials === null) return fail(await whyNotLoggedIn(context, input.handle, input.password));
+  return letIn(context, credentials);
+}
+
+export async function logout({ session, services }: Context): Promise<Result> {
+  if (session === null) throw apiError('UNAUTHENTICATED');
+  await services.sessions.end(session.sessionId);
+  return { ok: true };
+}
+
+export async function logoutEverywhere(context: Context): Promise<Result> {
+  const viewerId = viewerOf(context);
+  const result = await sendCommand(context, { type: 'EndSessions' }, null);
+  if (result.accepted) await context.services.sessions.endAll(viewerId, result.position);
+  return resultOf(result, 'commandId');
+}
+
+export function listSessions(context: Context): Promise<readonly OwnSession[]> {
+  return context.services.sessions.list(viewerOf(context));
+}
+
+export async function endSession(context: Context, id: string): Promise<Result> {
+  const { sessions: all } = context.services;
+  const own = await all.list(viewerOf(context));
+  // An expired session and another user's session are both ignored.
+  if (own.some(({ sessionId }) => sessionId === id)) await all.end(id);
+  return { ok: true };
+}
+
+/** For users who have just registered. Every log-in waits alike, so that the time does not tell who exists. */
+async function catchUpForAMoment({ logTail, caughtUp }: NetworkServices): Promise<void> {
+  const tail = await logTail();
+  if (tail) await caughtUp.waitFor(['network'], tail, logInCaughtUpTimeoutMs);
+}

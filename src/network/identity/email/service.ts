@@ -1,0 +1,98 @@
+import { networkOf } from '../../../gateway/attempts/client-network.ts';
+import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import { countMail } from '../../instance/mail/allowance.ts';
+import { nearestLanguage, parseRecipient } from '../../instance/mail/recipient.ts';
+import type { Context } from '../../model/context.ts';
+import { waitForLogTail, waitForPosition } from '../../model/read-your-writes.ts';
+import { fail } from '../../model/result.ts';
+import type { Result, Success } from '../../model/result.ts';
+import { loadViewer } from '../../model/viewer.ts';
+import { allowAttempt } from '../accounts/check-password.ts';
+import { demandProof } from '../accounts/proof.ts';
+import { findWaysUpTo } from '../accounts/queries.ts';
+import { noPassword } from '../accounts/ways-in.ts';
+import { proposeAddress, replaceAddress, restoreAddress } from './confirm.ts';
+import { dropLinks, findLink, findOpenLinks } from './links.ts';
+import type { Link } from './links.ts';
+import { findAddress, storeLanguage } from './table.ts';
+
+interface ChangeEmailInput {
+  readonly address: string;
+  readonly language?: string | null;
+  readonly password?: string | null;
+}
+
+const done: Success = { ok: true };
+const linkInvalid = fail('link-invalid', 'token');
+
+export function getEmail(context: Context): ReturnType<typeof findAddress> {
+  return findAddress(context.services.database, viewerOf(context));
+}
+
+/** The viewer's links that can still be used. */
+export function listOwnLinks(context: Context, purpose: 'confirm' | 'undo'): Promise<Link[]> {
+  return findOpenLinks(context.services, viewerOf(context), purpose);
+}
+
+/** Anyone who has the token may see what it is for. */
+export async function getAccountLink({ services }: Context, token: string): Promise<Link | undefined> {
+  await waitForLogTail(services);
+  const link = await findLink(services, token);
+  return link?.outdated ? undefined : link;
+}
+
+export async function changeEmail(context: Context, input: ChangeEmailInput): Promise<Result> {
+  const { services, clientInfo } = context;
+  const viewer = await loadViewer({ ...context, viewerId: viewerOf(context) });
+  const recipient = parseRecipient(input.address, input.language);
+  if (viewer === null) return fail('account-suspended');
+  if (!services.mail.on) return fail('no-mail');
+  const refusal = await demandProof(context, input.password);
+  if (refusal) return refusal;
+  allowAttempt(await countMail(services, 'requests of client', networkOf(clientInfo.address)));
+  await proposeAddress(services, viewer, recipient);
+  return done;
+}
+
+export async function cancelEmailChange(context: Context): Promise<Result> {
+  await dropLinks(context.services.database, viewerOf(context), ['confirm']);
+  return done;
+}
+
+export async function confirmEmail({ services }: Context, input: { readonly token: string }): Promise<Result> {
+  await waitForLogTail(services);
+  const link = await findLink(services, input.token);
+  if (link?.purpose !== 'confirm' || link.outdated) return linkInvalid;
+  return (await replaceAddress(services, link.userId, link)) ? done : linkInvalid;
+}
+
+export async function removeEmail(context: Context, input: Pick<ChangeEmailInput, 'password'>): Promise<Result> {
+  const viewerId = viewerOf(context);
+  const refusal = await demandProof(context, input.password);
+  if (refusal) return refusal;
+  await replaceAddress(context.services, viewerId, null);
+  return done;
+}
+
+export async function undoEmailChange(
+  context: Context,
+  input: { readonly token: string },
+): Promise<Result<{ readonly resetToken: string }>> {
+  const { services } = context;
+  await waitForLogTail(services);
+  const link = await findLink(services, input.token);
+  if (link?.purpose !== 'undo') return linkInvalid;
+  const older = await findWaysUpTo(services.database, link.userId, link.place);
+  // First, so that the link is still good if this fails. The password ends too, or a thief would come back before the new one is chosen.
+  const ended = await sendCommand(context, { type: 'ResetWaysIn', passwordHash: noPassword, ...older }, null, link.userId);
+  if (!ended.accepted) return fail(ended.rejection);
+  await services.sessions.endAll(link.userId, ended.position);
+  await waitForPosition(services, ['network'], ended.position);
+  const resetToken = await restoreAddress(services, link);
+  return resetToken === undefined ? linkInvalid : { ...done, resetToken };
+}
+
+export async function setEmailLanguage(context: Context, input: { readonly language: string }): Promise<Result> {
+  await storeLanguage(context.services.database, viewerOf(context), nearestLanguage(input.language));
+  return done;
+}

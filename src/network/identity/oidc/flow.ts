@@ -1,0 +1,68 @@
+import { limits } from '../../../config/limits.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { viewerOf } from '../../../gateway/context.ts';
+import { badUserInput } from '../../../gateway/errors.ts';
+import { parseUrl } from '../../../text/parse-url.ts';
+import type { Context } from '../../model/context.ts';
+import { fail } from '../../model/result.ts';
+import type { Failure, Result } from '../../model/result.ts';
+import { challengesOf, newSecret } from '../accounts/challenges.ts';
+import { currentOwner } from './ownership.ts';
+import type { Flow, Person } from './provider.ts';
+
+// A flow begins with a ticket, which stays in the browser and appears in no URL. The provider's response is valid only together with it, so a leaked
+// response cannot log anyone in or be planted on someone else.
+
+export interface BeginInput {
+  readonly redirectUri?: string | null;
+}
+
+export type BeginResult = Result<{ readonly url: string; readonly ticket: string }>;
+
+export interface ProviderResponse {
+  readonly ticket: string;
+  readonly answer: string;
+}
+
+type Purpose = 'login' | 'link' | 'proof';
+
+const redirectUriLengthMax = 500;
+
+export async function beginFlow(purpose: Purpose, input: BeginInput, context: Context): Promise<BeginResult> {
+  const flows = flowsOf(purpose, context);
+  const { provider } = context.services;
+  if (provider === undefined) return fail('no-provider');
+  const site = context.clientInfo.publicUrl;
+  const redirectUri = parseRedirectUri(input.redirectUri ?? `${site}/provider`, [new URL(site).origin, ...provider.origins]);
+  const flow: Flow = {
+    redirectUri,
+    state: newSecret(context),
+    nonce: newSecret(context),
+    verifier: newSecret(context),
+    ...(purpose === 'proof' && { maxAge: limits.providerAuthenticationAgeMs / 1_000 }),
+  };
+  return { ok: true, url: await provider.urlOf(flow, purpose !== 'login'), ticket: await flows.make(context, flow) };
+}
+
+export async function finishFlow(
+  purpose: Purpose,
+  input: ProviderResponse,
+  context: Context,
+): Promise<Failure | (Person & { readonly owner: UserId | undefined })> {
+  // First, since a provider that sees a code twice takes back what it gave for it.
+  const flow = await flowsOf(purpose, context).take(context, input.ticket);
+  if (flow === undefined) return fail('login-expired');
+  const person = await context.services.provider?.personOf(flow, input.answer);
+  return person ? { ...person, owner: await currentOwner(context.services, person.identity) } : fail('provider-refused');
+}
+
+/** What a session has begun, no other can finish. @throws UNAUTHENTICATED */
+function flowsOf(purpose: Purpose, context: Context) {
+  return challengesOf<Flow>(purpose === 'login' ? 'provider' : `provider-${purpose}-${viewerOf(context)}-${context.session!.sessionId}`);
+}
+
+function parseRedirectUri(text: string, origins: readonly string[]): string {
+  const url = text.length <= redirectUriLengthMax && !/[?#]/.test(text) ? parseUrl(text) : undefined;
+  if (url && (origins.includes('*') || origins.includes(`${url.protocol}//${url.host}`))) return url.href;
+  throw badUserInput('"redirectUri" is a page without "?" and "#", of this site or of an origin that --origins names.');
+}

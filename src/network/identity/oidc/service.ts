@@ -1,0 +1,109 @@
+import { placeText } from '../../../events/position.ts';
+import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import type { Context } from '../../model/context.ts';
+import { readHandle } from '../../model/lookups.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
+import { fail, resultOf } from '../../model/result.ts';
+import type { Result } from '../../model/result.ts';
+import { challengesOf } from '../accounts/challenges.ts';
+import { parseName } from '../accounts/names.ts';
+import { letIn, signIn } from '../accounts/open-session.ts';
+import type { OpenedSession, SessionResult } from '../accounts/open-session.ts';
+import { demandProof, noteProof } from '../accounts/proof.ts';
+import { findCredentials } from '../accounts/queries.ts';
+import { sendSecurityNotice } from '../accounts/security-notices.ts';
+import { findApplicationState } from '../registration/applications.ts';
+import { joinWithIdentity, linkIdentity } from './assign.ts';
+import { beginFlow, finishFlow } from './flow.ts';
+import type { BeginInput, BeginResult, ProviderResponse } from './flow.ts';
+import { nameFor, proposeHandle } from './proposal.ts';
+import { findLinkState } from './table.ts';
+
+interface JoinInput {
+  readonly ticket: string;
+  readonly handle: string;
+  readonly name?: string | null;
+  readonly invitation?: string | null;
+  readonly reason?: string | null;
+}
+
+/** Someone whom the provider has authenticated, and who has no account yet. */
+interface SignUpOffer {
+  readonly ticket: string;
+  readonly handle: string | undefined;
+  readonly name: string | undefined;
+  readonly admitted: boolean;
+  readonly application: string | undefined;
+}
+
+type LoginResult = Result<Partial<OpenedSession> & { readonly newcomer?: SignUpOffer }> & { readonly logoutUrl?: string | undefined };
+
+const newcomers = challengesOf<{ identity: string }>('newcomer');
+
+export function beginProviderLogin(context: Context, input: BeginInput): Promise<BeginResult> {
+  return beginFlow('login', input, context);
+}
+
+export async function loginByProvider(context: Context, input: ProviderResponse): Promise<LoginResult> {
+  const { services } = context;
+  const person = await finishFlow('login', input, context);
+  if ('error' in person) return person;
+  const { owner, identity, logoutUrl } = person;
+  const credentials = owner && (await findCredentials(services.database, owner, 'id'));
+  // Otherwise logging in through an old session at the provider would get around reauthentication.
+  const provedAt = person.authenticatedAt && Math.min(person.authenticatedAt, services.clock.now());
+  if (credentials) return { ...(await letIn(context, credentials, provedAt)), logoutUrl };
+  const application = await findApplicationState(services, identity);
+  const claims = await person.claims();
+  const [ticket, handle] = await Promise.all([newcomers.make(context, { identity }), proposeHandle(services, claims)]);
+  return {
+    newcomer: { ticket, handle, name: nameFor(claims), admitted: services.provider!.admitsAll, application },
+    logoutUrl,
+    ok: true,
+  };
+}
+
+export async function joinByProvider(context: Context, input: JoinInput): Promise<SessionResult> {
+  const identity = (await newcomers.peek(context, input.ticket))?.identity;
+  if (identity === undefined) return fail('login-expired');
+  const handle = readHandle(input.handle);
+  if (handle === undefined) return fail('handle-invalid', 'handle');
+  const name = parseName(input.name ?? '') ?? handle;
+  const joined = await joinWithIdentity(context, identity, { ...input, handle, name });
+  if ('refusal' in joined) return joined.refusal;
+  await newcomers.take(context, input.ticket);
+  return { ...resultOf(joined.result, 'handle'), ...signIn(context, joined.userId, placeText(joined.result.position)) };
+}
+
+export async function beginProviderLink(context: Context, input: BeginInput): Promise<BeginResult> {
+  return (await demandProof(context)) ?? beginFlow('link', input, context);
+}
+
+export async function linkProvider(context: Context, input: ProviderResponse): Promise<Result> {
+  const person = await finishFlow('link', input, context);
+  return 'error' in person ? person : linkIdentity(context, person.identity);
+}
+
+export async function unlinkProvider(context: Context): Promise<Result> {
+  const refusal = await demandProof(context);
+  if (refusal) return refusal;
+  await waitForLogTail(context.services);
+  const wasLinked = await hasLinkedProvider(context);
+  const result = await sendCommand(context, { type: 'UnlinkIdentity' }, null);
+  if (result.accepted && wasLinked) await sendSecurityNotice(context.services, viewerOf(context), { kind: 'method-removed' });
+  return result.accepted ? { ok: true } : fail(result.rejection);
+}
+
+export async function hasLinkedProvider(context: Context): Promise<boolean> {
+  return (await findLinkState(context.services.database, viewerOf(context))) === 'linked';
+}
+
+export function beginProviderReauthentication(context: Context, input: BeginInput): Promise<BeginResult> {
+  return beginFlow('proof', input, context);
+}
+
+export async function reauthenticateByProvider(context: Context, input: ProviderResponse): Promise<Result> {
+  const person = await finishFlow('proof', input, context);
+  if ('error' in person) return person;
+  return person.owner === context.viewerId ? noteProof(context) : fail('provider-refused');
+}

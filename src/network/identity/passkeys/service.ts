@@ -1,0 +1,120 @@
+import { limits } from '../../../config/limits.ts';
+import type { UserId } from '../../../events/ids.ts';
+import { sendCommand, viewerOf } from '../../../gateway/context.ts';
+import { deviceOf } from '../../../gateway/sessions/device.ts';
+import type { Context } from '../../model/context.ts';
+import { waitForLogTail } from '../../model/read-your-writes.ts';
+import { fail, resultOf } from '../../model/result.ts';
+import type { Failure, Result } from '../../model/result.ts';
+import { challengesOf } from '../accounts/challenges.ts';
+import { parseDigest } from '../accounts/commands.ts';
+import { parseName } from '../accounts/names.ts';
+import { letIn } from '../accounts/open-session.ts';
+import type { SessionResult } from '../accounts/open-session.ts';
+import { demandProof, noteProof } from '../accounts/proof.ts';
+import { findCredentials } from '../accounts/queries.ts';
+import { sendSecurityNotice } from '../accounts/security-notices.ts';
+import { unlinkDuplicateIdentity } from '../oidc/ownership.ts';
+import { addPasskey } from './commands.ts';
+import type { Passkey } from './events.ts';
+import { findPasskeys } from './table.ts';
+import { creationOptions, isSigned, parseAnswer, requestOptions, verifyCreation } from './webauthn.ts';
+import type { Answer } from './webauthn.ts';
+
+interface CredentialInput {
+  /** The browser's response, as JSON. */
+  readonly credential: string;
+  readonly name?: string | null;
+}
+
+/** What the browser needs for WebAuthn, as JSON. */
+type OptionsResult = Result<{ readonly options: string }>;
+
+const creations = challengesOf<{ sessionId: string }>('new passkey');
+const requests = challengesOf('passkey');
+
+const wrongPasskey: Failure = {
+  ok: false,
+  error: { code: 'wrong-credentials', message: 'This passkey does not work here. Try again, or take another way in.', field: null },
+};
+
+export function listPasskeys(context: Context): Promise<readonly Passkey[]> {
+  return findPasskeys(context.services.database, viewerOf(context));
+}
+
+export async function beginPasskey(context: Context): Promise<OptionsResult> {
+  const refusal = await demandProof(context);
+  if (refusal) return refusal;
+  const { userId, sessionId } = context.session!;
+  const own = await currentKeys(context, userId);
+  // Before the device makes a key that would be of no use.
+  if (own.length >= limits.passkeysMax) return fail('too-many-passkeys');
+  const viewer = await context.loaders.users.load(userId);
+  if (viewer === null) return fail('user-not-found');
+  return {
+    options: creationOptions(context.clientInfo.publicUrl, await creations.make(context, { sessionId }), viewer, own),
+    ok: true,
+  };
+}
+
+export async function registerPasskey(context: Context, input: CredentialInput): Promise<Result> {
+  viewerOf(context);
+  const { clientInfo, session } = context;
+  const name = parseName(input.name ?? '') ?? deviceOf(clientInfo.userAgent) ?? 'Passkey';
+  const answer = parseAnswer(input.credential);
+  if ((await creations.take(context, answer.challenge))?.sessionId !== session!.sessionId) return wrongPasskey;
+  const key = await verifyCreation(clientInfo.publicUrl, answer);
+  const command = key && addPasskey.parse({ ...key, name });
+  if (command === undefined) return wrongPasskey;
+  const result = await sendCommand(context, command, null);
+  if (result.accepted) await sendSecurityNotice(context.services, viewerOf(context), { kind: 'passkey-added' });
+  return resultOf(result, 'credential');
+}
+
+export async function removePasskey(context: Context, input: { readonly id: string }): Promise<Result> {
+  const refusal = await demandProof(context);
+  if (refusal) return refusal;
+  const keyId = parseDigest(input.id);
+  const own = await currentKeys(context, viewerOf(context));
+  if (keyId === undefined || !own.some((key) => key.keyId === keyId)) return { ok: true };
+  await unlinkDuplicateIdentity(context);
+  const result = await sendCommand(context, { type: 'RemovePasskey', keyId }, null);
+  if (result.accepted) await sendSecurityNotice(context.services, viewerOf(context), { kind: 'method-removed' });
+  return resultOf(result, 'id');
+}
+
+export function beginPasskeyLogin(context: Context): Promise<OptionsResult> {
+  return request(context, []);
+}
+
+export async function loginByPasskey(context: Context, input: CredentialInput): Promise<SessionResult> {
+  const { database, metrics } = context.services;
+  const answer = parseAnswer(input.credential);
+  const { userId } = answer;
+  const credentials = userId && (await isOf(context, userId, answer)) && (await findCredentials(database, userId, 'id'));
+  metrics.logInAttempts.inc({ outcome: credentials ? 'succeeded' : 'wrong-credentials' });
+  return credentials ? letIn(context, credentials) : wrongPasskey;
+}
+
+export async function beginPasskeyReauthentication(context: Context): Promise<OptionsResult> {
+  return request(context, await currentKeys(context, viewerOf(context)));
+}
+
+export async function reauthenticateByPasskey(context: Context, input: CredentialInput): Promise<Result> {
+  return (await isOf(context, viewerOf(context), parseAnswer(input.credential))) ? noteProof(context) : wrongPasskey;
+}
+
+async function request(context: Context, allowed: readonly Passkey[]): Promise<OptionsResult> {
+  return { ok: true, options: requestOptions(context.clientInfo.publicUrl, await requests.make(context, {}), allowed) };
+}
+
+async function isOf(context: Context, userId: UserId, answer: Answer): Promise<boolean> {
+  if ((await requests.take(context, answer.challenge)) === undefined) return false;
+  return isSigned(context.clientInfo.publicUrl, answer, await currentKeys(context, userId));
+}
+
+/** One that was removed a moment ago is not among them. */
+async function currentKeys({ services }: Context, userId: UserId): Promise<readonly Passkey[]> {
+  await waitForLogTail(services);
+  return findPasskeys(services.database, userId);
+}

@@ -1,0 +1,79 @@
+import { readAddress } from '../../../config/addresses/mail-address.ts';
+import { userIdOf } from '../../../events/ids.ts';
+import { positionOf } from '../../../events/position.ts';
+import { networkOf } from '../../../gateway/attempts/client-network.ts';
+import { sendCommand } from '../../../gateway/context.ts';
+import { badUserInput } from '../../../gateway/errors.ts';
+import { isLongEnough } from '../../../gateway/sessions/passwords.ts';
+import { countMail } from '../../instance/mail/allowance.ts';
+import type { Context } from '../../model/context.ts';
+import { readHandle } from '../../model/lookups.ts';
+import { waitForLogTail, waitForPosition } from '../../model/read-your-writes.ts';
+import { fail } from '../../model/result.ts';
+import type { Result } from '../../model/result.ts';
+import { checkStorable } from '../../model/storable.ts';
+import { allowAttempt } from '../accounts/check-password.ts';
+import { signIn } from '../accounts/open-session.ts';
+import type { SessionResult } from '../accounts/open-session.ts';
+import { findCredentials } from '../accounts/queries.ts';
+import type { Credentials } from '../accounts/queries.ts';
+import { sendSecurityNotice } from '../accounts/security-notices.ts';
+import { revokeUndoLinks } from '../email/confirm.ts';
+import { findLink, takeLink } from '../email/links.ts';
+import type { Link } from '../email/links.ts';
+import { findAddresses, findOwners } from '../email/table.ts';
+import { mailResetLinks } from './by-mail.ts';
+
+export async function requestPasswordReset({ services, clientInfo }: Context, input: { readonly account: string }): Promise<Result> {
+  const { database, mail, namespace } = services;
+  const address = readAddress(input.account);
+  const handle = address === undefined ? readHandle(input.account) : undefined;
+  if (!address && !handle) throw badUserInput('Give one handle or one e-mail address.');
+  if (!mail.on) return fail('no-mail');
+  allowAttempt(await countMail(services, 'requests of client', networkOf(clientInfo.address)));
+  mail.inBackground(async () => {
+    const owners = await (handle ? findAddresses(database, [userIdOf(handle, namespace)]) : findOwners(database, address!));
+    await mailResetLinks(services, owners);
+  });
+  return { ok: true };
+}
+
+export async function resetPassword(
+  context: Context,
+  input: { readonly token: string; readonly password: string },
+): Promise<SessionResult> {
+  const { services } = context;
+  checkStorable(input.password, 'password');
+  if (!isLongEnough(input.password)) return fail('password-too-short', 'password');
+  await waitForLogTail(services);
+  const link = await findLink(services, input.token);
+  const credentials = link?.purpose === 'reset' && (await changeOnce(context, link, input.password));
+  if (!link || !credentials) return fail('link-invalid', 'token');
+
+  const { userId } = link;
+  await sendSecurityNotice(services, userId, { kind: 'password-reset' });
+  const { sessionsFrom } = credentials;
+  return { ok: true, position: positionOf(services.logId, sessionsFrom), ...signIn(context, userId, sessionsFrom) };
+}
+
+/**
+ * The id of the command derives from the link, whose row goes afterwards. So it changes the password once, also on two gateways and across a crash.
+ * Null unless `password` is the user's now: the actor says yes to a repeated id with any password.
+ */
+async function changeOnce(context: Context, link: Link, password: string): Promise<Credentials | null> {
+  const { services } = context;
+  const passwordHash = await services.passwords.hash(password);
+  if (!link.outdated) {
+    // A moderator's link does not revoke them: they are the owner's remedy against that moderator.
+    if (link.issuerRole === 'OPERATOR') await revokeUndoLinks(services.database, link.userId);
+    const result = await sendCommand(context, { type: 'ChangePassword', passwordHash }, `reset-${link.hash}`, link.userId);
+    if (!result.accepted) return null;
+    await services.sessions.endAll(link.userId, result.position);
+    await waitForPosition(services, ['network'], result.position);
+  }
+  const credentials = await findCredentials(services.database, link.handle);
+  const isTaken = await takeLink(services.database, link);
+  if (credentials === null || credentials.passwordHash === passwordHash) return credentials;
+  // Who repeats a request that broke off gets in. A link is good for one such guess.
+  return isTaken && (await services.passwords.verify(password, credentials.passwordHash)) ? credentials : null;
+}

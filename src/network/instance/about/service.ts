@@ -1,0 +1,41 @@
+import { limits } from '../../../config/limits.ts';
+import { apiError, badUserInput, retryAfterMs } from '../../../gateway/errors.ts';
+import { languageNames } from '../../../i18n/text.ts';
+import type { Language } from '../../../i18n/text.ts';
+import { explainAppendFailure } from '../../model/append-failure.ts';
+import type { Context } from '../../model/context.ts';
+import { admitOperator } from '../../model/operators.ts';
+import { fail } from '../../model/result.ts';
+import type { Result } from '../../model/result.ts';
+import type { About } from './about.ts';
+import { aboutEvents } from './events.ts';
+import type { Description } from './events.ts';
+import { parseLine, parseText } from './typed-text.ts';
+
+type DescribeSiteInput = Omit<About, 'language'> & { readonly language: string };
+
+export async function describeSite(context: Context, input: DescribeSiteInput): Promise<Result> {
+  const { services } = context;
+  const operator = admitOperator(context);
+  const description = parseDescription(input);
+  if (!services.cluster.understands?.(aboutEvents.SiteDescribed.generation))
+    throw apiError('OVERLOADED', 'A node of an older version could not read this. Upgrade all nodes first.', { retryAfterMs });
+  const isSaved = await services.about.describe(description, input.version, operator).catch(explainAppendFailure);
+  return isSaved ? { ok: true } : fail('site-changed', 'version');
+}
+
+function parseDescription(input: DescribeSiteInput): Description {
+  const name = parseLine(input.name, 'name', limits.siteNameLengthMax);
+  if (name === '') throw badUserInput('A site needs a name.');
+  const rules = input.rules.map((rule) => parseLine(rule, 'rules', limits.siteTextLengthMax)).filter((rule) => rule !== '');
+  if (rules.length > limits.siteRulesMax) throw badUserInput(`A site has at most ${limits.siteRulesMax} rules.`);
+  if (!Object.hasOwn(languageNames, input.language)) throw badUserInput(`"language" is one of ${Object.keys(languageNames).join(', ')}.`);
+  return {
+    name,
+    description: parseText(input.description, 'description', limits.siteTextLengthMax),
+    rules,
+    contact: parseLine(input.contact, 'contact', limits.siteTextLengthMax),
+    privacy: parseText(input.privacy, 'privacy', limits.sitePrivacyLengthMax),
+    language: input.language as Language,
+  };
+}

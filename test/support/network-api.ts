@@ -1,0 +1,3 @@
+import { loadNetworkApi } from '../../src/api/graphql/api.ts';
+
+export const networkApi = await loadNetworkApi();
