@@ -44,7 +44,9 @@ setInterval(() => unread.peek() > 0 && document.visibilityState === 'visible' &&
 
 export async function recount(): Promise<void> {
   const counted = unread.peek();
-  const { unreadNotifications } = await ask<{ unreadNotifications: number }>(queries.unread).catch(() => ({ unreadNotifications: counted }));
+  const { unreadNotifications } = await ask<{ unreadNotifications: number }>(queries.unread).catch(() => ({
+    unreadNotifications: counted,
+  }));
   // Meanwhile there may be a new one, or all were read.
   if (unread.peek() === counted) unread.value = unreadNotifications;
 }
@@ -70,7 +72,10 @@ function follow(): () => void {
           if (isWritten(node) && node.post?.inReplyTo && !node.post.editedAt) takeAnswer(node.post);
         }),
       onRefused: ({ code }) => {
-        if (code.startsWith('CURSOR')) void run().then(recount).then(() => (gaps.value += 1));
+        if (code.startsWith('CURSOR'))
+          void run()
+            .then(recount)
+            .then(() => (gaps.value += 1));
       },
     });
   }

@@ -52,13 +52,14 @@ export interface Attachment {
 export interface Letter {
   readonly commandId: string;
   readonly author: string;
-  readonly input: Audience & Extras & {
-    readonly text: string;
-    readonly inReplyTo?: string;
-    readonly contentWarning?: string;
-    readonly visibility: Post['visibility'];
-    readonly language?: string;
-  };
+  readonly input: Audience &
+    Extras & {
+      readonly text: string;
+      readonly inReplyTo?: string;
+      readonly contentWarning?: string;
+      readonly visibility: Post['visibility'];
+      readonly language?: string;
+    };
   readonly pictures?: readonly Attachment[];
   /** The rest of a thread. Each post has its id from the start, so that two tabs send the same. */
   readonly further?: readonly { readonly commandId: string; readonly text: string }[];
@@ -66,7 +67,18 @@ export interface Letter {
   readonly refusal?: string;
 }
 
-const emptyDraft: Draft = { quote: undefined, poll: undefined, text: '', further: [], warning: null, isUnlisted: false, isForFollowers: undefined, pictures: [], whoMayAnswer: 'EVERYBODY', without: [] };
+const emptyDraft: Draft = {
+  quote: undefined,
+  poll: undefined,
+  text: '',
+  further: [],
+  warning: null,
+  isUnlisted: false,
+  isForFollowers: undefined,
+  pictures: [],
+  whoMayAnswer: 'EVERYBODY',
+  without: [],
+};
 const picturesMax = 4;
 const retryMs = 3_000;
 
@@ -94,7 +106,8 @@ export function keepDraft(about: string, draft: Partial<Draft>): void {
   const next = { ...before, ...draft };
   // Who begins the text anew has not asked anybody back in.
   const hasAudience = next.isForFollowers || next.isUnlisted || next.without?.length || (next.whoMayAnswer ?? 'EVERYBODY') !== 'EVERYBODY';
-  drafts.value = isEmpty(next) && !hasAudience && !next.quote && !next.poll && draft.text !== undefined ? others : { ...others, [keyOf(about)]: next };
+  drafts.value =
+    isEmpty(next) && !hasAudience && !next.quote && !next.poll && draft.text !== undefined ? others : { ...others, [keyOf(about)]: next };
 }
 
 /** Adds pictures to a draft, and begins to send them. Says why if some were left out. */
@@ -135,7 +148,19 @@ export function post(about: string, input: Letter['input']): void {
 /** A letter that was refused has a draft of its own to write on: that of another post stays as it is. */
 export function rewrite({ commandId, input, further = [], pictures = [] }: Letter): void {
   const { text, contentWarning = null, visibility, whoMayAnswer, without } = input;
-  if (isEmpty(draftOf(commandId))) keepDraft(commandId, { quote: input.quote, poll: input.poll, further: further.map((next) => next.text), text, pictures, whoMayAnswer, without, warning: contentWarning, isUnlisted: visibility === 'UNLISTED', isForFollowers: visibility === 'FOLLOWERS' });
+  if (isEmpty(draftOf(commandId)))
+    keepDraft(commandId, {
+      quote: input.quote,
+      poll: input.poll,
+      further: further.map((next) => next.text),
+      text,
+      pictures,
+      whoMayAnswer,
+      without,
+      warning: contentWarning,
+      isUnlisted: visibility === 'UNLISTED',
+      isForFollowers: visibility === 'FOLLOWERS',
+    });
 }
 
 /** The draft, and the letter that it came from. */
@@ -174,7 +199,7 @@ export function holdBack({ commandId }: Letter, refusal: string): void {
 
 function refuse(letter: Letter, why: string): void {
   holdBack(letter, why);
-  say(t("Not posted. What you wrote is kept."), { text: t("Show"), href: to('/') });
+  say(t('Not posted. What you wrote is kept.'), { text: t('Show'), href: to('/') });
 }
 
 const unsent = () => outbox.peek().filter(({ refusal }) => refusal === undefined);
@@ -202,7 +227,7 @@ async function deliver(): Promise<void> {
       if (!posted) continue;
       keepPost(posted);
       if (posted.inReplyTo) takeAnswer(posted);
-      if (!letter.further?.length) say(t("Posted."), { text: t("View"), href: to(pathOfPost(posted)) });
+      if (!letter.further?.length) say(t('Posted.'), { text: t('View'), href: to(pathOfPost(posted)) });
     } catch (error) {
       if (token.peek() === null) break;
       const { code, isPassing, message, retryAfterMs = retryMs } = error as ApiError;

@@ -45,7 +45,7 @@ export function createPaged<E extends { readonly cursor: string }, T = E>(
       const answer = await ask<PageAnswer<E>>(query, { ...variables, first: pageSize, after, ...(atLeast && { atLeast }) });
       if (asked !== beginning) return;
       const page = answer.page ?? answer.user?.page;
-      if (!page) throw new ApiError(t("There is nothing here."), 'NOT_FOUND');
+      if (!page) throw new ApiError(t('There is nothing here.'), 'NOT_FOUND');
       const { edges, pageInfo } = page;
       end = pageInfo.endCursor ?? end;
       if (after === null) begin = pageInfo.position;

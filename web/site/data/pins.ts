@@ -8,15 +8,21 @@ import type { Post, Profile } from './types.ts';
 import { changeViewer } from './viewer.ts';
 
 export function isPinned({ id, author }: Post): boolean {
-  return personOf(author.handle).peek()?.pinnedPosts?.some((pin) => pin.id === id) ?? false;
+  return (
+    personOf(author.handle)
+      .peek()
+      ?.pinnedPosts?.some((pin) => pin.id === id) ?? false
+  );
 }
 
 /** Of a post of the viewer. */
 export async function setPinned(id: string, isOn: boolean): Promise<void> {
   try {
-    const { post } = await mutate<{ post: { author: Pick<Profile, 'pinnedPosts'> } | null }>(isOn ? mutations.pin : mutations.unpin, { id });
+    const { post } = await mutate<{ post: { author: Pick<Profile, 'pinnedPosts'> } | null }>(isOn ? mutations.pin : mutations.unpin, {
+      id,
+    });
     if (post) changeViewer(post.author);
-    say(isOn ? t("Pinned to your profile.") : t("Unpinned."));
+    say(isOn ? t('Pinned to your profile.') : t('Unpinned.'));
   } catch (error) {
     say((error as ApiError).message);
   }

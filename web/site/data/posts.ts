@@ -117,7 +117,7 @@ export async function deletePost(id: string): Promise<void> {
   try {
     await mutate(mutations.deletePost, { id });
     deleted.add(id);
-    say(t("Deleted."));
+    say(t('Deleted.'));
   } catch (error) {
     known.value = post;
     say((error as ApiError).message);

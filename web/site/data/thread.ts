@@ -65,7 +65,8 @@ export function createThread(path: string, readAt: () => string | undefined): Th
 
   const indexOf = (id: string | undefined) => tree.peek().findIndex((line) => line.id === id);
   /** A push waits for a reading that may be older than it. */
-  const inTurn = (work: () => void | Promise<void>) => void (turn = turn.then(work).catch((error: unknown) => void (state.value = error as ApiError)));
+  const inTurn = (work: () => void | Promise<void>) =>
+    void (turn = turn.then(work).catch((error: unknown) => void (state.value = error as ApiError)));
 
   async function readPage(after: string | undefined): Promise<Page> {
     const { postByUrl } = await ask<{ postByUrl: Page | null }>(threadQuery, { url: path, first: pageSize, after, isStart: !after });

@@ -62,7 +62,10 @@ export interface Quote {
   readonly post: QuotedPost | null;
 }
 
-export interface QuotedPost extends Pick<Post, 'id' | 'url' | 'createdAt' | 'text' | 'contentWarning' | 'sensitive' | 'editedAt' | 'viewerFilters'> {
+export interface QuotedPost extends Pick<
+  Post,
+  'id' | 'url' | 'createdAt' | 'text' | 'contentWarning' | 'sensitive' | 'editedAt' | 'viewerFilters'
+> {
   readonly media: readonly Pick<Media, 'previewUrl' | 'description'>[];
   readonly poll?: Pick<Poll, 'ended'> | null;
   readonly author: PersonName;
