@@ -18,4 +18,4 @@ export function selectList(columns: Readonly<Record<string, Column<unknown>>>): 
 export type Selected<Columns> = { readonly [Alias in keyof Columns]: Columns[Alias] extends Column<infer Value> ? Value : never };
 
 /** `row satisfies Complete<typeof row, Type>` fails to compile if `row` never sets one of the fields of `Type`, even an optional one. */
-export type Complete<Row, Type> = Record<Exclude<keyof Type, keyof Row>, unknown>;
+export type Complete<Row, Type> = keyof Type extends keyof Row ? Row : { readonly missing: Exclude<keyof Type, keyof Row> };

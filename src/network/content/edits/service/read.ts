@@ -3,7 +3,7 @@ import { pageRange } from '../../../../gateway/connections.ts';
 import type { PageArguments } from '../../../../gateway/connections.ts';
 import { viewerOf } from '../../../../gateway/context.ts';
 import { badUserInput } from '../../../../gateway/errors.ts';
-import { LiveStream } from '../../../../gateway/live/live-stream.ts';
+import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import type { Context } from '../../../model/context.ts';
 import { parsePostId } from '../../../model/post-id.ts';
 import type { PostRow } from '../../../model/post-row.ts';

@@ -2,7 +2,7 @@ import type { UserId } from '../../../../events/ids.ts';
 import { connectionOf, pageRange } from '../../../../gateway/connections.ts';
 import type { Connection, PageArguments } from '../../../../gateway/connections.ts';
 import { apiError, badUserInput } from '../../../../gateway/errors.ts';
-import { LiveStream } from '../../../../gateway/live/live-stream.ts';
+import type { LiveStream } from '../../../../gateway/live/live-stream.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
 import type { Context } from '../../../model/context.ts';
 import { postEdge } from '../../../model/edges.ts';
