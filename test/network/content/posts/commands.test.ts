@@ -2,6 +2,7 @@ import { describe, test } from 'vitest';
 import type { Command } from '../../../../src/actors/decider.ts';
 import type { UserEvent } from '../../../../src/events/event-types.ts';
 import { ann, annRegistered, bob, given, post1, post2 } from '../../../support/given.ts';
+import type { CreatePost } from '../../../../src/network/content/posts/commands.ts';
 
 const posted: UserEvent = { type: 'PostCreated', postId: post1, text: 'hello' };
 const deleted: UserEvent = { type: 'PostDeleted', postId: post1 };
@@ -57,4 +58,36 @@ describe('deleting a post', () => {
   test('twice changes nothing', () => given(annRegistered, posted, deleted).when(deletePost()).isAcceptedWithNothingToRecord());
   test('of somebody else is refused', () => given(annRegistered).when(deletePost(bob)).isRejectedWith('not-the-author'));
   test('that never was is refused', () => given(annRegistered).when(deletePost()).isRejectedWith('post-not-found'));
+});
+
+describe('the details of a post', () => {
+  const create: CreatePost = { type: 'CreatePost', postId: post1, text: 'hello' };
+  const locked: UserEvent = { type: 'AccountLocked' };
+  const followersOnly: UserEvent = { ...posted, details: { visibility: 'followers' } };
+
+  test('a locked account posts to its followers by default', () => given(annRegistered, locked).when(create).isAcceptedWith(followersOnly));
+  test('a locked account can post publicly', () =>
+    given(annRegistered, locked)
+      .when({ ...create, closed: false })
+      .isAcceptedWith(posted));
+  test('the command can make followers-only the default', () =>
+    given(annRegistered)
+      .when({ ...create, closed: true })
+      .isAcceptedWith(followersOnly));
+  test('an explicit visibility overrides the default', () => {
+    const details = { visibility: 'unlisted' } as const;
+    given(annRegistered, locked)
+      .when({ ...create, closed: true, details })
+      .isAcceptedWith({ ...posted, details });
+  });
+  test('a post with a picture needs no text', () => {
+    const content = { text: '', details: { media: [{ id: '0'.repeat(32), width: 1, height: 1, animated: false, blurhash: '' }] } };
+    given(annRegistered)
+      .when({ ...create, ...content })
+      .isAcceptedWith({ ...posted, ...content });
+  });
+  test('a quote of an unavailable post is rejected', () =>
+    given(annRegistered)
+      .when({ ...create, quotesNothing: true })
+      .isRejectedWith('post-not-found'));
 });
