@@ -9,7 +9,7 @@ import type { UserId } from '../../src/events/ids.ts';
 import { ann, bob, registerAnn } from '../support/given.ts';
 import { decider } from '../../src/network/commands.ts';
 
-describe('laws', () => {
+describe('properties of the decider', () => {
   const userIds = Array.from({ length: 5 }, (_, n) => `0b0b0b0b-0000-5000-8000-00000000000${n}` as UserId);
   const postIds = Array.from({ length: 5 }, (_, n) => `01890000-0000-7000-8000-00000000000${n}` as PostId);
   const command: fc.Arbitrary<Command> = fc.oneof(
@@ -20,67 +20,67 @@ describe('laws', () => {
   );
   const commands = fc.array(command, { maxLength: 40 }).map((rest) => [registerAnn, ...rest]);
 
-  function carryOut(state: UserState, fingerprintFields: Command): { state: UserState; events: readonly UserEvent[] } {
-    const decision = decider.decide(fingerprintFields, state);
+  function execute(state: UserState, next: Command): { state: UserState; events: readonly UserEvent[] } {
+    const decision = decider.decide(next, state);
     const events = decision.accepted ? decision.events : [];
     return { state: events.reduce(decider.evolve, state), events };
   }
 
-  test('a command repeated at once changes nothing', () => {
+  test('repeating a command immediately records nothing', () => {
     fc.assert(
-      fc.property(commands, (wishes) => {
+      fc.property(commands, (history) => {
         let state = decider.initial(ann);
-        for (const fingerprintFields of wishes) {
-          ({ state } = carryOut(state, fingerprintFields));
-          expect(carryOut(state, fingerprintFields).events).toEqual([]);
+        for (const next of history) {
+          ({ state } = execute(state, next));
+          expect(execute(state, next).events).toEqual([]);
         }
       }),
     );
   });
 
-  test('what was recorded tells the same as what was lived through', () => {
+  test('replaying the recorded events restores the state', () => {
     fc.assert(
-      fc.property(commands, (wishes) => {
-        let lived = decider.initial(ann);
+      fc.property(commands, (history) => {
+        let state = decider.initial(ann);
         const recorded: UserEvent[] = [];
-        for (const fingerprintFields of wishes) {
-          const step = carryOut(lived, fingerprintFields);
-          lived = step.state;
+        for (const next of history) {
+          const step = execute(state, next);
+          state = step.state;
           recorded.push(...step.events);
         }
-        expect(described(recorded.reduce(decider.evolve, decider.initial(ann)))).toEqual(described(lived));
+        expect(snapshotOf(recorded.reduce(decider.evolve, decider.initial(ann)))).toEqual(snapshotOf(state));
       }),
     );
   });
 
-  test('commands about different things do not change what is decided on each other', () => {
+  test('commands with different conflict keys do not affect each other', () => {
     fc.assert(
-      fc.property(commands, command, command, (wishes, one, other) => {
-        const topics = [one, other].map((each) => entryOf(each, decider).conflictKey(each));
-        fc.pre(topics[0] !== topics[1] && !topics.includes(undefined));
+      fc.property(commands, command, command, (history, one, other) => {
+        const keys = [one, other].map((each) => entryOf(each, decider).conflictKey(each));
+        fc.pre(keys[0] !== keys[1] && !keys.includes(undefined));
         let state = decider.initial(ann);
-        for (const earlier of wishes) ({ state } = carryOut(state, earlier));
+        for (const earlier of history) ({ state } = execute(state, earlier));
         const before = decider.decide(other, state);
-        ({ state } = carryOut(state, one));
+        ({ state } = execute(state, one));
         expect(decider.decide(other, state)).toEqual(before);
       }),
     );
   });
 
-  test('deciding changes nothing', () => {
+  test('deciding is deterministic and leaves the state unchanged', () => {
     fc.assert(
-      fc.property(commands, command, (wishes, fingerprintFields) => {
+      fc.property(commands, command, (history, next) => {
         let state = decider.initial(ann);
-        for (const earlier of wishes) ({ state } = carryOut(state, earlier));
-        const before = described(state);
-        expect(decider.decide(fingerprintFields, state)).toEqual(decider.decide(fingerprintFields, state));
-        expect(described(state)).toEqual(before);
+        for (const earlier of history) ({ state } = execute(state, earlier));
+        const before = snapshotOf(state);
+        expect(decider.decide(next, state)).toEqual(decider.decide(next, state));
+        expect(snapshotOf(state)).toEqual(before);
       }),
     );
   });
 });
 
-function described(state: UserState) {
+function snapshotOf(state: UserState) {
   const { registered, followees, posts, deletedPosts } = state;
   return { registered, followees: followees?.packed(), posts: posts?.packed(), deletedPosts: deletedPosts?.packed() };
 }
