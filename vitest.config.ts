@@ -5,20 +5,19 @@ import { shortLived } from './test/support/short-lived.ts';
 // As Node itself resolves it: two copies of graphql in one process refuse each other's schemas.
 const alias = [{ find: /^graphql$/, replacement: createRequire(import.meta.url).resolve('graphql') }];
 
-/** What needs several nodes, or a log on servers. */
-const ofClusters = 'test/**/*.cluster.test.ts';
-const lab = 'test/e2e/lab.cluster.test.ts';
+const deciders = 'test/network/**/commands.test.ts';
+const failover = 'test/cluster/failover.test.ts';
 
 const globalSetup = 'test/support/postgres-template.ts';
 
-interface Rest {
+interface ProjectOptions {
   readonly exclude?: readonly string[];
   readonly globalSetup?: string;
   readonly maxWorkers?: number;
   readonly sequence?: { readonly groupOrder: number };
 }
 
-const project = (name: string, include: string | string[], testTimeout: number, { exclude = [ofClusters], ...rest }: Rest = {}) => ({
+const project = (name: string, include: string | string[], testTimeout: number, { exclude = [], ...rest }: ProjectOptions = {}) => ({
   test: {
     name,
     include: [include].flat(),
@@ -27,29 +26,37 @@ const project = (name: string, include: string | string[], testTimeout: number, 
     execArgv: shortLived,
     testTimeout,
     hookTimeout: testTimeout,
-    // The usual second is soon over where three files share two cores.
+    // The default of one second is too short while several files share two cores.
     expect: { poll: { timeout: 10_000 } },
-    // Files leave nothing behind, and to load the same modules anew for each takes a fifth of the time of all the tests.
+    // Test files clean up after themselves, and reloading the modules for each would take a fifth of the total time.
     isolate: false,
-    // Otherwise each project of each run would transform all of src/ anew.
+    // Otherwise each project of each run would transform all of src/ again.
     experimental: { fsModuleCache: true },
     ...rest,
   },
 });
 
-// Apart from `unit` they start real servers and processes, and mostly wait for them: three files at a time keep two cores busy.
+/** These projects depend on leases and heartbeats, so nothing else may compete for the CPU. */
+const alone = (groupOrder: number): ProjectOptions => ({ maxWorkers: 1, sequence: { groupOrder } });
+
+// docs/testing.md describes the suites. Most tests wait for real servers much of the time, so there are more workers than cores.
 export default defineConfig({
   test: {
     maxWorkers: 3,
     projects: [
-      project('unit', ['test/unit/**/*.test.ts', 'test/network/**/commands.test.ts'], 30_000),
-      project('contracts', 'test/contracts/**/*.test.ts', 30_000),
-      project('simulation', 'test/simulation/**/*.test.ts', 120_000, { exclude: [] }),
-      project('integration', ['test/integration/**/*.test.ts', 'test/network/visibility/*.test.ts'], 60_000, { globalSetup }),
-      project('e2e', 'test/e2e/**/*.test.ts', 120_000, { globalSetup }),
-      project('cluster', ofClusters, 120_000, { exclude: ['test/simulation/**', lab], globalSetup }),
-      // Within which time somebody else takes over is what it looks at: no other servers may run beside it.
-      project('faults', ['test/faults/**/*.test.ts', lab], 120_000, { exclude: [], maxWorkers: 1, sequence: { groupOrder: 1 } }),
+      project('unit', ['test/unit/**/*.test.ts', deciders], 30_000),
+      // Everything that no other project claims, so that no file can be forgotten.
+      project('core', 'test/**/*.test.ts', 120_000, { globalSetup, exclude: [deciders, 'test/{unit,system,browser,cluster,lab}/**'] }),
+      project('system', 'test/system/**/*.test.ts', 120_000, { globalSetup }),
+      project('browser', 'test/browser/**/*.test.ts', 120_000, { globalSetup }),
+      project('cluster', 'test/cluster/**/*.test.ts', 120_000, {
+        globalSetup,
+        exclude: [failover],
+        maxWorkers: 2,
+        sequence: { groupOrder: 1 },
+      }),
+      project('failover', failover, 120_000, alone(2)),
+      project('lab', 'test/lab/**/*.test.ts', 120_000, alone(3)),
     ],
   },
 });

@@ -4,7 +4,7 @@ import type { WebSocket } from 'ws';
 import { Origins } from '../../../src/gateway/http/client-info.ts';
 import { limits } from '../../../src/config/limits.ts';
 import { DatabaseUnavailable } from '../../../src/projections/postgres/database.ts';
-import { userIdNumber } from '../../unit/live/world.ts';
+import { userIdNumber } from '../../network/feeds/timelines/subscriptions/world.ts';
 import { startLiveGateway } from './live-gateway.ts';
 import type { LiveGateway } from './live-gateway.ts';
 

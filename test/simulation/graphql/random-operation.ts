@@ -13,7 +13,7 @@ import {
 import type { GraphQLArgument, GraphQLCompositeType, GraphQLField, GraphQLInputType, GraphQLNamedInputType, GraphQLSchema } from 'graphql';
 import { formatPosition } from '../../../src/events/position.ts';
 import type { Random } from '../../../src/platform/random.ts';
-import { oneOf } from '../../integration/network/generate-operation.ts';
+import { oneOf } from '../../api/graphql/generate-operation.ts';
 import type { Variables } from './compare.ts';
 import { logId } from './world.ts';
 

@@ -6,7 +6,7 @@ import { networkApi } from '../../support/network-api.ts';
 import { attachResolvers, createSchema } from '../../../src/gateway/graphql/schema.ts';
 import { seededRandom } from '../../../src/platform/random.ts';
 import type { Random } from '../../../src/platform/random.ts';
-import { oneOf } from '../../integration/network/generate-operation.ts';
+import { oneOf } from '../../api/graphql/generate-operation.ts';
 
 // Starling's schema over a made-up network. What a field gives follows from the seed, its place in the answer and its arguments alone, so that whoever
 // executes an operation gets the same. Much goes wrong there: fields fail, at once or later, and some give what they must not, as after a bug.

@@ -4,7 +4,7 @@ import type { Context } from '../../../src/network/model/context.ts';
 import { dependsOnViewer, traitsOf } from '../../../src/gateway/websocket/document-traits.ts';
 import { Executions } from '../../../src/gateway/websocket/operations.ts';
 import { createSchema } from '../../../src/gateway/graphql/schema.ts';
-import { postRow, userIdNumber } from './world.ts';
+import { postRow, userIdNumber } from '../../network/feeds/timelines/subscriptions/world.ts';
 import { networkApi } from '../../support/network-api.ts';
 import { Entry } from '../../../src/network/feeds/timelines/entry.ts';
 import { PostItem } from '../../../src/network/feeds/timelines/subscriptions/post-item.ts';

@@ -19,7 +19,7 @@ import { live } from '../../model/live-schema.ts';
 //   2. In one statement, which sees the read model at that end, mark uploads whose lease ended before that time and that are not in use.
 //   3. Delete their files, and then their rows. What is marked cannot be claimed.
 //
-// test/unit/media/sweeper-rule.test.ts tries all orders of events. Any number of sweepers may run, and die at any step.
+// test/network/instance/media/sweeper-rule.test.ts tries all orders of events. Any number of sweepers may run, and die at any step.
 
 const firstSweepMs = 60_000;
 const sweepEveryMs = 3_600_000;

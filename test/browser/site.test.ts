@@ -1,0 +1,498 @@
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { findBrowser } from '../support/browser.ts';
+import { gql, register } from '../support/graphql-client.ts';
+import { startPathProxy } from '../support/path-proxy.ts';
+import { endOrphans, runStarling, startStarling } from '../support/starling-process.ts';
+import type { StarlingProcess } from '../support/starling-process.ts';
+import { makeTempDir } from '../support/temp-dir.ts';
+import type { TempDir } from '../support/temp-dir.ts';
+import { translator } from '../support/translator.ts';
+import { openWindows } from '../support/windows.ts';
+import type { Window, Windows } from '../support/windows.ts';
+import { makeLivedInData } from '../support/lived-in/lived-in-data.ts';
+import { picturesOnSite } from './features/media.ts';
+
+const chromium = await findBrowser();
+const hostile = `<img src=x onerror="alert('run')"><script>alert('run')</script>`;
+
+describe.skipIf(chromium === undefined)('the site, in a browser, below a path of a proxy (skipped without Chromium)', () => {
+  let directory: TempDir;
+  let proxy: Awaited<ReturnType<typeof startPathProxy>>;
+  let starling: StarlingProcess;
+  let windows: Windows;
+
+  async function start() {
+    starling = await startStarling({
+      dataDirectory: join(directory.path, 'data'),
+      args: ['--public-url', proxy.url, '--rates', 'off', '--suggest', 'lars,kind,rude'],
+    });
+    proxy.forwardTo(starling.url);
+  }
+
+  beforeAll(async () => {
+    directory = await makeTempDir('site');
+    proxy = await startPathProxy('/sky');
+    await makeLivedInData(join(directory.path, 'data'));
+    [windows] = await Promise.all([openWindows(), start()]);
+  });
+  afterEach(() => windows.vacate());
+  afterAll(async () => {
+    await windows?.close();
+    await starling?.stop();
+    await proxy?.close();
+    await endOrphans(directory.path);
+    await directory.remove();
+  });
+
+  async function signUp(handle: string, name: string): Promise<Window> {
+    const window = await windows.open();
+    await window.goto(`${proxy.url}/join`);
+    await window.getByLabel('Handle').fill(` @${handle.toUpperCase()} `);
+    await window.getByLabel('Name').fill(name);
+    await window.getByLabel('Password', { exact: true }).fill('correct horse');
+    await window.locator('form').getByRole('button', { name: 'Join' }).click();
+    await window.getByRole('heading', { name: 'Home' }).waitFor();
+    return window;
+  }
+  /** A command of operators. */
+  const tell = (...command: string[]) => runStarling([...command, '--data', join(directory.path, 'data')]);
+  async function registerAll<Handle extends string>(...handles: Handle[]): Promise<Record<Handle, string>> {
+    const people = await Promise.all(handles.map(async (handle) => [handle, (await register(starling.url, handle)).token]));
+    return Object.fromEntries(people) as Record<Handle, string>;
+  }
+  async function publish(token: string, text: string, inReplyTo?: string): Promise<{ readonly id: string; readonly url: string }> {
+    const create = 'mutation ($input: CreatePostInput!) { createPost(input: $input) { post { id url } } }';
+    return (await gql(starling.url, create, { input: { text, inReplyTo } }, token)).createPost.post;
+  }
+  async function write(window: Window, text: string) {
+    await window.getByLabel('What is going on?').fill(text);
+    await window.getByRole('button', { name: 'Post', exact: true }).click();
+  }
+
+  describe('pictures', () => {
+    picturesOnSite(() => ({ site: proxy.url, gateway: starling.url, windows }));
+  });
+
+  test('a post is pinned to the profile, where others see it first, and unpinned', async () => {
+    const { pia } = await registerAll('pia');
+    for (const text of ['Who I am', 'What I had for lunch']) await publish(pia, text);
+    const [own, other] = await Promise.all([windows.open(), windows.open({ viewport: { width: 390, height: 800 } })]);
+    const choose = async (name: string) => {
+      await own.getByRole('article').filter({ hasText: 'Who I am' }).first().getByRole('button', { name: 'More' }).click();
+      await own.getByText(name, { exact: true }).click();
+    };
+    await own.signIn(proxy.url, pia);
+    await own.goto(`${proxy.url}/@pia`);
+    await choose('Pin to profile');
+    await own.getByText('Pinned', { exact: true }).waitFor();
+    await other.goto(`${proxy.url}/@pia`);
+    expect(await other.getByRole('article').first().textContent()).toMatch(/^Pinned.*Who I am/);
+    await choose('Unpin');
+    await own.getByText('Pinned', { exact: true }).waitFor({ state: 'detached' });
+    expect([...own.complaints, ...other.complaints]).toEqual([]);
+  });
+
+  test('two people talk, whatever they write, and while the gateway is killed', async () => {
+    const [alma, bob] = await Promise.all([signUp('alma', `Alma ${hostile}`.slice(0, 50)), signUp('bob', 'Bob')]);
+
+    await bob.follow(`${proxy.url}/@alma`);
+    await bob.getByRole('main').getByRole('button', { name: 'Follow Alma' }).click();
+    await bob.getByRole('main').getByRole('button', { name: 'Following Alma' }).waitFor();
+    await bob.getByRole('link', { name: 'Home', exact: true }).click();
+    await bob.getByText('That is all.').or(bob.getByText('Quiet skies')).waitFor();
+
+    await write(alma, hostile);
+    await alma.getByRole('feed').getByText(hostile).waitFor();
+    await bob.getByRole('button', { name: '1 new post' }).click();
+    const post = bob.getByRole('article').filter({ hasText: hostile });
+    await post.getByRole('button', { name: 'Like' }).click();
+    await post.getByRole('button', { name: 'Reply' }).click();
+    await alma.getByRole('article').filter({ hasText: hostile }).locator('time').click();
+    await alma.getByRole('heading', { name: 'Thread' }).waitFor();
+    await bob.getByRole('dialog').getByRole('textbox', { name: 'Reply to' }).fill('Nice try!');
+    await bob.getByRole('dialog').getByRole('button', { name: 'Reply', exact: true }).click();
+    await alma.getByText('Nice try!').waitFor();
+    await alma.getByRole('link', { name: 'Notifications 3 unread' }).waitFor();
+    expect(alma.url()).toMatch(/\/sky\/@alma\/\d{18}$/);
+
+    await starling.kill();
+    await alma.getByRole('link', { name: 'Home', exact: true }).click();
+    await write(alma, 'It is dark.');
+    await alma.getByText('Sending …').waitFor();
+    await endOrphans(directory.path);
+    await start();
+    await bob.getByRole('button', { name: /1 new post/ }).click();
+    await bob.getByRole('feed').getByText('It is dark.').waitFor();
+    await alma.reload();
+    await alma.getByRole('feed').getByText('It is dark.').waitFor();
+    expect(await alma.getByText('It is dark.').count()).toBe(1);
+
+    for (const window of [alma, bob]) {
+      expect(window.complaints).toEqual([]);
+      expect([...window.origins]).toEqual([new URL(proxy.url).origin]);
+    }
+  });
+
+  test('one logs in where one was, and again when the session ends while one writes, with the same text', async () => {
+    const { token } = await register(starling.url, 'cora');
+    const cora = await windows.open();
+    await cora.goto(`${proxy.url}/everyone`);
+    await tell('registration', 'close');
+    await cora.getByRole('link', { name: 'Join', exact: true }).click();
+    await cora.getByText('New accounts cannot be opened at the moment.').waitFor();
+    await tell('registration', 'open');
+    await cora.getByRole('main').getByRole('link', { name: 'Log in' }).click();
+    await cora.locator('[name=username]:focus').waitFor();
+    await cora.keyboard.type('@Cora ');
+    await cora.keyboard.press('Tab');
+    await cora.keyboard.type('correct horse battery');
+    await cora.getByRole('button', { name: 'Show password' }).click();
+    expect(await cora.getByLabel('Password', { exact: true }).getAttribute('type')).toBe('text');
+    await cora.getByLabel('Password', { exact: true }).press('Enter');
+    await cora.getByRole('button', { name: 'Write' }).click();
+    await cora.getByRole('dialog').waitFor();
+    await cora.keyboard.type('A long thought');
+    await gql(starling.url, 'mutation { logoutEverywhere { userErrors { code } } }', {}, token);
+    await cora.getByRole('dialog', { name: 'Your session has ended' }).waitFor();
+    await cora.keyboard.type('correct horse battery');
+    await cora.keyboard.press('Enter');
+    await cora.getByRole('dialog', { name: 'Write a post' }).waitFor();
+    await cora.keyboard.type(', and its end');
+    await cora.getByRole('dialog').getByRole('button', { name: 'Post', exact: true }).click();
+    await cora.getByRole('article').filter({ hasText: 'A long thought, and its end' }).waitFor();
+    expect(cora.url()).toBe(`${proxy.url}/everyone`);
+  });
+
+  test('what one types becomes text, and what is refused or left is neither lost nor read by others', async () => {
+    const [{ token }, { token: author }] = await Promise.all([register(starling.url, 'fritz'), register(starling.url, 'dana')]);
+    const create = 'mutation { createPost(input: { text: "Soon gone" }) { post { id } position } }';
+    const { post } = (await gql(starling.url, create, {}, author)).createPost;
+    const fritz = await windows.open();
+    await fritz.signIn(proxy.url, token);
+    await fritz.goto(`${proxy.url}/`);
+    const text = fritz.getByLabel('What is going on?');
+    const button = (name: string) => fritz.getByRole('main').getByRole('button', { name, exact: true });
+
+    // Letters are shortcuts for those alone who do not write.
+    await button('Content warning').click();
+    await fritz.keyboard.type('health');
+    await fritz.keyboard.press('Enter');
+    await fritz.keyboard.type('No');
+    await button('Unlisted: not in public lists').click();
+    await fritz.keyboard.type(' joke');
+    expect(await fritz.getByRole('textbox', { name: 'Content warning' }).inputValue()).toBe('health');
+    expect(await text.inputValue()).toBe('No joke');
+
+    // What was answered is gone: both answers are kept, beside the draft.
+    await fritz.getByRole('link', { name: 'Everyone' }).click();
+    await fritz.getByText('Soon gone').waitFor();
+    await gql(starling.url, 'mutation ($id: ID!) { deletePost(input: { id: $id }) { position } }', { id: post.id }, author);
+    for (const answer of ['To nobody', 'To no one']) {
+      await fritz.getByRole('article').filter({ hasText: 'Soon gone' }).getByRole('button', { name: 'Reply' }).click();
+      await fritz.getByRole('dialog').getByRole('textbox').fill(answer);
+      await fritz.keyboard.press('Control+Enter');
+      await fritz.getByRole('link', { name: 'Show' }).click();
+      await fritz.getByRole('article').filter({ hasText: answer }).getByText('There is no such post.').waitFor();
+      await fritz.goBack();
+    }
+    await fritz.reload();
+    await fritz.getByRole('link', { name: 'Home', exact: true }).click();
+    await fritz.getByRole('article').filter({ hasText: 'To no one' }).getByRole('button', { name: 'Delete' }).click();
+    await fritz.getByRole('article').filter({ hasText: 'To nobody' }).getByRole('button', { name: 'Edit' }).click();
+    await fritz.getByRole('dialog').getByText('This becomes a post of its own.').waitFor();
+    await fritz.keyboard.type(' at all');
+    await fritz.getByRole('dialog').getByRole('button', { name: 'Post', exact: true }).click();
+    await fritz.getByRole('feed').getByText('To nobody at all').waitFor();
+    expect(await fritz.getByText('There is no such post.').count()).toBe(0);
+    expect(await text.inputValue()).toBe('No joke');
+
+    // One who blocks has not fallen silent.
+    await gql(starling.url, create, {}, author);
+    await gql(starling.url, 'mutation { block(input: { handle: "fritz" }) { position } }', {}, author);
+    await fritz.follow(`${proxy.url}/@dana`);
+    await fritz.getByText('None that you can see here.').waitFor();
+
+    await fritz.getByRole('link', { name: 'Settings' }).click();
+    await fritz.getByText('still have it in their log and backups').waitFor();
+    await button('Log out').click();
+    await fritz.getByRole('button', { name: 'Delete it and log out' }).click();
+    await fritz.getByRole('link', { name: 'Log in' }).waitFor();
+    expect(JSON.stringify(await fritz.context().storageState())).not.toContain('joke');
+    expect(fritz.complaints).toEqual([]);
+  });
+
+  test('a page whose scripts are those of another version loads itself again', async () => {
+    const window = await windows.open();
+    await window.route('**/assets/*.js', (route) => route.fulfill({ status: 404 }), { times: 2 });
+    await window.goto(`${proxy.url}/login`);
+    await window.getByRole('heading', { name: 'Welcome back' }).waitFor();
+  });
+
+  test('a post waits while it reaches a gateway that does not know all fields of the page', async () => {
+    const { token } = await register(starling.url, 'olga');
+    const olga = await windows.open();
+    await olga.signIn(proxy.url, token);
+    await olga.goto(`${proxy.url}/`);
+    let tries = 0;
+    await olga.route('**/graphql', (route) => {
+      const body = route.request().postData()!;
+      const isOlder = body.includes('createPost') && ++tries === 1;
+      return route.continue(isOlder ? { postData: body.replace('blurhash', 'notYetKnown') } : {});
+    });
+    await write(olga, 'Between two versions');
+    await olga.getByRole('feed').getByText('Between two versions').waitFor();
+    expect(tries).toBe(2);
+  });
+
+  test('no page is white: without scripts that run, and while nobody can say whose session it is', async () => {
+    const { token } = await register(starling.url, 'joris');
+    const joris = await windows.open();
+    await joris.route('**/assets/*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: 'too new for this browser' }));
+    await joris.goto(`${proxy.url}/@joris`);
+    await joris.getByText('0 posts · 0 followers · 0 following').waitFor();
+    await joris.unroute('**/assets/*.js');
+    await joris.signIn(proxy.url, token);
+    await joris.route('**/graphql', (route) => route.abort());
+    await joris.goto(`${proxy.url}/`);
+    await joris.getByText('Starling cannot be reached at the moment.').waitFor();
+    await joris.unroute('**/graphql');
+    await joris.getByRole('heading', { name: 'Home' }).waitFor();
+  });
+
+  test('hundreds of line breaks are folded, and piles of accents do not cover what others wrote', async () => {
+    const [{ token }, { token: other }] = await Promise.all([register(starling.url, 'piler'), register(starling.url, 'quiet')]);
+    const post = 'mutation ($text: String!) { createPost(input: { text: $text }) { post { id } } }';
+    await gql(starling.url, post, { text: `Far${'\n'.repeat(300)}away` }, token);
+    await gql(starling.url, post, { text: [...'Piles'].map((letter) => letter + '\u0302'.repeat(99)).join('') }, token);
+    await gql(starling.url, post, { text: 'Calm words' }, other);
+    const window = await windows.open();
+    await window.goto(`${proxy.url}/everyone`);
+    const calm = window.getByRole('article').filter({ hasText: 'Calm words' });
+    const besidePiles = await calm.screenshot();
+    await window.getByText('\u0302'.repeat(9)).evaluate((text) => (text.textContent = 'Piles'));
+    expect(besidePiles.equals(await calm.screenshot())).toBe(true);
+
+    const long = window.getByRole('article').filter({ hasText: 'away' });
+    const height = async () => (await long.boundingBox())!.height;
+    expect(await height()).toBeLessThan(500);
+    await long.getByRole('button', { name: 'Show more' }).click();
+    await long.getByRole('button', { name: 'Show less' }).waitFor();
+    expect(await height()).toBeGreaterThan(5_000);
+  });
+
+  test('of a long list, only what is near the window is in the page', async () => {
+    const { token } = await register(starling.url, 'zoe');
+    const posts = Array.from({ length: 10 }, (_, index) => `p${index}: createPost(input: { text: "${index}" }) { position }`).join(' ');
+    await Promise.all(Array.from({ length: 8 }, () => gql(starling.url, `mutation { ${posts} }`, {}, token)));
+    const window = await windows.open();
+    // Opened directly, with a slash too many.
+    await window.goto(`${starling.url}/readyz`);
+    await window.goto(`${proxy.url}/@zoe/`);
+    await window.getByRole('feed').waitFor();
+    const end = window.getByText('That is all.');
+    let most = 0;
+    while (!(await end.isVisible())) {
+      await window.mouse.wheel(0, 2_000);
+      most = Math.max(most, await window.getByRole('article').count());
+    }
+    expect(most).toBeGreaterThan(0);
+    expect(most).toBeLessThan(80);
+
+    // Neither a reload nor a new post moves what one reads.
+    const inView = `[...document.querySelectorAll('article')].map((post) => [post.getBoundingClientRect().top, post.textContent]).find(([top]) => top > 0)`;
+    const before = await window.evaluate(inView);
+    await gql(starling.url, 'mutation { createPost(input: { text: "new" }) { position } }', {}, token);
+    await window.reload();
+    await expect.poll(() => window.evaluate(inView)).toEqual(before);
+    await window.getByRole('button', { name: 'Back' }).click();
+    await window.getByRole('heading', { name: 'Many small voices' }).waitFor();
+    expect(window.url()).toBe(`${proxy.url}/`);
+  });
+
+  test('going back closes a dialog first, posts open in tabs, and links are copied without HTTPS', async () => {
+    const { token } = await register(starling.url, 'mia');
+    const mia = await windows.open();
+    await mia.signIn(proxy.url, token);
+    await mia.addInitScript({ content: `Object.defineProperty(navigator, 'clipboard', { value: undefined })` });
+    // A name is found among posts too.
+    await mia.goto(`${proxy.url}/search`);
+    await mia.getByLabel('Search').fill('zoe');
+    await mia.getByRole('region', { name: 'People and hashtags' }).getByRole('link', { name: 'zoe @zoe' }).click();
+    await mia.getByRole('link', { name: 'Everyone' }).click();
+    const post = mia.getByRole('article').first();
+    await post.getByRole('button', { name: 'Reply' }).click();
+    await mia.getByRole('dialog').getByRole('textbox').fill('A thought');
+    await mia.goBack();
+    await mia.getByRole('dialog').waitFor({ state: 'detached' });
+    await mia.getByRole('heading', { name: 'Everyone' }).waitFor();
+
+    const path = new URL((await post.locator('.post-time').getAttribute('href'))!, proxy.url).href;
+    const text = post.locator('.post-text');
+    for (const click of [() => text.click({ modifiers: ['Control'] }), () => text.click({ button: 'middle' })]) {
+      const [tab] = await Promise.all([mia.context().waitForEvent('page'), click()]);
+      await tab.waitForURL(path);
+      await tab.close();
+    }
+    await post.getByRole('button', { name: 'More' }).click();
+    await mia.getByRole('menuitem', { name: 'Copy link' }).click();
+    await mia.getByText('Copied.').waitFor();
+    await mia.getByRole('button', { name: 'Write' }).click();
+    await mia.keyboard.press('Control+V');
+    expect(await mia.getByRole('dialog').getByRole('textbox').inputValue()).toBe(path);
+    await mia.goBack();
+    await mia.getByRole('dialog').waitFor({ state: 'detached' });
+    await mia.goBack();
+    await mia.waitForURL(`${proxy.url}/@zoe`);
+    expect(mia.complaints).toEqual([]);
+  });
+
+  test('one reads and acts on a page that a translator has changed', async () => {
+    const { token } = await register(starling.url, 'nele');
+    const nele = await windows.open();
+    await nele.signIn(proxy.url, token);
+    await nele.goto(`${proxy.url}/@zoe`);
+    await nele.getByRole('feed').waitFor();
+    await nele.evaluate(translator);
+    const follow = nele.locator('main .follow');
+    const counts = nele.locator('.profile-counts');
+    expect([await follow.innerText(), await counts.innerText()]).toEqual(['«Follow»', expect.stringContaining('«0» «Followers»')]);
+    await follow.click();
+    await expect.poll(() => follow.innerText()).toBe('«Following»');
+    await expect.poll(() => counts.innerText()).toContain('«1» «Follower»');
+
+    const post = nele.getByRole('article').first();
+    const like = post.locator('.heart');
+    await like.click();
+    await expect.poll(() => like.innerText()).toBe('«1»');
+    // The number goes while it is pressed, and that is no click on the post.
+    await like.getByText('1').click();
+    await expect.poll(() => like.innerText()).toBe('');
+    await nele.getByText('«Posts and replies»').click();
+    await nele.getByRole('feed').waitFor();
+    expect(await counts.innerText()).toContain('«1» «Follower»');
+    expect(nele.complaints).toEqual([]);
+  });
+
+  test('an insult recommends nobody, mutes and blocks hold at once, and answers stand as after a reload', async () => {
+    const { ilse, rude, kind, lars } = await registerAll('ilse', 'rude', 'kind', 'lars');
+    await publish(rude, 'A plain word');
+    await publish(kind, 'Bread is ready');
+    const { id, url } = await publish(lars, 'My first drawing');
+    await publish(rude, 'Go away', id);
+    const answer = await publish(kind, 'I like it', id);
+    await publish(lars, 'Thank you', answer.id);
+    const window = await windows.open({ viewport: { width: 1280, height: 800 } });
+    await window.signIn(proxy.url, ilse);
+    await window.goto(`${proxy.url}/`);
+
+    // Where the button to follow the next one was, there is no post now.
+    const nobodyYet = window.getByRole('main').locator('.empty');
+    await nobodyYet.getByRole('button', { name: 'Follow lars' }).waitFor();
+    const place = await nobodyYet.getByRole('button', { name: 'Follow kind' }).boundingBox();
+    await nobodyYet.getByRole('button', { name: 'Follow lars' }).click();
+    await window.getByRole('feed').getByText('My first drawing').waitFor();
+    expect(await nobodyYet.getByRole('button', { name: 'Follow kind' }).boundingBox()).toEqual(place);
+
+    await window.goto(url);
+    const nearby = window.getByRole('complementary').getByRole('article');
+    await window.getByText('Thank you').waitFor();
+    await nearby.first().waitFor();
+    expect(await nearby.filter({ hasText: '@rude' }).count()).toBe(0);
+    const answers = window.getByRole('region', { name: 'Answers' }).getByRole('article');
+    const texts = () => answers.locator('.post-text').allTextContents();
+    for (const text of ['One', 'Two', 'Three']) {
+      await answers.filter({ hasText: 'I like it' }).getByRole('button', { name: 'Reply' }).click();
+      await window.getByRole('dialog').getByRole('textbox').fill(text);
+      await window.keyboard.press('Control+Enter');
+      await answers.filter({ hasText: text }).waitFor();
+    }
+    const written = ['Go away', 'I like it', 'Thank you', 'One', 'Two', 'Three'];
+    expect(await texts()).toEqual(written);
+    await window.reload();
+    await answers.nth(5).waitFor();
+    expect(await texts()).toEqual(written);
+
+    await answers.filter({ hasText: 'Go away' }).getByRole('button', { name: 'More' }).click();
+    await window.getByRole('menuitem', { name: 'Block @rude' }).click();
+    await answers.filter({ hasText: 'I like it' }).getByRole('button', { name: 'More' }).click();
+    await window.getByRole('menuitem', { name: 'Mute @kind' }).click();
+    await window.getByText('A post that is not shown to you').waitFor();
+    expect(await texts()).toEqual(written.slice(2));
+    await window.getByText('@kind is muted, and is not told.').waitFor();
+    await window.getByRole('link', { name: 'Everyone' }).click();
+    await window.getByRole('heading', { name: 'Everyone' }).waitFor();
+    expect(await nearby.filter({ hasText: /@rude|@kind/ }).count()).toBe(0);
+
+    // Their own page says so, and still has their posts.
+    await window.follow(`${proxy.url}/@kind`);
+    await window.getByRole('feed').getByText('Bread is ready').waitFor();
+    await window.getByRole('main').getByRole('button', { name: 'Unmute kind' }).waitFor();
+    await window.getByRole('link', { name: 'Settings' }).click();
+    for (const [list, end, begin] of [
+      ['Muted', 'Unmute kind', 'Mute kind'],
+      ['Blocked', 'Unblock rude', 'Block rude'],
+    ] as const) {
+      await window.getByText(list, { exact: true }).click();
+      await window.getByRole('main').getByRole('button', { name: end }).click();
+      await window.getByRole('main').getByRole('button', { name: begin }).waitFor();
+    }
+    expect(window.complaints).toEqual([]);
+  });
+
+  test('what was taken back leaves the badge and the list, and the birds come to rest', async () => {
+    const { levi, karl, otto } = await registerAll('levi', 'karl', 'otto');
+    const { id } = await publish(levi, 'A song');
+    const window = await windows.open({ viewport: { width: 1280, height: 800 }, reducedMotion: 'no-preference' });
+    await window.clock.install();
+    await window.signIn(proxy.url, levi);
+    await window.goto(`${proxy.url}/`);
+    await window.getByRole('feed').getByText('A song').waitFor();
+    await gql(starling.url, 'mutation ($id: ID!) { like(input: { id: $id }) { position } }', { id }, karl);
+    await gql(starling.url, 'mutation ($id: ID!) { like(input: { id: $id }) { position } }', { id }, otto);
+    await window.getByRole('link', { name: 'Notifications 2 unread' }).waitFor();
+    await gql(starling.url, 'mutation ($id: ID!) { unlike(input: { id: $id }) { position } }', { id }, otto);
+    await window.clock.runFor(30_000);
+    await window.getByRole('link', { name: 'Notifications 1 unread' }).click();
+    await window.getByText('karl liked your post').waitFor();
+
+    await window.getByRole('button', { name: 'Let the birds fly' }).click();
+    await window.getByRole('button', { name: 'Let the birds rest' }).waitFor();
+    await window.clock.runFor(5_000);
+    await window.getByRole('button', { name: 'Let the birds fly' }).waitFor();
+    expect(window.complaints).toEqual([]);
+  });
+
+  test('a handle that nobody has is no link, and a link ends where its address does', async () => {
+    const { uma } = await registerAll('uma', 'silent');
+    const { url } = await publish(uma, '@nobody_here and @Silent: 「https://example.org/a」を見て Www.example.com');
+    const window = await windows.open();
+    await window.goto(url);
+    const links = () => window.locator('.focal .post-text a').evaluateAll((all) => all.map((link) => link.href));
+    await expect.poll(links).toEqual([`${proxy.url}/@silent`, 'https://example.org/a', 'https://www.example.com/']);
+    await window.getByText('@nobody_here').waitFor();
+  });
+
+  test('in Arabic text, names, hashtags and dates are not torn apart', async () => {
+    const { kaya } = await registerAll('kaya', 'hedy');
+    const { url } = await publish(kaya, 'مرحبا @hedy كيف حالك #birds');
+    const window = await windows.open({ locale: 'ar' });
+    await window.goto(url);
+    /** The characters of an element, from left to right. */
+    const seen = (text: string) =>
+      window.getByText(text, { exact: true }).evaluate((element) => {
+        const node = element.firstChild!;
+        const range = element.ownerDocument.createRange();
+        const left = (index: number) => {
+          range.setStart(node, index);
+          range.setEnd(node, index + 1);
+          return range.getBoundingClientRect().left;
+        };
+        return [...node.textContent!].map((letter, index) => ({ letter, left: left(index) })).toSorted((a, b) => a.left - b.left);
+      });
+    for (const text of ['@hedy', '#birds']) expect((await seen(text)).map(({ letter }) => letter).join('')).toBe(text);
+    expect(await window.locator('.focal-time time').evaluate((time) => time.matches(':dir(rtl)'))).toBe(true);
+    await window.follow(`${proxy.url}/@kaya`);
+    expect(await window.locator('.profile-handle :dir(ltr)').innerText()).toBe('@kaya');
+  });
+});

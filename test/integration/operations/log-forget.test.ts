@@ -1,0 +1,167 @@
+import { readFile, readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { copyLog } from '../../../src/operations/log-copy/copy-log.ts';
+import { forgetDeleted } from '../../../src/operations/log-copy/forget.ts';
+import { readCommits } from '../../../src/operations/log-copy/read-commits.ts';
+import { openLmdbImport, openLmdbLog } from '../../../src/events/lmdb/log.ts';
+import type { EventLog, RecordedCommit } from '../../../src/events/event-log.ts';
+import type { CommandId, UserId } from '../../../src/events/ids.ts';
+import type { PostId } from '../../../src/network/model/post-id.ts';
+import type { ReportId } from '../../../src/network/model/report-id.ts';
+import { userStreamOf } from '../../../src/events/ids.ts';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import { networkProjection } from '../../../src/network/tables.ts';
+import { digestTable } from '../../../src/projections/replay/digest.ts';
+import { systemRandom } from '../../../src/platform/random.ts';
+import { tempDir } from '../../support/temp-dir.ts';
+import { eventually } from '../../support/wait-for.ts';
+import { bothProjections, usePostgres } from '../projections/setup.ts';
+import { createWriter, postIdOf } from '../projections/writer.ts';
+import { eventTypes } from '../../../src/network/events.ts';
+import { live } from '../../../src/network/model/live-schema.ts';
+
+const postgres = usePostgres();
+const ports = { random: systemRandom, logger: silentLogger };
+const quiet = { signal: new AbortController().signal, report: () => undefined };
+
+/**
+ * 1 keeps a post, deletes another and likes; 2 changes the profile, answers, and deletes the account. 3 and 4 are reported and leave, and 5, who reported
+ * them, too: the reports of 3 and of a post by 4 are open, that of another post is closed.
+ */
+async function fill(log: EventLog): Promise<void> {
+  const writer = createWriter(log);
+  for (const user of [1, 2, 3, 4, 5]) await writer.register(user);
+  await writer.post(1, 1, 'kept #tag');
+  const stream = userStreamOf(writer.userId(1));
+  const details = { contentWarning: 'secret warning' };
+  const metadata = { commandId: 'c 1' as CommandId, fingerprint: 'secretprint' };
+  const events = [{ type: 'PostCreated', postId: postIdOf(2), text: 'secret text #secret_tag', details }] as const;
+  await log.append(stream, await log.head(stream), { time: 1_700_000_100_000, events, metadata });
+  const gone = createWriter(log);
+  const other = userStreamOf(gone.userId(2));
+  const append = async (...all: Parameters<typeof gone.append>[1]) =>
+    log.append(other, await log.head(other), { time: 1_700_000_200_000, events: all as never });
+  await append({ type: 'ProfileChanged', bio: 'secret bio' });
+  await append({ type: 'PostLiked', postId: postIdOf(2), authorId: writer.userId(1) });
+  await append({
+    type: 'PostCreated',
+    postId: postIdOf(3),
+    text: 'secret answer',
+    inReplyTo: { postId: postIdOf(1), authorId: writer.userId(1) },
+  });
+  await log.append(stream, await log.head(stream), { time: 1_700_000_300_000, events: [{ type: 'PostDeleted', postId: postIdOf(2) }] });
+  await append({ type: 'PostDeleted', postId: postIdOf(3) });
+  await append({ type: 'AccountDeleted' });
+  await writer.post(3, 4, 'evidence of 3');
+  await writer.post(4, 5, 'evidence of 4');
+  await writer.post(4, 6, 'secret post that nobody has reported');
+  await writer.post(4, 7, 'secret of a closed report');
+  const [three, four] = [writer.userId(3), writer.userId(4)];
+  const report = (id: number, reason: string, about: { readonly userId: UserId; readonly postId?: PostId }) =>
+    ({ type: 'ReportMade', reportId: reportIdOf(id), ...about, reason }) as const;
+  await writer.append(userStreamOf(writer.userId(5)), [
+    report(1, 'evidence of 5', { userId: three }),
+    report(2, 'more evidence of 5', { userId: four, postId: postIdOf(5) }),
+    report(3, 'more evidence of 5', { userId: four, postId: postIdOf(7) }),
+    { type: 'ReportClosed', reportId: reportIdOf(3) },
+  ]);
+  for (const user of [3, 4, 5]) await writer.append(userStreamOf(writer.userId(user)), [{ type: 'AccountDeleted' }]);
+}
+
+const reportIdOf = (number: number) => postIdOf(1_000 + number) as string as ReportId;
+
+async function allOf(log: EventLog): Promise<RecordedCommit[]> {
+  const all: RecordedCommit[] = [];
+  for await (const batch of readCommits(log, 'start', (await log.tail())!.position.commit, quiet.signal)) all.push(...batch);
+  return all;
+}
+
+async function filesOf(directory: string): Promise<string> {
+  const files = await readdir(directory, { recursive: true, withFileTypes: true });
+  const texts = files.filter((file) => file.isFile()).map((file) => readFile(join(file.parentPath, file.name), 'latin1'));
+  return (await Promise.all(texts)).join('\n');
+}
+
+describe('a copy that forgets', () => {
+  test('has everything at its place, without what was written in deleted posts and by deleted accounts', async () => {
+    const [from, to] = [await tempDir('from'), await tempDir('to')];
+    const source = await openLmdbLog({ eventTypes, directory: from, ...ports });
+    onTestFinished(() => source.close());
+    await fill(source);
+    const target = await openLmdbImport({ eventTypes, directory: to, source, ...ports });
+    await copyLog(await forgetDeleted(source, quiet), target, quiet);
+    await target.close();
+    const copied = await openLmdbLog({ eventTypes, directory: to, ...ports });
+    onTestFinished(() => copied.close());
+
+    const [before, after] = [await allOf(source), await allOf(copied)];
+    expect(await filesOf(from)).toContain('secret text');
+    const copy = await filesOf(to);
+    expect(copy).not.toContain('secret');
+    for (const kept of ['evidence of 3', 'evidence of 4', 'evidence of 5']) expect(copy).toContain(kept);
+    expect(copied.id).toBe(source.id);
+    const placeOf = ({ commit, stream, firstVersion, predecessor, time, metadata, events }: RecordedCommit) => {
+      const ids = events.map((event) => [event.type, 'postId' in event && event.postId]);
+      return { commit, stream, firstVersion, predecessor, time, commandId: metadata?.commandId, ids };
+    };
+    expect(after.map(placeOf)).toEqual(before.map(placeOf));
+
+    // All that can be seen is the same.
+    const [original, forgetful] = [await postgres.project(source), await postgres.project(copied)];
+    for (const { reach, database } of [original, forgetful]) {
+      await reach((await source.tail())!.position);
+      await eventually(async () => !(await networkProjection.cleanUp!.isNeeded(database, live)), 'what deleted accounts had is gone');
+    }
+    for (const { schema, tables } of bothProjections)
+      for (const { name: table } of tables) {
+        if (table === 'users') continue;
+        expect(await digestTable(forgetful.database, schema, table)).toEqual(await digestTable(original.database, schema, table));
+      }
+    const kept = { text: 'select * from network5.users where handle = $1', values: ['user_1'] };
+    expect(await forgetful.database.query(kept)).toEqual(await original.database.query(kept));
+  });
+});
+
+test('a copy has all pictures; one that forgets describes those that are shown or reported, and gives the same rows', async () => {
+  const writer = createWriter();
+  const picture = (n: number) => ({
+    id: String(n).repeat(32),
+    width: 4,
+    height: 3,
+    animated: false,
+    blurhash: 'L0',
+    description: `scene ${n}`,
+  });
+  const post = (n: number) => ({ type: 'PostCreated', postId: postIdOf(n), text: '', details: { media: [picture(n)] } }) as const;
+  const by = (user: number, ...events: Parameters<typeof writer.append>[1]) => writer.append(userStreamOf(writer.userId(user)), events);
+  for (const user of [1, 2]) await writer.register(user);
+  await by(1, post(1), post(2), post(3), { type: 'ProfileChanged', avatar: picture(4), header: picture(5) });
+  await by(1, { type: 'ProfileChanged', avatar: picture(6) }, { type: 'ProfileChanged', avatar: null });
+  await by(2, { type: 'ReportMade', reportId: reportIdOf(1), userId: writer.userId(1), postId: postIdOf(3), reason: 'look' });
+  await by(2, { type: 'ProfileChanged', header: picture(0) }, { type: 'ProfileChanged', header: null });
+  await by(2, post(7), { type: 'ProfileChanged', avatar: picture(8), header: picture(9) }, { type: 'AccountDeleted' });
+  for (const n of [2, 3]) await writer.remove(1, n);
+
+  const all = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+  async function expectInCopy(source: EventLog, kept: readonly number[]): Promise<void> {
+    const directory = await tempDir('to');
+    const target = await openLmdbImport({ eventTypes, directory, source, ...ports });
+    await copyLog(source, target, quiet).finally(() => target.close());
+    const copied = await openLmdbLog({ eventTypes, directory, ...ports });
+    const text = JSON.stringify(await allOf(copied).finally(() => copied.close()));
+    expect(all.filter((n) => text.includes(picture(n).description))).toEqual(kept);
+  }
+  await expectInCopy(writer.log, all);
+  const redacted = await forgetDeleted(writer.log, quiet);
+  await expectInCopy(redacted, [1, 3, 5]);
+  const digests = [];
+  for (const log of [writer.log, redacted]) {
+    const { reach, database } = await postgres.project(log);
+    await reach((await log.tail())!.position);
+    await eventually(async () => !(await networkProjection.cleanUp!.isNeeded(database, live)), 'deleted accounts are cleaned up');
+    digests.push(await digestTable(database, live, 'picture_uses'));
+  }
+  expect(digests[1]).toEqual(digests[0]);
+  expect(all.filter((n) => !redacted.forgotten.hasPicture(picture(n).id, undefined))).toEqual([1, 3, 5]);
+});

@@ -1,0 +1,146 @@
+import { expect, test } from 'vitest';
+import { systemClock } from '../../src/platform/clock.ts';
+import type { DomainEvent } from '../../src/events/event-types.ts';
+import { userStreamOf } from '../../src/events/ids.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import { networkProjection } from '../../src/network/tables.ts';
+import { replay } from '../../src/projections/replay/replay.ts';
+import { seededRandom } from '../../src/platform/random.ts';
+import { eventually } from '../support/wait-for.ts';
+import { bothProjections, usePostgres } from '../integration/projections/setup.ts';
+import type { Projected } from '../integration/projections/setup.ts';
+import { createWriter, handleOf, postIdOf } from '../integration/projections/writer.ts';
+import type { Writer } from '../integration/projections/writer.ts';
+import { compareWithModel } from '../support/model/verify-with-model.ts';
+import { sized } from '../support/soak.ts';
+
+const postgres = usePostgres();
+
+const isClean = async ({ database }: Projected) => !(await networkProjection.cleanUp!.isNeeded(database, 'network5'));
+
+async function expectSound({ log }: Writer, projected: Projected) {
+  await eventually(() => isClean(projected), 'the rows of deleted accounts are gone', 60_000);
+  const { database } = projected;
+  expect(await compareWithModel(log, database, sized(50, { soak: Infinity }))).toEqual([]);
+  const { projections } = await replay({ projections: bothProjections, log, database, clock: systemClock, logger: silentLogger });
+  expect(projections.flatMap(({ tables }) => tables.filter(({ equal }) => !equal))).toEqual([]);
+  expect(projections.map(({ outcome }) => outcome)).toEqual(['equal', 'equal']);
+}
+
+/** People who do everything to each other. Some are suspended and come back, and some go for good while others still react to them. */
+async function writeHistory(writer: Writer, seed: number, steps: number) {
+  const random = seededRandom(seed);
+  const pick = (count: number) => Math.floor(random.float() * count);
+  const people = 10;
+  const standing = Array.from({ length: people }, () => 'there');
+  const following = new Set<string>();
+  const blocking = new Set<string>();
+  const posts: { id: number; author: number }[] = [];
+  for (let user = 0; user < people; user += 1) await writer.register(user);
+  const act = (user: number, event: DomainEvent) => writer.append(userStreamOf(writer.userId(user)), [event]);
+  for (let step = 0; step < steps; step += 1) {
+    const [user, other] = [pick(people), pick(people)];
+    const post = posts[pick(posts.length)];
+    if (standing[user] === 'deleted') continue;
+    if (standing[user] === 'suspended') {
+      if (pick(3) > 0) continue;
+      await act(user, { type: 'AccountRestored' });
+      standing[user] = 'there';
+      continue;
+    }
+    const about = post && { postId: postIdOf(post.id), authorId: writer.userId(post.author) };
+    const what = pick(60);
+    if (what === 0 || (what === 1 && step > steps / 2)) {
+      await act(user, { type: what === 0 ? 'AccountSuspended' : 'AccountDeleted' });
+      standing[user] = what === 0 ? 'suspended' : 'deleted';
+    } else if (what < 20 || about === undefined) {
+      const inReplyTo = about && pick(2) === 0 ? { inReplyTo: about } : {};
+      await act(user, { type: 'PostCreated', postId: postIdOf(step), text: `to @${handleOf(other)} #sky`, ...inReplyTo });
+      posts.push({ id: step, author: user });
+    } else if (what < 28) await act(user, { type: pick(4) === 0 ? 'PostUnliked' : 'PostLiked', ...about });
+    else if (what < 36) await act(user, { type: pick(4) === 0 ? 'RepostUndone' : 'PostReposted', ...about });
+    else if (what < 40) await act(user, { type: 'PostBookmarked', postId: about.postId });
+    else if (user === other) continue;
+    else if (what < 54) {
+      const pair = `${user} ${other}`;
+      await act(user, { type: following.has(pair) ? 'UserUnfollowed' : 'UserFollowed', followeeId: writer.userId(other) });
+      if (!following.delete(pair)) following.add(pair);
+    } else if (what < 57) await act(user, { type: 'UserMuted', mutedId: writer.userId(other) });
+    else {
+      // As actors decide: nobody is unblocked who is not blocked.
+      const pair = `${user} ${other}`;
+      await act(user, { type: blocking.has(pair) ? 'UserUnblocked' : 'UserBlocked', blockedId: writer.userId(other) });
+      if (!blocking.delete(pair)) blocking.add(pair);
+      following.delete(pair);
+    }
+  }
+  return writer.register(people);
+}
+
+const seed = Number(process.env['STARLING_SEED'] ?? Math.trunc(performance.timeOrigin % 1_000_000));
+
+test(`whoever goes takes all rows and counts along, live and in a replay (STARLING_SEED=${seed})`, { timeout: 120_000 }, async () => {
+  const writer = createWriter();
+  const projected = await postgres.project(writer.log);
+  await projected.reach(await writeHistory(writer, seed, 1_500));
+  await expectSound(writer, projected);
+});
+
+test('what many did with one post goes in small steps', { timeout: 120_000 }, async () => {
+  const writer = createWriter();
+  const [count, famous] = [250, 0];
+  await writer.register(famous);
+  await writer.post(famous, 1);
+  const post = { postId: postIdOf(1), authorId: writer.userId(famous) };
+  for (let user = 1; user <= count; user += 1) {
+    await writer.register(user);
+    await writer.append(userStreamOf(writer.userId(user)), [
+      { type: 'PostLiked', ...post },
+      { type: 'PostReposted', ...post },
+      { type: 'PostBookmarked', postId: post.postId },
+    ]);
+  }
+  const { database, reach } = await postgres.project(writer.log);
+  await reach(await writer.register(count + 1));
+  // The runner does not know of it, so that each step is taken here.
+  await database.query({
+    text: `insert into network5.absences (user_id, place, state) values ($1, 1000000, 'leaving')`,
+    values: [writer.userId(famous)],
+  });
+  const rows = async () => {
+    const counts = ['posts', 'likes', 'reposts', 'bookmarks', 'notifications'].map((table) => `(select count(*) from network5.${table})`);
+    const [row] = await database.query<{ rows: string }>({ text: `select ${counts.join(' + ')} as rows` });
+    return Number(row!.rows);
+  };
+  let before = await rows();
+  expect(before).toBe(1 + 5 * count);
+  while (await database.transaction({}, (session) => networkProjection.cleanUp!.step(session, 'network5'))) {
+    const now = await rows();
+    expect(before - now).toBeLessThanOrEqual(200);
+    before = now;
+  }
+  expect(before).toBe(0);
+});
+
+test('a large account is hidden at once, and its rows hold nobody up', { timeout: 120_000 }, async () => {
+  const writer = createWriter();
+  const [count, famous] = [3_000, 0];
+  for (let user = 0; user <= count; user += 1) await writer.register(user);
+  for (let user = 1; user <= count; user += 1) {
+    await writer.follow(user, famous);
+    await writer.post(famous, user);
+  }
+  const projected = await postgres.project(writer.log);
+  await projected.reach(await writer.post(1, count + 1));
+  const { readModel, reach } = projected;
+  await reach(await writer.append(userStreamOf(writer.userId(famous)), [{ type: 'AccountDeleted' }]));
+  const range = { take: 'first', count: 20 } as const;
+  expect((await readModel.homeTimeline(writer.userId(1), range)).rows.map(({ id }) => id)).toEqual([postIdOf(count + 1)]);
+  expect(await readModel.usersById([writer.userId(famous)])).toEqual([null]);
+  expect(await readModel.credentials(handleOf(famous))).toBeNull();
+  expect(await isClean(projected)).toBe(false);
+  // Others go on while the rows are being removed.
+  for (let post = 2; post < 6; post += 1) await reach(await writer.post(1, count + post), 2_000);
+  expect(await isClean(projected)).toBe(false);
+  await expectSound(writer, projected);
+});

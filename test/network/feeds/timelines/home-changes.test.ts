@@ -1,0 +1,266 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { PostId } from '../../../../src/network/model/post-id.ts';
+import { comparePositions, formatPosition, parsePosition } from '../../../../src/events/position.ts';
+import { postEdge } from '../../../../src/network/model/edges.ts';
+import { limits } from '../../../../src/config/limits.ts';
+import { seededRandom } from '../../../../src/platform/random.ts';
+import { subscribeLive } from '../../../support/live-entries.ts';
+import type { LiveEntries } from '../../../support/live-entries.ts';
+import { startTestPostgres } from '../../../support/postgres.ts';
+import { eventually } from '../../../support/wait-for.ts';
+import { startPushingSystem } from '../../../integration/live/pushing-system.ts';
+import type { PushingGateway, PushingSystem } from '../../../integration/live/pushing-system.ts';
+import { sized } from '../../../support/soak.ts';
+
+let system: PushingSystem;
+let gateway: PushingGateway;
+beforeAll(async () => {
+  system = await startPushingSystem(await startTestPostgres());
+  gateway = await system.startGateway();
+});
+afterAll(() => system?.stop());
+
+interface Change {
+  readonly __typename: 'PostAdded' | 'PostRemoved' | 'TimelineReset';
+  readonly position: string;
+  readonly id?: string;
+  readonly cursor?: string;
+  readonly edge?: {
+    readonly cursor: string;
+    readonly node: { readonly text: string };
+    readonly repostedBy: { readonly handle: string } | null;
+  };
+}
+const query = `subscription ($since: Position) {
+  homeTimelineChanges(since: $since) {
+    __typename
+    ... on PostAdded { edge { cursor node { text } repostedBy { handle } } position }
+    ... on PostRemoved { id cursor position }
+    ... on TimelineReset { position }
+  }
+}`;
+
+async function subscribe(handle: string | undefined, since?: string): Promise<LiveEntries<Change>> {
+  const before = system.counts.catchUps;
+  const live = subscribeLive<Change>(
+    gateway.url,
+    'homeTimelineChanges',
+    { query, variables: { since } },
+    handle && `token-${system.idOf(handle)}`,
+  );
+  const isOver = () => live.failure !== undefined;
+  await eventually(() => isOver() || (system.counts.catchUps > before && system.counts.catchUpsAtOnce === 0), 'the hand-over is done');
+  return live;
+}
+
+/** The whole home timeline as the query gives it: cursors, newest first, and where it was read. */
+async function queryHome(handle: string): Promise<{ cursors: string[]; position: string }> {
+  const { rows, position } = await system.readModel.homeTimeline(system.idOf(handle), { take: 'first', count: 2_000 });
+  return { cursors: rows.map((row) => postEdge('home', row).cursor), position: formatPosition(position!) };
+}
+
+const says = (changes: readonly Change[]) =>
+  changes.map(({ __typename, edge }) => [__typename, edge?.node.text, edge?.repostedBy?.handle].filter(Boolean).join(' '));
+
+test('what comes and what goes is told, with the cursors of the timeline; relations that change begin it anew', async () => {
+  for (const user of ['ann', 'ben', 'eve', 'joe']) await system.register(user);
+  const from = formatPosition(await system.follow('ann', 'ben'));
+  const live = await subscribe('ann');
+  const first = await system.post('ben', 'first');
+  const strange = await system.post('eve', 'by a stranger');
+  const repost = { postId: strange.postId, authorId: system.idOf('eve') };
+  await system.append('ben', { type: 'PostReposted', ...repost });
+  await eventually(() => live.entries.length === 2, 'both are there');
+  const added = live.entries.map(({ edge }) => edge!.cursor);
+  expect(added).toEqual((await queryHome('ann')).cursors.toReversed());
+  await system.append('ben', { type: 'RepostUndone', ...repost });
+  await system.append('ben', { type: 'PostReposted', ...repost });
+  await system.append('ann', { type: 'PostReposted', ...repost });
+  await eventually(() => live.entries.length === 5, 'it is reposted again');
+  // Two entries go at once.
+  await system.remove('eve', strange.postId);
+  await system.remove('ben', first.postId);
+  await system.follow('joe', 'ann');
+  await system.follow('ann', 'joe');
+  await eventually(() => live.entries.length === 9, 'all went');
+  expect(says(live.entries)).toEqual([
+    'PostAdded first',
+    'PostAdded by a stranger ben',
+    'PostRemoved',
+    'PostAdded by a stranger ben',
+    'PostAdded by a stranger ann',
+    ...['PostRemoved', 'PostRemoved', 'PostRemoved'],
+    'TimelineReset',
+  ]);
+  const removed = live.entries.filter(({ __typename }) => __typename === 'PostRemoved');
+  const cursors = live.entries.flatMap(({ edge }) => edge?.cursor ?? []);
+  expect(removed.map(({ cursor }) => cursor)).toEqual([cursors[1], cursors[2], cursors[3], cursors[0]]);
+  expect(removed.map(({ id }) => id)).toEqual([strange.postId, strange.postId, strange.postId, first.postId]);
+
+  // A client that was cut off between two entries that went at once gets both.
+  const again = await subscribe('ann', removed[1]!.position);
+  await eventually(() => again.entries.length > 0, 'it resumes');
+  expect(says(again.entries)).toEqual(['TimelineReset']);
+  const ben = await subscribe('ben', from);
+  await eventually(() => ben.entries.length >= 3, 'ben resumes');
+  expect(says(ben.entries)).toEqual(['PostRemoved', 'PostRemoved', 'PostRemoved']);
+  const halfway = await subscribe('ben', ben.entries[1]!.position);
+  await eventually(() => halfway.entries.length >= 1, 'ben resumes behind the second');
+  expect(halfway.entries.map(({ cursor }) => cursor)).toEqual([removed[3]!.cursor]);
+});
+
+test('a block, a mute and their ends begin it anew, for both where both are hidden', async () => {
+  for (const user of ['kim', 'lou']) await system.register(user);
+  const [kim, lou] = [await subscribe('kim'), await subscribe('lou')];
+  const other = { kim: system.idOf('lou') };
+  await system.append('kim', { type: 'UserMuted', mutedId: other.kim });
+  await system.append('kim', { type: 'UserUnmuted', mutedId: other.kim });
+  await system.block('kim', 'lou');
+  const last = await system.append('kim', { type: 'UserUnblocked', blockedId: other.kim });
+  await eventually(() => kim.entries.length >= 4 && lou.entries.length >= 2, 'all are told');
+  expect([says(kim.entries), says(lou.entries)]).toEqual([Array(4).fill('TimelineReset'), Array(2).fill('TimelineReset')]);
+  // One is enough after a break.
+  const resumed = await subscribe('lou', formatPosition({ ...last, commit: last.commit - 2 }));
+  await system.post('lou', 'after it');
+  await eventually(() => resumed.entries.length >= 2, 'it resumes');
+  expect(says(resumed.entries)).toEqual(['TimelineReset', 'PostAdded after it']);
+});
+
+test('an account that goes or comes back begins it anew for everybody', async () => {
+  for (const user of ['mia', 'ned']) await system.register(user);
+  const live = await subscribe('mia');
+  const from = await system.append('ned', { type: 'AccountSuspended' });
+  await system.append('ned', { type: 'AccountRestored' });
+  await system.post('mia', 'after it');
+  await eventually(() => live.entries.length >= 3, 'all are told');
+  expect(says(live.entries)).toEqual(['TimelineReset', 'TimelineReset', 'PostAdded after it']);
+  const resumed = await subscribe('mia', formatPosition(from));
+  await eventually(() => resumed.entries.length >= 1, 'it resumes');
+  expect(says(resumed.entries)).toEqual(['TimelineReset']);
+});
+
+test('who is signed out, or missed too much, is told so', async () => {
+  expect((await subscribe(undefined)).failure).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
+  const from = await system.register('max');
+  for (let posted = 0; posted <= limits.resumeEntriesMax / 2; posted += 1) {
+    await system.post('max', 'kept');
+    await system.remove('max', (await system.post('max', 'gone')).postId);
+  }
+  await system.caught();
+  const live = await subscribe('max', formatPosition(from));
+  await eventually(() => live.failure, 'it is told');
+  expect(live).toMatchObject({ entries: [], failure: [{ extensions: { code: 'CURSOR_TOO_OLD' } }] });
+});
+
+/** What a client does that keeps a timeline: it applies changes in their order, and queries anew where it is told to. */
+class Keeper {
+  readonly cursors = new Set<string>();
+  position = '';
+  resets = 0;
+  removals = 0;
+  readonly #handle: string;
+
+  constructor(handle: string) {
+    this.#handle = handle;
+  }
+
+  async query(): Promise<void> {
+    const { cursors, position } = await queryHome(this.#handle);
+    this.cursors.clear();
+    for (const cursor of cursors) this.cursors.add(cursor);
+    this.position = position;
+  }
+
+  async apply({ __typename, edge, cursor, position }: Change): Promise<void> {
+    if (__typename === 'PostAdded') this.cursors.add(edge!.cursor);
+    if (__typename === 'PostRemoved') {
+      this.cursors.delete(cursor!);
+      this.removals += 1;
+    }
+    if (__typename === 'TimelineReset') {
+      await this.query();
+      this.resets += 1;
+    }
+    this.position = position;
+  }
+}
+
+test.each(sized([1], { soak: [1, 2, 3] }))(
+  'a client that applies the changes has what the query gives, whatever people do, and over cuts (seed %i)',
+  async (seed) => {
+    const random = seededRandom(seed);
+    const pick = (count: number) => Math.floor(random.float() * count);
+    const people = Array.from({ length: 6 }, (_, index) => `p_${seed}_${index}`);
+    for (const person of people) await system.register(person);
+    for (const person of people.slice(1, 4)) await system.follow(people[0]!, person);
+    await system.caught();
+    const keeper = new Keeper(people[0]!);
+    await keeper.query();
+    const posts: { postId: PostId; author: string }[] = [];
+
+    const away = new Set<string>();
+    const blocks = new Set<string>();
+    const act = async () => {
+      const [user, other] = [people[pick(6)]!, people[pick(6)]!];
+      const at = pick(posts.length);
+      const post = posts[at];
+      const what = pick(100);
+      // Who is suspended can do nothing. The viewer never is.
+      if (other !== people[0] && pick(100) === 0) {
+        const isBack = away.delete(other);
+        if (!isBack) away.add(other);
+        await system.append(other, { type: isBack ? 'AccountRestored' : 'AccountSuspended' });
+      }
+      if (away.has(user) || (post !== undefined && away.has(post.author))) return;
+      if (what < 35 || post === undefined) {
+        const text = pick(4) === 0 ? `to @${other}` : `post ${posts.length}`;
+        posts.push({ postId: (await system.post(user, text, post && pick(3) === 0 ? post : undefined)).postId, author: user });
+      } else if (what < 60) {
+        await system.append(user, { type: 'PostReposted', postId: post.postId, authorId: system.idOf(post.author) });
+      } else if (what < 78) {
+        await system.append(user, { type: 'RepostUndone', postId: post.postId, authorId: system.idOf(post.author) });
+      } else if (what < 97) {
+        posts.splice(at, 1);
+        await system.remove(post.author, post.postId);
+      } else if (user !== other) {
+        const otherId = system.idOf(other);
+        const relations = [
+          { type: 'UserFollowed', followeeId: otherId },
+          { type: 'UserFollowed', followeeId: otherId },
+          { type: 'UserUnfollowed', followeeId: otherId },
+          { type: 'UserMuted', mutedId: otherId },
+          { type: 'UserUnmuted', mutedId: otherId },
+          // As actors decide: no block is ended that is none.
+          { type: blocks.has(`${user} ${other}`) ? 'UserUnblocked' : 'UserBlocked', blockedId: otherId },
+        ] as const;
+        const relation = relations[pick(relations.length)]!;
+        if (relation.type === 'UserBlocked') blocks.add(`${user} ${other}`);
+        if (relation.type === 'UserUnblocked') blocks.delete(`${user} ${other}`);
+        await system.append(user, relation);
+      }
+    };
+
+    for (let round = 0; round < 12; round += 1) {
+      // Some of it happens while nobody is connected, some during the hand-over, and some live.
+      for (let step = 0; step < 10; step += 1) await act();
+      const subscribing = subscribe(people[0], keeper.position);
+      for (let step = 0; step < 20; step += 1) await act();
+      const live = await subscribing;
+      for (let step = 0; step < 20; step += 1) await act();
+      const last = await system.post(people[0]!, 'the last of this round');
+      // A reset may have come in its place.
+      const hasLast = () => live.entries.some(({ position }) => comparePositions(parsePosition(position)!, last.position) >= 0);
+      await eventually(hasLast, 'it has the last one');
+      expect(live.failure).toBeUndefined();
+      // Cut off anywhere, but in the last round.
+      const cut = round === 11 ? live.entries.length : pick(live.entries.length + 1);
+      await live.stop();
+      for (const change of live.entries.slice(0, cut)) await keeper.apply(change);
+    }
+    await system.caught();
+    const { cursors } = await queryHome(people[0]!);
+    expect([...keeper.cursors].toSorted()).toEqual(cursors.toSorted());
+    expect(cursors.length).toBeGreaterThan(5);
+    expect([keeper.resets > 0, keeper.removals > 3]).toEqual([true, true]);
+  },
+);

@@ -1,0 +1,301 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { readConfig } from '../../../../src/config/config.ts';
+import type { DomainEvent } from '../../../../src/events/event-types.ts';
+import { userIdOf, userStreamOf } from '../../../../src/events/ids.ts';
+import type { Handle, UserId } from '../../../../src/events/ids.ts';
+import { formatPosition } from '../../../../src/events/position.ts';
+import { silentLogger } from '../../../../src/platform/logger.ts';
+import { live } from '../../../../src/network/model/live-schema.ts';
+import { newPostId } from '../../../../src/network/model/post-id.ts';
+import type { PostCreated } from '../../../../src/network/content/posts/events.ts';
+import type { PostId } from '../../../../src/network/model/post-id.ts';
+import { isDeletionInProgress, newestMarksMax } from '../../../../src/network/feeds/timelines/hydration/queries.ts';
+import { IndexedHydrationCache } from '../../../../src/network/feeds/timelines/hydration/cache.ts';
+import type { TimelineIndex } from '../../../../src/network/feeds/timelines/memory/timeline-index.ts';
+import { loadNetworkApiModule } from '../../../../src/node/network-api.ts';
+import { createShutdownStack } from '../../../../src/node/shutdown-stack.ts';
+import { startGateway } from '../../../../src/node/start-gateway.ts';
+import type { Database } from '../../../../src/projections/postgres/database.ts';
+import { createCaughtUp } from '../../../../src/projections/runner/caught-up.ts';
+import { tellOfSwap } from '../../../../src/projections/runner/checkpoints.ts';
+import { watchDatabase } from '../../../../src/projections/runner/database-watch.ts';
+import { seededRandom } from '../../../../src/platform/random.ts';
+import { queries } from '../../../../web/site/data/documents.ts';
+import { newSeeds } from '../../../simulation/seeds.ts';
+import { tokenOf } from '../../../support/lived-in/log-in.ts';
+import { sized } from '../../../support/soak.ts';
+import { makeTempDir } from '../../../support/temp-dir.ts';
+import { eventually } from '../../../support/wait-for.ts';
+import { startWholeSystem } from '../../../support/whole-system.ts';
+import type { WholeSystem } from '../../../support/whole-system.ts';
+import { oneOf } from '../../../api/graphql/generate-operation.ts';
+
+// The site's home page, posts and profiles from memory and pieces, against a gateway without memory where GraphQL itself executes.
+
+const [seed] = newSeeds(1);
+const random = seededRandom(seed!);
+const page = queries.home.replace('viewerMutes', 'viewerMutes followsViewer requestedViewer postCount followerCount followingCount');
+/** A document with a directive is never compiled. */
+const plainPage = page.replace('startsGroup', 'startsGroup @skip(if: false)');
+
+const stack = createShutdownStack(silentLogger);
+const tokens = new Map<UserId, string>();
+let system: WholeSystem;
+let fast: Awaited<ReturnType<typeof startElsewhere>>;
+let plain: typeof fast;
+let ada: UserId, ben: UserId, cleo: UserId, iris: UserId, jack: UserId;
+
+beforeAll(async () => {
+  system = await startWholeSystem({ livedIn: true });
+  [fast, plain] = [await startElsewhere(64), await startElsewhere(0)];
+  const idOf = (handle: string) => userIdOf(handle as Handle, system.node.log.namespace);
+  [ada, ben, cleo, iris, jack] = [idOf('ada'), idOf('ben'), idOf('cleo'), idOf('iris'), idOf('jack')];
+  for (const handle of ['ada', 'ben']) tokens.set(idOf(handle), await tokenOf(system.urls[0], handle));
+  for (const viewer of [ada, ben]) await append(viewer, { type: 'UserFollowed', followeeId: cleo });
+  await append(cleo, { type: 'AccountUnlocked' });
+});
+afterAll(async () => {
+  await stack.stop();
+  await system?.stop();
+});
+
+/** As on another node: it hears of the projection through PostgreSQL alone. */
+async function startElsewhere(timelineMemoryMb: number) {
+  const { node } = system;
+  const readSide = node.readSide!;
+  const statements: string[] = [];
+  const database: Database = {
+    ...readSide.database,
+    query: (statement) => (statements.push(statement.name ?? ''), readSide.database.query(statement)),
+  };
+  const caughtUp = createCaughtUp({ readModel: readSide.positions, clock: node.clock });
+  const watch = await watchDatabase({ ...node, database, caughtUp, projections: [], restore: async () => false });
+  stack.push('watch', () => (caughtUp.close(), watch.stop()));
+  const ports = {
+    ...node,
+    ...readSide,
+    database,
+    caughtUp,
+    nodeId: node.id,
+    space: node.log.id,
+    meters: { count: () => undefined, stop: async () => undefined },
+    cluster: { nodes: () => [], transport: 'local', eventLog: 'lmdb', projections: async () => [] },
+    ready: async () => ({ ready: true, details: {} }),
+  };
+  const folder = await makeTempDir('gateway');
+  stack.push('folder', () => folder.remove());
+  const config = { ...readConfig({ data: folder.path, port: '0' }, {}, false), timelineMemoryMb, publicUrl: 'https://town.example' };
+  return { ...(await startGateway(await loadNetworkApiModule(), ports, config, stack)), statements, caughtUp };
+}
+
+async function append(user: UserId, event: DomainEvent, ...more: DomainEvent[]) {
+  const { log, clock } = system.node;
+  const stream = userStreamOf(user);
+  return (await log.append(stream, await log.head(stream), { events: [event, ...more], time: Math.round(clock.now()) })).position;
+}
+
+async function post(authorId: UserId, more: Partial<PostCreated> = {}) {
+  const postId = newPostId(system.node.clock, random);
+  await append(authorId, { type: 'PostCreated', postId, text: oneOf(['plain', '"海" 🌊\n', 'é'], random), ...more });
+  newestPosts.push(postId);
+  return { postId, authorId };
+}
+
+async function ask({ url }: typeof fast, viewer: UserId | null, query: string, variables: object = {}): Promise<string> {
+  const atLeast = formatPosition((await system.node.log.tail())!.position);
+  const response = await fetch(`${url}/graphql`, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json', ...(viewer && { authorization: `Bearer ${tokens.get(viewer)}` }) },
+    body: JSON.stringify({ query, variables: { ...variables, atLeast } }),
+  });
+  return Buffer.from(await response.arrayBuffer()).toString('latin1');
+}
+
+const read = (gateway: typeof fast, viewer: UserId, first: number) => ask(gateway, viewer, gateway === plain ? plainPage : page, { first });
+
+/** The newest posts and their authors, each asked for by itself. */
+const newestPosts: PostId[] = [];
+function singles(): string {
+  const posts = newestPosts
+    .slice(-12)
+    .map((id, at) => `p${at}: post(id: "${id}", atLeast: $atLeast) { ...Single thread(first: 9) { id } }`);
+  const people = ['cleo', 'iris', 'jack', 'nobody'].map(
+    (handle) => `${handle}: user(handle: "${handle}", atLeast: $atLeast) { ...Person }`,
+  );
+  return `query ($atLeast: Position) { ${[...posts, ...people].join(' ')} }
+    fragment Single on Post { text likeCount repostCount replyCount viewerLikes viewerBookmarked inReplyTo { id } author { name } }
+    fragment Person on User { name locked postCount followerCount followingCount viewerFollows viewerBlocks viewerMutes followsViewer }`;
+}
+
+async function compare(after: string, viewers = [ada], first = 6) {
+  for (const viewer of viewers) {
+    const [found, expected] = await Promise.all([read(fast, viewer, first), read(plain, viewer, first)]);
+    expect(expected).toMatch(/^\{"data":\{"page":.*\}\}\}\}$/s);
+    if (found !== expected) expect(JSON.parse(found), after).toEqual(JSON.parse(expected));
+    expect(found, after).toBe(expected);
+  }
+  for (const viewer of [...viewers, null]) {
+    const [found, expected] = await Promise.all([fast, plain].map(async (gateway) => JSON.parse(await ask(gateway, viewer, singles()))));
+    expect(expected.errors).toBeUndefined();
+    expect(found, after).toEqual(expected);
+  }
+}
+
+const withoutStatements = (first = 6) =>
+  eventually(async () => {
+    fast.statements.length = 0;
+    await read(fast, ada, first);
+    return fast.statements.length === 0;
+  }, 'a page needs no statement');
+
+/** Cleo's newest entries bring along what Iris and Jack wrote. Returns what can happen to that, each with what takes it back. */
+async function setScene(): Promise<(readonly [UserId, DomainEvent])[][]> {
+  for (const followeeId of [iris, jack]) await append(ada, { type: 'UserUnfollowed', followeeId });
+  const answered = async (inReplyTo: { postId: PostId; authorId: UserId }) => post(cleo, { inReplyTo: await post(cleo, { inReplyTo }) });
+  const top = await post(jack);
+  const open = await post(iris, { inReplyTo: top });
+  const aside = await post(jack, { inReplyTo: open });
+  const answer = await answered(open);
+  await answered(await post(iris, { details: { visibility: 'followers' } }));
+  await answered(await post(iris, { text: 'for @ada and @jack', details: { visibility: 'followers' } }));
+  const quote = await post(cleo, { details: { quote: top } });
+  await append(cleo, { type: 'PostReposted', ...open });
+  const by = (user: UserId, fields: object, ...types: DomainEvent['type'][]) =>
+    types.map((type) => [user, { type, ...fields } as DomainEvent] as const);
+  const follows = by(ada, { followeeId: iris }, 'UserFollowed');
+  return [
+    by(ada, open, 'PostLiked', 'PostUnliked'),
+    by(ben, answer, 'PostLiked', 'PostUnliked'),
+    by(ada, answer, 'PostReposted', 'RepostUndone'),
+    by(ada, { postId: quote.postId }, 'PostBookmarked', 'BookmarkRemoved'),
+    by(ada, { followeeId: iris }, 'UserFollowed', 'UserUnfollowed'),
+    by(ada, { mutedId: jack }, 'UserMuted', 'UserUnmuted'),
+    by(ada, { blockedId: jack }, 'UserBlocked', 'UserUnblocked'),
+    [...follows, ...by(iris, { blockedId: ada }, 'UserBlocked', 'UserUnblocked')],
+    by(jack, { blockedId: cleo }, 'UserBlocked', 'UserUnblocked'),
+    [...by(iris, {}, 'AccountLocked'), ...follows, ...by(iris, { followerId: ada }, 'FollowerAccepted', 'FollowerRemoved')],
+    by(iris, {}, 'AccountUnlocked'),
+    by(iris, {}, 'AccountLimited', 'AccountUnlimited'),
+    by(jack, {}, 'AccountSuspended', 'AccountRestored'),
+    by(jack, { postId: open.postId }, 'AnswerHidden', 'AnswerUnhidden'),
+    by(cleo, { name: `Cleo ${random.float()}` }, 'ProfileChanged'),
+    by(jack, { postId: top.postId, number: 1, text: 'edited' }, 'PostEdited'),
+    by(cleo, { postId: answer.postId, number: 1, text: 'edited too' }, 'PostEdited'),
+    by(jack, { postId: newPostId(system.node.clock, random), text: 'one more', inReplyTo: open }, 'PostCreated'),
+    by(jack, { postId: quote.postId }, 'QuoteRevoked'),
+    by(jack, { postId: aside.postId }, 'PostDeleted'),
+    by(jack, { postId: top.postId }, 'PostDeleted'),
+  ];
+}
+
+test('a page is the same, byte for byte, after each kind of change', async () => {
+  const stories = await setScene();
+  await withoutStatements();
+  await compare('the past', [ada, ben], 20);
+  for (const [user, event] of stories.flat()) {
+    await append(user, event);
+    await compare(event.type);
+  }
+});
+
+test(`and after changes in any order, while others read (STARLING_SEED=${seed})`, async () => {
+  for (let round = 0; round < sized(1, { soak: 20 }); round += 1) {
+    let stories = await setScene();
+    for (let step = 1; stories.length > 0; step += 1) {
+      const [user, event] = oneOf(stories, random).shift()!;
+      stories = stories.filter((story) => story.length > 0);
+      await Promise.all([read(fast, ada, 6), append(user, event)]);
+      if (step % 4 === 0) await compare(`step ${step} of round ${round}`, [ada, ben]);
+    }
+  }
+});
+
+test('a post without answers and its author need no statement once they are known', async () => {
+  const { postId } = await post(cleo);
+  const query = `query ($atLeast: Position) { post(id: "${postId}", atLeast: $atLeast) { text viewerLikes thread(first: 9) { id } }
+    user(handle: "cleo") { followerCount viewerFollows } }`;
+  await eventually(async () => {
+    fast.statements.length = 0;
+    expect(JSON.parse(await ask(fast, ada, query)).data).toMatchObject({ post: { thread: [] }, user: { viewerFollows: true } });
+    return fast.statements.length === 0;
+  }, 'they need no statement');
+});
+
+test('a new post of somebody who was shown needs no statement about either', async () => {
+  await withoutStatements();
+  fast.statements.length = 0;
+  const { postId } = await post(cleo);
+  const query = `query ($atLeast: Position) { post(id: "${postId}", atLeast: $atLeast) { text likeCount author { postCount } } }`;
+  expect(await ask(fast, ada, query)).toBe(await ask(plain, ada, query));
+  expect(await read(fast, ada, 6)).toContain(postId);
+  expect(fast.statements.filter((name) => name.startsWith('known-'))).toEqual([]);
+  await compare('a new post');
+});
+
+test('a post counts once, also if its author was read when the read model had it already', async () => {
+  const { log, readSide, clock } = system.node;
+  const facts = new IndexedHydrationCache(
+    readSide!.database,
+    log.id,
+    { relations: { isInactive: () => false } } as unknown as TimelineIndex,
+    clock,
+  );
+  const event = { type: 'PostCreated', postId: newPostId(clock, random), text: 'early' } as const;
+  const position = await append(cleo, event);
+  await readSide!.caughtUp.waitFor(['network'], position, 5_000);
+  const { postCount } = (await facts.user(cleo))!;
+  facts.take(event, cleo, position, clock.now());
+  expect((await facts.user(cleo))!.postCount).toBe(postCount);
+});
+
+test('a post that is imported after its answer is the same', async () => {
+  const postId = newPostId({ ...system.node.clock, now: () => Date.UTC(2024, 0) }, random);
+  await post(iris, { inReplyTo: { postId, authorId: cleo } });
+  await withoutStatements();
+  await append(cleo, { type: 'PostCreated', postId, text: 'late' });
+  newestPosts.push(postId);
+  await compare('the import');
+});
+
+test('a page is the same with pictures, polls and muted words', async () => {
+  const picture = { id: 'a'.repeat(32), width: 4, height: 3, animated: false, blurhash: '000000', description: 'Möwe' };
+  await post(cleo, { details: { quote: await post(cleo, { text: 'a gull', details: { media: [picture] } }) } });
+  const { postId } = await post(cleo, { details: { poll: { options: ['yes', 'no'], endsAt: Date.UTC(2100, 0), seconds: 3_600 } } });
+  await compare('a picture and a poll');
+  await append(ada, { type: 'PollVoted', postId, choices: [1] }, { type: 'WordMuted', word: 'gull', until: null });
+  await compare('a vote and a muted word', [ada, ben]);
+});
+
+test('a like shows also behind more likes than are kept', async () => {
+  const liked = await post(cleo);
+  const others = await system.node.readSide!.database.query<typeof liked>({
+    text: `select id as "postId", author_id as "authorId" from ${live}.posts
+      where not exists (select from ${live}.likes where post_id = id and user_id = $1) order by place limit ${newestMarksMax}`,
+    values: [ada],
+  });
+  for (const each of [liked, ...others]) await append(ada, { type: 'PostLiked', ...each });
+  await compare('many likes');
+});
+
+test('the likes of a deleted account go, though no event tells of them', async () => {
+  await append(jack, { type: 'PostLiked', ...(await post(cleo)) });
+  await compare('a like');
+  await append(jack, { type: 'AccountDeleted' });
+  await eventually(
+    async () => (await read(fast, ada, 6)) && !(await isDeletionInProgress(system.node.readSide!.database)),
+    'the rows are gone',
+  );
+  await eventually(async () => (await read(fast, ada, 6)) === (await read(plain, ada, 6)), 'the gateway has noticed', 5_000);
+  await compare('the deletion', [ada, ben]);
+});
+
+test.each([
+  ['a lost connection', async () => (fast.caughtUp.databaseLost(), fast.caughtUp.databaseBack())],
+  ['a replay', () => tellOfSwap(system.node.readSide!.database)],
+])('no fact outlives %s', async (_, happen) => {
+  const { postId } = await post(cleo);
+  await withoutStatements(1);
+  await system.node.readSide!.database.query({ text: `update ${live}.posts set like_count = 77 where id = $1`, values: [postId] });
+  await happen();
+  await eventually(async () => (await read(fast, ada, 1)).includes('"likeCount":77'), 'the other count shows');
+});

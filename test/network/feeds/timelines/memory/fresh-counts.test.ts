@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import type { PostId } from '../../../../../src/network/model/post-id.ts';
+import type { PostRow } from '../../../../../src/network/model/post-row.ts';
+import type { Entry } from '../../../../../src/network/feeds/timelines/entry.ts';
+import { FreshCounts } from '../../../../../src/network/feeds/timelines/hydration/fresh-counts.ts';
+
+const entryOf = (postId: string) =>
+  ({ postId, row: { id: postId, text: `text of ${postId}`, author: { name: 'Ann' } } }) as unknown as Entry;
+
+test('who asks while counts are being read shares the next statement, and gets what is true by then', async () => {
+  const asked: (readonly PostId[])[] = [];
+  let likeCount = 0;
+  const counts = new FreshCounts({
+    async countsOfPosts(ids) {
+      asked.push(ids);
+      const post = { replyCount: 0, repostCount: 0, likeCount };
+      const author = { postCount: 1, followerCount: 2, followingCount: 3 };
+      await Promise.resolve();
+      return new Map(ids.filter((id) => id !== 'gone').map((id) => [id, { post, author }]));
+    },
+  });
+  const likesOf = (rows: readonly PostRow[] | undefined) => rows?.map((row) => [row.id, row.likeCount]);
+
+  const first = counts.rowsOf([entryOf('a')]);
+  likeCount = 1;
+  const later = [['a', 'b'], ['b', 'c'], ['gone']].map((ids) => counts.rowsOf(ids.map(entryOf)));
+  expect(likesOf(await first)).toEqual([['a', 0]]);
+  expect((await Promise.all(later)).map(likesOf)).toEqual([
+    [
+      ['a', 1],
+      ['b', 1],
+    ],
+    [
+      ['b', 1],
+      ['c', 1],
+    ],
+    undefined,
+  ]);
+  expect(asked).toEqual([['a'], ['a', 'b', 'c', 'gone']]);
+  expect((await counts.rowsOf([entryOf('a')]))?.[0]).toEqual({
+    ...entryOf('a').row,
+    replyCount: 0,
+    repostCount: 0,
+    likeCount: 1,
+    author: { name: 'Ann', postCount: 1, followerCount: 2, followingCount: 3 },
+  });
+});

@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import type { UserId } from '../../../../../src/events/ids.ts';
+import { LiveStream } from '../../../../../src/gateway/live/live-stream.ts';
+import type { PostStream } from '../../../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
+import { Audiences } from '../../../../../src/network/feeds/timelines/subscriptions/audiences.ts';
+import { userIdNumber } from './world.ts';
+
+const [ann, ben, cat, nobody] = [1, 2, 3, 4].map((number) => userIdNumber(number));
+
+const postOf = (ownerId: UserId) => ({ ownerId, repost: null });
+
+const viewOf = (owners: UserId[]) => ({
+  viewerId: ann!,
+  owners: new Set(owners),
+  followees: new Set(owners),
+  blocked: new Set<UserId>(),
+  blockedBy: new Set<UserId>(),
+  muted: new Set<UserId>(),
+});
+
+test('an author whom nobody looks at any more leaves nothing behind', () => {
+  const audiences = new Audiences();
+  const stream: PostStream = new LiveStream({ onEnd: () => undefined });
+  const home = { kind: 'home', viewerId: ann! } as const;
+  audiences.join(home, stream, { logId: 'log' as never, commit: 0, index: 0 }, viewOf([ann!, ben!]));
+  audiences.relate({ type: 'UserFollowed', followeeId: cat! }, ann!);
+  expect([ann, ben, cat].map((author) => audiences.of(postOf(author!)).size)).toEqual([1, 1, 1]);
+  audiences.relate({ type: 'UserUnfollowed', followeeId: ben! }, ann!);
+  // As of somebody whom nobody ever looked at: not even an empty set of their own.
+  expect(audiences.of(postOf(ben!))).toBe(audiences.of(postOf(nobody!)));
+  audiences.leave(home, stream);
+  for (const author of [ann, cat]) expect(audiences.of(postOf(author!))).toBe(audiences.of(postOf(nobody!)));
+});
+
+test('a block ends the follow on both sides, and none begins while it lasts', () => {
+  const audiences = new Audiences();
+  const stream: PostStream = new LiveStream({ onEnd: () => undefined });
+  audiences.join({ kind: 'home', viewerId: ann! }, stream, { logId: 'log' as never, commit: 0, index: 0 }, viewOf([ann!, ben!, cat!]));
+  audiences.relate({ type: 'UserBlocked', blockedId: ben! }, ann!);
+  audiences.relate({ type: 'UserBlocked', blockedId: ann! }, cat!);
+  audiences.relate({ type: 'UserFollowed', followeeId: ben! }, ann!);
+  audiences.relate({ type: 'UserFollowed', followeeId: cat! }, ann!);
+  expect([ann, ben, cat].map((author) => audiences.of(postOf(author!)).size)).toEqual([1, 0, 0]);
+  audiences.relate({ type: 'UserUnblocked', blockedId: ben! }, ann!);
+  audiences.relate({ type: 'UserFollowed', followeeId: ben! }, ann!);
+  expect([ann, ben, cat].map((author) => audiences.of(postOf(author!)).size)).toEqual([1, 1, 0]);
+});

@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { PostWatchers } from '../../../../../src/network/content/edits/watchers.ts';
+import { createMetrics } from '../../../../../src/platform/metrics.ts';
+import type { PostId } from '../../../../../src/network/model/post-id.ts';
+import type { PostRow } from '../../../../../src/network/model/post-row.ts';
+import { Entry } from '../../../../../src/network/feeds/timelines/entry.ts';
+import { PostItem } from '../../../../../src/network/feeds/timelines/subscriptions/post-item.ts';
+import { invalidationsOf } from '../../../../../src/network/feeds/timelines/subscriptions/invalidations.ts';
+import { breathe, userIdNumber } from './world.ts';
+
+const user = userIdNumber(1);
+const ids = ['a', 'b', 'c'] as PostId[];
+const rowOf = (id: PostId) => ({ id, author: { id: user }, position: { commit: 1, index: 0 } }) as PostRow;
+
+test('a post that waits for a slow subscriber is read again after an edit', () => {
+  const entry = new Entry(rowOf(ids[0]!), null, []);
+  const waiting = new PostItem(entry, entry);
+  const event = { type: 'PostEdited', postId: entry.postId, number: 1, text: 'new' } as const;
+  waiting.invalidate(invalidationsOf([{ event, user, position: { ...entry.position, commit: 2 }, items: [] }])!);
+  expect([waiting.loaded, waiting.gone]).toEqual([false, false]);
+});
+
+test('a change that waits is not sent if its post is hidden before its turn', async () => {
+  const watchers = new PostWatchers({ readModel: { lastEdited: async () => ids, homesWith: async () => [] }, metrics: createMetrics() });
+  const sent: PostId[] = [];
+  const stream = await watchers.watch(user, ids, {
+    postsById: async (wanted) => wanted.map(({ id }) => (id === 'b' && sent.length > 0 ? null : rowOf(id))),
+  });
+  stream.attach({ deliver: ({ postId }) => void sent.push(postId), room: () => undefined, ended: () => undefined });
+  await breathe();
+  expect(sent).toEqual(['a', 'c']);
+});

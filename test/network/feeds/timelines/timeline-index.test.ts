@@ -1,0 +1,320 @@
+import { once } from 'node:events';
+import { describe, expect, it } from 'vitest';
+import { sized } from '../../../support/soak.ts';
+import { systemClock } from '../../../../src/platform/clock.ts';
+import type { EventLog, RecordedCommit } from '../../../../src/events/event-log.ts';
+import type { DomainEvent } from '../../../../src/events/event-types.ts';
+import { userStreamOf } from '../../../../src/events/ids.ts';
+import type { UserId } from '../../../../src/events/ids.ts';
+import type { Position } from '../../../../src/events/position.ts';
+import type { Connection, CursorKind } from '../../../../src/gateway/connections.ts';
+import { connectionOf } from '../../../../src/gateway/connections.ts';
+import { postEdge } from '../../../../src/network/model/edges.ts';
+import { silentLogger } from '../../../../src/platform/logger.ts';
+import type { CatchUp } from '../../../../src/network/feeds/timelines/subscriptions/queries.ts';
+import type { PostRow } from '../../../../src/network/model/post-row.ts';
+import type { ReadModel } from '../../../../src/network/read-model.ts';
+import type { Page, PageRange } from '../../../../src/projections/pages.ts';
+import { replay } from '../../../../src/projections/replay/replay.ts';
+import { seededRandom } from '../../../../src/platform/random.ts';
+import { eventually } from '../../../support/wait-for.ts';
+import { users, writeHistory } from '../../../integration/projections/history.ts';
+import { bothProjections, usePostgres } from '../../../integration/projections/setup.ts';
+import type { Projected } from '../../../integration/projections/setup.ts';
+import { createWriter, postIdOf } from '../../../integration/projections/writer.ts';
+import type { Writer } from '../../../integration/projections/writer.ts';
+import { createMetrics } from '../../../../src/platform/metrics.ts';
+import { startTimelines } from '../../../../src/network/feeds/timelines/start.ts';
+import type { TimelinePages } from '../../../../src/network/feeds/timelines/pages.ts';
+
+const postgres = usePostgres();
+
+/** Pages from memory beside those of the same moment from SQL. */
+function startPages({ log }: Writer, { database, readModel, caughtUp }: Projected, bytesMax = 2 ** 26, logger = silentLogger) {
+  let fromSql = 0;
+  const counted =
+    <Asked extends unknown[], Answer>(read: (...asked: Asked) => Answer) =>
+    (...asked: Asked) => ((fromSql += 1), read(...asked));
+  const { timelinePages: pages, close } = startTimelines({
+    metrics: createMetrics(),
+    log,
+    database,
+    readModel: {
+      ...readModel,
+      homeTimeline: counted(readModel.homeTimeline),
+      publicTimeline: counted(readModel.publicTimeline),
+      userTimelines: counted(readModel.userTimelines),
+      homeCatchUp: counted(readModel.homeCatchUp),
+      homeChangesCatchUp: counted(readModel.homeChangesCatchUp),
+    },
+    caughtUp,
+    bytesMax,
+    clock: systemClock,
+    logger,
+  });
+  postgres.cleanUp(close);
+  const fromMemory = async <Answer>(ask: (from: TimelinePages) => Promise<Answer>) => {
+    const before = fromSql;
+    const answer = await ask(pages);
+    return fromSql === before ? answer : undefined;
+  };
+  return {
+    pages,
+    fromMemory,
+    sqlPages: () => fromSql,
+    begun: () => eventually(() => fromMemory((from) => from.public(null, { take: 'first', count: 1 }, false)), 'the index answers'),
+  };
+}
+
+/** All else. */
+function withoutCounts({ replyCount: _1, repostCount: _2, likeCount: _3, author, ...row }: PostRow) {
+  const { id, handle, name, bio, createdAt } = author;
+  return { ...row, author: { id, handle, name, bio, createdAt } };
+}
+
+/** Relations have no order. */
+function comparable<Found extends CatchUp>({ followees, blocked, blockedBy, muted, entries, ...rest }: Found) {
+  const sorted = [followees, blocked, blockedBy, muted].map((ids) => ids.toSorted());
+  return { sorted, entries, ...rest };
+}
+
+/** Between any two places of the log, where an entry of the timeline stands or not. */
+function drawRange({ float }: ReturnType<typeof seededRandom>, { logId, commit }: Position): PageRange {
+  const pick = () => ({ logId, commit: 1 + Math.floor(float() * commit), index: 0 });
+  return {
+    take: 'first',
+    count: 1 + Math.floor(float() * 30),
+    ...(float() < 0.6 && { after: pick() }),
+    ...(float() < 0.3 && { before: pick() }),
+  };
+}
+
+/** A timeline as SQL and as memory give it. */
+interface BothWays {
+  readonly kind: CursorKind;
+  readonly sql: (range: PageRange) => Promise<Page<PostRow>>;
+  readonly memory: (from: TimelinePages, range: PageRange, counts: boolean) => Promise<Connection<PostRow>>;
+}
+
+function drawTimelines(
+  { float }: ReturnType<typeof seededRandom>,
+  readModel: ReadModel,
+  viewer: UserId | null,
+  owner: UserId,
+): readonly BothWays[] {
+  const own = float() < 0.8;
+  const filter = { replies: float() < 0.5, reposts: float() < 0.5 };
+  const home: BothWays | undefined =
+    viewer === null
+      ? undefined
+      : {
+          kind: 'home',
+          sql: (range) => readModel.homeTimeline(viewer, range, own),
+          memory: (from, range, counts) => from.home(viewer, own, range, counts),
+        };
+  return [
+    ...(home ? [home] : []),
+    {
+      kind: 'public',
+      sql: (range) => readModel.publicTimeline(viewer, range),
+      memory: (from, range, counts) => from.public(viewer, range, counts),
+    },
+    {
+      kind: `user/${owner}`,
+      sql: async (range) => (await readModel.userTimelines(viewer, [owner], filter, range))[0]!,
+      memory: async (from, range, counts) => (await from.profiles(viewer, [owner], filter, range, counts))[0]!,
+    },
+  ];
+}
+
+it.each(sized([1], { soak: [1, 2, 3] }))('memory and SQL give the same pages, whatever people did (seed %i)', async (seed) => {
+  const writer = createWriter();
+  const projected = await postgres.project(writer.log);
+  const { readModel, reach, database } = projected;
+  let pages!: ReturnType<typeof startPages>;
+  // One half of the history comes from the tables, the other from the log.
+  const onHalf = async () => {
+    await reach((await writer.log.tail())!.position);
+    pages = startPages(writer, projected);
+    await pages.begun();
+  };
+  await writeHistory(seed, { writer, onHalf });
+  const random = seededRandom(seed);
+
+  /** What a subscription begins with. Memory knows what goes from timelines only as long as nothing has gone. */
+  const compareHandOvers = async (viewer: UserId, after: Position) => {
+    const found = await pages.fromMemory(({ catchUps }) => catchUps.homeCatchUp(viewer, after, 1_000));
+    expect(comparable(found!)).toEqual(comparable(await readModel.homeCatchUp(viewer, after, 1_000)));
+    const changes = await pages.pages.catchUps.homeChangesCatchUp(viewer, after, 1_000);
+    expect(comparable(changes)).toEqual(comparable(await readModel.homeChangesCatchUp(viewer, after, 1_000)));
+  };
+  const compareTimeline = async ({ kind, sql, memory }: BothWays, range: PageRange) => {
+    const expected = connectionOf(await sql(range), writer.log.id, (row) => postEdge(kind, row));
+    const counts = random.float() < 0.5;
+    const found = await pages.fromMemory((from) => memory(from, range, counts));
+    expect(found?.edges.map(({ cursor, node: { text } }) => ({ cursor, text }))).toEqual(
+      expected.edges.map(({ cursor, node: { text } }) => ({ cursor, text })),
+    );
+    expect(found?.pageInfo).toEqual(expected.pageInfo);
+    const nodesOf = (page = expected) => page.edges.map(({ node }) => (counts ? node : withoutCounts(node)));
+    expect(nodesOf(found)).toEqual(nodesOf());
+    return expected.edges.length;
+  };
+  const compare = async ({ without }: { without?: number } = {}) => {
+    const { position } = (await writer.log.tail())!;
+    await reach(position);
+    const shown = new Map<string, number>();
+    for (let user = -1; user < users; user += 1) {
+      if (user === without) continue;
+      const viewer = user < 0 ? null : writer.userId(user);
+      for (let round = 0; round < users; round += 1)
+        for (const timeline of drawTimelines(random, readModel, viewer, writer.userId(round))) {
+          const [kind] = timeline.kind.split('/');
+          shown.set(kind!, (shown.get(kind!) ?? 0) + (await compareTimeline(timeline, drawRange(random, position))));
+        }
+      if (viewer !== null) await compareHandOvers(viewer, { ...position, commit: 1 + Math.floor(random.float() * position.commit) });
+    }
+    return Math.min(...shown.values());
+  };
+  expect(await compare()).toBeGreaterThan(200);
+
+  const does = (user: number, event: DomainEvent) => writer.append(userStreamOf(writer.userId(user)), [event]);
+  await does(0, { type: 'PostCreated', postId: postIdOf(9_000), text: 'not for all', details: { visibility: 'unlisted' } });
+  await does(1, { type: 'AccountSuspended' });
+  await does(2, { type: 'ProfileChanged', name: 'Somebody else' });
+  await compare();
+  await does(1, { type: 'AccountRestored' });
+  await compare();
+  await does(3, { type: 'AccountDeleted' });
+  await reach((await writer.log.tail())!.position);
+  const isGone = async () => (await database.query({ text: `select from network5.absences where state = 'gone'` })).length > 0;
+  await eventually(isGone, 'the rows of the account are gone');
+  await compare({ without: 3 });
+
+  await replay({ projections: bothProjections, log: writer.log, database, clock: systemClock, logger: silentLogger });
+  await pages.begun();
+  await compare({ without: 3 });
+});
+
+describe('never older than the read model', () => {
+  const newest: PageRange = { take: 'first', count: 5 };
+
+  async function startWithPosts(log = (own: EventLog) => own) {
+    const writer = createWriter();
+    const projected = await postgres.project(writer.log);
+    await writer.register(0);
+    const pages = startPages({ ...writer, log: log(writer.log) }, projected);
+    const newestPage = (from: TimelinePages) => from.home(writer.userId(0), true, newest, false);
+    let posts = 0;
+    const post = async (text: string) => {
+      await projected.reach(await writer.post(0, (posts += 1), text));
+      return newestPage(pages.pages);
+    };
+    await post('the first');
+    await pages.begun();
+    return { ...projected, ...pages, post, newestPage };
+  }
+  const textsOf = ({ edges }: Connection<PostRow>) => edges.map(({ node }) => node.text);
+
+  it('every post is there as soon as it can be read, from memory', async () => {
+    const { post, sqlPages } = await startWithPosts();
+    const before = sqlPages();
+    for (let round = 0; round < 50; round += 1) expect(textsOf(await post(`post ${round}`))[0]).toBe(`post ${round}`);
+    expect(sqlPages() - before).toBeLessThan(25);
+  });
+
+  it('PostgreSQL answers while the index hears nothing of the log', async () => {
+    const deaf = (log: EventLog): EventLog => ({
+      ...log,
+      subscribe: (after, signal) => silenceAfter(log.subscribe(after, signal), 'silence', signal),
+    });
+    const { post, sqlPages } = await startWithPosts(deaf);
+    await post('silence');
+    const before = sqlPages();
+    expect(textsOf(await post('unheard'))).toEqual(['unheard', 'silence', 'the first']);
+    expect(textsOf(await post('unheard too'))).toEqual(['unheard too', 'unheard', 'silence', 'the first']);
+    expect(sqlPages() - before).toBe(2);
+  });
+
+  it('PostgreSQL answers after it has lost its last rows', async () => {
+    const { fromMemory, database, newestPage, post } = await startWithPosts();
+    await post('another');
+    const move = (places: number) => database.query({ text: `update starling.checkpoints set place = place + (${places})` });
+    expect(await eventually(() => fromMemory(newestPage), 'memory answers')).toBeDefined();
+    await move(-1);
+    expect(await fromMemory(newestPage)).toBeUndefined();
+    await move(1);
+    expect(await fromMemory(newestPage)).toBeDefined();
+  });
+});
+
+it('the first post of somebody who was suspended at that moment is there after the return', async () => {
+  const writer = createWriter();
+  const projected = await postgres.project(writer.log);
+  for (const user of [0, 1, 2]) await writer.register(user);
+  await writer.follow(0, 1);
+  await writer.follow(0, 2);
+  await writer.post(2, 1, 'of somebody else');
+  const viewer = writer.userId(0);
+  const pages = startPages(writer, projected);
+  await projected.reach((await writer.log.tail())!.position);
+  await pages.begun();
+  const [user, postId] = [userStreamOf(writer.userId(1)), postIdOf(2)];
+  await writer.append(user, [{ type: 'PostCreated', postId, text: 'the first' }, { type: 'AccountSuspended' }]);
+  const textsIn = async (position: Position) => {
+    await projected.reach(position);
+    return (await pages.fromMemory((from) => from.home(viewer, true, { take: 'first', count: 5 }, false)))?.edges.map(
+      ({ node }) => node.text,
+    );
+  };
+  const reposted: DomainEvent = { type: 'PostReposted', postId, authorId: writer.userId(1) };
+  expect(await textsIn(await writer.append(userStreamOf(writer.userId(2)), [reposted]))).toEqual(['of somebody else']);
+  expect(await textsIn(await writer.append(user, [{ type: 'AccountRestored' }]))).toEqual(['the first', 'of somebody else']);
+});
+
+it.each(['the log', 'the tables'])('of what comes from %s, the oldest posts of all make room, and PostgreSQL has them', async (source) => {
+  const writer = createWriter();
+  const projected = await postgres.project(writer.log);
+  for (const user of [0, 1, 2]) await writer.register(user);
+  await writer.follow(2, 1);
+  await writer.post(1, 1_000, 'a rare word');
+  const early = source === 'the log' ? startPages(writer, projected, 25_000) : undefined;
+  await early?.begun();
+  for (let post = 0; post < 300; post += 1) await writer.post(0, post);
+  await projected.reach((await writer.log.tail())!.position);
+  const pages = early ?? startPages(writer, projected, 25_000);
+  await pages.begun();
+  const read = (user: number, count: number) => (from: TimelinePages) =>
+    from.home(writer.userId(user), true, { take: 'first', count }, false);
+  const first = await pages.fromMemory(read(0, 20));
+  expect(first?.edges.map(({ node }) => node.text)).toEqual(Array.from({ length: 20 }, (_, at) => `post ${299 - at}`));
+  expect(await pages.fromMemory(read(0, 100))).toBeUndefined();
+  expect((await read(0, 100)(pages.pages)).edges).toHaveLength(100);
+  expect(await pages.fromMemory(read(2, 100))).toBeUndefined();
+  expect((await read(2, 100)(pages.pages)).edges.map(({ node }) => node.text)).toEqual(['a rare word']);
+});
+
+it('PostgreSQL gives home timelines where who follows whom takes all memory, and the log says so', async () => {
+  const writer = createWriter();
+  const projected = await postgres.project(writer.log);
+  for (const user of [0, 1]) await writer.register(user);
+  await writer.follow(0, 1);
+  await writer.post(1, 1);
+  await projected.reach((await writer.log.tail())!.position);
+  const warnings: object[] = [];
+  const pages = startPages(writer, projected, 1, { ...silentLogger, warn: (fields) => warnings.push(fields) });
+  await pages.begun();
+  expect(warnings).toEqual([{ users: 2, follows: 1, neededMb: 1, givenMb: 1 }]);
+  const read = (from: TimelinePages) => from.home(writer.userId(0), true, { take: 'first', count: 5 }, false);
+  expect(await pages.fromMemory(read)).toBeUndefined();
+  expect((await read(pages.pages)).edges).toHaveLength(1);
+});
+
+/** Goes silent once a post with this text has come. */
+async function* silenceAfter(batches: AsyncIterable<readonly RecordedCommit[]>, text: string, signal: AbortSignal) {
+  for await (const commits of batches) {
+    yield commits;
+    if (commits.some(({ events }) => events.some((event) => event.type === 'PostCreated' && event.text === text))) break;
+  }
+  if (!signal.aborted) await once(signal, 'abort');
+}

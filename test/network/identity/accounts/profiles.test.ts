@@ -1,0 +1,55 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { startSystem } from '../../../integration/gateway/system.ts';
+import type { System } from '../../../integration/gateway/system.ts';
+
+let system: System;
+beforeAll(async () => (system = await startSystem()));
+afterAll(() => system?.stop());
+
+const update = `mutation ($input: UpdateProfileInput!) {
+  updateProfile(input: $input) { user { handle name bio } position commandId userErrors { code field } } }`;
+
+test('name and bio change, each by itself, and everybody sees it', async () => {
+  const { token } = await system.register('ada');
+  const change = async (input: object) => (await system.gql(update, { input }, token)).updateProfile;
+  expect(await change({ name: ' Ada Lovelace ', commandId: 'first' })).toEqual({
+    user: { handle: 'ada', name: 'Ada Lovelace', bio: '' },
+    position: expect.any(String),
+    commandId: 'first',
+    userErrors: [],
+  });
+  expect((await change({ bio: 'Writes notes.\n\nAnd programs.' })).user).toEqual({
+    handle: 'ada',
+    name: 'Ada Lovelace',
+    bio: 'Writes notes.\n\nAnd programs.',
+  });
+  // The same command once more changes nothing back.
+  expect((await change({ name: ' Ada Lovelace ', commandId: 'first' })).user.bio).toBe('Writes notes.\n\nAnd programs.');
+  expect((await change({ name: 'Countess', commandId: 'first' })).userErrors).toEqual([
+    { code: 'command-id-reused', field: ['input', 'commandId'] },
+  ]);
+  expect((await change({ name: '  ', bio: '' })).user).toEqual({ handle: 'ada', name: 'ada', bio: '' });
+  expect(await system.gql('{ user(handle: "ada") { name bio } }')).toEqual({ user: { name: 'ada', bio: '' } });
+});
+
+test.each([
+  [{ name: 'n'.repeat(51) }, 'A name has at most 50 characters, and 1024 bytes.'],
+  [{ name: 'two\nlines' }, 'A name is one line without control characters.'],
+  [{ bio: 'b'.repeat(501) }, 'A bio has at most 500 characters, and 8192 bytes.'],
+  [{ bio: 'nul \0' }, '"bio" holds a character that no text can hold: NUL, or half of a surrogate pair.'],
+])('is refused: %#', async (input, message) => {
+  const { token } = await system.register(`refused_${Object.values(input)[0]!.length}`);
+  const { errors } = await system.ask(update, { input }, token);
+  expect(errors).toMatchObject([{ message, extensions: { code: 'BAD_USER_INPUT' } }]);
+});
+
+test('a bio may have 500 characters of any length', async () => {
+  const { token } = await system.register('family');
+  const bio = '👩‍👩‍👧'.repeat(400);
+  expect((await system.gql(update, { input: { bio } }, token)).updateProfile.user.bio).toBe(bio);
+});
+
+test('who is signed out changes nothing', async () => {
+  const { errors } = await system.ask(update, { input: { name: 'Nobody' } });
+  expect(errors).toMatchObject([{ extensions: { code: 'UNAUTHENTICATED' } }]);
+});

@@ -1,0 +1,286 @@
+import { rename } from 'node:fs/promises';
+import { connect } from 'node:net';
+import { isBlurhashValid } from 'blurhash';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { newPostId } from '../../../../src/network/model/post-id.ts';
+import { userStreamOf } from '../../../../src/events/ids.ts';
+import type { UserId } from '../../../../src/events/ids.ts';
+import { limits } from '../../../../src/config/limits.ts';
+import { Decoder } from '../../../../src/media/decoder.ts';
+import { download, formOf, sample } from '../../../support/pictures.ts';
+import { eventually } from '../../../support/wait-for.ts';
+import { startPictureSystem } from './system.ts';
+import type { Person, PictureSystem } from './system.ts';
+import sharp from 'sharp';
+
+let system: PictureSystem;
+let ada: Person;
+beforeAll(async () => {
+  system = await startPictureSystem();
+  ada = await system.person('ada');
+});
+afterAll(() => system.stop());
+const uploadsUnderWay = (count: number) =>
+  eventually(async () => (await system.filesIn('incoming')).length === 2 * count, `${count} uploads have a folder with a file`);
+afterEach(() => uploadsUnderWay(0));
+
+const photo = sample('location.jpg');
+const plain = (width: number, height: number, channels: 3 | 4 = 3) =>
+  sharp({ create: { width, height, channels, background: '#dc282880' } });
+const statusOf = async (url: string) => (await download(url)).status;
+const unsigned = (url: string) => url.split('?')[0]!;
+
+describe('what is served', () => {
+  test.each([
+    ['orientation-6.jpg', { format: 'jpeg', width: 480, height: 640 }],
+    ['location.jpg', { format: 'jpeg' }],
+    ['display-p3.jpg', { format: 'jpeg' }],
+    ['photo.avif', { format: 'jpeg', width: 640, height: 480 }],
+    ['transparent.png', { format: 'webp', hasAlpha: true }],
+    ['animated.gif', { format: 'webp', width: 96, height: 96, pages: 12, delay: Array.from({ length: 12 }, () => 80) }],
+    ['animated.webp', { format: 'webp', pages: 12 }],
+  ])('of %s is its pixels alone', async (name, expected) => {
+    const taken = await ada.upload(formOf(sample(name)));
+    const [original, small] = await Promise.all([download(taken.url), download(taken.previewUrl)]);
+    const [large, preview] = await Promise.all([sharp(original.bytes).metadata(), sharp(small.bytes).metadata()]);
+    expect(large).toMatchObject(expected);
+    expect(original.headers['content-type']).toBe(`image/${expected.format}`);
+    const blurhash = expect.toSatisfy((hash: string) => isBlurhashValid(hash).result);
+    expect(taken).toMatchObject({ width: large.width, height: large.height, animated: 'pages' in expected, blurhash });
+    expect([preview.format, preview.pages ?? 1]).toEqual(['webp', 1]);
+    for (const { exif, icc, xmp, iptc, orientation } of [large, preview]) expect(exif ?? icc ?? xmp ?? iptc ?? orientation).toBeUndefined();
+    if (expected.format !== 'jpeg') return;
+    const corner = await sharp(original.bytes).extract({ left: 20, top: 20, width: 1, height: 1 }).raw().toBuffer();
+    for (const [channel, red] of [220, 40, 40].entries()) expect(Math.abs(corner[channel]! - red)).toBeLessThanOrEqual(2);
+  });
+
+  test('has nothing that was hidden behind the picture, in a file of the largest size', async () => {
+    const { url } = await ada.upload(formOf(Buffer.concat([photo, Buffer.alloc(limits.mediaBytesMax - photo.length, 'hidden')])));
+    expect((await download(url)).bytes.includes('hidden')).toBe(false);
+  });
+
+  test('is limited by its area, and by what WebP can hold', async () => {
+    expect(await ada.upload(formOf(await plain(4_000, 3_000).jpeg().toBuffer()))).toMatchObject({ width: 3_326, height: 2_494 });
+    expect(await ada.upload(formOf(await plain(10, 20_000, 4).png().toBuffer()))).toMatchObject({ width: 8, height: 16_383 });
+  });
+
+  test.each([64, 900])('comes in ranges, and not again to who has it (%i pixels wide)', async (side) => {
+    const noise = sharp({
+      create: { width: side, height: side, channels: 3, background: 'grey', noise: { type: 'gaussian', mean: 128, sigma: 60 } },
+    });
+    const { url } = await ada.upload(formOf(await noise.jpeg().toBuffer()));
+    const { bytes, headers } = await download(url);
+    expect(headers).toMatchObject({ 'x-content-type-options': 'nosniff', 'content-security-policy': "default-src 'none'; sandbox" });
+    expect(await download(url, { headers: { range: 'bytes=2-5' } })).toMatchObject({ status: 206, bytes: bytes.subarray(2, 6) });
+    expect(await download(url, { headers: { range: 'bytes=-3' } })).toMatchObject({ status: 206, bytes: bytes.subarray(-3) });
+    expect((await download(url, { headers: { range: `bytes=${bytes.length}-` } })).status).toBe(416);
+    expect((await download(url, { headers: { 'if-none-match': headers['etag']! } })).status).toBe(304);
+    expect((await download(url, { method: 'HEAD' })).headers['content-length']).toBe(String(bytes.length));
+  });
+});
+
+describe('what is refused', () => {
+  const file = (name: string) => () => formOf(sample(name));
+  const fields = (given: Parameters<typeof formOf>[1]) => () => formOf(photo, given);
+  const raw =
+    (body: string, type = 'multipart/form-data; boundary=b') =>
+    () =>
+      new Blob([body], { type });
+  const part = (rest: string) => raw(`--b\r\nContent-Disposition: form-data; ${rest}`);
+  test.each<[string, number, string, string, () => FormData | Blob | Promise<FormData>]>([
+    ['HEIC', 422, 'type-unsupported', 'send it as JPEG', file('photo.heic')],
+    ['half a file', 422, 'unreadable', 'missing', file('cut-off.jpg')],
+    ['text', 422, 'unreadable', 'no picture', file('not-a-picture.jpg')],
+    ['SVG', 422, 'type-unsupported', 'SVG files', file('drawing.svg')],
+    ['TIFF', 422, 'type-unsupported', 'TIFF files', async () => formOf(await plain(8, 8).tiff().toBuffer())],
+    ['an empty file', 422, 'unreadable', 'no picture', () => formOf(Buffer.alloc(0))],
+    ['128 megapixels', 422, 'too-large', '70', file('too-many-pixels.png')],
+    ['36 progressive ones', 422, 'too-large', '34', async () => formOf(await plain(6_000, 6_000).jpeg({ progressive: true }).toBuffer())],
+    ['600 frames', 422, 'too-long', '500', file('many-frames.gif')],
+    ['12 frames of 4.2 megapixels', 422, 'too-long', '48', () => formOf(sample('animated.gif').fill(Buffer.from([0, 8]), 6, 10))],
+    ['a byte too many', 413, 'file-too-large', '16 MiB', () => formOf(Buffer.alloc(limits.mediaBytesMax + 1))],
+    ['far too many', 413, 'file-too-large', '16 MiB', () => formOf(Buffer.alloc(2 * limits.mediaBytesMax))],
+    ['two files', 413, 'too-many-files', 'one', fields({ file: new Blob(['x']) })],
+    ['no file', 422, 'file-missing', '"file"', part('name="focus"\r\n\r\n0,0\r\n--b--')],
+    ['a long description', 422, 'field-invalid', '1500', fields({ description: 'x'.repeat(1_501) })],
+    ['NUL in it', 422, 'field-invalid', 'NUL', fields({ description: 'a\0b' })],
+    ['a focus outside', 422, 'field-invalid', '-1 to 1', fields({ focus: '0,2' })],
+    ['half a focus', 422, 'field-invalid', '-1 to 1', fields({ focus: '0,' })],
+    ['another purpose', 422, 'field-invalid', 'avatar', fields({ purpose: 'constructor' })],
+    ['JSON', 400, 'form-invalid', 'multipart', raw('{}', 'application/json')],
+    ['no boundary', 400, 'form-invalid', 'multipart', raw('x', 'multipart/form-data')],
+    ['an empty body', 400, 'form-invalid', 'whole', raw('')],
+    ['a form that ends in its file', 400, 'form-invalid', 'whole', part('name="file"; filename="a"\r\n\r\nabc')],
+    ['one that ends in a field', 400, 'form-invalid', 'whole', part('name="focus"\r\n\r\nabc')],
+    ['one that ends in a header', 400, 'form-invalid', 'whole', part('na')],
+    ['one whose header never ends', 422, 'file-missing', '"file"', part('name="file"\r\n--b--\r\n')],
+  ])(
+    '%s: %i',
+    async (_, status, code, cure, form) => {
+      expect(await ada.upload(await form())).toMatchObject({
+        status,
+        error: { code: `media-${code}`, message: expect.stringContaining(cure) },
+      });
+    },
+    20_000,
+  );
+
+  test('more unused uploads than anybody needs, until one is used', async () => {
+    const hoarder = await system.person('hoarder');
+    const { id } = await hoarder.upload();
+    await system.database.query({
+      text: 'insert into starling.uploads select md5(n::text), owner, purpose, state, lease_ends from starling.uploads, generate_series(2, $2) n where id = $1',
+      values: [id, limits.uploadsUnusedMax],
+    });
+    expect((await hoarder.upload()).status).toBe(429);
+    await hoarder.post([{ id }]);
+    expect((await hoarder.upload()).status).toBe(200);
+  });
+
+  test('a picture for which too many wait, and one that takes too long', async () => {
+    const decoder = new Decoder(system.clock);
+    onTestFinished(() => decoder.close());
+    const job = { path: import.meta.filename, folder: system.folder };
+    const outcomes = Array.from({ length: limits.mediaWaitingMax + 1 }, () => decoder.encode(job).catch(String));
+    expect(await outcomes.at(-1)).toContain('Too many pictures are waiting');
+    await system.clock.advance(limits.mediaDecodeMs);
+    expect(await outcomes[0]).toContain('could not be finished');
+    expect(await outcomes[1]).toContain('is no picture');
+  });
+
+  test('pictures while their store is away, but no text', async () => {
+    const { url } = await ada.upload();
+    await rename(`${system.folder}/files`, `${system.folder}/away`);
+    onTestFinished(() => rename(`${system.folder}/away`, `${system.folder}/files`));
+    expect(await download(url)).toMatchObject({ status: 503, headers: { 'cache-control': 'no-store', 'retry-after': '5' } });
+    expect((await ada.upload()).status).toBe(503);
+    expect((await ada.post([], { text: 'words' })).post.media).toEqual([]);
+    expect(await system.services.metrics.text()).toContain('starling_media_uploads_total{outcome="media-unavailable"} 1');
+  });
+});
+
+describe('a client that has sent half', () => {
+  async function sendHalf(token = ada.token, path = '/media', whole = new Response(formOf(photo))) {
+    const body = Buffer.from(await whole.arrayBuffer());
+    const socket = connect(system.port, '127.0.0.1');
+    let answer = '';
+    socket.on('data', (bytes) => (answer += bytes.toString())).on('error', () => undefined);
+    const headers = [
+      'Host: localhost',
+      `Authorization: Bearer ${token}`,
+      `Content-Type: ${whole.headers.get('content-type')}`,
+      `Content-Length: ${body.length}`,
+    ];
+    socket.write(`POST ${path} HTTP/1.1\r\n${headers.join('\r\n')}\r\n\r\n`);
+    socket.write(body.subarray(0, body.length >> 1));
+    return {
+      socket,
+      sendRest: () => socket.write(body.subarray(body.length >> 1)),
+      status: () => eventually(() => Number(answer.split(' ')[1]), 'an answer'),
+    };
+  }
+
+  test('has minutes for a picture, but 30 seconds for anything else or without a token', async () => {
+    const query = await sendHalf(ada.token, '/graphql', Response.json({ query: '{ __typename }' }));
+    const [phone, stranger] = [await sendHalf(), await sendHalf('wrong')];
+    expect(await stranger.status()).toBe(401);
+    await uploadsUnderWay(1);
+    await system.clock.advance(limits.requestTimeoutMs + 2_000);
+    expect(await query.status()).toBe(408);
+    await eventually(() => stranger.socket.destroyed, 'the stranger is cut off');
+    await system.clock.advance(9 * 60_000);
+    phone.sendRest();
+    expect(await phone.status()).toBe(200);
+    phone.socket.destroy();
+  });
+
+  test('holds one of few places, and leaves nothing behind when it hangs up', async () => {
+    const clients = await Promise.all(Array.from({ length: limits.uploadsAtOncePerUserMax }, () => sendHalf()));
+    await uploadsUnderWay(clients.length);
+    expect((await ada.upload()).status).toBe(429);
+    for (const { socket } of clients) socket.destroy();
+    await uploadsUnderWay(0);
+    expect((await ada.upload()).status).toBe(200);
+  });
+});
+
+describe('posts and profiles', () => {
+  test('an upload needs its own signature, which ends', async () => {
+    const [{ url }, other] = [await ada.upload(), await ada.upload()];
+    for (const query of ['', new URL(other.url).search, '?signature=é']) expect(await statusOf(unsigned(url) + query)).toBe(404);
+    await system.clock.advance(limits.uploadLeaseMs);
+    expect((await download(url)).headers['cache-control']).toMatch(/^private/);
+    await system.clock.advance(limits.uploadLeaseMs);
+    expect(await statusOf(url)).toBe(404);
+  });
+
+  test('a post shows its pictures to all, until the moment it is deleted; it can be written again', async () => {
+    const described = formOf(photo, { description: 'Möwen "am" Meer \\ 🌊', focus: '0.5,-1' });
+    const [first, second] = [await ada.upload(described), await ada.upload(described)];
+    const { post } = await ada.post([{ id: second.id, description: 'better', focus: null }, { id: first.id }]);
+    expect(post.media).toMatchObject([
+      { id: second.id, description: 'better', focus: null },
+      { url: unsigned(first.url), description: 'Möwen "am" Meer \\ 🌊', focus: { x: 0.5, y: -1 } },
+    ]);
+    expect((await download(post.media[1].url)).headers['cache-control']).toBe('public, max-age=86400, immutable');
+    await ada.mutate(`deletePost(input: { id: "${post.id}" }) { position }`);
+    for (const url of [post.media[1].url, post.media[1].previewUrl, first.url]) expect(await statusOf(url)).toBe(404);
+    await ada.post([{ id: first.id }]);
+    expect(await statusOf(post.media[1].url)).toBe(200);
+  });
+
+  test('a command that is repeated makes one post, and is not taken for one with other pictures', async () => {
+    const [{ id }, other, once] = [await ada.upload(), await ada.upload(), { commandId: 'once' }];
+    expect(await ada.post([{ id }], once)).toEqual(await ada.post([{ id }], once));
+    expect((await ada.post([{ id: other.id }], once)).userErrors).toMatchObject([{ code: 'command-id-reused' }]);
+    expect([await statusOf(other.url), await statusOf(unsigned(other.url))]).toEqual([200, 404]);
+  });
+
+  test('a post takes up to four different pictures of its author', async () => {
+    const [{ id }, foreign] = [await ada.upload(), await (await system.person('bob')).upload()];
+    for (const wrong of [foreign.id, '0'.repeat(32), '\0'])
+      expect((await ada.post([{ id }, { id: wrong }])).userErrors).toEqual([{ code: 'media-not-found', field: ['input', 'media', '1'] }]);
+    await expect(ada.post([{ id }, { id }])).rejects.toThrow('once');
+    await expect(ada.post([1, 2, 3, 4, 5].map((each) => ({ id: each })))).rejects.toThrow('at most 4');
+    expect((await ada.post([])).userErrors).toMatchObject([{ code: 'post-empty' }]);
+  });
+
+  test('faces are cut to size, stay, change, and go with the account', async () => {
+    const eve = await system.person('eve');
+    const face = (purpose: string) => eve.upload(formOf(sample('animated.gif'), { purpose }));
+    const update = async (input: string) =>
+      (await eve.mutate(`updateProfile(input: { ${input} }) { user { bio avatar { id } header { id } } }`)).user;
+    const [avatar, header, next, posted] = [await face('avatar'), await face('header'), await face('avatar'), await face('post')];
+    const statuses = () => Promise.all([avatar, header, next, posted].map(({ url }) => statusOf(unsigned(url))));
+    expect([avatar, header]).toMatchObject([
+      { width: 400, height: 400, animated: false },
+      { width: 1_500, height: 500 },
+    ]);
+    await eve.post([{ id: posted.id }]);
+    await expect(update(`avatar: "${header.id}"`)).rejects.toThrow('Upload it with "avatar"');
+    await update(`avatar: "${avatar.id}", header: "${header.id}"`);
+    expect(await update(`bio: "hi", avatar: "${avatar.id}"`)).toEqual({ bio: 'hi', avatar: { id: avatar.id }, header: { id: header.id } });
+    expect(await statuses()).toEqual([200, 200, 404, 200]);
+    expect(await update(`avatar: "${next.id}", header: null`)).toEqual({ bio: 'hi', avatar: { id: next.id }, header: null });
+    expect(await statuses()).toEqual([404, 404, 200, 200]);
+    await system.services.commands.send(eve.id as UserId, { type: 'SuspendAccount', byOperator: true });
+    await system.caughtUp();
+    expect(await statuses()).toEqual([404, 404, 404, 404]);
+  });
+
+  test.each(['followers', 'unheard-of'])('a post in the log whose visibility is "%s" is closed', async (visibility) => {
+    const { log, clock, random } = system.services;
+    const author = await system.person(visibility.slice(0, 5));
+    const { id, url } = await author.upload();
+    const [postId, stream] = [newPostId(clock, random), userStreamOf(author.id as UserId)];
+    const details = { visibility: visibility as 'followers', media: [{ id, width: 1, height: 1, animated: false, blurhash: '' }] };
+    await log.append(stream, await log.head(stream), {
+      time: clock.now(),
+      events: [{ type: 'PostCreated', postId, text: '#secret', details }],
+    });
+    await system.caughtUp();
+    const seen = await system.gql(`{ post(id: "${postId}") { id } hashtagTimeline(tag: "secret") { edges { cursor } } }`, {}, ada.token);
+    expect(seen).toEqual({ post: null, hashtagTimeline: { edges: [] } });
+    expect([await statusOf(unsigned(url)), await statusOf(url)]).toEqual([404, 200]);
+  });
+});

@@ -1,0 +1,145 @@
+import { once } from 'node:events';
+import { writeFile } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { expect, onTestFinished, test } from 'vitest';
+import { limits } from '../../../../src/config/limits.ts';
+import { createFileServer } from '../../../../src/media/serve.ts';
+import { storeAt } from '../../../../src/media/storage.ts';
+import { parseStoreAddress } from '../../../../src/media/store/address.ts';
+import type { MediaStore, StoreJob } from '../../../../src/media/store/media-store.ts';
+import { readFiles } from '../../../../src/media/store/read-files.ts';
+import { createManualClock } from '../../../support/manual-clock.ts';
+import { makeTempDir } from '../../../support/temp-dir.ts';
+
+// A scripted double of S3, because a real server cannot be made to fail on cue. The contract tests use a real one.
+
+type Reply = (response: ServerResponse) => unknown;
+
+const key = 'aa1.original';
+const content = Buffer.from(Array.from({ length: 200_000 }, (_, index) => index % 251));
+
+const reset: Reply = (response) => response.socket!.resetAndDestroy();
+const breakOff: Reply = (response) =>
+  response.writeHead(200, { 'content-length': content.length }).write(content.subarray(0, 1_000), () => response.socket!.end());
+const fallSilent: Reply = (response) => response.writeHead(200, { 'content-length': content.length }).flushHeaders();
+const error =
+  (status: number, code: string, headers = {}): Reply =>
+  (response) =>
+    response.writeHead(status, headers).end(`<Error><Code>${code}</Code><Message>The reason.</Message></Error>`);
+const throttled = (requests: number): Reply[] => Array.from({ length: requests }, () => error(503, 'SlowDown'));
+
+const succeed: Reply = (response) => {
+  const { method, url, headers } = response.req;
+  if (method === 'PUT' || method === 'DELETE') return response.end();
+  if (url!.includes('list-type')) return response.end(`<ListBucketResult><Contents><Key>${key}</Key><Size>7</Size></Contents>`);
+  const [start, end] = headers.range?.match(/\d+/g)?.map(Number) ?? [];
+  if (start === undefined) return response.writeHead(200, { 'content-length': content.length }).end(content);
+  return response.writeHead(206, { 'content-range': `bytes ${start}-${end}/${content.length}` }).end(content.subarray(start, end! + 1));
+};
+
+/** The server gives the scripted replies and then works. Pauses between retries take no real time. */
+async function startStore(script: Reply[], job?: StoreJob) {
+  const requests: string[] = [];
+  const server = createServer((request, response) => {
+    requests.push(request.method!);
+    (script.shift() ?? succeed)(response);
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const close = () => server.close().closeAllConnections();
+  onTestFinished(close);
+  const clock = createManualClock();
+  const address = parseStoreAddress(`http://key:secret@127.0.0.1:${(server.address() as AddressInfo).port}/pictures`);
+  return { store: storeAt(address, { ...clock, sleep: (ms) => clock.advance(ms) }, job), requests, clock, close };
+}
+
+async function upload(store: MediaStore): Promise<void> {
+  const folder = await makeTempDir('s3-upload');
+  onTestFinished(() => folder.remove());
+  await writeFile(join(folder.path, 'draft'), 'picture');
+  await store.put(key, join(folder.path, 'draft'));
+}
+
+test.each<[string, (store: MediaStore) => Promise<unknown>, unknown]>([
+  ['an upload', upload, undefined],
+  ['a lookup', async (store) => (await store.get(key))?.bytes, content.length],
+  ['a deletion', (store) => store.delete(key), undefined],
+  ['a listing', (store) => Readable.from(store.list()).toArray(), [{ key, bytes: 7 }]],
+])('%s is retried after a connection reset', async (_, operation, result) => {
+  const { store, requests } = await startStore([reset]);
+  expect(await operation(store)).toEqual(result);
+  expect(requests).toHaveLength(2);
+});
+
+test('a download that breaks off resumes without losing or repeating a byte', async () => {
+  const { store } = await startStore([breakOff, reset]);
+  expect((await buffer((await store.open(key))!.body)).equals(content)).toBe(true);
+});
+
+test('a job outlasts throttling that makes a request give up, but does not wait for ever', async () => {
+  await expect((await startStore(throttled(15))).store.get(key)).rejects.toThrow('S3: status 503 SlowDown: The reason.');
+  expect(await (await startStore(throttled(15), {})).store.get(key)).toMatchObject({ bytes: content.length });
+  await expect((await startStore(throttled(100), {})).store.get(key)).rejects.toThrow('SlowDown');
+});
+
+test('an interrupted job stops waiting', async () => {
+  const job = new AbortController();
+  const { store } = await startStore([reset, () => job.abort(new Error('interrupted'))], job);
+  await expect(store.get(key)).rejects.toThrow('interrupted');
+});
+
+test('a job does not wait long for a server that it never reached', async () => {
+  const { store, clock, close } = await startStore([], {});
+  close();
+  await expect(store.get(key)).rejects.toThrow('ECONNREFUSED');
+  expect(clock.monotonicMs()).toBeLessThanOrEqual(limits.mediaStoreRetryMs);
+});
+
+test.each([
+  ['fails a request', undefined, 'S3: no response for 15 seconds'],
+  ['is retried in a job', {}, 'complete'],
+])('silence after the headers %s', async (_, job, expected) => {
+  const { store, clock } = await startStore([fallSilent], job);
+  const outcome = buffer((await store.open(key))!.body).then(
+    (bytes) => bytes.equals(content) && 'complete',
+    ({ message }: Error) => message,
+  );
+  await clock.advance(limits.mediaStoreMs);
+  expect(await outcome).toBe(expected);
+});
+
+test.each([
+  [error(403, 'SignatureDoesNotMatch'), 'status 403 SignatureDoesNotMatch: The reason.'],
+  [error(301, 'PermanentRedirect', { 'x-amz-bucket-region': 'eu-north-1' }), 'the bucket is in the region eu-north-1'],
+])('a permanent failure is reported at once with its reason (%#)', async (reply, reason) => {
+  await expect((await startStore([reply], {})).store.get(key)).rejects.toThrow(reason);
+});
+
+test('a page that is not a listing does not pass for an empty bucket', async () => {
+  const { store } = await startStore([(response) => response.end('<html>Welcome</html>')]);
+  await expect(Readable.from(store.list()).toArray()).rejects.toThrow('is not a bucket');
+});
+
+test('viewing or backing up a file takes one request', async () => {
+  const { store, requests } = await startStore([]);
+  const { body } = await createFileServer(() => store)(key, { method: 'GET', headers: {} } as IncomingMessage, 'public');
+  expect((await buffer(body as Readable)).equals(content)).toBe(true);
+  expect(requests.splice(0)).toEqual(['GET']);
+  await Readable.from(readFiles(store, ['aa1'], new AbortController().signal)).toArray();
+  expect(requests).toEqual(['GET', 'GET']);
+});
+
+test.each([
+  ['s3.example/pictures/sites/one/', 'https://s3.example/pictures', 'sites/one/'],
+  ['s3.example/storage/v1/s3/pictures?bucket=pictures', 'https://s3.example/storage/v1/s3/pictures', undefined],
+  ['s3.example/s3/pictures/one?bucket=pictures', 'https://s3.example/s3/pictures', 'one/'],
+  ['pictures.s3.example/one?bucket=pictures', 'https://pictures.s3.example', 'one/'],
+  ['pictures.s3.eu-north-1.amazonaws.com/one', 'https://pictures.s3.eu-north-1.amazonaws.com', 'one/'],
+  ['s3.eu-north-1.amazonaws.com/pictures', 'https://s3.eu-north-1.amazonaws.com/pictures', undefined],
+])('%s is parsed into a bucket and a prefix', (address, url, prefix) => {
+  expect(parseStoreAddress(`https://k:s@${address}`)).toEqual({ url, prefix, accessKeyId: 'k', secretAccessKey: 's' });
+});

@@ -1,0 +1,58 @@
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { createSchema } from '../../../../src/gateway/graphql/schema.ts';
+import { createGateway } from '../../../../src/gateway/http/server.ts';
+import { startPictures } from '../../../../src/network/instance/media/pictures.ts';
+import { gql } from '../../../support/graphql-client.ts';
+import { createManualClock } from '../../../support/manual-clock.ts';
+import { postPictures, upload } from '../../../support/pictures.ts';
+import { makeTempDir } from '../../../support/temp-dir.ts';
+import { startSystem } from '../../../integration/gateway/system.ts';
+import { networkApi } from '../../../support/network-api.ts';
+import { networkRoutes } from '../../../../src/api/routes.ts';
+
+export type PictureSystem = Awaited<ReturnType<typeof startPictureSystem>>;
+export type Person = Awaited<ReturnType<PictureSystem['person']>>;
+
+/** A system with a gateway that takes pictures, and whose clock the test moves. */
+export async function startPictureSystem() {
+  const [system, folder] = await Promise.all([startSystem(), makeTempDir('pictures')]);
+  const { log, database } = system;
+  const clock = createManualClock();
+  const ports = { ...system.services, log, database, clock };
+  const services = { ...ports, pictures: await startPictures(ports, { media: { folder: folder.path } }) };
+  const gateway = await createGateway(services, {
+    schema: createSchema(networkApi),
+    ready: async () => ({ ready: true, details: {} }),
+    routes: networkRoutes(services),
+  });
+  const { url, port } = await gateway.listen({ host: '127.0.0.1', port: 0 });
+  const caughtUp = async () => services.caughtUp.waitFor(['network'], (await log.tail())!.position, 10_000);
+  return {
+    ...system,
+    url,
+    port,
+    clock,
+    services,
+    caughtUp,
+    folder: folder.path,
+    filesIn: (name: 'incoming' | 'files') => readdir(join(folder.path, name), { recursive: true }),
+    async person(handle: string) {
+      const { token, id } = await system.register(handle);
+      return {
+        id,
+        token,
+        upload: (form?: FormData | Blob) => upload(url, token, form),
+        post: (media: readonly object[], more?: object) => postPictures(url, token, media, more),
+        /** Returns once the read model has it. */
+        mutate: async (field: string) => (await gql(url, `mutation { it: ${field} }`, {}, token).finally(caughtUp)).it,
+      };
+    },
+    async stop() {
+      await Promise.all([gateway.close(), clock.advance(20_000)]);
+      await services.pictures.close();
+      await system.stop();
+      await folder.remove();
+    },
+  };
+}

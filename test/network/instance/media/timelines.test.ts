@@ -1,0 +1,69 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { live } from '../../../../src/network/model/live-schema.ts';
+import { loadTimelineIndex } from '../../../../src/network/feeds/timelines/memory/load.ts';
+import { gql, register } from '../../../support/graphql-client.ts';
+import { subscribeLive } from '../../../support/live-entries.ts';
+import { formOf, postPictures, sample, upload } from '../../../support/pictures.ts';
+import { eventually } from '../../../support/wait-for.ts';
+import { startWholeSystem } from '../../../support/whole-system.ts';
+import type { WholeSystem } from '../../../support/whole-system.ts';
+
+let system: WholeSystem;
+beforeAll(async () => {
+  system = await startWholeSystem();
+});
+afterAll(() => system?.stop());
+
+const picture = '{ id url previewUrl width height animated description focus { x y } blurhash }';
+const edge = `{ node { id media ${picture} author { avatar ${picture} header ${picture} } } }`;
+
+test('pages from memory and pushes show pictures, and faces that change or go, as PostgreSQL does', async () => {
+  const [url] = system.urls;
+  const { token, position } = await register(url, 'ada');
+  const ask = (document: string) => gql(url, document, {}, token);
+  const send = async (purpose: string) => (await upload(url, token, formOf(sample('location.jpg'), { purpose }))).id;
+  const query = `subscription { homeTimeline(since: "${position}") ${edge} }`;
+  const { entries } = subscribeLive(`${url.replace('http', 'ws')}/graphql`, 'homeTimeline', { query }, token);
+  const pages = (range: string) => {
+    const page = `(${range}: 5) { edges ${edge} source: edges { node { language } } }`;
+    return ask(`{ homeTimeline${page} publicTimeline${page} user(handle: "ada") { posts${page} } }`).then(
+      ({ homeTimeline, publicTimeline, user }) => [homeTimeline, publicTimeline, user.posts],
+    );
+  };
+  const [id, first, second, header] = [await send('post'), await send('avatar'), await send('avatar'), await send('header')];
+  const steps = [
+    [`avatar: "${first}"`, { avatar: { id: first }, header: null }],
+    [`avatar: "${second}", header: "${header}"`, { avatar: { id: second }, header: { id: header } }],
+    ['bio: "the same faces"', { avatar: { id: second }, header: { id: header } }],
+    ['avatar: null', { avatar: null, header: { id: header } }],
+  ] as const;
+
+  for (const [step, [change, author]] of steps.entries()) {
+    await ask(`mutation { updateProfile(input: { ${change} }) { position } }`);
+    const media = [{ id, description: `Step ${step}`, focus: { x: 0.5, y: -1 } }];
+    await postPictures(url, token, media);
+    const pushed = await eventually(() => entries[step], 'the post is pushed');
+    expect(pushed).toMatchObject({ node: { media, author } });
+    // A mark that memory knows nothing of tells who has answered.
+    await system.node.readSide!.database.query({ text: `update ${live}.posts set language = 'sql'` });
+    const remembered = await eventually(async () => {
+      const found = await pages('first');
+      return found.every(({ source }) => source[0].node.language === null) && found;
+    }, 'memory answers');
+    for (const [at, { edges, source }] of (await pages('last')).entries()) {
+      expect([source[0].node.language, edges[0]]).toEqual(['sql', pushed]);
+      expect(remembered[at].edges).toEqual(edges);
+    }
+  }
+});
+
+test('descriptions count against the room of the memory', async () => {
+  const [url] = system.urls;
+  const { log, readSide } = system.node;
+  const { token } = await register(url, 'bob');
+  const { id } = await upload(url, token);
+  const kept = async (bytesMax: number) =>
+    (await readSide!.database.transaction({}, (session) => loadTimelineIndex(session, log, bytesMax))).entries.count;
+  for (let post = 0; post < 7; post++) await postPictures(url, token, [{ id, description: '鳥'.repeat(1_500) }]);
+  expect(await kept(7 * 3_000)).toBeLessThan(await kept(2 ** 20));
+});

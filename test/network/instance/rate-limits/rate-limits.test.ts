@@ -1,0 +1,83 @@
+import { expect, test } from 'vitest';
+import { password } from '../../../support/lived-in/people.ts';
+import { quietJob, useModeratedSite } from '../../../support/moderated-site.ts';
+import { formOf, sample } from '../../../support/pictures.ts';
+
+const { site, join } = useModeratedSite({ rates: 'unanswered=2,uploads=3,profile=2,commands=4' });
+
+/** Runs an action several times in turn, and counts how often it is accepted. */
+async function countAccepted(times: number, action: (index: number) => Promise<string>): Promise<number> {
+  const codes: string[] = [];
+  for (let index = 0; index < times; index += 1) codes.push(await action(index));
+  expect(codes.filter((code) => code !== 'ok' && code !== 'RATE_LIMITED')).toEqual([]);
+  return codes.filter((code) => code === 'ok').length;
+}
+
+test('replies stop notifying a silent participant, while the conversation goes on', async () => {
+  const [ada, fan, accomplice, sender] = [await join(), await join(), await join(), await join()];
+  for (const follower of [fan, accomplice]) await follower.act('follow', `handle: "${sender.handle}"`);
+  const { id } = await accomplice.post(`@${ada.handle} @${fan.handle}`);
+  const reply = (index: number) => sender.act('createPost', `text: "hey" inReplyTo: "${id}" commandId: "reply ${index}"`);
+  expect(await countAccepted(5, reply)).toBe(5);
+  expect(await reply(0)).toBe('ok');
+  expect(await ada.ask('{ unreadNotifications }')).toEqual({ unreadNotifications: 3 });
+  expect(await fan.ask('{ unreadNotifications }')).toEqual({ unreadNotifications: 6 });
+});
+
+test('group messages count for each recipient who has not written', async () => {
+  const [ada, accomplice, sender] = [await join(), await join(), await join()];
+  await accomplice.act('sendMessage', `to: ["${ada.handle}", "${sender.handle}"] text: "hi"`);
+  const send = () => sender.act('sendMessage', `to: ["${ada.handle}", "${accomplice.handle}"] text: "hey"`);
+  expect(await countAccepted(4, send)).toBe(2);
+  await ada.act('sendMessage', `to: ["${accomplice.handle}", "${sender.handle}"] text: "hello"`);
+  expect(await countAccepted(4, send)).toBe(4);
+});
+
+test('all upload routes share one limit, which deleting an upload does not reset', async () => {
+  const ada = await join();
+  const avatar = new FormData();
+  avatar.set('avatar', new Blob([new Uint8Array(sample('location.jpg'))]), 'avatar.jpg');
+  expect((await ada.app.send('POST', 'media', formOf(Buffer.from('no picture')))).status).toBe(422);
+  await ada.app.delete(`media/${(await ada.app.post('media', formOf(sample('location.jpg')))).id}`);
+  await ada.app.patch('accounts/update_credentials', avatar);
+  expect((await ada.upload()).status).toBe(200);
+  const responses = [
+    await ada.upload(),
+    await ada.app.send('POST', '/api/v2/media', formOf(sample('location.jpg'))),
+    await ada.app.send('PATCH', 'accounts/update_credentials', avatar),
+  ];
+  for (const { status, headers } of responses) expect([status, Number(headers.get('retry-after')) > 60]).toEqual([429, true]);
+});
+
+test('all commands are limited, but users can still protect themselves and leave', async () => {
+  const [ada, ben] = [await join(), await join()];
+  const { id } = await ada.post('hello');
+  expect(await countAccepted(4, (index) => ada.act('updateProfile', `bio: "${index}"`))).toBe(2);
+  const toggleLike = (index: number) => ada.act(index % 2 === 0 ? 'like' : 'unlike', `id: "${id}" commandId: "like ${index}"`);
+  expect(await countAccepted(5, toggleLike)).toBe(4);
+  expect(await toggleLike(0)).toBe('ok');
+  expect(await ada.act('bookmark', `id: "${id}"`)).toBe('RATE_LIMITED');
+  const other = `handle: "${ben.handle}"`;
+  const protections = {
+    mute: other,
+    removeFollower: other,
+    block: other,
+    report: `${other} reason: "abuse"`,
+    lockAccount: '',
+    deletePost: `id: "${id}"`,
+    deleteAccount: `password: "${password}"`,
+  };
+  for (const [mutation, input] of Object.entries(protections)) expect(await ada.act(mutation, input), mutation).toBe('ok');
+});
+
+test('an operator exempts a single account', async () => {
+  const [owner, bot, other] = [await join(), await join(), await join()];
+  const mention = (sender: typeof bot) => countAccepted(4, () => sender.act('createPost', `text: "@${owner.handle}"`));
+  await site.system.runJob({ job: 'exempt-user', arguments: { handle: bot.handle } }, quietJob);
+  expect([await mention(bot), await mention(other)]).toEqual([4, 2]);
+  expect(await site.system.runJob({ job: 'status', arguments: {} }, quietJob)).toMatchObject({
+    rateLimitExemptions: { accounts: [bot.handle], createdBefore: null },
+  });
+  await site.system.runJob({ job: 'exempt-user', arguments: { handle: bot.handle, remove: true } }, quietJob);
+  expect(await mention(bot)).toBe(0);
+});

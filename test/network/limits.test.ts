@@ -1,0 +1,179 @@
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { systemClock } from '../../src/platform/clock.ts';
+import type { PostCreated } from '../../src/network/content/posts/events.ts';
+import type { PostId } from '../../src/network/model/post-id.ts';
+import { newPostId } from '../../src/network/model/post-id.ts';
+import { userIdOf, userStreamOf } from '../../src/events/ids.ts';
+import type { Handle, UserId } from '../../src/events/ids.ts';
+import { systemRandom } from '../../src/platform/random.ts';
+import { startSystem } from '../integration/gateway/system.ts';
+import type { System } from '../integration/gateway/system.ts';
+
+let system: System;
+beforeAll(async () => (system = await startSystem()));
+afterAll(() => system?.stop());
+
+type Data = Awaited<ReturnType<System['gql']>>;
+
+/** What comes of a mutation: its payload, with `fields`. */
+async function act(token: string, mutation: string, type: string, input: object, fields = 'userErrors { code }'): Promise<Data> {
+  return (await system.gql(`mutation ($input: ${type}!) { ${mutation}(input: $input) { ${fields} } }`, { input }, token))[mutation];
+}
+const caughtUp = async () => system.services.caughtUp.waitFor(['network'], (await system.log.tail())!.position, 30_000);
+const block = (token: string, handle: string) => act(token, 'block', 'BlockInput', { handle }, 'user { viewerBlocks }');
+
+describe('what is hidden or gone answers as if it were not there', () => {
+  const doings = [
+    ['createPost', 'CreatePostInput', (id: string) => ({ text: 'an answer', inReplyTo: id })],
+    ['like', 'LikeInput', (id: string) => ({ id })],
+    ['unlike', 'LikeInput', (id: string) => ({ id })],
+    ['repost', 'RepostInput', (id: string) => ({ id })],
+    ['undoRepost', 'RepostInput', (id: string) => ({ id })],
+    ['bookmark', 'BookmarkInput', (id: string) => ({ id })],
+    ['removeBookmark', 'BookmarkInput', (id: string) => ({ id })],
+  ] as const;
+
+  test('to whoever answers, likes, reposts or bookmarks it', async () => {
+    const [ada, ben, cat] = await Promise.all(['ada1', 'ben1', 'cat1'].map((handle) => system.register(handle)));
+    const byBlocker = await system.createPost(ben!.token, 'by who blocks');
+    const byBlocked = await system.createPost(cat!.token, 'by who is blocked');
+    const gone = await system.createPost(cat!.token, 'soon gone');
+    await act(cat!.token, 'deletePost', 'DeletePostInput', { id: gone.id });
+    await block(ben!.token, 'ada1');
+    await block(ada!.token, 'cat1');
+    for (const id of [byBlocker.id, byBlocked.id, gone.id, 'no id', ada!.id])
+      for (const [mutation, type, inputOf] of doings)
+        expect(await act(ada!.token, mutation, type, inputOf(id)), `${mutation} ${id}`).toEqual({
+          userErrors: [{ code: 'post-not-found' }],
+        });
+  });
+});
+
+test('a command id that was used for something else is refused, and the second thing does not happen', async () => {
+  const [ada, ben] = await Promise.all(['ada2', 'ben2'].map((handle) => system.register(handle)));
+  const [one, other] = [await system.createPost(ben!.token, 'one'), await system.createPost(ben!.token, 'other')];
+  const commandId = 'mine';
+  expect(await act(ada!.token, 'like', 'LikeInput', { id: one.id, commandId })).toEqual({ userErrors: [] });
+  const others: readonly (readonly [string, string, object])[] = [
+    ['like', 'LikeInput', { id: other.id }],
+    ['unlike', 'LikeInput', { id: one.id }],
+    ['repost', 'RepostInput', { id: one.id }],
+    ['bookmark', 'BookmarkInput', { id: one.id }],
+    ['follow', 'FollowInput', { handle: 'ben2' }],
+    ['block', 'BlockInput', { handle: 'ben2' }],
+    ['mute', 'MuteInput', { handle: 'ben2' }],
+    ['createPost', 'CreatePostInput', { text: 'text' }],
+  ];
+  for (const [mutation, type, input] of others)
+    expect(await act(ada!.token, mutation, type, { ...input, commandId }), mutation).toEqual({
+      userErrors: [{ code: 'command-id-reused' }],
+    });
+  // The same id of somebody else is another one.
+  expect(await act(ben!.token, 'like', 'LikeInput', { id: other.id, commandId })).toEqual({ userErrors: [] });
+  await caughtUp();
+  const { posts, user } = await system.gql(
+    `{ posts: user(handle: "ada2") { postCount } user(handle: "ben2") { viewerFollows viewerBlocks viewerMutes
+      posts(last: 2) { edges { node { likeCount repostCount viewerBookmarked } } } } }`,
+    {},
+    ada!.token,
+  );
+  expect(posts).toEqual({ postCount: 0 });
+  expect(user).toEqual({
+    viewerFollows: false,
+    viewerBlocks: false,
+    viewerMutes: false,
+    posts: {
+      edges: [
+        { node: { likeCount: 1, repostCount: 0, viewerBookmarked: false } },
+        { node: { likeCount: 1, repostCount: 0, viewerBookmarked: false } },
+      ],
+    },
+  });
+});
+
+describe('a text', () => {
+  const fields = 'post { hashtags mentions { handle } } userErrors { code }';
+
+  test('of a hundred hashtags and mentions counts the first fifty of each', async () => {
+    const { token } = await system.register('ada3');
+    const handles = Array.from({ length: 60 }, (_, number) => `m${number}`);
+    for (const handle of handles) await registerQuickly(handle);
+    const hashtags = Array.from({ length: 100 }, (_, number) => `#t${number}`).join('');
+    expect((await act(token, 'createPost', 'CreatePostInput', { text: hashtags }, fields)).post.hashtags).toEqual(['t0']);
+    const apart = Array.from({ length: 100 }, (_, number) => `#t${number}`).join(' ');
+    expect((await act(token, 'createPost', 'CreatePostInput', { text: apart }, fields)).post.hashtags).toHaveLength(50);
+    const text = handles.map((handle) => `@${handle}`).join(' ');
+    const { post } = await act(token, 'createPost', 'CreatePostInput', { text }, fields);
+    expect(post.mentions).toEqual(handles.slice(0, 50).map((handle) => ({ handle })));
+  });
+
+  test('with a word of 30,000 letters after an @ is refused at once, and a shorter one mentions nobody', async () => {
+    const { token } = await system.register('ada4');
+    const begunAt = performance.now();
+    const long = `@${'a'.repeat(30_000)}`;
+    expect(await act(token, 'createPost', 'CreatePostInput', { text: long }, fields)).toEqual({
+      post: null,
+      userErrors: [{ code: 'post-too-long' }],
+    });
+    for (const mutation of ['follow', 'mute', 'block']) {
+      const type = `${mutation[0]!.toUpperCase()}${mutation.slice(1)}Input`;
+      expect(await act(token, mutation, type, { handle: long })).toEqual({ userErrors: [{ code: 'user-not-found' }] });
+    }
+    expect(await system.gql('query ($long: String!) { user(handle: $long) { id } }', { long })).toEqual({ user: null });
+    expect(performance.now() - begunAt).toBeLessThan(3_000);
+    const short = { text: `@${'a'.repeat(499)}` };
+    expect((await act(token, 'createPost', 'CreatePostInput', short, fields)).post.mentions).toEqual([]);
+  });
+
+  test('that is empty stays so behind a warning', async () => {
+    const { token } = await system.register('ada5');
+    const input = { text: ' ', contentWarning: 'careful' };
+    expect(await act(token, 'createPost', 'CreatePostInput', input, fields)).toEqual({ post: null, userErrors: [{ code: 'post-empty' }] });
+  });
+
+  /** Without a password. */
+  async function registerQuickly(handle: string): Promise<void> {
+    const { commands, namespace } = system.services;
+    const command = { type: 'RegisterUser', handle: handle as Handle, name: handle, passwordHash: '-' } as const;
+    expect((await commands.send(userIdOf(handle as Handle, namespace), command)).answer.outcome).toBe('accepted');
+  }
+});
+
+test('a thread that is 5,000 deep is read from both ends', async () => {
+  const { id, token } = await system.register('ada6');
+  const posts = await appendThread(id as UserId, 5_000);
+  await caughtUp();
+  const begunAt = performance.now();
+  const { top, bottom } = await system.gql(
+    `query ($top: ID!, $bottom: ID!) {
+      top: post(id: $top) { replyCount thread(first: 4096) { id } rest: thread(first: 4096, skip: 4096) { id } }
+      bottom: post(id: $bottom) { inReplyTo { id } ancestors { id } } }`,
+    { top: posts[0], bottom: posts.at(-1) },
+    token,
+  );
+  expect(performance.now() - begunAt).toBeLessThan(5_000);
+  expect(top.replyCount).toBe(1);
+  expect(top.thread.map((post: Data) => post.id)).toEqual(posts.slice(1, 4_097));
+  expect(top.rest.map((post: Data) => post.id)).toEqual(posts.slice(4_097));
+  expect(bottom.inReplyTo.id).toBe(posts.at(-2));
+  expect(bottom.ancestors.map((post: Data) => post.id)).toEqual(posts.slice(-4_097, -1));
+  // One that is answered at its end, and loses its middle.
+  expect(await act(token, 'createPost', 'CreatePostInput', { text: 'last', inReplyTo: posts.at(-1) })).toEqual({ userErrors: [] });
+  expect(await act(token, 'deletePost', 'DeletePostInput', { id: posts[2_500] })).toEqual({ userErrors: [] });
+});
+
+/** Appends answers, each to the one before, as the user's actor would. */
+async function appendThread(author: UserId, length: number): Promise<PostId[]> {
+  const posts = Array.from({ length }, () => newPostId(systemClock, systemRandom));
+  const events = posts.map((postId, at): PostCreated => {
+    const parent = posts[at - 1];
+    return { type: 'PostCreated', postId, text: `number ${at}`, ...(parent && { inReplyTo: { postId: parent, authorId: author } }) };
+  });
+  const stream = userStreamOf(author);
+  for (let at = 0; at < length; at += 1_000)
+    await system.log.append(stream, await system.log.head(stream), {
+      events: events.slice(at, at + 1_000) as [PostCreated],
+      time: systemClock.now(),
+    });
+  return posts;
+}

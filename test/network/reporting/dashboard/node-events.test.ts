@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { NodeEvents } from '../../../../src/network/reporting/dashboard/node-events.ts';
+import type { WatchedNode } from '../../../../src/network/reporting/dashboard/node-events.ts';
+import { createManualClock } from '../../../support/manual-clock.ts';
+
+test('tells who came, who stopped, and who does not answer any more', async () => {
+  const clock = createManualClock();
+  const node = (name: string, pid: number, shards: number): WatchedNode => ({
+    id: `${name} ${pid}`,
+    name,
+    pid,
+    lastSeenAt: clock.now(),
+    shards: { length: shards },
+  });
+  let nodes = [node('actors-1', 1, 128), node('actors-2', 2, 128), node('gateway-1', 3, 0)];
+  const happenings = new NodeEvents(clock, () => nodes);
+  const told = () => {
+    happenings.look();
+    return happenings.latest.splice(0).map(({ text }) => text);
+  };
+  expect(told()).toEqual([]);
+
+  nodes = nodes.slice(0, 2);
+  expect(told()).toEqual(['gateway-1 (pid 3) has stopped']);
+
+  await clock.advance(2_000);
+  nodes = [node('actors-1', 1, 256)];
+  expect(told()).toEqual(['actors-2 (pid 2) does not answer any more: its 128 shards move to other nodes']);
+
+  nodes = [node('actors-1', 1, 128), node('actors-2', 4, 0)];
+  expect(told()).toEqual(['actors-2 (pid 4) has joined']);
+  nodes = [node('actors-1', 1, 128), node('actors-2', 4, 128)];
+  expect(told()).toEqual(['actors-2 (pid 4) serves 128 shards']);
+});

@@ -1,0 +1,184 @@
+import { execFileSync } from 'node:child_process';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { ImportSummary } from '../../../../src/operations/import/import-network.ts';
+import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
+import { limits } from '../../../../src/config/limits.ts';
+import { type Online, signUp } from '../../../support/people-online.ts';
+import { download, upload } from '../../../support/pictures.ts';
+import { type PushService, startPushService } from '../../../support/push-service.ts';
+import { tempDir } from '../../../support/temp-dir.ts';
+import { eventually } from '../../../support/wait-for.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
+
+let there: WholeSystem;
+let here: WholeSystem;
+let pushes: PushService;
+
+beforeAll(async () => {
+  pushes = await startPushService();
+  [there, here] = await Promise.all([startWholeSystem(), startWholeSystem({ pushServices: pushes.url })]);
+});
+afterAll(() => Promise.all([there?.stop(), here?.stop(), pushes?.close()]));
+
+const quiet = { signal: new AbortController().signal, report: () => undefined };
+const run = (files: Record<string, string>) => here.runJob({ job: 'import', arguments: files }, quiet) as Promise<ImportSummary>;
+const filesIn = (folder: string) => ({ posts: join(folder, 'outbox.json'), follows: join(folder, 'follows.csv') });
+const leftOut = (what: string, count: number) => ({ what: expect.stringContaining(what), count });
+const does = async (who: Online, mutation: string, input = '') => expect(await who.act(mutation, input)).toBeUndefined();
+const nodes = (fields: string) => `{ edges { node { ${fields} } } }`;
+const listsOf = (who: Online) => who.ask(`{ followedTags lists { title members ${nodes('handle')} } }`);
+
+async function talk(who: Online, other: string, fields = 'text sender { handle } media { description }') {
+  const { conversation } = await who.ask(`{ conversation(with: ["${other}"]) { messages ${nodes(fields)} } }`);
+  return conversation.messages.edges.map(({ node }: { node: object }) => node);
+}
+
+async function exportOf(handle: string, into?: string, system = there): Promise<string> {
+  const folder = join(into ?? (await tempDir('moving')), handle);
+  await system.caughtUp();
+  await system.runJob({ job: 'export-user', arguments: { handle, file: `${folder}.zip` } }, quiet);
+  execFileSync('unzip', ['-q', `${folder}.zip`, '-d', folder]);
+  return folder;
+}
+
+async function archiveOf(handle: string, files: Record<string, string>) {
+  const folder = join(await tempDir('moving'), 'unpacked');
+  await mkdir(folder);
+  const actor = JSON.stringify({ id: `https://social.old.example/users/${handle}`, preferredUsername: handle });
+  for (const [name, content] of Object.entries({ 'actor.json': actor, 'outbox.json': '{"orderedItems":[]}', ...files }))
+    await writeFile(join(folder, name), content);
+  return { posts: join(folder, 'outbox.json'), messages: folder };
+}
+
+const longAgo = '2021-03-04T05:06:07.000Z';
+const line = (from: string, to: string[], text: string, more = {}) =>
+  `${JSON.stringify({ conversation: to.join(), at: longAgo, from, to, text, ...more })}\n`;
+
+test('two friends move with lists, hashtags, a private account and their conversation, once', async () => {
+  const [ada, ben] = await signUp(there.urls[0], 'ada', 'ben');
+  await does(ada, 'follow', 'handle: "ben"');
+  await does(ada, 'like', `id: "${(await ada.post('for all')).id}"`);
+  await does(ada, 'lockAccount');
+  await does(ada, 'followTag', 'tag: "Vögel"');
+  for (const title of ['Near, "dear"; few', 'Empty']) await does(ada, 'createList', `title: ${JSON.stringify(title)}`);
+  await there.caughtUp();
+  await does(ada, 'addToList', `id: "${(await ada.ask('{ lists { id } }')).lists[0].id}", handle: "ben"`);
+  await does(ada, 'sendMessage', 'to: ["ben"], text: "tea?"');
+  await does(ben, 'sendMessage', 'to: ["ada"], text: "where?"');
+  const picture = await upload(there.urls[0], ada.token!);
+  await does(ada, 'sendMessage', `to: ["ben"], text: "", media: [{ id: "${picture.id}", description: "the pier" }]`);
+  const messages = await tempDir('moving');
+  const files = filesIn(await exportOf('ada', messages));
+  await exportOf('ben', messages);
+
+  const [adaHere, benHere] = await signUp(here.urls[0], 'ada', 'ben');
+  expect(await run(files)).toMatchObject({
+    added: { list: 2, 'list member': 1, 'followed hashtag': 1 },
+    leftOut: [leftOut('likes', 1), leftOut('--messages', 3)],
+  });
+  expect(await run({ messages })).toMatchObject({ added: { message: 3 }, leftOut: [] });
+  expect(await listsOf(adaHere)).toEqual(await listsOf(ada));
+  expect(await talk(benHere, 'ada')).toEqual(await talk(ben, 'ada'));
+  const profile = `{ user(handle: "ada") { locked postCount posts ${nodes('text visibility')} } }`;
+  expect(await benHere.ask(profile)).toEqual(await ben.ask(profile));
+
+  await does(adaHere, 'deleteMessage', `id: "${(await talk(adaHere, 'ben', 'id')).at(-1).id}"`);
+  const tail = await here.node.log.tail();
+  expect(await run({ ...files, messages })).not.toHaveProperty('added');
+  expect(await here.node.log.tail()).toEqual(tail);
+});
+
+test('a newer archive edits a post, which stays closed; an older one takes nothing back', async () => {
+  const [[eva], [evaHere]] = await Promise.all([signUp(there.urls[0], 'eva'), signUp(here.urls[0], 'eva')]);
+  const { id } = await eva.post('one', { visibility: 'FOLLOWERS' });
+  await does(eva, 'editPost', `id: "${id}", text: "two"`);
+  const older = filesIn(await exportOf('eva'));
+  expect((await run(older)).leftOut).toEqual([leftOut('histories', 1)]);
+  await does(eva, 'editPost', `id: "${id}", text: "three"`);
+  expect((await run(filesIn(await exportOf('eva')))).added).toEqual({ edit: 1 });
+  expect((await run(older)).leftOut).toContainEqual(leftOut('edits from before', 1));
+  const { user } = await evaHere.ask(`{ user(handle: "eva") { posts ${nodes('text visibility')} } }`);
+  expect(user.posts.edges).toEqual([{ node: { text: 'three', visibility: 'FOLLOWERS' } }]);
+});
+
+test('apps are told the day of an open post, and not that of a closed one', async () => {
+  const [ida] = await signUp(here.urls[0], 'ida');
+  for (const [visibility, day] of Object.entries({ FOLLOWERS: null, PUBLIC: expect.any(String) })) {
+    await ida.post('hello', { visibility });
+    await here.caughtUp();
+    const { bytes } = await download(`${here.urls[0]}/api/v1/accounts/lookup?acct=ida`);
+    expect(JSON.parse(bytes.toString())).toMatchObject({ last_status_at: day });
+  }
+});
+
+test('an export speaks for its owner alone, keeps its dates and rings no phone', async () => {
+  const [cem, dee, foe] = await signUp(here.urls[0], 'cem', 'dee', 'foe');
+  await does(dee, 'follow', 'handle: "cem"');
+  await does(foe, 'block', 'handle: "cem"');
+  const device = pushes.newDevice((await dee.ask('{ webPushKey }')).webPushKey);
+  await dee.ask('mutation ($input: WebPushInput!) { subscribeWebPush(input: $input) { userErrors { code } } }', {
+    input: { ...device.subscription, mentions: true, answers: true, messages: true },
+  });
+  const object = { id: '1', content: 'old @dee', published: longAgo, to: 'Public' };
+  const files = await archiveOf('cem_before', {
+    'outbox.json': JSON.stringify({ orderedItems: [{ type: 'Create', object }] }),
+    'messages.ndjson':
+      line('dee', ['cem_before'], 'I owe you') +
+      line('cem_before', ['dee'], 'hello', { pictures: [{ mediaType: 'image/jpeg', url: 'lost.jpg' }] }) +
+      line('cem_before', ['dee', 'nobody'], 'you two') +
+      line('cem_before', ['foe'], 'you'),
+  });
+  const reasons = ['others wrote', 'a block', 'no account here', 'export lacks'];
+  expect((await run({ ...files, author: 'cem' })).leftOut).toEqual(reasons.map((reason) => leftOut(reason, 1)));
+  expect(await talk(dee, 'cem', 'text createdAt')).toEqual([{ text: 'hello', createdAt: longAgo }]);
+  expect(await readFile(join(await exportOf('cem', undefined, here), 'messages.ndjson'), 'utf8')).toContain(longAgo);
+  await cem.post('new @dee');
+  await eventually(async () => device.got.some(({ body }) => body === 'new @dee'), 'the new post is pushed');
+  expect(device.got).toHaveLength(1);
+});
+
+test('lists of Mastodon, saved by a spreadsheet, fill those that are here with whom one follows', async () => {
+  const [gus] = await signUp(here.urls[0], 'gus');
+  await does(gus, 'createList', 'title: "#1"');
+  const { posts, messages: folder } = await archiveOf('gus', {
+    'lists.csv': '\uFEFFList name;Account address\r\n#1; @Hal@old.example\r\n\r\n#1;ivy@third.example\r\n',
+    'private.json': JSON.stringify({ followedTags: Array.from({ length: limits.followedTagsMax + 1 }, (_, at) => `tag${at}`) }),
+    'follows.csv': 'follower,followee\ngus,hal\ngus,ivy\n',
+  });
+  expect((await run({ posts })).leftOut).toEqual([leftOut('other servers', 1), leftOut('hashtags beyond', 1), leftOut('--follows', 1)]);
+  await run(filesIn(folder));
+  expect((await listsOf(gus)).lists).toEqual([{ title: '#1', members: { edges: [{ node: { handle: 'hal' } }] } }]);
+});
+
+test.each([
+  ['lists.csv', 'A,b@old.example\nA,b\n', ':2: a title and an address'],
+  ['lists.csv', ',b@old.example\n', ':1: "" is no title'],
+  ['private.json', '{"followedTags":"birds"}', ': "followedTags" is no list'],
+  ['private.json', '{"followedTags":["two words"]}', ': "two words" is no hashtag'],
+  ['messages.ndjson', line('joe', ['ada'], 'hi', { at: '01/02/2024' }), ':1: "at" is no time'],
+  ['messages.ndjson', line('joe', ['a b'], 'hi'), ':1: "to" is no list'],
+  ['messages.ndjson', `${line('joe', ['ada'], 'hi')}{"at":`, ':2: the JSON is damaged'],
+])('a wrong %s is named, and nothing is imported: %j', async (name, content, error) => {
+  const tail = await here.node.log.tail();
+  await expect(run(await archiveOf('joe', { [name]: content }))).rejects.toThrow(name + error);
+  expect(await here.node.log.tail()).toEqual(tail);
+});
+
+test('messages are refused as posts, and from a folder of another name than their owner', async () => {
+  const { messages } = await archiveOf('joe', { 'messages.ndjson': line('joe', ['ada'], 'secret') });
+  const asPosts = { posts: join(messages, 'messages.ndjson'), author: 'joe' };
+  await expect(run(asPosts)).rejects.toThrow('never become posts');
+  await expect(run({ ...asPosts, postsFormat: 'lines' })).rejects.toThrow('never become posts');
+  await expect(run({ messages: dirname(messages) })).rejects.toThrow('name the folder "joe"');
+  await expect(run({ ...(await archiveOf('kim', {})), messages, author: 'kim' })).rejects.toThrow('may be another');
+  await expect(run({ messages: `${messages}.zip` })).rejects.toThrow('neither a Starling export');
+});
+
+test('verify finds no fault after all that', async () => {
+  const { log, readSide, media } = here.node;
+  await here.caughtUp();
+  const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 20, seed: 1 }, media }, quiet);
+  expect(faults.filter(({ count }) => count > 0)).toEqual([]);
+});

@@ -1,0 +1,137 @@
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
+import { outbox, postsOn, quiet, runImport, writeFolder } from '../../../support/archives.ts';
+import { type Online, signUp } from '../../../support/people-online.ts';
+import { sample } from '../../../support/pictures.ts';
+import { tempDir } from '../../../support/temp-dir.ts';
+import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
+
+let source: WholeSystem;
+let target: WholeSystem;
+beforeAll(async () => {
+  [source, target] = await Promise.all([startWholeSystem(), startWholeSystem()]);
+});
+afterAll(() => Promise.all([source?.stop(), target?.stop()]));
+
+type Users<Handles> = { [At in keyof Handles]: Online };
+
+const does = async (who: Online, mutation: string, input = '') => expect(await who.act(mutation, input)).toBeUndefined();
+const onBoth = <const Handles extends readonly string[]>(...handles: Handles): Promise<[Users<Handles>, Users<Handles>]> =>
+  Promise.all([signUp(source.urls[0], ...handles), signUp(target.urls[0], ...handles)]);
+
+/** A folder of ZIP files. */
+async function exportsOf(...handles: string[]): Promise<string> {
+  const folder = await tempDir('exports');
+  await source.caughtUp();
+  for (const handle of handles)
+    await source.runJob({ job: 'export-user', arguments: { handle, file: join(folder, `${handle}.zip`) } }, quiet);
+  return folder;
+}
+
+/** Unpacks the export and imports its outbox. Returns the path of the ZIP. */
+async function moveAlone(handle: string): Promise<string> {
+  const cwd = await exportsOf(handle);
+  execFileSync('unzip', ['-q', `${handle}.zip`], { cwd });
+  await runImport(target, { posts: join(cwd, 'outbox.json'), follows: join(cwd, 'follows.csv') });
+  return join(cwd, `${handle}.zip`);
+}
+
+test('exports that are imported together keep threads, quotes and hidden replies, and notify nobody', async () => {
+  const [[ada, ben], [adaHere, benHere]] = await onBoth('ada', 'ben');
+  const first = await ada.post('Tea, @Ben?\n\n  <3 & #tea www.example.org https://example.org/ä?a=1&b');
+  const reply = await ben.post('Yes', { inReplyTo: first.id });
+  await ada.post('Good', { inReplyTo: reply.id, visibility: 'FOLLOWERS' });
+  await ada.post('He said', { quote: reply.id });
+  await does(ada, 'hideAnswer', `id: "${(await ben.post('Rude', { inReplyTo: first.id })).id}"`);
+  const posts = await exportsOf('ada', 'ben');
+  expect(await runImport(target, { posts })).toMatchObject({ posts: 5, added: { 'hidden post': 1 }, leftOut: [] });
+  const fields = 'text createdAt visibility inReplyTo { text inReplyTo { text } } quote { post { text } }';
+  expect(await postsOn(benHere, 'ada', fields)).toEqual(await postsOn(ben, 'ada', fields));
+  for (const user of [adaHere, benHere]) expect(await user.ask('{ unreadNotifications }')).toEqual({ unreadNotifications: 0 });
+  const tail = await target.node.log.tail();
+  await runImport(target, { posts });
+  expect(await target.node.log.tail()).toEqual(tail);
+});
+
+test('follows and messages are kept, even if the account is already private here', async () => {
+  const [[cem, dee], [cemHere]] = await onBoth('cem', 'dee');
+  await does(dee, 'follow', 'handle: "cem"');
+  await does(cem, 'sendMessage', 'to: ["dee"], text: "hello"');
+  for (const user of [cem, cemHere]) await does(user, 'lockAccount');
+  const posts = await exportsOf('cem', 'dee');
+  expect(await runImport(target, { posts, messages: posts })).toMatchObject({ follows: 1, added: { message: 1 } });
+  const followers = async () => (await cemHere.ask('{ user(handle: "cem") { followerCount } }')).user.followerCount;
+  expect(await followers()).toBe(1);
+  await does(cemHere, 'removeFollower', 'handle: "dee"');
+  await runImport(target, { posts });
+  expect(await followers()).toBe(0);
+});
+
+test('a follow that the private account does not confirm is left out', async () => {
+  const posts = await writeFolder({
+    'kim/outbox.json': outbox('kim', { content: 'hi' }),
+    'kim/actor.json': JSON.stringify({ manuallyApprovesFollowers: true, icon: { url: 'avatar.jpg' } }),
+    'kim/avatar.jpg': sample('location.jpg'),
+    'kim/followers.csv': 'Account address\n',
+    'spy/outbox.json': outbox('spy', { content: 'hi' }),
+    'spy/following_accounts.csv': 'Account address\nkim@social.example\n',
+  });
+  expect(await runImport(target, { posts })).toMatchObject({
+    follows: 0,
+    added: { profile: 1 },
+    leftOut: [{ what: expect.stringContaining('does not list') }],
+  });
+});
+
+test('an open account stays open, with its profile, pins, blocks and mutes', async () => {
+  const [[eva], [evaHere, , namesake]] = await onBoth('eva', 'foe', 'loud');
+  await eva.post('psst @loud', { visibility: 'FOLLOWERS' });
+  await does(eva, 'pin', `id: "${(await eva.post('pinned')).id}"`);
+  await does(eva, 'updateProfile', 'name: "Eva", bio: "Birds & tea"');
+  await does(eva, 'block', 'handle: "foe"');
+  await does(eva, 'mute', 'handle: "loud", seconds: 3600');
+  await does(eva, 'muteWord', 'word: "rain", seconds: 3600');
+  await does(eva, 'createFilter', 'title: "Sport", action: WARN, contexts: [HOME], keywords: [{ keyword: "golf" }]');
+  const zip = await moveAlone('eva');
+  const query = `{ user(handle: "eva") { locked name bio pinnedPosts { text } } mutedWords { word until }
+    filters { title action keywords { keyword } }
+    foe: user(handle: "foe") { viewerBlocks } loud: user(handle: "loud") { viewerMutes viewerMutesUntil } }`;
+  expect(await evaHere.ask(query)).toEqual(await eva.ask(query));
+  expect(await postsOn(namesake, 'eva')).toEqual([{ text: 'pinned' }]);
+  expect(await runImport(target, { posts: zip })).not.toHaveProperty('added');
+});
+
+test('posts keep reply controls, edit times and hidden totals; replies and quotes keep what they can', async () => {
+  const [[gus, hal], [gusHere]] = await onBoth('gus', 'hal');
+  const [other, deleted] = [await hal.post('stays behind'), await hal.post('gone')];
+  await does(gus, 'editPost', `id: "${(await gus.post('one', { whoMayAnswer: 'FOLLOWED' })).id}", text: "two"`);
+  await gus.post('Which?', { poll: { options: ['a', 'b'], seconds: 3600, hidesTotals: true } });
+  await gus.post('Yes', { inReplyTo: deleted.id });
+  await gus.post('Look', { quote: other.id });
+  await does(hal, 'deletePost', `id: "${deleted.id}"`);
+  await moveAlone('gus');
+  const fields = 'whoMayAnswer editedAt isReply poll { options { voteCount } }';
+  expect(await postsOn(gusHere, 'gus', fields)).toEqual(await postsOn(gus, 'gus', fields));
+  expect((await postsOn(gusHere, 'gus')).at(-1)).toEqual({ text: `Look\n\n${other.url}` });
+});
+
+test('list titles are not formulas in the export, and are imported unchanged', async () => {
+  const [[ida], [idaHere]] = await onBoth('ida', 'joe');
+  await does(ida, 'follow', 'handle: "joe"');
+  for (const title of ['=1+1', "'=1+1", 'a;@b']) await does(ida, 'createList', `title: "${title}", replyPolicy: NONE`);
+  await source.caughtUp();
+  for (const { id } of (await ida.ask('{ lists { id } }')).lists) await does(ida, 'addToList', `id: "${id}", handle: "joe"`);
+  const csv = execFileSync('unzip', ['-p', await moveAlone('ida'), 'lists.csv'], { encoding: 'utf8' });
+  expect(csv.match(/".*"/g)!.toSorted()).toEqual([`"''=1+1"`, `"'=1+1"`, `"a;'@b"`]);
+  const query = '{ lists { title replyPolicy members { edges { node { handle } } } } }';
+  expect(await idaHere.ask(query)).toEqual(await ida.ask(query));
+});
+
+test('verify finds no fault afterwards', async () => {
+  const { log, readSide, media } = target.node;
+  await target.caughtUp();
+  const { faults } = await verifySystem({ log, database: readSide!.database }, { sample: { users: 20, seed: 1 }, media }, quiet);
+  expect(faults.filter(({ count }) => count > 0)).toEqual([]);
+});

@@ -1,0 +1,29 @@
+import { readFileSync, readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+
+/** Files in src/network that read posts without an audience check, and why that is safe. */
+const exemptions = {
+  'content/edits/queries.ts': 'returns ids; the posts are then loaded for each viewer',
+  'content/posts/export.ts': 'the user’s own posts',
+  'content/posts/position-queries.ts': 'converts between ids, positions and times, and returns no content',
+  'content/threads/export.ts': 'the URLs of replies that the user has hidden',
+  'feeds/search/queries.ts': 'only public posts are indexed',
+  'feeds/search/search-hashtags.ts': 'only public posts have hashtag rows',
+  'feeds/suggestions/queries.ts': 'public posts, and those that mention the viewer',
+  'feeds/timelines/hydration/queries.ts': 'the cache applies policy.ts',
+  'feeds/timelines/log/queries.ts': 'the index and subscriptions apply policy.ts',
+  'feeds/timelines/memory/load.ts': 'pages from memory apply policy.ts',
+  'graph/filters/queries.ts': 'compares the author with the viewer, and returns no post',
+  'model/entry-row.ts': 'the rows of entries that a list has already selected',
+  'moderation/administration/queries.ts': 'the author of a post, for the command line',
+  'moderation/reports/queries.ts': 'reported posts, for the command line',
+};
+
+test('SQL that reads posts checks their audience, or is listed with a reason', () => {
+  const folder = new URL('../../../src/network/', import.meta.url);
+  const unchecked = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) => {
+    const text = path.endsWith('.ts') ? readFileSync(new URL(path, folder), 'utf8') : '';
+    return /\}\.posts\b/.test(text) && !/\b(canViewPost|isMeantFor|isInAudience|isInBaseAudience|isListedFor)\(/.test(text);
+  });
+  expect(unchecked.toSorted()).toEqual(Object.keys(exemptions).toSorted());
+});

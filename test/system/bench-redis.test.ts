@@ -1,0 +1,12 @@
+import { afterEach, expect, test, vi } from 'vitest';
+import { startRedisServer } from '../../bench/peers/redis-server.ts';
+import { tempDir } from '../support/temp-dir.ts';
+
+afterEach(() => {
+  vi.unstubAllEnvs();
+});
+
+test('where there is no redis-server, the bench says how to get one', async () => {
+  vi.stubEnv('PATH', '');
+  await expect(startRedisServer(await tempDir('no-redis'))).rejects.toThrow('apt-get install redis-server');
+});

@@ -1,0 +1,77 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { readFile, writeFile } from 'node:fs/promises';
+import { userInfo } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { freePorts } from '../../../src/operations/cluster/free-ports.ts';
+import { endWithRunner } from '../../support/end-with-runner.ts';
+import { register } from '../../support/graphql-client.ts';
+import { readPage } from '../../support/page-links.ts';
+import { download, formOf, sample, upload } from '../../support/pictures.ts';
+import { tempDir } from '../../support/temp-dir.ts';
+import { eventually } from '../../support/wait-for.ts';
+import { startWholeSystem } from '../../support/whole-system.ts';
+import type { WholeSystem } from '../../support/whole-system.ts';
+
+// deploy/nginx.conf in a real nginx, changed only in its ports, its file paths and TLS.
+
+const isMissing = spawnSync('nginx', ['-v']).error !== undefined;
+const example = readPage('deploy/nginx.conf');
+
+let system: WholeSystem;
+beforeAll(async () => {
+  if (!isMissing) system = await startWholeSystem();
+});
+afterAll(() => system?.stop());
+beforeEach(({ skip }) => skip(isMissing, 'no "nginx" on PATH: Debian has it as nginx-light'));
+
+async function startNginx(site: string, upstreamPort = Number(new URL(system.urls[0]).port)) {
+  const [folder, [port]] = [await tempDir('nginx'), await freePorts(1)];
+  const local = site
+    .replace('443 ssl', `127.0.0.1:${port}`)
+    .replace(':8080', `:${upstreamPort}`)
+    .replaceAll(/ssl_certificate.*/g, '')
+    .replaceAll('/var/log/nginx/', '');
+  const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map((kind) => `${kind}_temp_path ${kind};`).join(' ');
+  const main = `daemon off; master_process off; user ${userInfo().username}; pid nginx.pid; error_log error.log; events {}`;
+  await writeFile(join(folder, 'nginx.conf'), `${main} http { ${temporary} access_log starling.log;\n${local} }`);
+  const nginx = spawn('nginx', ['-p', folder, '-c', 'nginx.conf', '-e', 'error.log'], { stdio: 'inherit' });
+  endWithRunner(nginx);
+  const ended = once(nginx, 'exit');
+  onTestFinished(async () => {
+    nginx.kill();
+    await ended;
+  });
+  const url = `http://127.0.0.1:${port}`;
+  await eventually(() => download(url).catch(() => false), 'nginx listens');
+  const logs = async () => (await Promise.all(['starling.log', 'error.log'].map((name) => readFile(join(folder, name), 'utf8')))).join('');
+  return { url, logs };
+}
+
+function withPathFromManual(): string {
+  const hunks = /```diff\n(.*?)\n```/s.exec(readPage('docs/operating.md'))![1]!.split('\n\n');
+  return hunks.reduce((site, hunk) => {
+    const [removed, added] = [/(?<=^-).*/gm, /(?<=^\+).*/gm].map((lines) => hunk.match(lines)!.join('\n'));
+    return site.replace(removed!, () => added!);
+  }, example);
+}
+
+test.each([
+  ['root', '', () => example],
+  ['path', '/starling', withPathFromManual],
+])('at the %s of a site, nginx passes large pictures and hides the metrics', async (handle, path, site) => {
+  const url = (await startNginx(site())).url + path;
+  const { token } = await register(system.urls[0], `at_${handle}`);
+  const picture = Buffer.concat([sample('location.jpg'), Buffer.alloc(300_000)]);
+  expect(await upload(url, token, formOf(picture))).toMatchObject({ status: 200 });
+  expect(await download(`${url}/about`)).toMatchObject({ status: 200 });
+  expect(await download(`${url}/metrics`)).toMatchObject({ status: 404 });
+});
+
+test.each(['running', 'stopped'])('nginx logs no access token while Starling is %s', async (state) => {
+  const { url, logs } = await startNginx(example, state === 'stopped' ? (await freePorts(1))[0] : undefined);
+  await download(`${url}/api/v1/streaming/user?access_token=sa_secret`);
+  await expect.poll(logs).toContain('GET /api/v1/streaming/user');
+  expect(await logs()).not.toContain('sa_secret');
+});

@@ -1,0 +1,232 @@
+import pg from 'pg';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import { migrate } from '../../../src/projections/migrate.ts';
+import { runAll } from '../../../src/projections/postgres/database.ts';
+import type { Session } from '../../../src/projections/postgres/database.ts';
+import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
+import { startCuttableProxy } from '../../support/cuttable-proxy.ts';
+import { eventually } from '../../support/wait-for.ts';
+import { usePostgres } from '../../integration/projections/setup.ts';
+
+const postgres = usePostgres();
+
+describe('the database', () => {
+  it('commits what resolves and rolls back what throws', async () => {
+    const database = await postgres.createDatabase();
+    await database.query({ text: 'create table x (n int unique)' });
+    await database.transaction({}, (session) => session.query({ text: 'insert into x values (1)' }));
+    const failing = database.transaction({}, async (session) => {
+      await session.query({ text: 'insert into x values (2)' });
+      throw new Error('no');
+    });
+    await expect(failing).rejects.toThrow('no');
+    await expect(database.query({ text: 'insert into x values (1)' })).rejects.toMatchObject({ code: '23505' });
+    expect(await database.query({ text: 'select n from x' })).toEqual([{ n: 1 }]);
+    await expect(
+      database.transaction({ readOnly: true }, (session) => session.query({ text: 'insert into x values (3)' })),
+      // As on the old primary after a fail-over, whose sessions live on: it passes.
+    ).rejects.toMatchObject({ code: 'DATABASE_UNAVAILABLE', message: expect.stringContaining('25006') });
+  });
+
+  it('defers statements until a query or the commit, tells the first failure, and keeps nothing of them', async () => {
+    const database = await postgres.createDatabase();
+    await database.query({ text: 'create table x (n int unique)' });
+    const add = (n: number, name = 'add') => ({ name, text: 'insert into x values ($1)', values: [String(n)] });
+    const deferring = <T>(work: (session: Session) => Promise<T>) => database.transaction({ deferring: true }, work);
+    const failing = [add(1), add(1), add(2, 'never prepared')];
+    await expect(deferring((session) => runAll(session, failing))).rejects.toMatchObject({ code: '23505' });
+    const hidingFailure = async (session: Session) => {
+      await runAll(session, failing);
+      await session.query({ text: 'select 1' }).catch(() => undefined);
+    };
+    await expect(deferring(hidingFailure)).rejects.toMatchObject({ code: '23505' });
+    const seen = await deferring(async (session) => {
+      await runAll(session, [add(3, 'never prepared'), { text: 'update x set n = 2 * n returning n' }, add(3)]);
+      const rows = await session.query({ text: 'select n from x order by n' });
+      await runAll(session, [add(7)]);
+      return rows;
+    });
+    expect(seen).toEqual([{ n: 3 }, { n: 6 }]);
+    await database.query(add(8, 'never prepared'));
+    expect(await database.query({ text: 'select sum(n)::int as sum from x' })).toEqual([{ sum: 24 }]);
+  });
+
+  it('carries out no deferred statement behind a beginning that fails', async () => {
+    const database = await postgres.createDatabase();
+    await database.query({ text: 'create table x (n int)' });
+    const failing = database.transaction({ deferring: true, isolation: 'of no kind' as never }, (session) =>
+      runAll(session, [{ text: 'insert into x values (1)' }]),
+    );
+    await expect(failing).rejects.toMatchObject({ code: '42601' });
+    expect(await database.query({ text: 'select from x' })).toEqual([]);
+  });
+
+  it('waits for one answer in a transaction of deferred statements, and for more where a socket would not take them at once', async () => {
+    const database = await postgres.createDatabase();
+    await database.query({ text: 'create table x (text text)' });
+    const asked = vi.spyOn(pg.Client.prototype, 'query');
+    onTestFinished(() => asked.mockRestore());
+    const answersFor = async (...lengths: number[]) => {
+      asked.mockClear();
+      const statements = lengths.map((length) => ({ text: 'insert into x values ($1)', values: ['x'.repeat(length)] }));
+      await database.transaction({ deferring: true }, (session) => runAll(session, statements));
+      return asked.mock.calls.length;
+    };
+    expect([await answersFor(10, 1_000, 10), await answersFor(40_000, 40_000, 10)]).toEqual([1, 2]);
+    expect(await database.query({ text: 'select sum(length(text))::int as sum from x' })).toEqual([{ sum: 81_030 }]);
+  });
+
+  it('says DatabaseUnavailable when the server ends the connection, and works again after', async () => {
+    const database = await postgres.createDatabase();
+    const broken = database.transaction({}, async (session) => {
+      const [found] = await session.query<{ pid: number }>({ text: 'select pg_backend_pid() as pid' });
+      await database.query({ text: 'select pg_terminate_backend($1)', values: [found!.pid] });
+      await session.query({ text: 'select pg_sleep(10)' });
+    });
+    await expect(broken).rejects.toMatchObject({ code: 'DATABASE_UNAVAILABLE', cause: expect.anything() });
+    expect(await database.query({ text: 'select 1 as one' })).toEqual([{ one: 1 }]);
+  });
+
+  it('says DatabaseUnavailable when there is nobody', async () => {
+    const options = { logger: silentLogger };
+    await expect(openDatabase({ host: '/nowhere', user: 'starling', database: 'postgres' }, options)).rejects.toMatchObject({
+      code: 'DATABASE_UNAVAILABLE',
+    });
+    await expect(openDatabase({ url: 'postgres://127.0.0.1:1/x' }, options)).rejects.toMatchObject({ code: 'DATABASE_UNAVAILABLE' });
+  });
+
+  it.each([false, true])('is there again soon after its machine vanished without a word (deferring: %s)', async (deferring) => {
+    const { target } = await postgres.createDatabaseAt();
+    const proxy = await startCuttableProxy({ path: `${target.host}/.s.PGSQL.5432` });
+    const url = `postgres://${target.user}@127.0.0.1:${proxy.port}/${target.database}`;
+    const database = await openDatabase({ url }, { logger: silentLogger, answerMs: 3_000 });
+    postgres.cleanUp(async () => {
+      await proxy.close();
+      await database.close();
+    });
+    const ask = () => database.query({ text: 'select 1 as one' });
+    await Promise.all(Array.from({ length: 8 }, () => database.query({ text: 'select pg_sleep(0.2)' })));
+    proxy.abandon();
+    const silent = { code: 'DATABASE_UNAVAILABLE' };
+    await expect(ask()).rejects.toMatchObject(silent);
+    expect(await ask(), 'the other idle connections are not tried in turn').toEqual([{ one: 1 }]);
+    const cutInside = database.transaction({ deferring }, async (session) => {
+      proxy.abandon();
+      await runAll(session, [{ text: 'select 1' }, { text: 'select 2' }]);
+    });
+    await expect(cutInside).rejects.toMatchObject(silent);
+    expect(await ask()).toEqual([{ one: 1 }]);
+    // A job may take its time.
+    if (!deferring) await database.transaction({ unlimited: true }, (session) => session.query({ text: 'select pg_sleep(3.5)' }));
+  });
+
+  it('tells who listens that its machine vanished without a word', async () => {
+    const { target } = await postgres.createDatabaseAt();
+    const proxy = await startCuttableProxy({ path: `${target.host}/.s.PGSQL.5432` });
+    const url = `postgres://${target.user}@127.0.0.1:${proxy.port}/${target.database}`;
+    const database = await openDatabase({ url }, { logger: silentLogger, answerMs: 1_000 });
+    postgres.cleanUp(async () => {
+      await proxy.close();
+      await database.close();
+    });
+    const lost: unknown[] = [];
+    const listen = () =>
+      database.listen(
+        'x',
+        () => undefined,
+        (cause) => lost.push(cause),
+      );
+    await listen();
+    proxy.abandon();
+    await eventually(() => lost.length === 1, 'the loss is told', 20_000);
+    expect(lost[0]).toMatchObject({ code: 'DATABASE_UNAVAILABLE' });
+    await (
+      await listen()
+    )();
+  });
+
+  it('does not take a wrong statement of ours for an outage', async () => {
+    const database = await postgres.createDatabase();
+    await expect(database.query({ text: 'select $1::int + $2::int', values: [1] })).rejects.toMatchObject({ code: '08P01' });
+  });
+
+  it('takes no notice of variables that are meant for another server', async () => {
+    const { target } = await postgres.createDatabaseAt();
+    const others = {
+      PGHOST: 'nowhere.invalid',
+      PGPORT: '1',
+      PGSSLMODE: 'require',
+      PGSSLNEGOTIATION: 'direct',
+      PGOPTIONS: '-c nonsense=1',
+      PGUSER: 'nobody',
+      PGDATABASE: 'nothing',
+      PGPASSFILE: '/nowhere',
+      PGSERVICE: 'nothing',
+    };
+    Object.assign(process.env, others);
+    try {
+      const database = await openDatabase(target, { logger: silentLogger });
+      postgres.cleanUp(() => database.close());
+      expect(await database.query({ text: 'select current_user as user' })).toEqual([{ user: target.user }]);
+      await (
+        await database.listen(
+          'x',
+          () => undefined,
+          () => undefined,
+        )
+      )();
+    } finally {
+      for (const name of Object.keys(others)) Reflect.deleteProperty(process.env, name);
+    }
+  });
+
+  it('takes a transaction that the server finds too long for one that may pass, and lets jobs have none of its limits', async (context) => {
+    const { database: first, target } = await postgres.createDatabaseAt();
+    const known = await first.query({ text: `select from pg_settings where name = 'transaction_timeout'` });
+    context.skip(known.length === 0, 'PostgreSQL before 17 has no such limit');
+    await first.query({ text: `alter database ${target.database} set transaction_timeout = '1s'` });
+    const database = await openDatabase(target, { logger: silentLogger });
+    postgres.cleanUp(() => database.close());
+    const sleep = (unlimited: boolean) => database.transaction({ unlimited }, (session) => session.query({ text: 'select pg_sleep(1.5)' }));
+    await expect(sleep(false)).rejects.toMatchObject({ code: 'DATABASE_UNAVAILABLE' });
+    await sleep(true);
+  });
+
+  it('listens, and tells when the connection is lost', async () => {
+    const database = await postgres.createDatabase();
+    const heard: string[] = [];
+    const lost: unknown[] = [];
+    const stop = await database.listen(
+      'a channel',
+      (payload) => heard.push(payload),
+      (cause) => lost.push(cause),
+    );
+    await database.query({ text: `select pg_notify('a channel', 'hello')` });
+    await eventually(() => heard.length === 1, 'the notification has arrived');
+    expect(heard).toEqual(['hello']);
+    await stop();
+    expect(lost).toEqual([]);
+    await database.listen(
+      'a channel',
+      () => undefined,
+      (cause) => lost.push(cause),
+    );
+    await database.query({
+      text: `select pg_terminate_backend(pid) from pg_stat_activity where application_name = 'starling listener' and datname = current_database()`,
+    });
+    await eventually(() => lost.length === 1, 'the loss is told');
+    expect(lost[0]).toMatchObject({ code: 'DATABASE_UNAVAILABLE' });
+  });
+
+  it('is migrated once, by many at the same time', async () => {
+    const database = await postgres.createDatabase();
+    await Promise.all([migrate(database), migrate(database), migrate(database)]);
+    const done = await database.query<{ name: string }>({ text: 'select name from starling.migrations' });
+    expect(done.map(({ name }) => name)).toEqual(['001-starling.sql', '002-leases.sql']);
+    await database.query({ text: `update starling.migrations set checksum = 'x'` });
+    await expect(migrate(database)).rejects.toThrow('is not the one that this database was made with');
+    await database.query({ text: `insert into starling.migrations values (999, '999-later.sql', 'x')` });
+    await expect(migrate(database)).rejects.toThrow('written by a newer Starling (migration 999, this one knows 2)');
+  });
+});

@@ -1,0 +1,48 @@
+import { describe, expect, it } from 'vitest';
+import { silentLogger } from '../../../src/platform/logger.ts';
+import { openDatabase } from '../../../src/projections/postgres/pg-database.ts';
+import { findPgBouncer, startPgBouncer } from '../../support/pgbouncer.ts';
+import { eventually } from '../../support/wait-for.ts';
+import { usePostgres } from '../../integration/projections/setup.ts';
+import { createWriter } from '../../integration/projections/writer.ts';
+
+const binary = await findPgBouncer();
+const postgres = usePostgres();
+
+async function behind(mode: 'session' | 'transaction' | 'statement'): Promise<string> {
+  const { target } = await postgres.createDatabaseAt();
+  const pooler = await startPgBouncer(binary!, target, mode);
+  postgres.cleanUp(() => pooler.stop());
+  return `postgresql://starling@127.0.0.1:${pooler.port}/${target.database}`;
+}
+
+describe.skipIf(binary === undefined)('behind PgBouncer (skipped where it is not installed)', () => {
+  it('works in session mode', async () => {
+    const url = await behind('session');
+    const database = await openDatabase({ url }, { logger: silentLogger, applicationName: 'mine' });
+    postgres.cleanUp(() => database.close());
+    const heard: string[] = [];
+    const stop = await database.listen(
+      'news',
+      (payload) => heard.push(payload),
+      () => undefined,
+    );
+    await database.query({ text: `select pg_notify('news', 'hello')` });
+    await eventually(() => heard.length === 1, 'the notification has arrived');
+    await stop();
+    expect(await database.query({ text: 'show enable_seqscan' })).toEqual([{ enable_seqscan: 'off' }]);
+    // By their names nodes see whether others live.
+    const sessions = `select application_name as name from pg_stat_activity where pid = pg_backend_pid()`;
+    expect(await database.query({ text: sessions })).toEqual([{ name: 'mine' }]);
+    const writer = createWriter();
+    const { reach } = await postgres.project(writer.log, undefined, database);
+    await writer.register(1);
+    await reach(await writer.post(1, 1));
+  });
+
+  it.each(['transaction', 'statement'] as const)('says what to do about %s mode', async (mode) => {
+    await expect(openDatabase({ url: await behind(mode) }, { logger: silentLogger })).rejects.toThrow(
+      `PgBouncer stands before this PostgreSQL, in ${mode} mode, and Starling needs sessions of its own: set pool_mode=session`,
+    );
+  });
+});

@@ -1,0 +1,127 @@
+import { getPriority } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { openLogToRead } from '../../src/operations/log-copy/log-address.ts';
+import type { CommandAnswer, Subscriber } from '../../src/operations/verify/records.ts';
+import { withLowBackends } from '../../src/operations/verify/step-back.ts';
+import { verifySystem } from '../../src/operations/verify/verify-system.ts';
+import { systemClock } from '../../src/platform/clock.ts';
+import { userIdOf } from '../../src/events/ids.ts';
+import type { CommandId, Handle } from '../../src/events/ids.ts';
+import { silentLogger } from '../../src/platform/logger.ts';
+import { live } from '../../src/network/model/live-schema.ts';
+import { networkProjection } from '../../src/network/tables.ts';
+import type { Database, Session } from '../../src/projections/postgres/database.ts';
+import { systemRandom } from '../../src/platform/random.ts';
+import { writeGrowingLog } from '../support/growing-log.ts';
+import { tempDir } from '../support/temp-dir.ts';
+import { memoryAfterCollection } from '../support/heap.ts';
+import { usePostgres } from '../integration/projections/setup.ts';
+import { createWriter } from '../integration/projections/writer.ts';
+
+const postgres = usePostgres({ own: true });
+const { signal } = new AbortController();
+const sample = { users: 3, seed: 1 };
+
+async function logOf(people: number) {
+  const directory = join(await tempDir('growing'), 'data');
+  await writeGrowingLog(directory, people);
+  const { log } = await openLogToRead({ engine: 'lmdb', directory }, { clock: systemClock, random: systemRandom, logger: silentLogger });
+  onTestFinished(() => log.close());
+  return log;
+}
+
+/** What the checks hold when they have seen the whole log, or all their notes. */
+async function heapBytesOf(people: number): Promise<number> {
+  const [log, folder] = [await logOf(people), await tempDir('sorted')];
+  const idOf = (user: number) => userIdOf(`u${user}` as Handle, log.namespace);
+  async function* answers(): AsyncGenerator<CommandAnswer> {
+    for (let user = 0; user < people; user += 1)
+      yield { userId: idOf(user), commandId: 'command number 1' as CommandId, outcome: 'accepted', position: undefined, type: 'follow' };
+  }
+  const nothing = { since: undefined, until: undefined, resetAt: undefined, pushes: [], removed: new Set<never>(), notified: [] };
+  const subscribers = (['home', 'notifications'] as const).map((timeline): Subscriber => ({
+    ...nothing,
+    name: timeline,
+    timeline,
+    userId: idOf(1),
+  }));
+  const heapBytes = () => memoryAfterCollection().heapUsed;
+  const seen = [heapBytes()];
+  const report = await verifySystem(
+    { log, database: undefined },
+    {
+      sample,
+      answers: answers(),
+      subscribers,
+      media: { folder },
+      sort: { folders: [folder], sizes: { notesPerRun: 1_024, runsPerMerge: 8 } },
+    },
+    { signal, report: ({ done, total }) => void (done === total && seen.push(heapBytes())) },
+  );
+  expect(report).toMatchObject({ sound: true, looked: { log: { streams: people }, 'acknowledged commands': { accepted: people } } });
+  return Math.max(...seen) - seen[0]!;
+}
+
+test('ten times the people, posts, follows and answers take no more memory', async () => {
+  const [small, large] = [await heapBytesOf(410), await heapBytesOf(4_096)];
+  // 16 bytes for each commit.
+  expect(large - small).toBeLessThan(600_000);
+});
+
+/** How often a statement reads all posts, which have no index while rows are loaded. */
+async function scansOfPosts(session: Session, sql: string): Promise<number> {
+  await session.query({ text: 'set local enable_seqscan = on' });
+  const plan = JSON.stringify(await session.query({ text: `explain (analyze, timing off) ${sql}` }));
+  return Math.max(0, ...[...plan.matchAll(/Seq Scan on posts[^"]*loops=(\d+)/g)].map(([, loops]) => Number(loops)));
+}
+
+test('of a larger network no more rows are fetched, and all posts are not read for each repost', async () => {
+  async function rowsOf(people: number): Promise<{ rows: number; scans: number }> {
+    const log = await logOf(people);
+    const { database, reach } = await postgres.project(log, [networkProjection]);
+    await reach((await log.tail())!.position);
+    let [rows, scans] = [0, 0];
+    const counting = (session: Session): Session => ({
+      async query<Row extends object>(statement: Parameters<Session['query']>[0]) {
+        const leavingOut = /delete from pg_temp\.\w+ new [^;]*/.exec(statement.text)?.[0];
+        if (leavingOut) scans = Math.max(scans, await scansOfPosts(session, leavingOut));
+        const found = await session.query<Row>(statement);
+        // Several statements in one give none.
+        if (Array.isArray(found)) rows += found.length;
+        return found;
+      },
+    });
+    const counted: Database = {
+      ...database,
+      transaction: (settings, work) => database.transaction(settings, (each) => work(counting(each))),
+    };
+    const report = await verifySystem({ log, database: counted }, { sample }, { signal, report: () => undefined });
+    expect(report).toMatchObject({ sound: true, looked: { 'home timelines': { 'pages from memory': 3 * sample.users } } });
+    // The newest public posts are loaded, up to a thousand.
+    return { rows: rows - report.looked['read models']!['posts']!, scans };
+  }
+  const [small, large] = [await rowsOf(100), await rowsOf(299)];
+  expect(large.rows - small.rows).toBeLessThan(100);
+  expect(large.scans).toBe(1);
+});
+
+test('to remove a deleted account, the others that wait are not read', async () => {
+  const { database, running } = await postgres.project(createWriter().log, [networkProjection]);
+  await running[0]!.stop();
+  await database.transaction({}, async (session) => {
+    await session.query({ text: `insert into ${live}.absences select gen_random_uuid(), generate_series(1, 1000), 'leaving'` });
+    await networkProjection.cleanUp!.step(session, live);
+    const text = `select (seq_tup_read + idx_tup_fetch)::int as rows from pg_stat_xact_user_tables where relid = '${live}.absences'::regclass`;
+    expect((await session.query<{ rows: number }>({ text }))[0]!.rows).toBeLessThan(10);
+  });
+});
+
+test.runIf(process.platform === 'linux')('the backends of its own PostgreSQL step back, and no others', async () => {
+  const database = await postgres.createDatabase();
+  const ask = async (session: Session, sql: string) => (await session.query<{ said: string }>({ text: `select ${sql} as said` }))[0]!.said;
+  const priorityWith = (cluster: string) =>
+    withLowBackends(database, cluster).transaction({}, async (session) => getPriority(Number(await ask(session, 'pg_backend_pid()'))));
+  expect(await priorityWith(await tempDir('other'))).toBe(getPriority());
+  expect(await priorityWith(await ask(database, `current_setting('data_directory')`))).toBeGreaterThanOrEqual(10);
+});
