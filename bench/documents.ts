@@ -1,4 +1,4 @@
-import { queries } from '../web/site/data/documents.ts';
+import { queries } from '../web/site/model/documents.ts';
 
 // What the load sends: the documents of an ordinary client, the same for floor and subject.
 

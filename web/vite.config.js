@@ -43,7 +43,12 @@ export default defineConfig({
       output: {
         codeSplitting: {
           groups: [
-            { name: 'base', tags: ['$initial'], test: (id) => !/\/web\/(site\/|machine-room|index\.html)/.test(id), priority: 1 },
+            {
+              name: 'base',
+              tags: ['$initial'],
+              test: (id) => !/\/web\/(site\/|dashboard\/|machine-room|index\.html)/.test(id),
+              priority: 1,
+            },
             { name: 'site', tags: ['$initial'], test: /\/web\/site\/(?!main\.tsx)/ },
           ],
         },

@@ -1,4 +1,4 @@
-import { queries } from '../../web/site/data/documents.ts';
+import { queries } from '../../web/site/model/documents.ts';
 import { interleave, ratioResult } from '../harness.ts';
 import type { Result } from '../harness.ts';
 import type { LoadPlan } from '../load.ts';

@@ -1,4 +1,4 @@
-import { apiUrl } from './address.ts';
+import { apiUrl } from './urls.ts';
 import { stored } from './storage.ts';
 import { loadAllTexts, t, translated } from './texts.ts';
 

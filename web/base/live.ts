@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { createClient } from 'graphql-ws';
 import type { Client } from 'graphql-ws';
-import { liveUrl } from './address.ts';
+import { liveUrl } from './urls.ts';
 import { ApiError, apiErrorOf, sessionEnded, token } from './api.ts';
 import type { GraphqlError } from './api.ts';
 import { t } from './texts.ts';

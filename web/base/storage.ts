@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import type { Signal } from '@preact/signals';
-import { home } from './address.ts';
+import { home } from './urls.ts';
 
 /**
  * A value that survives a reload, and that all tabs share. Where the browser refuses to store, it lives as long as the page.

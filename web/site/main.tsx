@@ -1,10 +1,10 @@
 import { render } from 'preact';
 import '../base/base.css';
 import { allowTranslators } from '../base/translators.ts';
-import '../parts/controls.css';
-import { App } from './app.tsx';
-import { startPhone } from './phone/phone.ts';
-import { theme } from './theme.ts';
+import '../ui/controls.css';
+import { App } from './app/app.tsx';
+import { startPhone } from './feeds/web-push/device.ts';
+import { theme } from './app/theme.ts';
 
 theme.subscribe((chosen) => void (document.documentElement.dataset['theme'] = chosen));
 

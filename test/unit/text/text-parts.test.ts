@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { textParts } from '../../../src/text/text-parts.ts';
-import { shortLink } from '../../../web/site/post/short-link.ts';
+import { shortLink } from '../../../web/site/components/short-link.ts';
 
 test('links, mentions and hashtags are found, and the rest stays text', () => {
   expect(textParts('Hi @Ada, see https://example.org/a_(b). #Birds!')).toEqual([

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withAnswer, withoutIdle } from '../../../web/site/data/answers.ts';
+import { withAnswer, withoutIdle } from '../../../web/site/content/threads/reply-tree.ts';
 
 /** `a1` answers `a`. */
 const lineOf = (id: string) => ({ id, parentId: id.slice(0, -1) });

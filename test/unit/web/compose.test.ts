@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { limits } from '../../../src/config/limits.ts';
-import { begunAt } from '../../../web/site/compose/begun.ts';
-import { excessAt, graphemesLeft, splitIntoPosts } from '../../../web/site/compose/parts.ts';
+import { begunAt } from '../../../web/site/content/posts/composer/completion-token.ts';
+import { excessAt, graphemesLeft, splitIntoPosts } from '../../../web/site/content/posts/composer/post-length.ts';
 
 test.each([
   ['Hello @ad|', '@ad'],

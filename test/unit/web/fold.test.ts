@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { foldReposts } from '../../../web/site/data/fold.ts';
-import type { Entry } from '../../../web/site/data/fold.ts';
+import { foldReposts } from '../../../web/site/feeds/timelines/fold.ts';
+import type { Entry } from '../../../web/site/feeds/timelines/fold.ts';
 
 const ada = { handle: 'ada', name: 'Ada' };
 const bob = { handle: 'bob', name: 'Bob' };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { languageOf } from '../../../web/site/post/language.ts';
+import { languageOf } from '../../../web/site/content/posts/composer/language.ts';
 
 test.for([
   ['The starlings are over the pier again', 'en'],

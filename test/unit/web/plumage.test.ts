@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { plumageOf } from '../../../web/parts/plumage.ts';
+import { plumageOf } from '../../../web/ui/plumage.ts';
 
 test('people who meet have birds of their own', () => {
   const people = Array.from({ length: 300 }, (_, index) => `user${index}`);

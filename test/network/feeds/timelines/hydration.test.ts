@@ -20,7 +20,7 @@ import { createCaughtUp } from '../../../../src/projections/runner/caught-up.ts'
 import { tellOfSwap } from '../../../../src/projections/runner/checkpoints.ts';
 import { watchDatabase } from '../../../../src/projections/runner/database-watch.ts';
 import { seededRandom } from '../../../../src/platform/random.ts';
-import { queries } from '../../../../web/site/data/documents.ts';
+import { queries } from '../../../../web/site/model/documents.ts';
 import { newSeeds } from '../../../simulation/seeds.ts';
 import { tokenOf } from '../../../support/lived-in/log-in.ts';
 import { sized } from '../../../support/soak.ts';

@@ -1,0 +1,61 @@
+import { t } from '../base/texts.ts';
+import { samples, secondsShown } from './metrics.ts';
+import type { Rate, Sample } from './metrics.ts';
+import { figure } from './format.ts';
+import { readable } from './subjects.ts';
+
+interface ChartProps {
+  readonly title: string;
+  readonly says: string;
+  readonly read: (sample: Sample) => number;
+  readonly types: readonly Rate[];
+}
+
+const [width, height] = [secondsShown, 24];
+
+/** A number that everybody can read, over the last minute of it. */
+export function Chart({ title, says, read, types }: ChartProps) {
+  const { number, latest } = samples.value;
+  const values = latest.map(read);
+  const top = ceiling(Math.max(...values, 0));
+  // The newest stands at the right edge, and moves in from beyond it.
+  const points = values.map(
+    (value, index) => `${width + 1 - (values.length - 1 - index)},${(height - (value / top) * (height - 2)).toFixed(2)}`,
+  );
+  const line = `M${points.join('L')}`;
+  const start = width + 2 - values.length;
+  return (
+    <section class="card chart">
+      <h2>{title}</h2>
+      <p class="number">{figure(values.at(-1) ?? 0)}</p>
+      <p class="soft">{says}</p>
+      <svg
+        viewBox={`0 0 ${width} ${height}`}
+        preserveAspectRatio="none"
+        role="img"
+        aria-label={t('{title} over the last minute', { title })}
+      >
+        {values.length > 1 && (
+          <g key={number} class="moving">
+            <path class="area" d={`${line}V${height}H${start}Z`} />
+            <path class="line" d={line} />
+          </g>
+        )}
+      </svg>
+      <ul class="types">
+        {readable(types)
+          .slice(0, 3)
+          .map(({ type, perSecond }) => (
+            <li key={type}>
+              <span>{type}</span> <b>{figure(perSecond)}</b>
+            </li>
+          ))}
+      </ul>
+    </section>
+  );
+}
+
+/** 5, 10, 20, 50, 100 …: the scale stays calm. */
+function ceiling(value: number): number {
+  for (let power = 5; ; power *= 10) for (const step of [1, 2, 4]) if (value <= power * step) return power * step;
+}

@@ -1,0 +1,57 @@
+import { useEffect } from 'preact/hooks';
+import { t } from '../base/texts.ts';
+import { Chart } from './chart.tsx';
+import { isLost, pictures, refusal, runs, samples, start, state } from './metrics.ts';
+import type { Rate } from './metrics.ts';
+import { Happenings, Headline, Runs } from './history.tsx';
+import { Nodes } from './nodes.tsx';
+import { OnePost } from './post-trace.tsx';
+import { Pictures } from './pictures.tsx';
+import { ReadModels } from './read-models.tsx';
+import { Stages } from './stages.tsx';
+
+const lost = t('This gateway does not answer. The page goes on when it does.');
+
+export function Room() {
+  useEffect(start, []);
+  if (refusal.value !== null) return <Refused message={refusal.value} />;
+  const seen = state.value;
+  if (seen === null) return <main class="refused">{isLost.value ? <p role="status">{lost}</p> : <p>{t('Looking …')}</p>}</main>;
+  const ofKind = (kind: string): readonly Rate[] => seen.rates.filter((rate) => rate.kind === kind);
+  const events = (samples.value.latest.at(-1)?.byType ?? []).toSorted((a, b) => b.perSecond - a.perSecond);
+  const alarm = isLost.value ? lost : pictures.value?.away && t('The store of pictures is away. Text goes on.');
+  return (
+    <main class="room">
+      <header class="top">
+        <a href="./">
+          <img src="./icon.svg" alt="" width="40" height="40" />
+          <h1>{t('Machine room')}</h1>
+        </a>
+        {alarm ? <p role="status">{alarm}</p> : <Headline happenings={seen.happenings} />}
+      </header>
+      <Chart title={t('Commands')} says={t('answered a second')} read={(each) => each.commandsPerSecond} types={ofKind('commands')} />
+      <Chart title={t('Events')} says={t('in the log a second')} read={(each) => each.eventsPerSecond} types={events} />
+      <Chart title={t('Read models')} says={t('events a second')} read={(each) => each.projectedPerSecond} types={ofKind('projected')} />
+      <Chart title={t('Pushes')} says={t('to people a second')} read={(each) => each.pushedPerSecond} types={ofKind('pushes')} />
+      <Nodes nodes={seen.nodes} />
+      <Stages stages={seen.stages} />
+      <OnePost posts={seen.posts} />
+      <Happenings happenings={seen.happenings} />
+      <ReadModels projections={seen.projections} replay={seen.replay} />
+      <Runs runs={runs.value} />
+      {pictures.value && <Pictures {...pictures.value} />}
+    </main>
+  );
+}
+
+function Refused({ message }: { readonly message: string }) {
+  return (
+    <main class="refused">
+      <h1>{t('Machine room')}</h1>
+      <p>{message}</p>
+      <a class="button main" href="./login">
+        {t('Log in')}
+      </a>
+    </main>
+  );
+}

@@ -1,0 +1,58 @@
+import { locale, t, translated } from '../base/texts.ts';
+import type { Run, State } from './metrics.ts';
+import { figure } from './format.ts';
+
+const time = new Intl.DateTimeFormat(locale, { timeStyle: 'medium' });
+const day = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' });
+
+/** The last thing that happened, for the back row. It goes after a while. */
+export function Headline({ happenings: [last] }: Pick<State, 'happenings'>) {
+  return last ? (
+    <p class="headline" key={`${last.at}${last.text}`}>
+      {translated(last.text)}
+    </p>
+  ) : null;
+}
+
+export function Happenings({ happenings }: Pick<State, 'happenings'>) {
+  return (
+    <section class="card happenings">
+      <h2>{t('What happened')}</h2>
+      <ol aria-live="polite">
+        {happenings.slice(0, 5).map(({ at, text }) => (
+          <li key={`${at}${text}`}>
+            <time class="soft" dir="auto">
+              {time.format(new Date(at))}
+            </time>{' '}
+            {translated(text)}
+          </li>
+        ))}
+      </ol>
+      {happenings.length === 0 && <p class="soft">{t('All nodes are as they were.')}</p>}
+    </section>
+  );
+}
+
+/** Each start of the system, and how fast it was. */
+export function Runs({ runs }: { readonly runs: readonly Run[] }) {
+  const fastest = Math.max(...runs.map(({ speed }) => speed), 0.001);
+  return (
+    <section class="card runs">
+      <h2>{t('Runs')}</h2>
+      <ol>
+        {runs.map(({ id, label, startedAt, endedAt, amount, speed }) => (
+          <li key={id}>
+            <span>
+              {label === 'run' ? t('run') : label} <bdi class="soft">{endedAt === null ? t('now') : day.format(new Date(startedAt))}</bdi>
+            </span>
+            <b>{t('{number}/s', { number: figure(speed) })}</b>
+            <div class="bar">
+              <i class="median" style={{ width: `${(speed / fastest) * 100}%` }} />
+            </div>
+            <span class="soft">{t('{number} events', { number: figure(amount) })}</span>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}

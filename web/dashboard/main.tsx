@@ -1,0 +1,15 @@
+import { render } from 'preact';
+import '../base/base.css';
+import { allowTranslators } from '../base/translators.ts';
+import { loadAllTexts, t } from '../base/texts.ts';
+import '../ui/controls.css';
+import './dashboard.css';
+
+// The room has texts in constants, so they come first.
+await loadAllTexts();
+const { Room } = await import('./dashboard.tsx');
+
+document.title = `${t('Machine room')} · Starling`;
+const root = document.getElementById('app')!;
+render(<Room />, root);
+allowTranslators(root);

@@ -1,0 +1,50 @@
+import { useState } from 'preact/hooks';
+import { t } from '../base/texts.ts';
+import type { Trace } from './metrics.ts';
+import { milliseconds } from './format.ts';
+
+/** When one post was created, in the log, readable and pushed. */
+export function OnePost({ posts }: { readonly posts: readonly Trace[] }) {
+  const [held, hold] = useState<Trace | null>(null);
+  const shown = held ?? posts[0];
+  return (
+    <section class="card post">
+      <header>
+        <h2>{t('One post')}</h2>
+        {shown && (
+          <button class="button small" aria-pressed={held !== null} onClick={() => hold(held === null ? shown : null)}>
+            {held === null ? t('Hold') : t('Go on::after a hold')}
+          </button>
+        )}
+      </header>
+      {shown ? <Way key={shown.createdAt} trace={shown} /> : <p class="soft">{t('The next one that somebody writes.')}</p>}
+    </section>
+  );
+}
+
+function Way({ trace }: { readonly trace: Trace }) {
+  const created = Date.parse(trace.createdAt);
+  const since = (time: string) => Math.max(0, Date.parse(time) - created);
+  const steps = [
+    [t('created'), 0],
+    [t('in the log'), since(trace.committedAt)],
+    [t('can be read'), since(trace.projectedAt)],
+    [t('pushed'), since(trace.pushedAt)],
+  ] as const;
+  return (
+    <>
+      <blockquote dir="auto">
+        {trace.post ? trace.post.text || t('Pictures without a text.') : t('It was deleted, or cannot be read now.')}
+      </blockquote>
+      <p class="soft">{trace.post?.author.name}</p>
+      <ol class="way">
+        {steps.map(([name, ms], index) => (
+          <li key={name}>
+            <b>{index === 0 ? '0' : `+${milliseconds(ms)}`}</b>
+            <span>{name}</span>
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}

@@ -1,0 +1,191 @@
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { to } from '../../base/urls.ts';
+import { ApiError, ask } from '../../base/api.ts';
+import { locale, rich, t } from '../../base/texts.ts';
+import { Flying } from '../../ui/spinner.tsx';
+import { Icon } from '../../ui/icon.tsx';
+import { lazy } from '../../ui/lazy.tsx';
+import { Menu } from '../../ui/menu.tsx';
+import { queries } from '../model/documents.ts';
+import { keepPerson, personOf } from '../model/users.ts';
+import { keepPost } from '../model/posts.ts';
+import { timelineOf } from '../feeds/timelines/timeline.ts';
+import type { Post, Profile as ProfileData } from '../model/types.ts';
+import { isViewer, viewer } from '../model/viewer.ts';
+import { Face, Sky } from '../components/user-avatar.tsx';
+import { Head } from '../components/head.tsx';
+import { FollowButton, RelationButton } from '../graph/relationships/user-row.tsx';
+import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
+import { relationsTo } from '../content/posts/post-actions.tsx';
+import { PostRow } from '../content/posts/post.tsx';
+import { pathToWrite } from '../messaging/direct-messages/unread.ts';
+import { moderatorItems } from '../moderation/account-status/alerts.tsx';
+import { report } from '../moderation/reports/dialog.tsx';
+import { LongText } from '../components/long-text.tsx';
+import { place } from '../navigation/router.ts';
+import { useHistoryState } from '../navigation/use-history-state.ts';
+import { Empty } from '../components/empty.tsx';
+import './profile.css';
+
+const ListsDialog = lazy(async () => (await import('../feeds/lists/members.tsx')).ListsDialog, { isQuiet: true });
+const SuspendedProfile = lazy(async () => (await import('../graph/relationships/suspended.tsx')).SuspendedProfile);
+const EditProfile = lazy(async () => (await import('../identity/accounts/edit-profile.tsx')).EditProfile, { isQuiet: true });
+
+export function Profile({ handle }: { readonly handle: string }) {
+  const error = useProfile(handle);
+  const person = personOf(handle).value;
+  if (person?.createdAt === undefined) {
+    return (
+      <>
+        <Head title={person?.name ?? `@${handle}`} hasBack />
+        {error ? <Missing handle={handle} error={error} /> : <Flying />}
+      </>
+    );
+  }
+  return (
+    <>
+      <Head title={person.name} hasBack />
+      <ProfileCard profile={person as ProfileData} />
+      <PostsOf handle={handle} />
+    </>
+  );
+}
+
+function Missing({ handle, error }: { readonly handle: string; readonly error: ApiError }) {
+  const empty = <Empty title={error.message} />;
+  return viewer.value && !error.isPassing ? <SuspendedProfile handle={handle}>{empty}</SuspendedProfile> : empty;
+}
+
+function useProfile(handle: string): ApiError | null {
+  const [error, setError] = useState<ApiError | null>(null);
+  const { key } = place.value;
+  useEffect(() => {
+    const stop = new AbortController();
+    void ask<{ user: (ProfileData & { pins: readonly Post[] }) | null }>(queries.profile, { handle }, stop.signal)
+      .then(({ user }) => {
+        for (const post of user?.pins ?? []) keepPost(post);
+        if (user) keepPerson(user);
+        else setError(new ApiError(t('Nobody is called @{handle}', { handle }), 'NOT_FOUND'));
+      })
+      .catch((reason: unknown) => !stop.signal.aborted && setError(reason as ApiError));
+    return () => stop.abort();
+  }, [handle, key]);
+  return error;
+}
+
+const since = new Intl.DateTimeFormat(locale, { month: 'long', year: 'numeric' });
+const compact = new Intl.NumberFormat(locale, { notation: 'compact' });
+const counted = (count: number) => ({ count, number: <b dir="auto">{compact.format(count)}</b> });
+
+function ProfileCard({ profile }: { readonly profile: ProfileData }) {
+  const { handle, name, bio, createdAt, followerCount, followingCount, postCount, followsViewer, viewerMutes } = profile;
+  const [isEditing, setEditing] = useState(false);
+  const [isListing, setListing] = useState(false);
+  const isOwn = isViewer(handle);
+  return (
+    <section class="profile">
+      <Sky handle={handle} header={profile.header} />
+      <div class="profile-top">
+        <Face handle={handle} size="l" />
+        {isOwn && (
+          <button class="button small" type="button" onClick={() => setEditing(true)}>
+            {t('Edit profile')}
+          </button>
+        )}
+        {!isOwn && viewer.value && (
+          <Menu
+            label={t('More about {name}', { name })}
+            items={() => [
+              ...relationsTo(handle),
+              ...(profile.viewerFollows ? [{ icon: 'list', text: t('Add to a list'), run: () => setListing(true) } as const] : []),
+              ...moderatorItems(handle),
+              { icon: 'flag', text: t('Report'), run: () => report({ handle }, t('Report @{handle}', { handle })) },
+            ]}
+          />
+        )}
+        {!isOwn && viewer.value && !profile.viewerBlocks && (
+          <a class="button small" href={to(pathToWrite([handle]))} aria-label={t('Message')} title={t('Message')}>
+            <Icon name="letter" />
+          </a>
+        )}
+        <FollowButton handle={handle} />
+      </div>
+      <h2>
+        <bdi>{name}</bdi>
+      </h2>
+      <p class="profile-handle">
+        <bdi>@{handle}</bdi> {followsViewer && <span>{t('Follows you')}</span>}
+      </p>
+      {profile.locked && (
+        <p class="profile-muted">
+          <Icon name="lock" />
+          <span>{t('Private account')}</span>
+        </p>
+      )}
+      {!isOwn && viewerMutes && (
+        <p class="profile-muted">
+          <Icon name="mute" />
+          <span>{t('Muted: you see these posts only here.')}</span>
+          <RelationButton handle={handle} relation="mute" />
+        </p>
+      )}
+      {bio !== '' && <LongText key={bio} text={bio} />}
+      <p class="profile-counts">
+        <a href={to(`/@${handle}/following`)}>{rich('{number} Following::{count}', counted(followingCount))}</a>
+        <a href={to(`/@${handle}/followers`)}>{rich('{number} Follower|{number} Followers::{count}', counted(followerCount))}</a>
+        <span>{rich('{number} Post|{number} Posts::{count}', counted(postCount))}</span>
+        <span>{rich('Here since {month}', { month: <bdi>{since.format(new Date(createdAt))}</bdi> })}</span>
+      </p>
+      {isOwn && (
+        <nav class="profile-own" aria-label={t('Yours alone')}>
+          <a class="button small" href={to('/bookmarks')}>
+            <Icon name="bookmark" /> {t('Bookmarks')}
+          </a>
+          <a class="button small" href={to('/likes')}>
+            <Icon name="heart" /> {t('Likes')}
+          </a>
+          <a class="button small" href={to('/lists')}>
+            <Icon name="list" /> {t('Lists')}
+          </a>
+          <a class="button small" href={to('/settings')}>
+            <Icon name="settings" /> {t('Settings')}
+          </a>
+        </nav>
+      )}
+      {isListing && <ListsDialog handle={handle} onClose={() => setListing(false)} />}
+      {isEditing && <EditProfile profile={profile} onClose={() => setEditing(false)} />}
+    </section>
+  );
+}
+
+function PostsOf({ handle }: { readonly handle: string }) {
+  const [hasReplies, setReplies] = useHistoryState('replies', false);
+  const { key } = place.value;
+  const person = personOf(handle).value;
+  const timeline = useMemo(
+    () => timelineOf(`@${handle} ${hasReplies} ${key}`, { query: queries.postsOf, variables: { handle, replies: hasReplies } }),
+    [handle, hasReplies, key],
+  );
+  if (person?.viewerBlocks)
+    return <Empty title={t('@{handle} is blocked', { handle })} text={t('Neither of you sees what the other writes.')} />;
+  // Counts are the same for everybody, also for those who see nothing.
+  const isSilent = person?.postCount === 0;
+  const others = isSilent ? t('@{handle} has not written anything.', { handle }) : t('None that you can see here.');
+  const empty = (
+    <Empty title={isSilent ? t('Nothing here yet') : t('No posts')} text={isViewer(handle) ? t('What you write stands here.') : others} />
+  );
+  return (
+    <>
+      <div class="tabs" role="group" aria-label={t('Which posts')}>
+        <button type="button" aria-pressed={!hasReplies} onClick={() => setReplies(false)}>
+          {t('Posts')}
+        </button>
+        <button type="button" aria-pressed={hasReplies} onClick={() => setReplies(true)}>
+          {t('Posts and replies')}
+        </button>
+      </div>
+      {!hasReplies && person?.pinnedPosts?.map(({ id }) => <PostRow key={id} id={id} isPinned showsMuted />)}
+      <TimelineView key={String(hasReplies)} label={t('Posts of {handle}', { handle })} timeline={timeline} empty={empty} showsMuted />
+    </>
+  );
+}

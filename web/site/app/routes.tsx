@@ -1,0 +1,81 @@
+import type { ComponentChildren } from 'preact';
+import { handleMeantBy } from '../../../src/text/handles.ts';
+import { t } from '../../base/texts.ts';
+import { lazy } from '../../ui/lazy.tsx';
+import { viewer } from '../model/viewer.ts';
+import { Head } from '../components/head.tsx';
+import { pass } from '../moderation/account-status/alerts.tsx';
+import { claim } from '../navigation/router.ts';
+import { Empty } from '../components/empty.tsx';
+import { Profile } from './profile.tsx';
+import { Everyone, Hashtag, Home, Saved } from '../feeds/timelines/pages.tsx';
+import { Welcome } from './welcome.tsx';
+
+type Routes = Readonly<Record<string, (props: object) => ComponentChildren>>;
+
+const Enter = lazy(async () => (await import('../identity/accounts/login.tsx')).Enter);
+const ListPage = lazy(async () => (await import('../feeds/lists/list.tsx')).ListPage);
+const Desk = lazy(async () => (await import('../moderation/cases/page.tsx')).Desk);
+const Standing = lazy(async () => (await import('../moderation/account-status/page.tsx')).StandingPage);
+const Thread = lazy(async () => (await import('../content/threads/page.tsx')).Thread);
+const AccountLink = lazy(async () => (await import('../identity/email/account-link.tsx')).AccountLink);
+const PeopleOf = lazy(async () => (await import('../graph/follows/follows-page.tsx')).PeopleOf);
+
+const open: Routes = {
+  '/': () => (viewer.value ? <Home /> : <Welcome />),
+  '/recover': lazy(async () => (await import('../identity/accounts/recover.tsx')).Recover),
+  '/forgot': lazy(async () => (await import('../identity/password-reset/forgot.tsx')).Forgot),
+  '/reset': AccountLink,
+  '/confirm': AccountLink,
+  '/undo': AccountLink,
+  '/link': lazy(async () => (await import('../identity/accounts/login-link.tsx')).LoginLink),
+  '/oauth/authorize': lazy(async () => (await import('../identity/oauth/authorize.tsx')).Authorize),
+  '/provider': lazy(async () => (await import('../identity/oidc/callback.tsx')).FromProvider),
+  '/standing': () => (viewer.value || pass.value ? <Standing /> : viewOf('/login')),
+  '/everyone': Everyone,
+  '/join': lazy(async () => (await import('../identity/registration/join.tsx')).Join),
+  '/about': lazy(async () => (await import('../instance/about/about.tsx')).AboutPage),
+  '/privacy': lazy(async () => (await import('../instance/about/about.tsx')).PrivacyPage),
+  '/search': lazy(async () => (await import('../feeds/search/search.tsx')).Search),
+  '/login': Enter,
+};
+
+/** For whoever is signed in alone. */
+const own: Routes = {
+  '/notifications': lazy(async () => (await import('../feeds/notifications/page.tsx')).Notifications),
+  '/requests': lazy(async () => (await import('../graph/follow-requests/requests.tsx')).Requests),
+  '/messages': lazy(async () => (await import('../messaging/direct-messages/page.tsx')).MessagesPage),
+  '/moderation': Desk,
+  '/moderation/case': Desk,
+  '/moderation/people': Desk,
+  '/moderation/record': Desk,
+  '/bookmarks': () => <Saved name="bookmarked" title={t('Bookmarks')} />,
+  '/settings/site': lazy(async () => (await import('../instance/about/edit.tsx')).EditSite),
+  '/settings/joining': lazy(async () => (await import('../identity/registration/manage.tsx')).ManageJoining),
+  '/lists': lazy(async () => (await import('../feeds/lists/overview.tsx')).Overview),
+  '/likes': () => <Saved name="liked" title={t('Likes')} />,
+  '/settings': lazy(async () => (await import('./settings.tsx')).Settings),
+};
+
+claim(Object.keys({ ...open, ...own }));
+
+/** What to show at a path of the site. */
+export function viewOf(path: string): ComponentChildren {
+  const View = own[path] && !viewer.value ? open['/login'] : (own[path] ?? open[path]);
+  if (View) return <View key={path} />;
+  const [, first = '', second] = path.split('/');
+  if (first === 'lists' && second) return viewer.value ? <ListPage key={second} id={second} /> : viewOf('/login');
+  if (first === 'tags' && second) return <Hashtag key={second} tag={second} />;
+  if (first === 'messages') return viewOf('/messages');
+  if (!first.startsWith('@'))
+    return (
+      <>
+        <Head title={t('Nothing here')} hasBack />
+        <Empty title={t('There is nothing here')} text={t('The address may be mistyped.')} />
+      </>
+    );
+  const handle = handleMeantBy(first) ?? first.slice(1);
+  if (second === undefined) return <Profile key={handle} handle={handle} />;
+  if (second === 'followers' || second === 'following') return <PeopleOf key={path} handle={handle} list={second} />;
+  return <Thread key={path} path={path} />;
+}

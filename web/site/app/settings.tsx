@@ -1,0 +1,139 @@
+import { useState } from 'preact/hooks';
+import { t } from '../../base/texts.ts';
+import { LanguagePicker } from '../../ui/language-picker.tsx';
+import { SiteSettings } from '../instance/about/settings.tsx';
+import { ExportData } from '../reporting/export/export.tsx';
+import { queries } from '../model/documents.ts';
+import { WaysIn } from '../identity/accounts/sign-in-settings.tsx';
+import { viewer } from '../model/viewer.ts';
+import { Head } from '../components/head.tsx';
+import { LockSettings } from '../graph/follow-requests/settings.tsx';
+import { ModerationLinks } from '../moderation/account-status/alerts.tsx';
+import { EmailSettings } from '../identity/email/settings.tsx';
+import { PushSettings } from '../feeds/web-push/settings.tsx';
+import { PeaceSection } from '../graph/filters/settings.tsx';
+import { Face } from '../components/user-avatar.tsx';
+import { hasShortcuts, shortcuts } from './shortcuts.ts';
+import { theme } from './theme.ts';
+import { DeleteAccount } from '../identity/accounts/delete-account.tsx';
+import { EditProfile } from '../identity/accounts/edit-profile.tsx';
+import { PeopleList } from '../graph/follows/follows-page.tsx';
+import { Sessions } from '../identity/accounts/sessions.tsx';
+import './settings.css';
+
+const themes = { auto: t('As the device'), light: t('Light'), dark: t('Dark') } as const;
+
+export function Settings() {
+  /** Of the password: each ends sessions. */
+  const [changes, setChanges] = useState(0);
+  return (
+    <>
+      <Head title={t('Settings')} />
+      <div class="settings">
+        <OwnProfile />
+        <SiteSettings />
+        <PushSettings />
+        <Appearance />
+        <Language />
+        <WaysIn onChanged={() => setChanges(changes + 1)} />
+        <EmailSettings />
+        <Sessions key={changes} />
+        <LockSettings />
+        <PeaceSection />
+        <MutedAndBlocked />
+        <ModerationLinks />
+        <Shortcuts />
+        <ExportData />
+        <DeleteAccount />
+      </div>
+    </>
+  );
+}
+
+function OwnProfile() {
+  const [isEditing, setEditing] = useState(false);
+  const profile = viewer.value;
+  if (!profile) return null;
+  return (
+    <section>
+      <h2>{t('Profile')}</h2>
+      <div class="own-profile">
+        <Face handle={profile.handle} />
+        <p>{t('Avatar, header, name and bio')}</p>
+        <button class="button" type="button" onClick={() => setEditing(true)}>
+          {t('Edit profile')}
+        </button>
+      </div>
+      {isEditing && <EditProfile profile={profile} onClose={() => setEditing(false)} />}
+    </section>
+  );
+}
+
+/** Those whom the viewer mutes or blocks, once somebody asks. */
+function Hidden({ title, query, relation }: { readonly title: string; readonly query: string; readonly relation: 'block' | 'mute' }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details class="unfolding" onToggle={(event) => setOpen(event.currentTarget.open)}>
+      <summary>{title}</summary>
+      {isOpen && <PeopleList query={query} label={title} empty={t('Nobody')} relation={relation} />}
+    </details>
+  );
+}
+
+function Appearance() {
+  return (
+    <section>
+      <h2>{t('Appearance')}</h2>
+      <div class="choice" role="group" aria-label={t('Appearance')}>
+        {Object.entries(themes).map(([name, text]) => (
+          <button key={name} type="button" aria-pressed={theme.value === name} onClick={() => (theme.value = name as keyof typeof themes)}>
+            {text}
+          </button>
+        ))}
+      </div>
+    </section>
+  );
+}
+
+function MutedAndBlocked() {
+  return (
+    <section>
+      <h2>{t('Muted and blocked')}</h2>
+      <Hidden title={t('Muted')} query={queries.muted} relation="mute" />
+      <Hidden title={t('Blocked')} query={queries.blocked} relation="block" />
+    </section>
+  );
+}
+
+function Shortcuts() {
+  return (
+    <section>
+      <h2>{t('Keys::of the keyboard')}</h2>
+      <label class="check">
+        <input type="checkbox" checked={hasShortcuts.value} onChange={(event) => (hasShortcuts.value = event.currentTarget.checked)} />
+        {t('Keys do something while nobody is writing')}
+      </label>
+      {hasShortcuts.value && (
+        <dl class="keys">
+          {shortcuts.map(([key, does]) => (
+            <div key={key}>
+              <dt>
+                <kbd>{key}</kbd>
+              </dt>
+              <dd>{does}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
+    </section>
+  );
+}
+
+function Language() {
+  return (
+    <section>
+      <h2>{t('Language')}</h2>
+      <LanguagePicker />
+    </section>
+  );
+}

@@ -1,0 +1,131 @@
+import type { ComponentChildren } from 'preact';
+import { to } from '../../base/urls.ts';
+import { t } from '../../base/texts.ts';
+import { Icon } from '../../ui/icon.tsx';
+import type { IconName } from '../../ui/icon.tsx';
+import { LanguageButton } from '../../ui/language-picker.tsx';
+import { lazy } from '../../ui/lazy.tsx';
+import { Toasts } from '../../ui/toast.tsx';
+import { site } from '../model/site.ts';
+import { Connection } from './connection.tsx';
+import { unread, viewer, formerViewer } from '../model/viewer.ts';
+import { Face } from '../components/user-avatar.tsx';
+import { Nearby } from '../feeds/suggestions/suggested-users.tsx';
+import { unreadMessages } from '../messaging/direct-messages/unread.ts';
+import { ModerationNews, role, unreadStanding, waiting } from '../moderation/account-status/alerts.tsx';
+import { Muting } from '../graph/blocks/muting.tsx';
+import { PostDialog } from '../content/posts/post-dialog.tsx';
+import { ReportDialog } from '../moderation/reports/dialog.tsx';
+import { write, WritingDialog } from '../content/posts/composer/lazy.tsx';
+import { place } from '../navigation/router.ts';
+import { NewRecoveryCode } from '../identity/accounts/lazy.tsx';
+import './shell.css';
+
+const SessionEnded = lazy(async () => (await import('../identity/accounts/session-ended.tsx')).SessionEnded, { isQuiet: true });
+
+/** What stands around each place. */
+export function Shell({ children }: { readonly children: ComponentChildren }) {
+  const me = viewer.value;
+  return (
+    <>
+      <button class="skip" type="button" onClick={() => document.getElementById('main')?.focus()}>
+        {t('Skip to the content')}
+      </button>
+      <div class={`shell ${me ? 'signed-in' : 'signed-out'}`}>
+        {me ? <Rail handle={me.handle} /> : <TopBar />}
+        <main id="main" tabIndex={-1}>
+          <NewRecoveryCode />
+          <ModerationNews />
+          {children}
+        </main>
+        {me && <Nearby />}
+      </div>
+      <WritingDialog />
+      <Muting />
+      <PostDialog />
+      <ReportDialog />
+      {formerViewer.value && <SessionEnded />}
+      <Connection />
+      <Toasts />
+    </>
+  );
+}
+
+export function Brand() {
+  return (
+    <a class="brand" href={to('/')} aria-label={t('{site}, home', { site: site.name })}>
+      <img src={new URL('icon.svg', new URL(to('/'), location.origin)).href} alt="" width="36" height="36" />
+      <span translate={false} dir="auto">
+        {site.name}
+      </span>
+    </a>
+  );
+}
+
+function TopBar() {
+  return (
+    <header class="top-bar">
+      <Brand />
+      <LanguageButton />
+      <a class="button small" href={to('/login')}>
+        {t('Log in')}
+      </a>
+      <a class="button main small" href={to('/join')}>
+        {t('Join')}
+      </a>
+    </header>
+  );
+}
+
+const unfilled = new Set<IconName>(['flock', 'search', 'settings']);
+
+/** At the side; on phones below. */
+function Rail({ handle }: { readonly handle: string }) {
+  return (
+    <nav class="rail" aria-label={t('Main')}>
+      <Brand />
+      <RailLink icon="home" text={t('Home')} path="/" />
+      <RailLink icon="flock" text={t('Everyone')} path="/everyone" />
+      <RailLink icon="search" text={t('Search')} path="/search" />
+      <RailLink icon="bell" text={t('Notifications')} path="/notifications" count={unread.value + unreadStanding.value} />
+      <RailLink icon="letter" text={t('Messages')} path="/messages" count={unreadMessages()} />
+      <RailLink icon="bookmark" text={t('Bookmarks')} path="/bookmarks" isMinor />
+      <RailLink icon="list" text={t('Lists')} path="/lists" isMinor />
+      {role.value && <RailLink icon="flag" text={t('Moderation')} path="/moderation" count={waiting.value} isMinor />}
+      <RailLink icon="settings" text={t('Settings')} path="/settings" isMinor />
+      <a class="rail-link" href={to(`/@${handle}`)} aria-current={place.value.path === `/@${handle}` ? 'page' : undefined}>
+        <Face handle={handle} size="s" />
+        <span>{t('Profile')}</span>
+      </a>
+      <button class="rail-write" type="button" onClick={() => write()}>
+        <Icon name="feather" />
+        <span>{t('Write')}</span>
+      </button>
+    </nav>
+  );
+}
+
+interface RailLinkProps {
+  readonly icon: IconName;
+  readonly text: string;
+  readonly path: string;
+  readonly count?: number;
+  /** Phones have no room for it: it stands on one's profile. */
+  readonly isMinor?: boolean;
+}
+
+function RailLink({ icon, text, path, count = 0, isMinor = false }: RailLinkProps) {
+  const isHere = place.value.path === path;
+  return (
+    <a class={`rail-link${isMinor ? ' minor' : ''}`} href={to(path)} aria-current={isHere ? 'page' : undefined}>
+      <Icon name={icon} filled={isHere && !unfilled.has(icon)} />
+      <span>{text}</span>
+      {count > 0 && (
+        <b class="badge">
+          <bdi dir="ltr">{count > 99 ? '99+' : count}</bdi>
+          <span class="unseen"> {t('unread')}</span>
+        </b>
+      )}
+    </a>
+  );
+}

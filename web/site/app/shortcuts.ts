@@ -1,0 +1,57 @@
+import { useEffect } from 'preact/hooks';
+import { stored } from '../../base/storage.ts';
+import { t } from '../../base/texts.ts';
+import { react } from '../model/posts.ts';
+import { write } from '../content/posts/composer/lazy.tsx';
+import { go } from '../navigation/router.ts';
+
+/** Keys for those who do not want to leave the keyboard. They are told under "Settings". */
+export const shortcuts: readonly (readonly [key: string, does: string])[] = [
+  ['j', t('next post')],
+  ['k', t('previous post')],
+  ['Enter', t('open it')],
+  ['l', t('like it')],
+  ['r', t('reply')],
+  ['b', t('bookmark it')],
+  ['n', t('write a post')],
+  ['h', t('home')],
+];
+
+/** Who speaks to the computer, or types by accident, can switch them off. */
+export const hasShortcuts = stored('shortcuts', true);
+
+/** Whoever is writing, or in the middle of a dialog, means letters. */
+function isTyping({ target, isComposing }: KeyboardEvent): boolean {
+  const isInForm = target instanceof Element && target.closest('form, input, textarea, select, [role=menu]') !== null;
+  return isInForm || isComposing || document.querySelector('dialog[open]') !== null;
+}
+
+export function useShortcuts(): void {
+  useEffect(() => {
+    const press = (event: KeyboardEvent) => {
+      if (!hasShortcuts.peek() || isTyping(event) || event.ctrlKey || event.metaKey || event.altKey) return;
+      const here = document.activeElement?.closest<HTMLElement>('[data-post]');
+      const id = here?.dataset['post'];
+      if (event.key === 'j' || event.key === 'k') step(here, event.key === 'j' ? 1 : -1);
+      else if (event.key === 'n') write();
+      else if (event.key === 'h') go('/');
+      else if (id === undefined) return;
+      else if (event.key === 'l') react('like', id);
+      else if (event.key === 'b') react('bookmark', id);
+      else if (event.key === 'r') write(id);
+      else if (event.key === 'Enter' && event.target === here) here?.click();
+      else return;
+      event.preventDefault();
+    };
+    addEventListener('keydown', press);
+    return () => removeEventListener('keydown', press);
+  }, []);
+}
+
+/** To the next post, or to the first one in view. */
+function step(from: HTMLElement | null | undefined, by: number): void {
+  const posts = [...document.querySelectorAll<HTMLElement>('main [data-post]')];
+  const next = from ? posts[posts.indexOf(from) + by] : posts.find((post) => post.getBoundingClientRect().top > 0);
+  next?.focus({ preventScroll: true });
+  next?.scrollIntoView({ block: 'center' });
+}

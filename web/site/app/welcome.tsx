@@ -1,0 +1,43 @@
+import { to } from '../../base/urls.ts';
+import { t } from '../../base/texts.ts';
+import { Murmuration } from '../../ui/murmuration.tsx';
+import { SiteLinks } from '../instance/about/links.tsx';
+import { identity } from '../model/site.ts';
+import { queries, subscriptions } from '../model/documents.ts';
+import { timelineOf } from '../feeds/timelines/timeline.ts';
+import { useTitle } from '../components/head.tsx';
+import { TimelineView } from '../feeds/timelines/timeline-view.tsx';
+import { DemoPeople } from '../identity/accounts/demo-users.tsx';
+import { Empty } from '../components/empty.tsx';
+import './welcome.css';
+
+/** The first thing that a stranger sees: the sky, and what is said under it. */
+export function Welcome() {
+  const timeline = timelineOf('everyone', { query: queries.everyone, live: subscriptions.everyone, isGrouped: true });
+  const { name, description } = identity.value;
+  useTitle('');
+  return (
+    <>
+      <section class="sky">
+        <Murmuration beat={timeline.waiting.value.length} />
+        <div>
+          <h1 dir="auto">{name === 'Starling' ? t('Many small voices, one moving sky.') : name}</h1>
+          <p dir="auto">{description || t('Say something short. Follow a few who fly well.')}</p>
+          <a class="button main" href={to('/join')}>
+            {t('Join the flock')}
+          </a>
+          <div class="site-links">
+            <SiteLinks />
+          </div>
+        </div>
+      </section>
+      <DemoPeople />
+      <h2 class="welcome-now">{t('In the air')}</h2>
+      <TimelineView
+        label={t('Posts of everyone')}
+        timeline={timeline}
+        empty={<Empty title={t('Nobody has written yet')} text={t('Be the first.')} />}
+      />
+    </>
+  );
+}

@@ -1,0 +1,30 @@
+import { t } from '../../base/texts.ts';
+import { say } from '../../ui/toast.tsx';
+
+/** To the clipboard. Over plain HTTP, and where nobody allows it, browsers copy only what is selected. */
+export async function copy(text: string): Promise<void> {
+  try {
+    await navigator.clipboard.writeText(text);
+  } catch {
+    if (!copySelected(text)) {
+      prompt(t('Copy it from here:'), text);
+      return;
+    }
+  }
+  say(t('Copied.'));
+}
+
+function copySelected(text: string): boolean {
+  const field = document.createElement('textarea');
+  field.value = text;
+  field.readOnly = true;
+  Object.assign(field.style, { position: 'fixed', opacity: '0' });
+  const before = document.activeElement as HTMLElement | null;
+  document.body.append(field);
+  field.select();
+  // oxlint-disable-next-line typescript/no-deprecated -- there is no other way without HTTPS
+  const isCopied = document.execCommand('copy');
+  field.remove();
+  before?.focus({ preventScroll: true });
+  return isCopied;
+}

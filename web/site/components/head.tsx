@@ -1,0 +1,38 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { t } from '../../base/texts.ts';
+import { Icon } from '../../ui/icon.tsx';
+import { site } from '../model/site.ts';
+import { unread } from '../model/viewer.ts';
+import { unreadMessages } from '../messaging/direct-messages/unread.ts';
+import { goBack } from '../navigation/router.ts';
+import { unreadStanding } from '../moderation/account-status/alerts.tsx';
+
+interface HeadProps {
+  readonly title: string;
+  readonly hasBack?: boolean;
+  readonly children?: ComponentChildren;
+}
+
+/** Names a place, also in the tab of the browser. */
+export function Head({ title, hasBack = false, children }: HeadProps) {
+  useTitle(title);
+  return (
+    <header class="head">
+      {hasBack && (
+        <button class="round-button" type="button" aria-label={t('Back')} onClick={goBack}>
+          <Icon name="back" />
+        </button>
+      )}
+      <h1 dir="auto">{title}</h1>
+      {children}
+    </header>
+  );
+}
+
+export function useTitle(title: string): void {
+  const count = unread.value + unreadStanding.value + unreadMessages();
+  useEffect(() => {
+    document.title = `${count > 0 ? `(${count}) ` : ''}${title === '' ? '' : `${title} · `}${site.name}`;
+  }, [title, count, site.name]);
+}

@@ -1,0 +1,63 @@
+import type { ReadonlySignal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { ApiError } from '../../base/api.ts';
+import { t } from '../../base/texts.ts';
+import { Flying } from '../../ui/spinner.tsx';
+import type { PagedState } from '../model/pagination.ts';
+import { Windowed } from './windowed.tsx';
+import './paged-list.css';
+
+interface PagedListProps<T> {
+  readonly label: string;
+  readonly list: {
+    readonly pages: ReadonlySignal<readonly (readonly T[])[]>;
+    readonly state: ReadonlySignal<PagedState>;
+    more(): Promise<void>;
+  };
+  readonly keyOf: (item: T) => string;
+  readonly show: (item: T) => ComponentChildren;
+  readonly empty: ComponentChildren;
+}
+
+/** Loads older pages as one comes near to the end. */
+export function PagedList<T>({ label, list, keyOf, show, empty }: PagedListProps<T>) {
+  const end = useRef<HTMLDivElement>(null);
+  const pages = list.pages.value.filter((page) => page.length > 0);
+  const state = list.state.value;
+
+  useEffect(() => {
+    if (state !== 'more') return;
+    // A busy page is told of several changes at once: the last one holds.
+    const observer = new IntersectionObserver((changes) => changes.at(-1)!.isIntersecting && void list.more(), { rootMargin: '800px 0px' });
+    observer.observe(end.current!);
+    return () => observer.disconnect();
+  }, [list, state, list.pages.value.length]);
+
+  return (
+    <>
+      <div role={pages.length > 0 ? 'feed' : undefined} aria-label={pages.length > 0 ? label : undefined} aria-busy={state === 'loading'}>
+        {pages.map((page) => (
+          <Windowed key={keyOf(page.at(-1)!)} name={keyOf(page.at(-1)!)}>
+            {() => page.map(show)}
+          </Windowed>
+        ))}
+      </div>
+      <div class="list-end" ref={end}>
+        {(state === 'loading' || state === 'more') && <Flying />}
+        {state === 'end' && pages.length === 0 && empty}
+        {state === 'end' && pages.length > 0 && <p class="list-bottom">{t('That is all.')}</p>}
+        {state instanceof ApiError && (
+          <>
+            <p>{state.message}</p>
+            {state.code !== 'NOT_FOUND' && (
+              <button class="button" type="button" onClick={() => void list.more()}>
+                {t('Try again')}
+              </button>
+            )}
+          </>
+        )}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,50 @@
+import { textParts } from '../../../src/text/text-parts.ts';
+import type { TextPart } from '../../../src/text/text-parts.ts';
+import { to } from '../../base/urls.ts';
+import { isNobody } from '../model/unknown-handles.ts';
+import { shortLink } from './short-link.ts';
+
+/** The text of a user. It stays text: nothing in it becomes markup but links that are made here. */
+export function RichText({ text }: { readonly text: string }) {
+  return (
+    <>
+      {textParts(text).map((part, index) => (
+        <Part key={index} part={part} />
+      ))}
+    </>
+  );
+}
+
+/** The same without links, for inside of a link. */
+export function Excerpt({ text }: { readonly text: string }) {
+  return (
+    <span dir="auto">{textParts(text).map((part, index) => (part.type === 'text' ? part.text : <bdi key={index}>{part.text}</bdi>))}</span>
+  );
+}
+
+// Each link has its own direction: in Arabic text, "@ada" would else stand as "ada@".
+function Part({ part }: { readonly part: TextPart }) {
+  switch (part.type) {
+    case 'text':
+      return <>{part.text}</>;
+    case 'mention':
+      if (isNobody(part.handle)) return <bdi dir="ltr">{part.text}</bdi>;
+      return (
+        <a href={to(`/@${part.handle}`)} dir="ltr" translate={false}>
+          {part.text}
+        </a>
+      );
+    case 'hashtag':
+      return (
+        <a href={to(`/tags/${encodeURIComponent(part.tag)}`)} dir="auto">
+          {part.text}
+        </a>
+      );
+    case 'link':
+      return (
+        <a href={part.href} target="_blank" rel="noopener noreferrer nofollow ugc" title={part.href} dir="ltr">
+          {shortLink(part.href)}
+        </a>
+      );
+  }
+}

@@ -1,0 +1,175 @@
+import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { ask } from '../../../base/api.ts';
+import { locale, t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { Form } from '../../../ui/form.tsx';
+import { Icon } from '../../../ui/icon.tsx';
+import { say } from '../../../ui/toast.tsx';
+import { Counter } from '../posts/composer/counter.tsx';
+import { TextField } from '../posts/composer/text-field.tsx';
+import { attach, draftOf, keepDraft, throwAway } from '../../model/outbox.ts';
+import type { Attachment } from '../../model/outbox.ts';
+import { postOf } from '../../model/posts.ts';
+import { upload, uploadOf } from '../../instance/media/uploads.ts';
+import { Attachments } from '../../instance/media/attachments.tsx';
+import { Choose, takePasted } from '../../instance/media/file-picker.tsx';
+import { knownLanguages } from '../posts/composer/language.ts';
+import type { PostDialogProps } from '../posts/post-dialog.tsx';
+import { Quoted } from '../quotes/quote.tsx';
+import { changePost } from './changes.ts';
+import { postToEdit } from './documents.ts';
+import { changedFields, fieldsOf } from './fields.ts';
+import type { Editable, Picture } from './fields.ts';
+import { PollEditor } from './poll-editor.tsx';
+import { usePost } from './use-post.ts';
+import '../posts/composer/composer.css';
+import './edits.css';
+
+const languageNames = new Intl.DisplayNames(locale, { type: 'language' });
+
+/** What was typed outlasts a dialog that is closed by mistake. By the version that it began with. */
+const unsaved = new Map<string, Editable>();
+
+export function EditDialog(props: PostDialogProps) {
+  const { post } = usePost<Editable>(postToEdit, props);
+  if (!post) return null;
+  return (
+    <Dialog title={t('Edit post')} onClose={props.onClose}>
+      <Editor post={post} onSaved={props.onClose} />
+    </Dialog>
+  );
+}
+
+function Editor({ post, onSaved }: { readonly post: Editable; readonly onSaved: () => void }) {
+  const version = JSON.stringify(post);
+  const [edited, setEdited] = useState(unsaved.get(version) ?? post);
+  const [leftOut, setLeftOut] = useState<string>();
+  const counter = useId();
+  const { id, text, contentWarning, language, media, poll } = edited;
+  const quote = postOf(id).value?.quote;
+  const lastSeen = useRef(post);
+  // New pictures are sent as those of a draft are.
+  const about = `edit ${id}`;
+  const { pictures = [] } = draftOf(about);
+  useEffect(() => () => throwAway(about), [about]);
+
+  const change = (part: Partial<Editable>) => {
+    unsaved.set(version, { ...edited, ...part });
+    setEdited({ ...edited, ...part });
+  };
+  const onFiles = (files: readonly File[]) => setLeftOut(attach(about, files, media.length));
+  const save = async () => {
+    const added = await Promise.all(pictures.map(uploaded));
+    // The post may have been edited elsewhere, so only the fields that were changed here are sent.
+    const changed = { ...changedFields(post, edited), ...(added.length > 0 && { media: [...fieldsOf(edited).media, ...added] }) };
+    const { post: current } = await ask<{ post: Editable | null }>(postToEdit, { id });
+    if (current && Object.keys(changedFields(lastSeen.current, current)).some((name) => name in changed)) {
+      lastSeen.current = current;
+      throw new Error(t('This post was edited elsewhere in the meantime. Save again to overwrite those changes.'));
+    }
+    const { options, seconds, ...content } = changed;
+    await changePost('edit', { id, ...content, ...((options || seconds) && { poll: { options, seconds } }) });
+    unsaved.delete(version);
+    onSaved();
+    say(t('Saved.'));
+  };
+  const onKeyDown = ({ key, ctrlKey, metaKey, target }: KeyboardEvent) => {
+    if (key === 'Enter' && (ctrlKey || metaKey)) (target as Element).closest('form')!.requestSubmit();
+  };
+  const languages = [...new Set([post.language ?? [], navigator.language.split('-')[0]!, knownLanguages].flat())];
+  return (
+    <Form submit={t('Save')} onSubmit={save}>
+      <div class="composer editor" onKeyDown={onKeyDown} onPaste={(event) => takePasted(event, onFiles)}>
+        <TextField label={t('Text')} describedBy={counter} text={text} onText={(typed) => change({ text: typed })} />
+        {media.length > 0 && <KeptPictures media={media} onChange={(kept) => change({ media: kept })} />}
+        <Attachments pictures={pictures} onChange={(changed) => keepDraft(about, { pictures: changed })} />
+        {leftOut && (
+          <p class="wrong" role="alert">
+            {leftOut}
+          </p>
+        )}
+        {poll && <PollEditor poll={poll} onChange={(changed) => change({ poll: changed })} />}
+        {quote && <div class="quote">{quote.post ? <Quoted post={quote.post} /> : t('The quoted post is not available.')}</div>}
+        <footer role="none">
+          <Choose class="round-button" label={t('Add pictures')} from="many" onFiles={onFiles}>
+            <Icon name="picture" />
+          </Choose>
+          <Counter id={counter} text={text} />
+        </footer>
+      </div>
+      <label class="field">
+        <span>{t('Content warning')}</span>
+        <input
+          class="input"
+          dir="auto"
+          value={contentWarning ?? ''}
+          onInput={(event) => change({ contentWarning: event.currentTarget.value })}
+        />
+      </label>
+      <label class="field">
+        <span>{t('Language')}</span>
+        <select class="input" value={language ?? ''} onChange={(event) => change({ language: event.currentTarget.value || null })}>
+          <option value="">{t('Not stated')}</option>
+          {languages.map((tag) => (
+            <option key={tag} value={tag}>
+              {nameOf(tag)}
+            </option>
+          ))}
+        </select>
+      </label>
+      <p class="editor-note">{t('Earlier versions stay readable. To take something back, delete the post.')}</p>
+    </Form>
+  );
+}
+
+function KeptPictures({ media, onChange }: { readonly media: readonly Picture[]; readonly onChange: (media: readonly Picture[]) => void }) {
+  const remove = (at: number, button: Element) => {
+    button.closest('form')!.querySelector('textarea')!.focus();
+    onChange(media.toSpliced(at, 1));
+  };
+  return (
+    <ol class="attachments" aria-label={t('Pictures')}>
+      {media.map((picture, at) => (
+        <li key={picture.id}>
+          <div class="thumbnail" data-state="done">
+            <img src={picture.previewUrl} alt="" />
+          </div>
+          <textarea
+            rows={2}
+            dir="auto"
+            aria-label={t('Description of picture {number}', { number: at + 1 })}
+            placeholder={t('Describe it for those who cannot see it')}
+            value={picture.description ?? ''}
+            onInput={(event) => onChange(media.with(at, { ...picture, description: event.currentTarget.value }))}
+          />
+          <div class="attachment-tools">
+            <button
+              class="round-button"
+              type="button"
+              aria-label={t('Remove picture {number}', { number: at + 1 })}
+              onClick={(event) => remove(at, event.currentTarget)}
+            >
+              <Icon name="close" />
+            </button>
+          </div>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+async function uploaded({ key, description }: Attachment) {
+  await upload(key);
+  const sent = uploadOf(key);
+  if (sent.state === 'done') return { id: sent.id, description };
+  throw new Error('why' in sent ? sent.why : t('Try again'));
+}
+
+/** Browsers refuse to name some tags that are valid. */
+function nameOf(tag: string): string {
+  try {
+    return languageNames.of(tag) ?? tag;
+  } catch {
+    return tag;
+  }
+}

@@ -1,0 +1,64 @@
+import { t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { Icon } from '../../../ui/icon.tsx';
+import { fullTime } from '../../../ui/time.tsx';
+import type { Media, Post } from '../../model/types.ts';
+import type { PostDialogProps } from '../posts/post-dialog.tsx';
+import { versionsOfPost } from './documents.ts';
+import { usePost } from './use-post.ts';
+import './edits.css';
+
+interface Version extends Pick<Post, 'text' | 'contentWarning' | 'language' | 'createdAt'> {
+  readonly media: readonly Pick<Media, 'previewUrl' | 'description'>[];
+  readonly pollOptions: readonly string[];
+  readonly removedMediaCount: number;
+}
+
+export function VersionsDialog(props: PostDialogProps) {
+  const { post } = usePost<{ edits: readonly Version[] }>(versionsOfPost, props);
+  if (!post) return null;
+  return (
+    <Dialog title={t('Versions')} onClose={props.onClose}>
+      <ol class="versions">
+        {post.edits.map((version, at) => (
+          <li key={at}>
+            <time dateTime={version.createdAt}>{fullTime(version.createdAt)}</time>
+            {version.contentWarning === null ? (
+              <Content {...version} />
+            ) : (
+              <details>
+                <summary>
+                  <bdi>{version.contentWarning}</bdi>
+                </summary>
+                <Content {...version} />
+              </details>
+            )}
+          </li>
+        ))}
+      </ol>
+    </Dialog>
+  );
+}
+
+/** Pictures are links: what changes of them is their description, and they may be sensitive. */
+function Content({ text, language, media, pollOptions, removedMediaCount }: Version) {
+  return (
+    <>
+      <p class="post-text" dir="auto" lang={language ?? undefined}>
+        {text}
+      </p>
+      {pollOptions.map((option) => (
+        <p key={option}>
+          ○ <bdi>{option}</bdi>
+        </p>
+      ))}
+      {media.map(({ previewUrl, description }) => (
+        <a key={previewUrl} href={previewUrl} target="_blank" rel="noreferrer">
+          <Icon name="picture" />
+          <bdi>{description ?? t('A picture without a description')}</bdi>
+        </a>
+      ))}
+      {removedMediaCount > 0 && <small>{t('Pictures that are not shown: {number}', { number: removedMediaCount })}</small>}
+    </>
+  );
+}

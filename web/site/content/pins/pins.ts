@@ -1,0 +1,29 @@
+import type { ApiError } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { say } from '../../../ui/toast.tsx';
+import { mutations } from '../../model/documents.ts';
+import { mutate } from '../../model/mutate.ts';
+import { personOf } from '../../model/users.ts';
+import type { Post, Profile } from '../../model/types.ts';
+import { changeViewer } from '../../model/viewer.ts';
+
+export function isPinned({ id, author }: Post): boolean {
+  return (
+    personOf(author.handle)
+      .peek()
+      ?.pinnedPosts?.some((pin) => pin.id === id) ?? false
+  );
+}
+
+/** Of a post of the viewer. */
+export async function setPinned(id: string, isOn: boolean): Promise<void> {
+  try {
+    const { post } = await mutate<{ post: { author: Pick<Profile, 'pinnedPosts'> } | null }>(isOn ? mutations.pin : mutations.unpin, {
+      id,
+    });
+    if (post) changeViewer(post.author);
+    say(isOn ? t('Pinned to your profile.') : t('Unpinned.'));
+  } catch (error) {
+    say((error as ApiError).message);
+  }
+}

@@ -1,0 +1,100 @@
+import { locale, t } from '../../../base/texts.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { draftOf, keepDraft } from '../../model/outbox.ts';
+import type { PollInput } from '../../model/types.ts';
+import './polls.css';
+
+const optionsMax = 4;
+const graphemesMax = 50;
+const graphemes = new Intl.Segmenter();
+const secondsOf = { minute: 60, hour: 3_600, day: 86_400 };
+const durations = [
+  [5, 'minute'],
+  [1, 'hour'],
+  [6, 'hour'],
+  [1, 'day'],
+  [3, 'day'],
+  [7, 'day'],
+] as const;
+
+/** Without the fields that were left empty. */
+export function filledPoll(poll: PollInput): PollInput {
+  return { ...poll, options: poll.options.map((text) => text.trim()).filter(Boolean) };
+}
+
+export function isFitPoll(poll: PollInput): boolean {
+  const { options } = filledPoll(poll);
+  return (
+    options.length >= 2 &&
+    new Set(options).size === options.length &&
+    options.every((text) => [...graphemes.segment(text)].length <= graphemesMax)
+  );
+}
+
+export function PollToggle({ about }: { readonly about: string }) {
+  const { poll } = draftOf(about);
+  const toggle = () => keepDraft(about, { poll: poll ? undefined : { options: ['', ''], seconds: secondsOf.day } });
+  return (
+    <button class="round-button" type="button" aria-label={t('Poll')} title={t('Poll')} aria-pressed={poll !== undefined} onClick={toggle}>
+      <Icon name="poll" />
+    </button>
+  );
+}
+
+/** A further field comes when all are filled. */
+export function PollOfDraft({ about }: { readonly about: string }) {
+  const { poll } = draftOf(about);
+  if (!poll) return null;
+  const change = (part: Partial<PollInput>) => keepDraft(about, { poll: { ...poll, ...part } });
+  const options = poll.options.length < optionsMax && poll.options.every(Boolean) ? [...poll.options, ''] : poll.options;
+  const flag = (name: 'multiple' | 'hidesTotals', text: string) => (
+    <label>
+      <input type="checkbox" checked={poll[name] ?? false} onChange={() => change({ [name]: !poll[name] })} />
+      {text}
+    </label>
+  );
+  return (
+    <div class="poll-draft" role="group" aria-label={t('Poll')}>
+      {options.map((text, at) => {
+        const label = t('Option {number}', { number: at + 1 });
+        return (
+          <input
+            key={at}
+            dir={text ? 'auto' : undefined}
+            aria-label={label}
+            placeholder={label}
+            value={text}
+            onInput={(event) => change({ options: options.with(at, event.currentTarget.value) })}
+          />
+        );
+      })}
+      <select
+        class="answer-rule"
+        aria-label={t('Duration')}
+        value={poll.seconds}
+        onChange={(event) => change({ seconds: Number(event.currentTarget.value) })}
+      >
+        <DurationOptions />
+      </select>
+      {flag('multiple', t('Several choices'))}
+      {flag('hidesTotals', t('Results only at the end'))}
+      {filledPoll(poll).options.length >= 2 && !isFitPoll(poll) && (
+        <p class="wrong" role="alert">
+          {t('A poll has 2 to {options} different options, each of 1 to {max} characters.', { options: optionsMax, max: graphemesMax })}
+        </p>
+      )}
+    </div>
+  );
+}
+
+export function DurationOptions() {
+  return (
+    <>
+      {durations.map(([count, unit]) => (
+        <option key={count + unit} value={count * secondsOf[unit]}>
+          {count.toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' })}
+        </option>
+      ))}
+    </>
+  );
+}

@@ -1,0 +1,81 @@
+import { useRef, useState } from 'preact/hooks';
+import type { ApiError } from '../../../base/api.ts';
+import { locale, t } from '../../../base/texts.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { fullTime } from '../../../ui/time.tsx';
+import { say } from '../../../ui/toast.tsx';
+import { isThere } from '../../model/posts.ts';
+import type { Poll } from '../../model/types.ts';
+import { viewer } from '../../model/viewer.ts';
+import { changePost } from '../edits/changes.ts';
+import { go } from '../../navigation/router.ts';
+import './polls.css';
+
+const percent = new Intl.NumberFormat(locale, { style: 'percent' });
+
+/** The options to choose from; after voting, at the end, or on request the results. */
+export function PollCard({ id, poll }: { readonly id: string; readonly poll: Poll }) {
+  const [choices, setChoices] = useState<readonly number[]>([]);
+  const [isPeeking, setPeeking] = useState(false);
+  const [isBusy, setBusy] = useState(false);
+  const form = useRef<HTMLFormElement>(null);
+  const { options, multiple, ended, endsAt, voterCount, viewerChoices } = poll;
+  const mayVote = !ended && viewerChoices.length === 0;
+  const isSecret = options[0]!.voteCount === null;
+  const isReady = choices.length > 0 && !isBusy && !isPeeking;
+
+  const choose = (at: number) =>
+    setChoices(!multiple ? [at] : choices.includes(at) ? choices.filter((each) => each !== at) : [...choices, at]);
+  const vote = async (event: Event) => {
+    event.preventDefault();
+    if (!viewer.peek()) return go('/join');
+    if (!isReady) return;
+    setBusy(true);
+    // The button goes.
+    form.current!.focus({ preventScroll: true });
+    await changePost('vote', { id, choices }).catch(({ message }: ApiError) => (say(message), isThere(id)));
+    setBusy(false);
+  };
+  return (
+    // A click in here does not open the post.
+    <form class="poll" ref={form} tabIndex={-1} onSubmit={(event) => void vote(event)} onClick={(event) => event.stopPropagation()}>
+      <div role="group" aria-label={t('Poll')}>
+        {options.map(({ text, voteCount }, at) => {
+          const share = (voteCount ?? 0) / Math.max(1, voterCount);
+          return mayVote && !isPeeking ? (
+            <label key={at}>
+              <input type={multiple ? 'checkbox' : 'radio'} name="choice" checked={choices.includes(at)} onChange={() => choose(at)} />
+              <bdi>{text}</bdi>
+            </label>
+          ) : (
+            <p key={at} style={{ '--share': `${share * 100}%` }}>
+              <bdi>{text}</bdi>
+              {viewerChoices.includes(at) && (
+                <span role="img" aria-label={t('Your vote')}>
+                  <Icon name="check" />
+                </span>
+              )}
+              {!isSecret && <b>{percent.format(share)}</b>}
+            </p>
+          );
+        })}
+      </div>
+      {mayVote && (
+        <button class="button main small" type="submit" aria-disabled={!isReady}>
+          {t('Vote')}
+        </button>
+      )}
+      {mayVote && !isSecret && (
+        <button class="button small" type="button" aria-pressed={isPeeking} onClick={() => (setPeeking(!isPeeking), void isThere(id))}>
+          {t('Results')}
+        </button>
+      )}
+      <small>
+        {t('Voters: {number}', { number: voterCount })} ·{' '}
+        {ended ? t('This poll has ended.') : t('Open until {when}', { when: fullTime(endsAt) })}
+        {isSecret && ` · ${t('Results only at the end')}`}
+      </small>
+      {poll.changedAfterVoting && <small class="poll-changed">{t('The question or options were changed after voting began.')}</small>}
+    </form>
+  );
+}

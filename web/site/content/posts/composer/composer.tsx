@@ -1,0 +1,212 @@
+import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { t } from '../../../../base/texts.ts';
+import { Icon } from '../../../../ui/icon.tsx';
+import { Counter } from './counter.tsx';
+import { FurtherPosts } from './further-posts.tsx';
+import { excessAt } from './post-length.ts';
+import { TextField } from './text-field.tsx';
+import { attach, draftOf, keepDraft, post } from '../../../model/outbox.ts';
+import type { Attachment } from '../../../model/outbox.ts';
+import { postOf } from '../../../model/posts.ts';
+import { viewer } from '../../../model/viewer.ts';
+import { isForFollowers, ReadersChoice, ReadersNote } from './visibility.tsx';
+import { Attachments, isPostable } from '../../../instance/media/attachments.tsx';
+import { Choose, takePasted, useDrop } from '../../../instance/media/file-picker.tsx';
+import { Face } from '../../../components/user-avatar.tsx';
+import { filledPoll, isFitPoll, PollOfDraft, PollToggle } from '../../polls/draft.tsx';
+import { QuoteOfDraft } from '../../quotes/draft.tsx';
+import { Addressees, RuleChoice, ruleSays } from '../../threads/audience.tsx';
+import { talkOf } from '../../threads/participation.ts';
+import { languageOf } from './language.ts';
+import './composer.css';
+
+interface ComposerProps {
+  /** The id of the post that is answered. */
+  readonly inReplyTo?: string;
+  /** Whose draft it is: by default that of the answer, or of a new post. */
+  readonly about?: string | undefined;
+  readonly isFocused?: boolean;
+  readonly onPosted?: () => void;
+  /** The draft of an answer that cannot be sent shall become a post of its own. */
+  readonly onApart?: (about: string) => void;
+}
+
+/** What is typed is kept with each key, and sent until the server has it. */
+export function Composer({ inReplyTo, about = inReplyTo ?? 'new', isFocused = false, onPosted, onApart }: ComposerProps) {
+  const { text, further = [], warning, isUnlisted, pictures = [], whoMayAnswer = 'EVERYBODY', without = [] } = draftOf(about);
+  const { quote, poll } = draftOf(about);
+  const talk = inReplyTo === undefined ? undefined : talkOf(inReplyTo);
+  const isClosed = talk?.viewerMayAnswer === false;
+  const isBegun = text.trim() !== '' || pictures.length > 0;
+  const [leftOut, setLeftOut] = useState<string>();
+  const form = useRef<HTMLFormElement>(null);
+  const field = useRef<HTMLTextAreaElement>(null);
+  const id = useId();
+  const fits = [text, ...further].every((each) => excessAt(each) === undefined);
+  const canPost = isBegun && !isClosed && fits && pictures.every(isPostable) && (!poll || isFitPoll(poll));
+  const onFiles = (files: readonly File[]) => {
+    setLeftOut(attach(about, files));
+    if (!form.current!.contains(document.activeElement)) field.current?.focus();
+  };
+  const onPictures = (changed: readonly Attachment[]) => {
+    if (changed.length < pictures.length) field.current?.focus({ preventScroll: true });
+    setLeftOut(undefined);
+    keepDraft(about, { pictures: changed });
+  };
+  const isDropping = useDrop(form, onFiles);
+  useEffect(() => {
+    if (!isFocused) return;
+    field.current?.focus();
+    field.current?.setSelectionRange(text.length, text.length);
+  }, []);
+
+  const onSubmit = (event: Event) => {
+    event.preventDefault();
+    if (!canPost) return;
+    setLeftOut(undefined);
+    const language = languageOf(text, navigator.languages);
+    post(about, {
+      text: text.trim(),
+      visibility: isForFollowers(about) ? 'FOLLOWERS' : isUnlisted ? 'UNLISTED' : 'PUBLIC',
+      ...(inReplyTo !== undefined && { inReplyTo }),
+      ...(inReplyTo !== undefined && without.length > 0 && { without }),
+      ...(inReplyTo === undefined && whoMayAnswer !== 'EVERYBODY' && { whoMayAnswer }),
+      ...(warning?.trim() && { contentWarning: warning.trim() }),
+      ...(quote && { quote }),
+      ...(poll && { poll: filledPoll(poll) }),
+      ...(language !== undefined && { language }),
+    });
+    // On to the next one. On a phone, the keyboard would hide what was posted.
+    if (matchMedia('(hover: none)').matches) field.current?.blur();
+    else field.current?.focus();
+    onPosted?.();
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter' || event.isComposing) return;
+    if (event.ctrlKey || event.metaKey) onSubmit(event);
+    else if (event.target instanceof HTMLInputElement) {
+      // The end of the warning, not of the post.
+      event.preventDefault();
+      field.current?.focus();
+    }
+  };
+  // Who presses a button or the space beside the text is still writing.
+  const onMouseDown = (event: MouseEvent) => {
+    if (event.target instanceof Element && event.target.closest('input, textarea, select')) return;
+    event.preventDefault();
+    if (!form.current!.contains(document.activeElement)) field.current?.focus();
+  };
+  const toggleWarning = () => {
+    field.current?.focus();
+    keepDraft(about, { warning: warning === null ? '' : null });
+  };
+  const answered = inReplyTo === undefined ? null : postOf(inReplyTo).value;
+  const label = answered ? t('Reply to {name}', { name: answered.author.name }) : t('What is going on?');
+  return (
+    <form
+      class="composer"
+      ref={form}
+      onSubmit={onSubmit}
+      onKeyDown={onKeyDown}
+      onMouseDown={onMouseDown}
+      onPaste={(event) => takePasted(event, onFiles)}
+    >
+      {isDropping && <p class="composer-drop">{t('Drop pictures to add them')}</p>}
+      <Face handle={viewer.value?.handle ?? ''} />
+      <div>
+        {warning !== null && (
+          <input
+            class="composer-warning"
+            ref={goOnIn}
+            data-secondary
+            dir="auto"
+            aria-label={t('Content warning')}
+            placeholder={t('What should people know before they read?')}
+            value={warning}
+            onInput={(event) => keepDraft(about, { warning: event.currentTarget.value })}
+          />
+        )}
+        <TextField
+          field={field}
+          label={label}
+          describedBy={`${id}-left`}
+          inReplyTo={inReplyTo}
+          text={text}
+          onText={(typed) => keepDraft(about, { text: typed })}
+        />
+        <Attachments pictures={pictures} onChange={onPictures} />
+        {leftOut && (
+          <p class="wrong" role="alert">
+            {leftOut}
+          </p>
+        )}
+        <PollOfDraft about={about} />
+        <QuoteOfDraft about={about} />
+        <FurtherPosts about={about} inReplyTo={inReplyTo} />
+        {inReplyTo !== undefined && <Addressees to={inReplyTo} about={about} />}
+        {isClosed && (
+          <p class="answers-closed">
+            <span class="wrong" role="alert">
+              {ruleSays[talk.whoMayAnswer]}
+            </span>
+            {isBegun && (
+              <button class="button small" type="button" onClick={() => onApart?.(about)}>
+                {t('Make it a post of its own')}
+              </button>
+            )}
+          </p>
+        )}
+        <footer>
+          <Choose class="round-button" label={t('Add pictures')} from="many" onFiles={onFiles}>
+            <Icon name="picture" />
+          </Choose>
+          <Choose class="round-button composer-camera" label={t('Take a picture')} from="camera" onFiles={onFiles}>
+            <Icon name="camera" />
+          </Choose>
+          <PollToggle about={about} />
+          <Toggle icon="warning" label={t('Content warning')} isOn={warning !== null} onClick={toggleWarning} />
+          <Toggle
+            icon="quiet"
+            label={t('Unlisted: not in public lists')}
+            isOn={isUnlisted}
+            onClick={() => keepDraft(about, { isUnlisted: !isUnlisted })}
+          />
+          <Counter id={`${id}-left`} text={text} />
+          <button class="button main small" type="submit" aria-disabled={!canPost}>
+            {further.length > 0 ? t('Post all') : inReplyTo === undefined ? t('Post') : t('Reply')}
+          </button>
+        </footer>
+        <ReadersChoice about={about} />
+        {inReplyTo === undefined && (isBegun || whoMayAnswer !== 'EVERYBODY') && (
+          <RuleChoice rule={whoMayAnswer} onChange={(rule) => keepDraft(about, { whoMayAnswer: rule })} />
+        )}
+        <ReadersNote about={about} />
+      </div>
+    </form>
+  );
+}
+
+/** An empty field that comes while somebody writes is what they write in next. */
+function goOnIn(field: HTMLInputElement | null): void {
+  if (field?.value === '' && field.closest('form')!.contains(document.activeElement)) field.focus();
+}
+
+function Toggle(props: {
+  readonly icon: 'warning' | 'quiet';
+  readonly label: string;
+  readonly isOn: boolean;
+  readonly onClick: () => void;
+}) {
+  return (
+    <button
+      class="round-button"
+      type="button"
+      aria-label={props.label}
+      title={props.label}
+      aria-pressed={props.isOn}
+      onClick={props.onClick}
+    >
+      <Icon name={props.icon} />
+    </button>
+  );
+}

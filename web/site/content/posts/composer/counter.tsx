@@ -1,0 +1,21 @@
+import { t } from '../../../../base/texts.ts';
+import { graphemesLeft, graphemesMax } from './post-length.ts';
+
+/** A ring that fills. The number comes when it matters. */
+export function Counter({ id, text }: { readonly id: string; readonly text: string }) {
+  const left = graphemesLeft(text);
+  const part = Math.min(1, (graphemesMax - left) / graphemesMax);
+  const state = left < 0 ? 'over' : left <= 50 ? 'near' : '';
+  return (
+    <span class={`counter ${state}`}>
+      <span id={id} class={left <= 50 ? '' : 'unseen'}>
+        <bdi dir="ltr">{left}</bdi>
+        <span class="unseen"> {t('characters left')}</span>
+      </span>
+      <svg viewBox="0 0 24 24" aria-hidden="true">
+        <circle cx="12" cy="12" r="9" />
+        <circle cx="12" cy="12" r="9" pathLength={100} stroke-dasharray={`${part * 100} 100`} transform="rotate(-90 12 12)" />
+      </svg>
+    </span>
+  );
+}

@@ -1,0 +1,52 @@
+import { useEffect, useState } from 'preact/hooks';
+import { t } from '../../../../base/texts.ts';
+import { Dialog } from '../../../../ui/dialog.tsx';
+import { isThere, postOf } from '../../../model/posts.ts';
+import { Composer } from './composer.tsx';
+import { PostText } from '../post-text.tsx';
+import { writeApart, writing } from './lazy.tsx';
+
+export function WritingDialog() {
+  if (!writing.value) return null;
+  const { to, about } = writing.value;
+  const close = () => (writing.value = null);
+  if (to !== undefined) return <Answer to={to} about={about} onClose={close} />;
+  return (
+    <Dialog title={t('Write a post')} onClose={close}>
+      <Composer about={about} isFocused onPosted={close} />
+    </Dialog>
+  );
+}
+
+interface AnswerProps {
+  readonly to: string;
+  readonly about: string | undefined;
+  readonly onClose: () => void;
+}
+
+function Answer({ to, about, onClose }: AnswerProps) {
+  const [isGone, setGone] = useState(false);
+  useEffect(() => {
+    // Refused, perhaps because what it answers is no longer there. Nor may it be known yet, after a reload.
+    if (about !== undefined) void isThere(to).then((isFound) => setGone(!isFound));
+  }, [to, about]);
+  const post = postOf(to).value;
+  if (isGone) {
+    return (
+      <Dialog title={t('Write a post')} onClose={onClose}>
+        <p class="answered">{t('What you answered is gone. This becomes a post of its own.')}</p>
+        <Composer about={about} isFocused onPosted={onClose} />
+      </Dialog>
+    );
+  }
+  return (
+    <Dialog title={post ? t('Reply to {name}', { name: post.author.name }) : t('Reply')} onClose={onClose}>
+      {post && (
+        <blockquote class="answered">
+          <PostText post={post} />
+        </blockquote>
+      )}
+      <Composer inReplyTo={to} about={about} onApart={writeApart} isFocused onPosted={onClose} />
+    </Dialog>
+  );
+}

@@ -1,0 +1,86 @@
+import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { t } from '../../../../base/texts.ts';
+import { draftOf, keepDraft } from '../../../model/outbox.ts';
+import { Counter } from './counter.tsx';
+import { excessAt, splitIntoPosts } from './post-length.ts';
+import { TextField } from './text-field.tsx';
+
+/** The posts of a thread after its first, in the draft `about`. One moves a cut by joining two posts and cutting at the caret. */
+export function FurtherPosts({ about, inReplyTo }: { readonly about: string; readonly inReplyTo: string | undefined }) {
+  const { text, further = [] } = draftOf(about);
+  const texts = [text, ...further];
+  const id = useId();
+  const box = useRef<HTMLDivElement>(null);
+  const [caret, setCaret] = useState<{ readonly post: number; readonly at: number }>();
+  const [unsplit, setUnsplit] = useState<string>();
+  const fields = () => [...box.current!.closest('form')!.querySelectorAll<HTMLTextAreaElement>('.text-field textarea')];
+  useLayoutEffect(() => {
+    if (!caret) return;
+    const field = fields()[caret.post];
+    field?.focus();
+    field?.setSelectionRange(caret.at, caret.at);
+  }, [caret]);
+
+  const keep = ([first = '', ...others]: readonly string[]) => keepDraft(about, { text: first, further: others });
+  const cut = () => {
+    const all = fields();
+    const field = all.find((each) => each === document.activeElement) ?? all.at(-1)!;
+    const { value, selectionEnd } = field;
+    const [post, at] = [all.indexOf(field), selectionEnd || value.length];
+    keep(texts.toSpliced(post, 1, value.slice(0, at).trimEnd(), value.slice(at).trimStart()));
+    setCaret({ post: post + 1, at: 0 });
+  };
+  const joinWithNext = (post: number) => {
+    keep(texts.toSpliced(post, 2, `${texts[post]} ${texts[post + 1]}`.trim()));
+    setCaret({ post, at: texts[post]!.length });
+  };
+  const split = () => {
+    const posts = texts.flatMap(splitIntoPosts);
+    if (!posts.every((post) => post !== undefined)) return setUnsplit(texts.join());
+    keep(posts);
+    setCaret({ post: posts.length - 1, at: posts.at(-1)!.length });
+  };
+  const isTooLong = texts.some((each) => excessAt(each) !== undefined);
+  return (
+    <div class="further-posts" ref={box}>
+      {further.map((each, index) => {
+        const label = t('Post {number} of {all}', { number: index + 2, all: texts.length });
+        return (
+          <div key={index}>
+            <p class="further-head">
+              <b aria-hidden="true">{label}</b>
+              <button type="button" onClick={() => joinWithNext(index)}>
+                {each.trim() === '' ? t('Remove') : t('Join with the one above')}
+              </button>
+              <Counter id={`${id}-${index}`} text={each} />
+            </p>
+            <TextField
+              label={label}
+              describedBy={`${id}-${index}`}
+              inReplyTo={inReplyTo}
+              text={each}
+              onText={(typed) => keep(texts.with(index + 1, typed))}
+            />
+          </div>
+        );
+      })}
+      {isTooLong && (
+        <p class="wrong" role="alert">
+          {unsplit === texts.join() ? t('A link is longer than a post. Take a shorter one.') : t('The marked part is too long.')}
+        </p>
+      )}
+      {texts.some((each) => each.trim() !== '') && (
+        <p>
+          {isTooLong && (
+            <button type="button" onClick={split}>
+              {t('Split into a thread')}
+            </button>
+          )}
+          <button type="button" onClick={cut}>
+            {t('Continue as a thread from here')}
+          </button>
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,62 @@
+import { t } from '../../../../base/texts.ts';
+import { draftOf, holdBack, inputOf, isEmpty, outbox, throwAway } from '../../../model/outbox.ts';
+import type { Letter } from '../../../model/outbox.ts';
+import { uploadOf } from '../../../instance/media/uploads.ts';
+import { Thumbnail } from '../../../instance/media/attachments.tsx';
+import { Face } from '../../../components/user-avatar.tsx';
+import { writeAgain } from './lazy.tsx';
+
+/** What is written and not posted yet. `about`: answers to these posts alone. */
+export function Outbox({ about }: { readonly about?: readonly string[] }) {
+  const letters = outbox.value.filter(({ input }) => about === undefined || about.includes(input.inReplyTo!));
+  return (
+    <>
+      {letters.map((letter) => (
+        <Waiting key={letter.commandId} letter={letter} />
+      ))}
+    </>
+  );
+}
+
+function Waiting({ letter }: { readonly letter: Letter }) {
+  const { commandId, author, input, refusal } = letter;
+  const draft = draftOf(commandId);
+  const { text, pictures = [] } = isEmpty(draft) ? { ...letter, ...input } : draft;
+  const further = (isEmpty(draft) ? letter.further?.map((next) => next.text) : draft.further) ?? [];
+  const delay = pictures.map(({ key }) => uploadOf(key)).find((upload) => upload.state === 'waiting');
+  return (
+    <article class={`post waiting${refusal === undefined ? '' : ' refused'}`}>
+      <Face handle={author} />
+      <div>
+        <p class="post-text" dir="auto">
+          {[text, ...further].join('\n\n')}
+        </p>
+        {pictures.length > 0 && (
+          <div class="thumbnails">
+            {pictures.map((picture, index) => (
+              <Thumbnail key={picture.key} picture={picture} number={index + 1} />
+            ))}
+          </div>
+        )}
+        <p class="waiting-why" role="status">
+          <span>{refusal ?? (delay ? `${delay.why} ${t('Trying again …')}` : t('Sending …'))}</span>
+          {refusal === undefined && !inputOf(letter) && (
+            <button class="button small" type="button" onClick={() => holdBack(letter, t('Not posted.'))}>
+              {t('Stop')}
+            </button>
+          )}
+          {refusal !== undefined && (
+            <>
+              <button class="button small" type="button" onClick={() => writeAgain(letter)}>
+                {t('Edit')}
+              </button>
+              <button class="button small" type="button" onClick={() => throwAway(commandId)}>
+                {t('Delete')}
+              </button>
+            </>
+          )}
+        </p>
+      </div>
+    </article>
+  );
+}

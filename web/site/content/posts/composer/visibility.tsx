@@ -1,0 +1,50 @@
+import { useEffect } from 'preact/hooks';
+import { t } from '../../../../base/texts.ts';
+import { Icon } from '../../../../ui/icon.tsx';
+import { draftOf, isEmpty, keepDraft } from '../../../model/outbox.ts';
+import { postOf } from '../../../model/posts.ts';
+import { viewer } from '../../../model/viewer.ts';
+import './visibility.css';
+
+/** Unless its author says otherwise, a draft is for followers if the account is private, or what it answers is for followers. */
+export function isForFollowers(about: string): boolean {
+  return draftOf(about).isForFollowers ?? (viewer.value?.locked === true || postOf(about).value?.visibility === 'FOLLOWERS');
+}
+
+/** Who may read the draft `about`. */
+export function ReadersChoice({ about }: { readonly about: string }) {
+  const isClosed = isForFollowers(about);
+  const isBegun = !isEmpty(draftOf(about));
+  // What was begun for followers stays so, also when what it answers goes.
+  useEffect(() => void (isClosed && isBegun && keepDraft(about, { isForFollowers: true })), [about, isClosed, isBegun]);
+  if (!isBegun && !isClosed && draftOf(about).isForFollowers === undefined) return null;
+  return (
+    <select
+      class={isClosed ? 'answer-rule readers closed' : 'answer-rule readers'}
+      aria-label={t('Who may read')}
+      value={isClosed ? 'FOLLOWERS' : 'PUBLIC'}
+      onChange={(event) => keepDraft(about, { isForFollowers: event.currentTarget.value === 'FOLLOWERS' })}
+    >
+      <option value="PUBLIC">{t('Everybody may read')}</option>
+      <option value="FOLLOWERS">{t('Followers only')}</option>
+    </select>
+  );
+}
+
+export function ReadersNote({ about }: { readonly about: string }) {
+  if (!isForFollowers(about) || isEmpty(draftOf(about))) return null;
+  return (
+    <p class="readers-note">
+      {t('People you answer or mention can read it too.')} {!viewer.value?.locked && t('Anybody can follow you without asking.')}
+    </p>
+  );
+}
+
+export function ClosedMark() {
+  return (
+    <p class="post-answers">
+      <Icon name="lock" />
+      {t('Followers only')}
+    </p>
+  );
+}

@@ -1,0 +1,50 @@
+import { to } from '../../../base/urls.ts';
+import { t } from '../../../base/texts.ts';
+import { fullTime } from '../../../ui/time.tsx';
+import type { Post } from '../../model/types.ts';
+import { Face } from '../../components/user-avatar.tsx';
+import { WhoReacted } from '../reactions/who-reacted.tsx';
+import { FollowButton } from '../../graph/relationships/user-row.tsx';
+import { PostActions } from './post-actions.tsx';
+import type { MoreItems } from './post-actions.tsx';
+import { PostText } from './post-text.tsx';
+import { MissingParent } from './missing-parent.tsx';
+
+/** The post that a page is about. */
+export function FocalPost({ post, joins, more }: { readonly post: Post; readonly joins: boolean; readonly more: MoreItems }) {
+  const { author } = post;
+  return (
+    <article
+      class={`focal${joins ? ' joins-above' : ''}`}
+      tabIndex={-1}
+      data-post={post.id}
+      aria-label={t('Post by {name}', { name: author.name })}
+    >
+      <header>
+        <a href={to(`/@${author.handle}`)}>
+          <Face handle={author.handle} />
+          <span translate={false}>
+            <b>
+              <bdi>{author.name}</bdi>
+            </b>
+            <small>
+              <bdi>@{author.handle}</bdi>
+            </small>
+          </span>
+        </a>
+        <FollowButton handle={author.handle} />
+      </header>
+      {!joins && <MissingParent post={post} />}
+      <PostText post={post} isFocal />
+      <p class="focal-time">
+        <time dateTime={post.createdAt} dir="auto">
+          {fullTime(post.createdAt)}
+        </time>
+        {post.visibility === 'FOLLOWERS' && <span> · {t('Followers only')}</span>}
+        {post.visibility === 'UNLISTED' && <span title={t('Not in public lists')}> · {t('Unlisted')}</span>}
+      </p>
+      <PostActions post={post} more={more} />
+      <WhoReacted post={post} />
+    </article>
+  );
+}

@@ -1,0 +1,14 @@
+import { t } from '../../../base/texts.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import type { Post } from '../../model/types.ts';
+
+/** Marks a reply whose parent was deleted, is hidden from the viewer, or was never imported. */
+export function MissingParent({ post }: { readonly post: Post }) {
+  if (!post.isReply || post.inReplyTo) return null;
+  return (
+    <p class="post-answers">
+      <Icon name="reply" />
+      <span>{t('Reply to an unavailable post')}</span>
+    </p>
+  );
+}

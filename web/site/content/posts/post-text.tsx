@@ -1,0 +1,56 @@
+import { useState } from 'preact/hooks';
+import { t } from '../../../base/texts.ts';
+import { lazy } from '../../../ui/lazy.tsx';
+import { Time } from '../../../ui/time.tsx';
+import type { Post, QuotedPost } from '../../model/types.ts';
+import { useChanges } from '../edits/use-changes.ts';
+import { filterWarningOf } from '../../graph/filters/filter-warning.ts';
+import { MutedText } from '../../graph/filters/filtered-post.tsx';
+import { Gallery } from '../../instance/media/gallery.tsx';
+import { LongText } from '../../components/long-text.tsx';
+import { openPostDialog } from './post-dialog.tsx';
+
+const PollCard = lazy(async () => (await import('../polls/poll.tsx')).PollCard, { isQuiet: true });
+const QuoteCard = lazy(async () => (await import('../quotes/quote.tsx')).QuoteCard, { isQuiet: true });
+
+/** Text, pictures, poll and quote: behind the warning, if there is one. Of a sensitive post without one, only the pictures are. */
+export function PostText({ post, isFocal = false }: { readonly post: Post; readonly isFocal?: boolean }) {
+  const { text, media, contentWarning, sensitive } = post;
+  const [isOpen, setOpen] = useState(false);
+  const [isWanted, setWanted] = useState(false);
+  useChanges(post);
+  const isShown = contentWarning === null || isOpen;
+  const filtered = filterWarningOf(post.viewerFilters);
+  if (filtered && !isWanted) return <MutedText warning={filtered} onShow={() => setWanted(true)} />;
+  const warning = contentWarning ?? (sensitive && media.length > 0 ? t('Marked as sensitive') : null);
+  const words = text !== '' && <LongText text={text} language={post.language} />;
+  return (
+    <>
+      {contentWarning === null && words}
+      {warning !== null && (
+        <p class="post-warning">
+          <bdi>{warning}</bdi>
+          <button type="button" class="button small" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+            {isOpen ? t('Hide') : t('Show')}
+          </button>
+        </p>
+      )}
+      {contentWarning !== null && isOpen && words}
+      {media.length > 0 && <Gallery media={media} isHidden={warning !== null && !isOpen} onShow={() => setOpen(true)} isSharp={isFocal} />}
+      {isShown && post.poll && <PollCard key={post.id} id={post.id} poll={post.poll} />}
+      {isShown && post.quote && <QuoteCard quote={post.quote} />}
+      {post.editedAt && (
+        <button class="post-edited" type="button" aria-haspopup="dialog" onClick={() => openPostDialog('versions', post.id)}>
+          {t('Edited')} · <Time at={post.editedAt} />
+        </button>
+      )}
+    </>
+  );
+}
+
+/** A post in words alone, without what it hides. */
+export function gistOf({ contentWarning, text, media, sensitive, viewerFilters }: QuotedPost): string {
+  const filtered = filterWarningOf(viewerFilters);
+  if (filtered) return filtered;
+  return contentWarning || text || (!sensitive && media[0]?.description) || t('A picture|{count} pictures', { count: media.length });
+}

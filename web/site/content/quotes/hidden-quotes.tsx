@@ -1,0 +1,23 @@
+import { t } from '../../../base/texts.ts';
+import { Form } from '../../../ui/form.tsx';
+import { say } from '../../../ui/toast.tsx';
+import { send } from '../../model/mutate.ts';
+import { postOf } from '../../model/posts.ts';
+import { isViewer } from '../../model/viewer.ts';
+import { revokeHiddenQuotes } from '../../graph/follow-requests/documents.ts';
+
+/** A quote that the author cannot see has no menu from which to revoke it. */
+export function HiddenQuotes({ id, onDone }: { readonly id: string; readonly onDone: () => void }) {
+  const post = postOf(id).value;
+  if (!post || !isViewer(post.author.handle)) return null;
+  const revoke = async () => {
+    await send(revokeHiddenQuotes, { id });
+    onDone();
+    say(t('Your post was removed from any hidden quotes.'));
+  };
+  return (
+    <Form submit={t('Remove from hidden quotes')} kind="" onSubmit={revoke}>
+      <p>{t('Some quotes may be hidden from you, such as followers-only posts. You can permanently remove your post from them.')}</p>
+    </Form>
+  );
+}

@@ -1,0 +1,57 @@
+import { textParts } from '../../../../src/text/text-parts.ts';
+import { to } from '../../../base/urls.ts';
+import { t } from '../../../base/texts.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { Time } from '../../../ui/time.tsx';
+import { isHidden } from '../../model/users.ts';
+import { pathOfPost } from '../../model/posts.ts';
+import type { Quote, QuotedPost } from '../../model/types.ts';
+import { filterWarningOf } from '../../graph/filters/filter-warning.ts';
+import { gistOf } from '../posts/post-text.tsx';
+import './quotes.css';
+
+export function QuoteCard({ quote: { state, post } }: { readonly quote: Quote }) {
+  if (post && !isHidden(post.author.handle))
+    return (
+      <a class="quote" href={to(pathOfPost(post))}>
+        <Quoted post={post} />
+      </a>
+    );
+  return (
+    <p class="quote gone">
+      {state === 'REVOKED' ? t('The quoted post was taken out by its author.') : t('The quoted post is not available.')}
+    </p>
+  );
+}
+
+/** Without what it hides. */
+export function Quoted({ post }: { readonly post: QuotedPost }) {
+  const { author, createdAt, editedAt, contentWarning, sensitive, viewerFilters } = post;
+  const [picture] = sensitive || contentWarning || filterWarningOf(viewerFilters) ? [] : post.media;
+  return (
+    <>
+      <div>
+        <p class="quote-author">
+          <b translate={false}>
+            <bdi>{author.name}</bdi>
+          </b>{' '}
+          <bdi translate={false}>@{author.handle}</bdi> <Time at={createdAt} />
+        </p>
+        <p class="quote-text" dir="auto">
+          {textParts(gistOf(post)).map(({ type, text }) => (type === 'mention' ? <bdi>{text}</bdi> : text))}
+        </p>
+        {post.poll && (
+          <small class="quote-poll">
+            <Icon name="poll" /> {post.poll.ended ? t('This poll has ended.') : t('Poll')}
+          </small>
+        )}
+        {editedAt && (
+          <small>
+            {t('Edited')} · <Time at={editedAt} />
+          </small>
+        )}
+      </div>
+      {picture && <img src={picture.previewUrl} alt={picture.description ?? ''} loading="lazy" />}
+    </>
+  );
+}

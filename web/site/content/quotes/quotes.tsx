@@ -1,0 +1,30 @@
+import { useMemo } from 'preact/hooks';
+import { t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { createPaged } from '../../model/pagination.ts';
+import { keepPost } from '../../model/posts.ts';
+import type { Edge } from '../../model/types.ts';
+import { quotesOfPost } from '../edits/documents.ts';
+import { PagedList } from '../../components/paged-list.tsx';
+import type { PostDialogProps } from '../posts/post-dialog.tsx';
+import { PostRow } from '../posts/post.tsx';
+import { HiddenQuotes } from './hidden-quotes.tsx';
+import './quotes.css';
+
+export function QuotesDialog({ id, onClose }: PostDialogProps) {
+  const list = useMemo(() => createPaged(quotesOfPost, { id }, ({ node }: Edge) => (keepPost(node), node.id)), [id]);
+  return (
+    <Dialog title={t('Who quoted')} onClose={onClose}>
+      <div class="quotes">
+        <PagedList
+          label={t('Who quoted')}
+          list={list}
+          keyOf={(each) => `quote ${each}`}
+          show={(each) => <PostRow key={each} id={each} showsMuted />}
+          empty={<p>{t('Nothing yet')}</p>}
+        />
+      </div>
+      <HiddenQuotes id={id} onDone={onClose} />
+    </Dialog>
+  );
+}

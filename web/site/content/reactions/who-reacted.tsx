@@ -1,0 +1,53 @@
+import { useMemo, useState } from 'preact/hooks';
+import { t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { createPaged } from '../../model/pagination.ts';
+import { keepPerson } from '../../model/users.ts';
+import type { ListedPerson, Post } from '../../model/types.ts';
+import { PagedList } from '../../components/paged-list.tsx';
+import { PersonRow } from '../../graph/relationships/user-row.tsx';
+import { QuoteCount } from '../quotes/count.tsx';
+import { whoReacted } from './documents.ts';
+import './who-reacted.css';
+
+type Count = keyof typeof whoReacted;
+
+const titles: Record<Count, string> = { repostCount: t('Who reposted'), likeCount: t('Who liked') };
+
+export function WhoReacted({ post }: { readonly post: Post }) {
+  const [open, setOpen] = useState<Count>();
+  const counts = (['repostCount', 'likeCount'] as const).filter((count) => post[count] > 0);
+  return (
+    <div class="who-reacted">
+      {counts.map((count) => (
+        <button key={count} type="button" aria-haspopup="dialog" onClick={() => setOpen(count)}>
+          {titles[count]}
+        </button>
+      ))}
+      <QuoteCount key={post.id} id={post.id} />
+      {open && (
+        <Dialog title={titles[open]} onClose={() => setOpen(undefined)}>
+          <People id={post.id} count={open} />
+        </Dialog>
+      )}
+    </div>
+  );
+}
+
+function People({ id, count }: { readonly id: string; readonly count: Count }) {
+  const list = useMemo(() => createPaged(whoReacted[count], { id }, read), [id, count]);
+  return (
+    <PagedList
+      label={titles[count]}
+      list={list}
+      keyOf={({ handle }) => `${id} ${count} ${handle}`}
+      show={({ handle, bio }) => <PersonRow key={handle} handle={handle} bio={bio} />}
+      empty={<p>{t('Nobody yet')}</p>}
+    />
+  );
+}
+
+function read({ node }: { readonly cursor: string; readonly node: ListedPerson }): ListedPerson {
+  keepPerson(node);
+  return node;
+}

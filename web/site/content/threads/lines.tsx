@@ -1,0 +1,80 @@
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import type { ApiError } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import type { MenuItem } from '../../../ui/menu.tsx';
+import { say } from '../../../ui/toast.tsx';
+import { send } from '../../model/mutate.ts';
+import { relate } from '../../model/users.ts';
+import { postOf } from '../../model/posts.ts';
+import type { Line } from './thread.ts';
+import { PostRow } from '../posts/post.tsx';
+import { hideAnswersOf } from './documents.ts';
+import { changeTalk } from './participation.ts';
+
+interface LineRowProps {
+  readonly line: Line;
+  /** The next line answers it. */
+  readonly joins: boolean;
+  /** Whom it answers is plain from where it stands. */
+  readonly isPlain: boolean;
+}
+
+/** A post of a thread, or the line that stands for it. */
+export function LineRow({ line, joins, isPlain }: LineRowProps) {
+  const [isOpen, setOpen] = useState(false);
+  const { id, hidden, absent } = line;
+  return (
+    <div data-line={id}>
+      {(absent || hidden) && (
+        <Gap line={line}>
+          {!absent && (
+            <button class="button small" type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+              {isOpen ? t('Close') : t('Show')}
+            </button>
+          )}
+        </Gap>
+      )}
+      {!absent && (!hidden || isOpen) && (
+        <PostRow id={id} joins={joins ? 'joins-below' : ''} isInThread={isPlain} more={() => menuOfLine(line)} />
+      )}
+    </div>
+  );
+}
+
+export function Gap({ line, children }: { readonly line: Line; readonly children?: ComponentChildren }) {
+  const { id, deleted, hidden, viewerMayUnhide } = line;
+  const unseen = hidden ? t('Hidden answer') : t('A post that is not shown to you');
+  return (
+    <p class="thread-gap">
+      <Icon name={deleted ? 'trash' : 'mute'} />
+      <span>{deleted ? t('Deleted post') : unseen}</span>
+      {viewerMayUnhide && (
+        <button class="button small" type="button" onClick={() => void changeTalk('unhide', id)}>
+          {t('Unhide')}
+        </button>
+      )}
+      {children}
+    </p>
+  );
+}
+
+export function menuOfLine({ id, hidden, viewerMayHide }: Line): MenuItem[] {
+  const handle = postOf(id).peek()?.author.handle;
+  if (!viewerMayHide || hidden || handle === undefined) return [];
+  return [
+    { icon: 'quiet', text: t('Hide answer'), run: () => void changeTalk('hide', id) },
+    { icon: 'block', text: t('Block and hide all their answers'), isDanger: true, run: () => void shutOut(handle) },
+  ];
+}
+
+async function shutOut(handle: string): Promise<void> {
+  if (!(await relate('block', handle))) return;
+  try {
+    while ((await send<{ count: number }>(hideAnswersOf, { handle })).count > 0);
+    say(t('@{handle} is blocked.', { handle }));
+  } catch (error) {
+    say((error as ApiError).message);
+  }
+}

@@ -1,0 +1,163 @@
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { to } from '../../../base/urls.ts';
+import { ApiError } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { Flying } from '../../../ui/spinner.tsx';
+import { Icon } from '../../../ui/icon.tsx';
+import { draftOf, isEmpty } from '../../model/outbox.ts';
+import { idAtPath, latestAnswer, postOf, postsInView } from '../../model/posts.ts';
+import { createThread } from './thread.ts';
+import type { Thread as OpenThread, ThreadLines } from './thread.ts';
+import { viewer } from '../../model/viewer.ts';
+import { Head } from '../../components/head.tsx';
+import { useKept } from '../../navigation/use-view-cache.ts';
+import { Windowed } from '../../components/windowed.tsx';
+import { Composer } from '../posts/composer/composer.tsx';
+import { FocalPost } from '../posts/focal-post.tsx';
+import { Outbox } from '../posts/composer/outbox-list.tsx';
+import { writeApart } from '../posts/composer/lazy.tsx';
+import { Gap, LineRow, menuOfLine } from './lines.tsx';
+import { readTalk, talkOf } from './participation.ts';
+import { ThreadBar } from './thread-bar.tsx';
+import { Empty } from '../../components/empty.tsx';
+import './page.css';
+
+/** One post, with what it answers above it and the answers below. */
+export function Thread({ path }: { readonly path: string }) {
+  const thread = useKept('thread', () => createThread(path, answerAtTop));
+  const lines = thread.lines.value;
+  const state = thread.state.value;
+  const error = state instanceof ApiError ? state : undefined;
+  const id = lines?.focal.id ?? idAtPath(path);
+  const post = id === undefined ? null : postOf(id).value;
+  const focal = useRef<HTMLDivElement>(null);
+  const { above = [], below = [] } = lines ?? {};
+  const ids = lines ? [...above, lines.focal, ...below].map((line) => line.id) : [];
+  useEffect(() => (lines ? thread.follow(lines.focal.id) : thread.more()), [thread, lines?.focal.id]);
+  useEffect(() => {
+    postsInView.value = ids;
+    return () => void (postsInView.value = []);
+  }, [lines]);
+  const answer = latestAnswer.value;
+  useEffect(() => void (answer && thread.add(answer)), [answer]);
+  // Replying makes the viewer a participant.
+  useEffect(() => void (answer && id && !talkOf(id)?.viewerInThread && readTalk(id)), [answer]);
+  // What is above comes later: the post that one came for stays where it is.
+  useLayoutEffect(() => {
+    if (above.length > 0) focal.current?.scrollIntoView();
+  }, [lines?.focal.id]);
+
+  if (id === undefined || (!post && ids.length <= 1 && isEmpty(draftOf(id)))) {
+    return (
+      <>
+        <Head title={t('Post::noun')} hasBack />
+        {error || lines ? <MissingPost error={error} /> : <Flying />}
+      </>
+    );
+  }
+  return (
+    <>
+      <Head title={t('Thread')} hasBack />
+      <NewAnswers thread={thread} />
+      {above.map((line) => (
+        <LineRow key={line.id} line={line} joins isPlain />
+      ))}
+      <div ref={focal} class="focal-place">
+        {lines && (!post || lines.focal.hidden) && <Gap line={lines.focal} />}
+        {post && <FocalPost post={post} joins={above.length > 0} more={() => (lines ? menuOfLine(lines.focal) : [])} />}
+      </div>
+      {post && <ThreadBar id={id} />}
+      {viewer.value && <Answering id={id} />}
+      <Outbox about={[id, ...ids]} />
+      {lines && <Answers {...lines} />}
+      <div class="list-end">
+        {state === 'loading' && <Flying />}
+        {error && <p>{error.message}</p>}
+        {(state === 'more' || error) && (
+          <button class="button" type="button" onClick={() => thread.more()}>
+            {error ? t('Try again') : t('Show more answers')}
+          </button>
+        )}
+      </div>
+      <div class="thread-end" />
+    </>
+  );
+}
+
+/** Suggests logging in for every missing post, so that the page does not reveal whether a followers-only post exists. */
+function MissingPost({ error }: { readonly error: ApiError | undefined }) {
+  const title = error?.message ?? t('This post is gone');
+  if (viewer.value || error?.code !== 'NOT_FOUND') return <Empty title={title} />;
+  return (
+    <Empty title={title} text={t('It may have been deleted, or you may need to log in to see it.')}>
+      <a class="button main" href={to('/login')}>
+        {t('Log in')}
+      </a>
+    </Empty>
+  );
+}
+
+/** What somebody has begun to write stays when the post closes or goes. */
+function Answering({ id }: { readonly id: string }) {
+  const isOpen = postOf(id).value !== null && talkOf(id)?.viewerMayAnswer !== false;
+  if (!isOpen && isEmpty(draftOf(id))) return null;
+  return (
+    <div class="home-composer">
+      <Composer key={id} inReplyTo={id} onApart={writeApart} />
+    </div>
+  );
+}
+
+const partLength = 50;
+
+/** Depth first. A line joins an answer to what it answers, where that stands right above it. */
+function Answers({ focal, below }: ThreadLines) {
+  const show = (index: number) => {
+    const line = below[index]!;
+    const isPlain = line.parentId === focal.id || line.parentId === below[index - 1]?.id;
+    return <LineRow key={line.id} line={line} joins={below[index + 1]?.parentId === line.id} isPlain={isPlain} />;
+  };
+  const starts = below.flatMap((_, index) => (index % partLength === 0 ? index : []));
+  return (
+    <section class="answers" aria-label={t('Answers')}>
+      {starts.map((start) => (
+        <Windowed key={start} name={`below ${focal.id} ${start}`}>
+          {() => below.slice(start, start + partLength).map((_, index) => show(start + index))}
+        </Windowed>
+      ))}
+    </section>
+  );
+}
+
+function NewAnswers({ thread: { waiting, lines } }: { readonly thread: OpenThread }) {
+  const ids = waiting.value;
+  const show = () => {
+    waiting.value = [];
+    const { below } = lines.peek()!;
+    const at = below.findIndex(({ id }) => ids.includes(id));
+    // A part that is far away is drawn only once it is near.
+    document.querySelector('.answers')!.children[Math.floor(at / partLength)]?.scrollIntoView();
+    const reach = (frames: number) => {
+      const found = document.querySelector(`[data-line="${below[at]?.id}"]`);
+      found?.scrollIntoView();
+      found?.querySelector('article')?.focus({ preventScroll: true });
+      if (!found && frames > 0) requestAnimationFrame(() => reach(frames - 1));
+    };
+    reach(10);
+  };
+  return (
+    <div class="new-posts" role="status">
+      {ids.length > 0 && (
+        <button type="button" onClick={show}>
+          <Icon name="up" />
+          {t('{count} new post|{count} new posts', { count: ids.length })}
+        </button>
+      )}
+    </div>
+  );
+}
+
+function answerAtTop(): string | undefined {
+  return [...document.querySelectorAll<HTMLElement>('.answers [data-line]')].findLast((line) => line.getBoundingClientRect().top < 0)
+    ?.dataset['line'];
+}

@@ -1,0 +1,111 @@
+import { useState } from 'preact/hooks';
+import { t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { Form } from '../../../ui/form.tsx';
+import { Menu } from '../../../ui/menu.tsx';
+import { Asked } from '../../components/query.tsx';
+import { mutate } from '../../model/mutate.ts';
+import { timelineOf } from '../timelines/timeline.ts';
+import { Head } from '../../components/head.tsx';
+import { TimelineView } from '../timelines/timeline-view.tsx';
+import { go, place } from '../../navigation/router.ts';
+import { useHistoryState } from '../../navigation/use-history-state.ts';
+import { Empty } from '../../components/empty.tsx';
+import { deleteList, newPosts, oneList, posts, renameList } from './documents.ts';
+import { Members } from './members.tsx';
+import { edition } from './editing.tsx';
+import type { List } from './editing.tsx';
+import { keep } from '../../navigation/view-cache.ts';
+import { ReplyPolicyDialog } from './reply-policy.tsx';
+
+export function ListPage({ id }: { readonly id: string }) {
+  // Going back finds the posts at once, and so the place among them.
+  const known = keep(`list ${id} ${place.value.key} ${edition.peek()}`, (): { list?: List } => ({}));
+  const [list] = useState(known.list);
+  if (list) return <ListView list={list} />;
+  return (
+    <Asked<{ list: List | null }> query={oneList} variables={{ id }}>
+      {(found) =>
+        found.list ? (
+          <ListView list={(known.list = found.list)} />
+        ) : (
+          <>
+            <Head title={t('Lists')} hasBack />
+            <Empty title={t('You have no such list.')} />
+          </>
+        )
+      }
+    </Asked>
+  );
+}
+
+function ListView({ list }: { readonly list: List }) {
+  const { id } = list;
+  const [title, setTitle] = useState(list.title);
+  const [showsPeople, setShowsPeople] = useHistoryState('members', list.memberCount === 0);
+  const [dialog, setDialog] = useState<'rename' | 'replies' | 'delete'>();
+  const close = () => setDialog(undefined);
+  const rename = async (entered: object) => {
+    setTitle((await mutate<{ list: List }>(renameList, { id, ...entered })).list.title);
+    edition.value += 1;
+    close();
+  };
+  const remove = async () => {
+    await mutate(deleteList, { id });
+    edition.value += 1;
+    go('/lists', { replace: true });
+  };
+  const timeline = timelineOf(`list ${id} ${place.value.key} ${edition.value}`, {
+    query: posts,
+    live: newPosts,
+    variables: { id },
+    isGrouped: true,
+  });
+  return (
+    <>
+      <Head title={title} hasBack>
+        <div class="chosen-end">
+          <Menu
+            label={t('More about {name}', { name: title })}
+            items={() => [
+              { icon: 'feather', text: t('Rename list'), run: () => setDialog('rename') },
+              { icon: 'reply', text: t('Replies in this list'), run: () => setDialog('replies') },
+              { icon: 'trash', text: t('Delete list'), isDanger: true, run: () => setDialog('delete') },
+            ]}
+          />
+        </div>
+      </Head>
+      <div class="tabs" role="group" aria-label={title}>
+        <button type="button" aria-pressed={!showsPeople} onClick={() => setShowsPeople(false)}>
+          {t('Posts')}
+        </button>
+        <button type="button" aria-pressed={showsPeople} onClick={() => setShowsPeople(true)}>
+          {t('People')}
+        </button>
+      </div>
+      {showsPeople ? (
+        <Members id={id} />
+      ) : (
+        <TimelineView label={title} timeline={timeline} empty={<Empty title={t('Nothing here yet')} />} />
+      )}
+      {dialog === 'rename' && (
+        <Dialog title={t('Rename list')} onClose={close}>
+          <Form submit={t('Save')} onSubmit={rename}>
+            <label class="field">
+              <span>{t('Name')}</span>
+              <input class="input" name="title" dir="auto" autocomplete="off" defaultValue={title} required />
+            </label>
+          </Form>
+        </Dialog>
+      )}
+      {dialog === 'replies' && <ReplyPolicyDialog id={id} onClose={close} />}
+      {dialog === 'delete' && (
+        <Dialog title={t('Delete list')} onClose={close}>
+          <Form submit={t('Delete')} kind="danger" onSubmit={remove}>
+            <p>{t('You go on following the people in it.')}</p>
+          </Form>
+        </Dialog>
+      )}
+    </>
+  );
+}

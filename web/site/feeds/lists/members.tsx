@@ -1,0 +1,75 @@
+import { computed } from '@preact/signals';
+import { useState } from 'preact/hooks';
+import { t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { Asked } from '../../components/query.tsx';
+import { queries } from '../../model/documents.ts';
+import { createPaged } from '../../model/pagination.ts';
+import { keepPerson } from '../../model/users.ts';
+import type { Person } from '../../model/types.ts';
+import { viewer } from '../../model/viewer.ts';
+import { PagedList } from '../../components/paged-list.tsx';
+import { PersonRow } from '../../graph/relationships/user-row.tsx';
+import { Empty } from '../../components/empty.tsx';
+import { listsWith, members } from './documents.ts';
+import { MemberButton, NewList, setMember } from './editing.tsx';
+import type { List } from './editing.tsx';
+
+export function Members({ id }: { readonly id: string }) {
+  const [list] = useState(() => candidatesOf(id));
+  const show = (person: Candidate) => {
+    // Rows that scroll far away are made anew.
+    const change = (wanted: boolean) => setMember(id, person.handle, wanted).then(() => (person.isMember = wanted));
+    return (
+      <PersonRow
+        key={person.id}
+        handle={person.handle}
+        actions={<MemberButton name={person.name} isOn={person.isMember} change={change} />}
+      />
+    );
+  };
+  const empty = <Empty title={t('Nothing here yet')} text={t('Only people whom you follow can be in your lists.')} />;
+  return <PagedList label={t('People')} list={list} keyOf={({ handle }) => handle} show={show} empty={empty} />;
+}
+
+type Candidate = Person & { isMember: boolean };
+
+/** First all members, then the others whom the viewer follows. */
+function candidatesOf(id: string) {
+  const paged = (query: string, variables: object, isMember: boolean) =>
+    createPaged(query, variables, ({ node }: { cursor: string; node: Person }): Candidate => (keepPerson(node), { ...node, isMember }));
+  const [inside, followed] = [paged(members, { id }, true), paged(queries.following, { handle: viewer.peek()!.handle }, false)];
+  const current = computed(() => (inside.state.value === 'end' ? followed : inside));
+  const pages = computed(() => {
+    const shown = new Set(inside.pages.value.flat().map(({ handle }) => handle));
+    return [...inside.pages.value, ...followed.pages.value.map((page) => page.filter(({ handle }) => !shown.has(handle)))];
+  });
+  return { pages, state: computed(() => current.value.state.value), more: () => current.peek().more() };
+}
+
+/** From a profile: in which lists that person is. */
+export function ListsDialog({ handle, onClose }: { readonly handle: string; readonly onClose: () => void }) {
+  return (
+    <Dialog title={t('Lists with @{handle}', { handle })} onClose={onClose}>
+      <Asked<{ lists: readonly List[]; having: readonly Pick<List, 'id'>[] }> query={listsWith} variables={{ handle }}>
+        {({ lists, having }, askAgain) => (
+          <>
+            <ul class="chosen-rows">
+              {lists.map(({ id, title }) => (
+                <li key={id}>
+                  <bdi>{title}</bdi>
+                  <MemberButton
+                    name={title}
+                    isOn={having.some((list) => list.id === id)}
+                    change={(wanted) => setMember(id, handle, wanted)}
+                  />
+                </li>
+              ))}
+            </ul>
+            <NewList onMade={(id) => setMember(id, handle, true).finally(askAgain)} />
+          </>
+        )}
+      </Asked>
+    </Dialog>
+  );
+}

@@ -1,0 +1,54 @@
+import { to } from '../../../base/urls.ts';
+import { t } from '../../../base/texts.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { Asked } from '../../components/query.tsx';
+import { Head } from '../../components/head.tsx';
+import { go } from '../../navigation/router.ts';
+import { allChosen } from './documents.ts';
+import { NewList, TagButton } from './editing.tsx';
+import type { List } from './editing.tsx';
+
+/** The viewer's lists and followed hashtags. */
+export function Overview() {
+  return (
+    <>
+      <Head title={t('Lists')} hasBack />
+      <Asked<{ lists: readonly List[]; followedTags: readonly string[] }> query={allChosen}>
+        {({ lists, followedTags }) => (
+          <>
+            <section class="chosen">
+              <p>{t('A list shows the posts of people you choose. Only you see it, and nobody is told.')}</p>
+              <ul class="chosen-rows">
+                {lists.map(({ id, title, memberCount }) => (
+                  <li key={id}>
+                    <a href={to(`/lists/${id}`)}>
+                      <Icon name="list" />
+                      <bdi>{title}</bdi>
+                      <small>{t('{count} member|{count} members', { count: memberCount })}</small>
+                    </a>
+                  </li>
+                ))}
+              </ul>
+              <NewList onMade={(id) => go(`/lists/${id}`)} />
+            </section>
+            <section class="chosen">
+              <h2>{t('Hashtags you follow')}</h2>
+              <p>{t('Follow a hashtag on its page, and its public posts land in your home timeline.')}</p>
+              <ul class="chosen-rows">
+                {followedTags.map((tag) => (
+                  <li key={tag}>
+                    <a href={to(`/tags/${encodeURIComponent(tag)}`)}>
+                      <Icon name="hash" />
+                      <bdi>{tag}</bdi>
+                    </a>
+                    <TagButton tag={tag} isOn />
+                  </li>
+                ))}
+              </ul>
+            </section>
+          </>
+        )}
+      </Asked>
+    </>
+  );
+}

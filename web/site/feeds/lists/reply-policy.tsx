@@ -1,0 +1,37 @@
+import { t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { Form } from '../../../ui/form.tsx';
+import { mutate } from '../../model/mutate.ts';
+import { Asked } from '../../components/query.tsx';
+import { replyPolicyOfList, setListReplyPolicy } from './documents.ts';
+import { edition } from './editing.tsx';
+
+/** Reads the policy when it opens, because an app may have changed it since the list was loaded. */
+export function ReplyPolicyDialog({ id, onClose }: { readonly id: string; readonly onClose: () => void }) {
+  const labels = { FOLLOWED: t('Anyone you follow'), LIST: t('Members of the list'), NONE: t('No one') };
+  const save = async (entered: object) => {
+    await mutate(setListReplyPolicy, { id, ...entered });
+    edition.value += 1;
+    onClose();
+  };
+  return (
+    <Dialog title={t('Replies in this list')} onClose={onClose}>
+      <Asked<{ list: { replyPolicy: keyof typeof labels } | null }> query={replyPolicyOfList} variables={{ id }}>
+        {({ list }) => (
+          <Form submit={t('Save')} onSubmit={save}>
+            <label class="field">
+              <span>{t('Show replies to')}</span>
+              <select class="input" name="replyPolicy">
+                {Object.entries(labels).map(([policy, label]) => (
+                  <option key={policy} value={policy} selected={policy === list?.replyPolicy}>
+                    {label}
+                  </option>
+                ))}
+              </select>
+            </label>
+          </Form>
+        )}
+      </Asked>
+    </Dialog>
+  );
+}

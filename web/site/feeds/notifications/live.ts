@@ -1,0 +1,94 @@
+import { batch, computed, effect, signal, untracked } from '@preact/signals';
+import { ask } from '../../../base/api.ts';
+import { subscribe } from '../../../base/live.ts';
+import { mutations, queries, subscriptions } from '../../model/documents.ts';
+import { send } from '../../model/mutate.ts';
+import { keepPerson } from '../../model/users.ts';
+import { keepPost, takeAnswer } from '../../model/posts.ts';
+import type { Notification } from '../../model/types.ts';
+import { unread, viewer } from '../../model/viewer.ts';
+
+export interface NotificationEdge {
+  readonly cursor: string;
+  readonly node: Notification;
+}
+
+/** What the viewer was pushed on this page, the oldest first. */
+export const arrived = signal<readonly NotificationEdge[]>([]);
+
+/** How often more was missed than the server pushes again: then lists are read anew. */
+export const gaps = signal(0);
+
+/** Did somebody write something? */
+export function isWritten({ kind }: Pick<Notification, 'kind'>): boolean {
+  return ['MENTION', 'REPLY', 'CONVERSATION', 'QUOTE'].includes(kind);
+}
+
+export function keepNotification(edge: NotificationEdge): NotificationEdge {
+  keepPerson(edge.node.actor);
+  if (edge.node.post) keepPost(edge.node.post);
+  return edge;
+}
+
+const handle = computed(() => viewer.value?.handle);
+
+// As long as somebody is signed in, the badge counts by itself.
+effect(() => {
+  arrived.value = [];
+  return handle.value === undefined ? undefined : untracked(follow);
+});
+
+// Nobody is told of a like that was taken back: as long as the badge counts something, it is counted again.
+const recountMs = 30_000;
+setInterval(() => unread.peek() > 0 && document.visibilityState === 'visible' && void recount(), recountMs);
+
+export async function recount(): Promise<void> {
+  const counted = unread.peek();
+  const { unreadNotifications } = await ask<{ unreadNotifications: number }>(queries.unread).catch(() => ({
+    unreadNotifications: counted,
+  }));
+  // Meanwhile there may be a new one, or all were read.
+  if (unread.peek() === counted) unread.value = unreadNotifications;
+}
+
+/** Returns what ends it. */
+function follow(): () => void {
+  let isOver = false;
+  let unsubscribe = () => {};
+  async function run(): Promise<void> {
+    unsubscribe();
+    // A connection that comes late, or again, goes on from here.
+    const now = await ask<{ page: { pageInfo: { position: string } } }>(queries.notificationsBegin).catch(() => undefined);
+    if (isOver) return;
+    let place: Record<string, unknown> = { since: now?.page.pageInfo.position };
+    unsubscribe = subscribe<{ edge: NotificationEdge }>({
+      query: subscriptions.notifications,
+      variables: () => place,
+      onNext: ({ edge: { cursor, node } }) =>
+        batch(() => {
+          place = { after: cursor };
+          unread.value += 1;
+          arrived.value = [...arrived.peek(), keepNotification({ cursor, node: { ...node, isNew: true } })];
+          if (isWritten(node) && node.post?.inReplyTo && !node.post.editedAt) takeAnswer(node.post);
+        }),
+      onRefused: ({ code }) => {
+        if (code.startsWith('CURSOR'))
+          void run()
+            .then(recount)
+            .then(() => (gaps.value += 1));
+      },
+    });
+  }
+  void run();
+  return () => {
+    isOver = true;
+    unsubscribe();
+  };
+}
+
+/** This one and all older ones were seen. */
+export function markRead(newest: NotificationEdge | undefined): void {
+  if (newest === undefined) return;
+  unread.value = 0;
+  if (newest.node.isNew) void send(mutations.markNotificationsRead, { upTo: newest.cursor }).then(recount, () => undefined);
+}

@@ -1,0 +1,197 @@
+import { signal } from '@preact/signals';
+import { useEffect, useState } from 'preact/hooks';
+import { to } from '../../../base/urls.ts';
+import { ask } from '../../../base/api.ts';
+import type { ApiError } from '../../../base/api.ts';
+import { rich, t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { Flying } from '../../../ui/spinner.tsx';
+import { Icon } from '../../../ui/icon.tsx';
+import { Time } from '../../../ui/time.tsx';
+import { say } from '../../../ui/toast.tsx';
+import type { News } from './fold.ts';
+import { createNews, fullLine } from './list.ts';
+import type { Tab } from './list.ts';
+import { gaps, isWritten, markRead } from './live.ts';
+import { isHidden } from '../../model/users.ts';
+import { pathOfPost, postOf } from '../../model/posts.ts';
+import { Face } from '../../components/user-avatar.tsx';
+import { Head } from '../../components/head.tsx';
+import { Names } from '../../components/names.tsx';
+import { PagedList } from '../../components/paged-list.tsx';
+import { useKept } from '../../navigation/use-view-cache.ts';
+import { RequestsLink } from '../../graph/follow-requests/requests.tsx';
+import { ModerationNotices } from '../../moderation/account-status/notices.tsx';
+import { change, changedAt, choices, loadChoices } from '../../graph/filters/preferences.ts';
+import { openingQuery } from '../../graph/filters/documents.ts';
+import { Peace } from '../../graph/filters/settings.tsx';
+import { gistOf } from '../../content/posts/post-text.tsx';
+import { PostRow } from '../../content/posts/post.tsx';
+import { Excerpt } from '../../components/rich-text.tsx';
+import { leadsTo } from '../../navigation/router.ts';
+import { useHistoryState } from '../../navigation/use-history-state.ts';
+import { Empty } from '../../components/empty.tsx';
+import './page.css';
+
+const did = {
+  FOLLOW: { icon: 'person', text: '{names} followed you::{count}' },
+  FOLLOW_REQUEST: { icon: 'person', text: '{names} asked to follow you::{count}' },
+  LIKE: { icon: 'heart', text: '{names} liked your post::{count}' },
+  REPOST: { icon: 'repost', text: '{names} reposted your post::{count}' },
+  EDIT: { icon: 'feather', text: '{names} edited a post that you shared' },
+  POLL: { icon: 'poll', text: 'A poll by {names} has ended' },
+} as const;
+
+const editedPoll = { icon: 'poll', text: '{names} edited a poll that you voted in' } as const;
+
+const tabs = { ALL: t('All::notifications'), MENTIONS: t('Mentions'), STRANGERS: t('Strangers') };
+
+const whatComes = {
+  ALL: t('Who follows you, answers or likes what you write stands here.'),
+  MENTIONS: t('What people write to you stands here.'),
+  STRANGERS: t('What comes from people you do not follow waits silently in a tab of its own. They are not told.'),
+};
+
+/** From so many strangers with something new to say, the page offers to keep them apart. */
+const crowd = 3;
+
+/** Going back finds it as it was left. New is what was unread when it began. */
+function beginVisit() {
+  const since = signal<string | null | undefined>(undefined);
+  void Promise.all([ask<{ since: string }>(openingQuery), loadChoices()]).then(
+    ([opening]) => (since.value = opening.since),
+    // The list says what is wrong, and tries again.
+    () => (since.value = null),
+  );
+  return since;
+}
+
+export function Notifications() {
+  const since = useKept('notifications', beginVisit);
+  const [chosen, choose] = useHistoryState<Tab>('tab', 'ALL');
+  const [isChoosing, setChoosing] = useState(false);
+  const offered: Tab[] = choices.value?.privacy.strangersApart ? ['ALL', 'MENTIONS', 'STRANGERS'] : ['ALL', 'MENTIONS'];
+  const tab = offered.includes(chosen) ? chosen : 'ALL';
+  return (
+    <>
+      <Head title={t('Notifications')}>
+        <button class="button small news-peace" type="button" onClick={() => setChoosing(true)}>
+          <Icon name="mute" />
+          {t('Too much?')}
+        </button>
+      </Head>
+      <div class="tabs" role="group" aria-label={t('Notifications')}>
+        {offered.map((name) => (
+          <button key={name} type="button" aria-pressed={tab === name} onClick={() => choose(name)}>
+            {tabs[name]}
+          </button>
+        ))}
+      </div>
+      <RequestsLink />
+      {tab === 'ALL' && <ModerationNotices />}
+      {since.value === undefined ? (
+        <div class="list-end">
+          <Flying />
+        </div>
+      ) : (
+        <Lines key={tab} tab={tab} since={since.value} />
+      )}
+      {isChoosing && (
+        <Dialog title={t('Peace and quiet')} onClose={() => setChoosing(false)}>
+          <Peace />
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+function Lines({ tab, since }: { readonly tab: Tab; readonly since: string | null }) {
+  const list = useKept(`news ${tab} ${changedAt.value} ${gaps.value}`, () => createNews(tab, since));
+  const newest = list.newest.value;
+  // There is one mark for all, and the other tabs leave some out.
+  useEffect(() => (tab === 'ALL' ? markRead(newest) : undefined), [newest]);
+  const show = (news: News) => (
+    <div key={news.id} class={news.isNew && tab !== 'STRANGERS' ? 'news-line new' : 'news-line'}>
+      {news.isNew && tab !== 'STRANGERS' && <span class="unseen">{t('New::notification')}</span>}
+      {isWritten(news) ? news.post && <PostRow id={news.post.id} /> : <NewsRow news={news} />}
+    </div>
+  );
+  return (
+    <>
+      {choices.value?.privacy.strangersApart === false && <Offer lines={list.pages.value[0] ?? []} />}
+      <PagedList
+        label={t('Notifications')}
+        list={list}
+        keyOf={({ id }) => `${tab} ${id}`}
+        show={show}
+        empty={<Empty title={t('Nothing yet')} text={whatComes[tab]} />}
+      />
+    </>
+  );
+}
+
+/** Who is set upon should not have to search the settings. */
+function Offer({ lines }: { readonly lines: readonly News[] }) {
+  const strangers = new Set(lines.flatMap((news) => (news.isNew && isWritten(news) && !news.actor.viewerFollows ? news.actor.id : [])));
+  if (strangers.size < crowd) return null;
+  const keepApart = async () => {
+    await change('privacy', { strangersApart: true });
+    document.querySelector<HTMLElement>('.news-peace')?.focus();
+    say(whatComes.STRANGERS);
+  };
+  return (
+    <div class="news-offer">
+      <p>{t('Several people whom you do not follow are writing to you. You do not have to read it.')}</p>
+      <button class="button main" type="button" onClick={() => void keepApart().catch(({ message }: ApiError) => say(message))}>
+        {t('Keep strangers apart')}
+      </button>
+    </div>
+  );
+}
+
+function NewsRow({ news }: { readonly news: News }) {
+  const kind = news.kind as keyof typeof did;
+  const actors = news.actors.filter(({ handle }) => !isHidden(handle));
+  const post = news.post && postOf(news.post.id).value;
+  if (actors.length === 0) return null;
+  const all = post && news.actors.length >= fullLine ? post[kind === 'LIKE' ? 'likeCount' : 'repostCount'] : 0;
+  const count = Math.max(actors.length, all);
+  const { icon, text } = kind === 'EDIT' && post?.poll?.viewerChoices.length ? editedPoll : did[kind];
+  const path = post ? pathOfPost(post) : kind === 'FOLLOW_REQUEST' ? '/requests' : `/@${actors[0]!.handle}`;
+  return (
+    <article class={`news news-${icon}`} {...leadsTo(path)}>
+      <Icon name={icon} filled={icon === 'heart'} />
+      <div>
+        <p class="news-faces">
+          {actors.slice(0, 8).map(({ handle, name }) => (
+            <a key={handle} href={to(`/@${handle}`)} aria-label={name}>
+              <Face handle={handle} size="s" />
+            </a>
+          ))}
+          <Time at={news.createdAt} />
+        </p>
+        <p>
+          <a href={to(path)}>
+            {rich(text, {
+              names: (
+                <b>
+                  {count > 2 ? (
+                    rich('{name} and {count} others', { name: <bdi>{actors[0]!.name}</bdi>, count: count - 1 })
+                  ) : (
+                    <Names of={actors} />
+                  )}
+                </b>
+              ),
+              count,
+            })}
+          </a>
+        </p>
+        {post && (
+          <p class="news-post">
+            <Excerpt text={gistOf(post)} />
+          </p>
+        )}
+      </div>
+    </article>
+  );
+}

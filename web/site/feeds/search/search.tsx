@@ -1,0 +1,133 @@
+import { useEffect } from 'preact/hooks';
+import { to } from '../../../base/urls.ts';
+import { locale, rich, t } from '../../../base/texts.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { queries } from '../../model/documents.ts';
+import { createPaged } from '../../model/pagination.ts';
+import { keepPost } from '../../model/posts.ts';
+import type { Post } from '../../model/types.ts';
+import { useTitle } from '../../components/head.tsx';
+import { PeopleNearby } from '../suggestions/suggested-users.tsx';
+import { PagedList } from '../../components/paged-list.tsx';
+import { useKept } from '../../navigation/use-view-cache.ts';
+import { PostRow } from '../../content/posts/post.tsx';
+import { go, place } from '../../navigation/router.ts';
+import { AlsoFound } from './also-found.tsx';
+import { Empty } from '../../components/empty.tsx';
+import { PeopleList } from '../../graph/follows/follows-page.tsx';
+import './search.css';
+
+const kinds = { posts: t('Posts'), people: t('People'), hashtags: t('Hashtags') } as const;
+type Kind = keyof typeof kinds;
+
+const count = new Intl.NumberFormat(locale, { notation: 'compact' });
+const pauseMs = 250;
+
+/** What is searched stands in the address: it can be shared, and going back finds it. */
+export function Search() {
+  const { query } = place.value;
+  const text = query.get('q') ?? '';
+  const asked = query.get('in') ?? '';
+  const kind = Object.hasOwn(kinds, asked) ? (asked as Kind) : 'posts';
+  const search = (next: string, what: Kind) =>
+    go(`/search?${new URLSearchParams({ q: next, ...(what !== 'posts' && { in: what }) }).toString()}`, { replace: true });
+  useTitle(text === '' ? t('Search') : `${text} · ${t('Search')}`);
+  return (
+    <>
+      <header class="head">
+        <h1 class="unseen">{t('Search')}</h1>
+        <SearchField text={text} onSearch={(next) => search(next, kind)} />
+      </header>
+      {text === '' ? (
+        <>
+          <Empty title={t('Who, what, where?')} text={t('Words of a post, a name, or a hashtag. from:ada finds what Ada wrote.')} />
+          <PeopleNearby />
+        </>
+      ) : (
+        <>
+          <div class="tabs" role="group" aria-label={t('What to find')}>
+            {Object.entries(kinds).map(([name, label]) => (
+              <button key={name} type="button" aria-pressed={kind === name} onClick={() => search(text, name as Kind)}>
+                {label}
+              </button>
+            ))}
+          </div>
+          {kind === 'posts' && <AlsoFound key={text} text={text} onPeople={() => search(text, 'people')} />}
+          <Found key={`${kind} ${text}`} text={text} kind={kind} />
+        </>
+      )}
+    </>
+  );
+}
+
+function SearchField({ text, onSearch }: { readonly text: string; readonly onSearch: (text: string) => void }) {
+  let pause: ReturnType<typeof setTimeout> | undefined;
+  useEffect(() => () => clearTimeout(pause), []);
+  const onInput = (event: Event) => {
+    const { value } = event.currentTarget as HTMLInputElement;
+    clearTimeout(pause);
+    pause = setTimeout(() => onSearch(value.trim()), pauseMs);
+  };
+  return (
+    <label class="search-field">
+      <Icon name="search" />
+      <input
+        type="search"
+        aria-label={t('Search')}
+        placeholder={t('Search')}
+        maxLength={200}
+        dir="auto"
+        defaultValue={text}
+        autofocus
+        onInput={onInput}
+      />
+    </label>
+  );
+}
+
+function Found({ text, kind }: { readonly text: string; readonly kind: Kind }) {
+  switch (kind) {
+    case 'people':
+      return <PeopleList query={queries.searchPeople} variables={{ text }} label={t('People')} empty={t('Nobody found')} />;
+    case 'hashtags':
+      return <Hashtags text={text} />;
+    case 'posts':
+      return <Posts text={text} />;
+  }
+}
+
+function Posts({ text }: { readonly text: string }) {
+  const list = useKept('posts', () =>
+    createPaged<{ cursor: string; node: Post }, Post>(queries.searchPosts, { text }, ({ node }) => {
+      keepPost(node);
+      return node;
+    }),
+  );
+  const empty = <Empty title={t('Nothing found')} text={t('Posts are found by whole words. Fewer of them find more.')} />;
+  return <PagedList label={t('Posts')} list={list} keyOf={({ id }) => id} show={({ id }) => <PostRow key={id} id={id} />} empty={empty} />;
+}
+
+interface Hashtag {
+  readonly tag: string;
+  readonly postCount: number;
+}
+
+function Hashtags({ text }: { readonly text: string }) {
+  const list = useKept('hashtags', () =>
+    createPaged<{ cursor: string; node: Hashtag }, Hashtag>(queries.searchHashtags, { text }, ({ node }) => node),
+  );
+  const show = ({ tag, postCount }: Hashtag) => (
+    <article class="tag" key={tag}>
+      <a href={to(`/tags/${encodeURIComponent(tag)}`)}>
+        <Icon name="hash" />
+        <b>
+          <bdi>{tag}</bdi>
+        </b>
+        <span>{rich('{number} post|{number} posts::{count}', { count: postCount, number: <bdi>{count.format(postCount)}</bdi> })}</span>
+      </a>
+    </article>
+  );
+  return (
+    <PagedList label={t('Hashtags')} list={list} keyOf={({ tag }) => tag} show={show} empty={<Empty title={t('No such hashtag')} />} />
+  );
+}

@@ -1,0 +1,89 @@
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { t } from '../../../base/texts.ts';
+import { lazy } from '../../../ui/lazy.tsx';
+import { queries, subscriptions } from '../../model/documents.ts';
+import { outbox } from '../../model/outbox.ts';
+import { timelineOf } from './timeline.ts';
+import type { Timeline } from './timeline.ts';
+import { viewer } from '../../model/viewer.ts';
+import { Head } from '../../components/head.tsx';
+import { hasFollowedNearby, PeopleNearby } from '../suggestions/suggested-users.tsx';
+import { TimelineView } from './timeline-view.tsx';
+import { AddressPrompt } from '../../identity/email/prompt.tsx';
+import { Composer, Outbox } from '../../content/posts/composer/lazy.tsx';
+import { place } from '../../navigation/router.ts';
+import { Empty } from '../../components/empty.tsx';
+
+export function Home() {
+  const timeline = timelineOf('home', { query: queries.home, live: subscriptions.home, isGrouped: true });
+  return (
+    <>
+      <Head title={t('Home')} />
+      <div class="home-composer">
+        <Composer />
+      </div>
+      <AddressPrompt />
+      <Outbox />
+      <NobodyYet timeline={timeline} />
+      <TimelineView label={t('Home timeline')} timeline={timeline} empty={null} />
+    </>
+  );
+}
+
+/** Stays while one follows several: where the next button was, there would else be a post. */
+function NobodyYet({ timeline }: { readonly timeline: Timeline }) {
+  const isEmpty = timeline.state.value === 'end' && timeline.pages.value.flat().length === 0;
+  const isWriting = outbox.value.length > 0;
+  const [isOpen, setOpen] = useState(false);
+  useEffect(() => {
+    if (isEmpty) setOpen(true);
+    else if (isWriting) setOpen(false);
+  }, [isEmpty, isWriting]);
+  if (!isEmpty && !(isOpen && hasFollowedNearby.value)) return null;
+  return (
+    <Empty title={t('Quiet skies')} text={t('Follow a few people, and what they write lands here.')}>
+      <PeopleNearby />
+    </Empty>
+  );
+}
+
+export function Everyone() {
+  const timeline = timelineOf('everyone', { query: queries.everyone, live: subscriptions.everyone, isGrouped: true });
+  return (
+    <>
+      <Head title={t('Everyone')} />
+      <TimelineView label={t('Posts of everyone')} timeline={timeline} empty={<Empty title={t('Nobody has written yet')} />} />
+    </>
+  );
+}
+
+const FollowTag = lazy(async () => (await import('../lists/editing.tsx')).FollowTag, { isQuiet: true });
+
+export function Hashtag({ tag }: { readonly tag: string }) {
+  const timeline = timelineOf(`#${tag}`, { query: queries.hashtag, live: subscriptions.hashtag, variables: { tag } });
+  return (
+    <>
+      <Head title={`#${tag}`} hasBack>
+        {viewer.value && <FollowTag tag={tag} />}
+      </Head>
+      <TimelineView
+        label={t('Posts with #{tag}', { tag })}
+        timeline={timeline}
+        empty={<Empty title={t('Nobody writes about #{tag} yet', { tag })} />}
+      />
+    </>
+  );
+}
+
+/** The viewer's likes or bookmarks. */
+export function Saved({ name, title }: { readonly name: 'liked' | 'bookmarked'; readonly title: string }) {
+  const { key } = place.value;
+  const timeline = useMemo(() => timelineOf(`${name} ${key}`, { query: queries[name] }), [name, key]);
+  const text = name === 'liked' ? t('What you like is kept here.') : t('Keep a post for later: nobody else sees it.');
+  return (
+    <>
+      <Head title={title} hasBack />
+      <TimelineView label={title} timeline={timeline} empty={<Empty title={t('Nothing here yet')} text={text} />} showsMuted />
+    </>
+  );
+}

@@ -1,0 +1,23 @@
+import { locale, t } from '../../../base/texts.ts';
+
+const seconds = { hour: 3_600, day: 86_400, week: 7 * 86_400, month: 30 * 86_400 };
+
+/** A field of a form, read by `secondsOf`. `current` describes an existing expiry, which is then offered as the value `keep`. */
+export function HowLong({ atFirst, current }: { readonly atFirst?: keyof typeof seconds; readonly current?: string | undefined }) {
+  return (
+    <label class="field">
+      <span>{t('Duration::of a mute')}</span>
+      <select class="input" name="seconds">
+        {current && <option value="keep">{current}</option>}
+        <option value="">{t('For good')}</option>
+        {Object.entries(seconds).map(([unit, value]) => (
+          <option key={unit} value={value} {...(unit === atFirst && { selected: true })}>
+            {(1).toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' })}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+export const secondsOf = (entered: Readonly<Record<string, string>>): number | null => Number(entered['seconds']) || null;

@@ -1,0 +1,11 @@
+import { locale, t } from '../../../base/texts.ts';
+
+const format = (time: string): string => new Date(time).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short' });
+
+export function mutedUntil(until: string): string {
+  return t('Muted until {time}', { time: format(until) });
+}
+
+export function describeExpiry(expiresAt: string): string {
+  return new Date(expiresAt) <= new Date() ? t('Expired::filter') : t('Active until {time}', { time: format(expiresAt) });
+}

@@ -1,0 +1,11 @@
+import { signal } from '@preact/signals';
+import { lazy } from '../../../ui/lazy.tsx';
+
+/** Whom the viewer is about to mute for a time. */
+export const muting = signal<string | null>(null);
+
+const MuteDialog = lazy(async () => (await import('./mute-dialog.tsx')).MuteDialog, { isQuiet: true });
+
+export function Muting() {
+  return muting.value === null ? null : <MuteDialog handle={muting.value} onClose={() => (muting.value = null)} />;
+}

@@ -1,0 +1,124 @@
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { ApiError } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { Form } from '../../../ui/form.tsx';
+import { Icon } from '../../../ui/icon.tsx';
+import { say } from '../../../ui/toast.tsx';
+import type { FilterContext } from '../../model/types.ts';
+import { change } from './preferences.ts';
+import type { Filter, Keyword } from './preferences.ts';
+import { HowLong, secondsOf } from '../blocks/duration-field.tsx';
+import { describeExpiry } from '../blocks/expiry.ts';
+
+export const actionLabels = (): Record<Filter['action'], string> => ({ WARN: t('Hide with a warning'), HIDE: t('Hide completely') });
+
+export const contextLabels = (): Record<FilterContext, string> => ({
+  HOME: t('Home and lists'),
+  NOTIFICATIONS: t('Notifications'),
+  PUBLIC: t('Public timelines and search'),
+  THREAD: t('Threads'),
+  ACCOUNT: t('Profiles'),
+});
+
+const blankKeyword: Keyword = { keyword: '', wholeWord: true };
+
+export function FilterForm({ filter, onClose }: { readonly filter: Filter | undefined; readonly onClose: () => void }) {
+  const [keywords, setKeywords] = useState(filter?.keywords.length ? filter.keywords : [blankKeyword]);
+  const title = useRef<HTMLInputElement>(null);
+  useLayoutEffect(() => title.current?.focus(), []);
+  const remove = (id: string) => change('deleteFilter', { id }).then(onClose, ({ message }: ApiError) => say(message));
+  return (
+    <>
+      <Form submit={t('Save')} onSubmit={(entered) => save(filter, entered, keywords).then(onClose)}>
+        <label class="field">
+          <span>{t('Title')}</span>
+          <input ref={title} class="input" name="title" dir="auto" autocomplete="off" defaultValue={filter?.title ?? ''} required />
+        </label>
+        <Keywords keywords={keywords} onChange={setKeywords} />
+        <fieldset>
+          <legend>{t('Matching posts')}</legend>
+          {Object.entries(actionLabels()).map(([action, label]) => (
+            <label class="check" key={action}>
+              <input type="radio" name="filterAction" value={action} defaultChecked={action === (filter?.action ?? 'WARN')} />
+              {label}
+            </label>
+          ))}
+        </fieldset>
+        <fieldset>
+          <legend>{t('Where to filter')}</legend>
+          {Object.entries(contextLabels()).map(([context, label]) => (
+            <label class="check" key={context}>
+              <input type="checkbox" name={context} defaultChecked={filter?.contexts.includes(context as FilterContext) ?? true} />
+              {label}
+            </label>
+          ))}
+        </fieldset>
+        <HowLong current={filter?.expiresAt ? describeExpiry(filter.expiresAt) : undefined} />
+      </Form>
+      <div class="filter-buttons">
+        <button class="button" type="button" onClick={onClose}>
+          {t('Cancel')}
+        </button>
+        {filter && (
+          <button class="button danger" type="button" onClick={() => void remove(filter.id)}>
+            {t('Delete filter')}
+          </button>
+        )}
+      </div>
+    </>
+  );
+}
+
+function Keywords({ keywords, onChange }: { readonly keywords: readonly Keyword[]; readonly onChange: (keywords: Keyword[]) => void }) {
+  const set = (index: number, fields: Partial<Keyword>) =>
+    onChange(keywords.map((each, at) => (at === index ? { ...each, ...fields } : each)));
+  return (
+    <fieldset>
+      <legend>{t('Keywords')}</legend>
+      {keywords.map(({ keyword, wholeWord }, index) => (
+        <div class="filter-keyword" key={index}>
+          <input
+            class="input"
+            dir="auto"
+            autocapitalize="none"
+            aria-label={t('Keyword {number}', { number: index + 1 })}
+            value={keyword}
+            onInput={(event) => set(index, { keyword: event.currentTarget.value })}
+          />
+          <label class="check">
+            <input type="checkbox" checked={wholeWord} onChange={(event) => set(index, { wholeWord: event.currentTarget.checked })} />
+            {t('Whole word')}
+          </label>
+          <button
+            class="round-button"
+            type="button"
+            aria-label={t('{action} {name}', { action: t('Remove'), name: keyword })}
+            onClick={() => onChange(keywords.filter((_, at) => at !== index))}
+          >
+            <Icon name="close" />
+          </button>
+        </div>
+      ))}
+      <button class="button small" type="button" onClick={() => onChange([...keywords, blankKeyword])}>
+        {t('Add keyword')}
+      </button>
+    </fieldset>
+  );
+}
+
+/** Sends only what was changed in this form, so that changes made in an app in the meantime are kept. */
+function save(before: Filter | undefined, entered: Readonly<Record<string, string>>, rows: readonly Keyword[]): Promise<void> {
+  const { title, filterAction: action, seconds } = entered;
+  const contexts = Object.keys(contextLabels()).filter((context) => entered[context]);
+  const keywords = rows.filter(({ keyword }) => keyword.trim() !== '');
+  const input = {
+    ...(title !== before?.title && { title }),
+    ...(action !== before?.action && { action }),
+    ...(contexts.join() !== before?.contexts.join() && { contexts }),
+    ...(seconds !== (before?.expiresAt ? 'keep' : '') && { seconds: secondsOf(entered) }),
+    keywords: keywords.filter((keyword) => !before?.keywords.includes(keyword)),
+  };
+  if (before === undefined) return change('createFilter', input);
+  const removeKeywordIds = before.keywords.map(({ id }) => id).filter((id) => !keywords.some((kept) => kept.id === id));
+  return change('updateFilter', { ...input, id: before.id, removeKeywordIds });
+}

@@ -1,0 +1,19 @@
+import { t } from '../../../base/texts.ts';
+import type { FilterContext, Post } from '../../model/types.ts';
+import { place } from '../../navigation/router.ts';
+
+/** The text that replaces a post on the current page, if one of the viewer's filters applies here. */
+export function filterWarningOf(matches: Post['viewerFilters']): string | undefined {
+  const applying = matches?.filter(({ contexts }) => contexts.includes(contextOf(place.value.path)));
+  if (!applying?.length) return undefined;
+  // The title of a muted word is the word itself, which its reader does not want to see.
+  if (applying.some(({ action }) => action === 'HIDE')) return t('Has a word that you have muted');
+  return t('Filtered: {title}', { title: applying.map(({ title }) => title).join(', ') });
+}
+
+function contextOf(path: string): FilterContext {
+  const [, first = '', second] = path.split('/');
+  if (first.startsWith('@')) return second ? 'THREAD' : 'ACCOUNT';
+  if (first === 'notifications') return 'NOTIFICATIONS';
+  return ['everyone', 'tags', 'search'].includes(first) ? 'PUBLIC' : 'HOME';
+}

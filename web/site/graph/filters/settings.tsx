@@ -1,0 +1,106 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { ApiError } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { Flying } from '../../../ui/spinner.tsx';
+import { Form } from '../../../ui/form.tsx';
+import { Icon } from '../../../ui/icon.tsx';
+import { say } from '../../../ui/toast.tsx';
+import { change, choices, loadChoices } from './preferences.ts';
+import type { Choices } from './preferences.ts';
+import { Filters } from './filters.tsx';
+import { HowLong, secondsOf } from '../blocks/duration-field.tsx';
+import { mutedUntil } from '../blocks/expiry.ts';
+import './settings.css';
+
+export function PeaceSection() {
+  return (
+    <section>
+      <h2>{t('Peace and quiet')}</h2>
+      <Peace />
+    </section>
+  );
+}
+
+/** What one can do to be left in peace: in the settings, and right above the notifications. */
+export function Peace() {
+  const [problem, setProblem] = useState('');
+  useEffect(() => void loadChoices().catch(({ message }: ApiError) => setProblem(message)), []);
+  if (!choices.value) return problem === '' ? <Flying /> : <p role="alert">{problem}</p>;
+  return (
+    <div class="peace">
+      <Choice
+        name="strangersApart"
+        label={t('Keep strangers apart')}
+        hint={t('What comes from people you do not follow waits silently in a tab of its own. They are not told.')}
+      />
+      <Choice name="notSuggested" label={t('Do not suggest me to others')} />
+      <Choice name="hidesReadMarks" label={t('Hide read marks of messages')} hint={t('Then you do not see those of others either.')} />
+      <MutedWords words={choices.value.filters.filter(({ isMutedWord }) => isMutedWord)} />
+      <Filters filters={choices.value.filters.filter(({ isMutedWord }) => !isMutedWord)} />
+    </div>
+  );
+}
+
+const complain = ({ message }: ApiError) => say(message);
+
+function Choice({ name, label, hint }: { readonly name: keyof Choices['privacy']; readonly label: string; readonly hint?: string }) {
+  const [wished, setWished] = useState<boolean>();
+  const choose = async (isOn: boolean) => {
+    setWished(isOn);
+    await change('privacy', { [name]: isOn }).catch(complain);
+    setWished(undefined);
+  };
+  return (
+    <label class="check">
+      <input
+        type="checkbox"
+        checked={wished ?? choices.value?.privacy[name]}
+        onChange={(event) => void choose(event.currentTarget.checked)}
+      />
+      <span>
+        {label}
+        {hint && <small>{hint}</small>}
+      </span>
+    </label>
+  );
+}
+
+function MutedWords({ words }: { readonly words: Choices['filters'] }) {
+  const heading = useRef<HTMLHeadingElement>(null);
+  const unmute = (id: string) => change('deleteFilter', { id }).then(() => heading.current?.focus({ preventScroll: true }), complain);
+  return (
+    <>
+      <h3 ref={heading} tabIndex={-1}>
+        {t('Muted words')}
+      </h3>
+      <small>{t('Posts with them leave your timelines, notifications and searches. Whole words count; capitals do not matter.')}</small>
+      <Form submit={t('Mute')} kind="" onSubmit={(entered) => change('muteWord', { word: entered['word'], seconds: secondsOf(entered) })}>
+        <div class="peace-word">
+          <label class="field">
+            <span>{t('Word or phrase')}</span>
+            <input class="input" name="word" dir="auto" autocomplete="off" autocapitalize="none" required />
+          </label>
+          <HowLong />
+        </div>
+      </Form>
+      <ul aria-live="polite">
+        {words.map(({ id, title: word, expiresAt: until }) => (
+          <li key={id}>
+            <span>
+              <bdi translate={false}>{word}</bdi>
+              <small>{until === null ? t('For good') : mutedUntil(until)}</small>
+            </span>
+            <button
+              class="round-button"
+              type="button"
+              aria-label={t('{action} {name}', { action: t('Unmute'), name: word })}
+              onClick={() => void unmute(id)}
+            >
+              <Icon name="close" />
+            </button>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}

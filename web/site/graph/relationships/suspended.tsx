@@ -1,0 +1,100 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { ask } from '../../../base/api.ts';
+import type { ApiError } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { say } from '../../../ui/toast.tsx';
+import { mutate } from '../../model/mutate.ts';
+import type { Profile } from '../../model/types.ts';
+import { changeViewer } from '../../model/viewer.ts';
+import { report } from '../../moderation/reports/dialog.tsx';
+import { Asked } from '../../components/query.tsx';
+import { suspendedAccount, suspendedAccounts, suspendedActions } from '../follow-requests/documents.ts';
+import '../follow-requests/requests.css';
+
+type Flag = 'followsViewer' | 'requestedViewer' | 'viewerFollows' | 'viewerRequested' | 'viewerBlocks' | 'viewerMutes';
+type Account = { readonly handle: string } & Readonly<Record<Flag, boolean>>;
+type Among = 'FOLLOWERS' | 'FOLLOWING' | 'REQUESTS';
+
+const pageSize = 50;
+
+/** The suspended accounts that one of the viewer's own lists omits. */
+export function SuspendedAccounts({ among }: { readonly among: Among }) {
+  const [accounts, setAccounts] = useState<readonly Account[]>([]);
+  const [hasMore, setHasMore] = useState(false);
+  const load = () =>
+    ask<{ accounts: Account[] }>(suspendedAccounts, { among, first: pageSize, after: accounts.at(-1)?.handle }).then(
+      (page) => {
+        setAccounts([...accounts, ...page.accounts]);
+        setHasMore(page.accounts.length === pageSize);
+      },
+      ({ message }: ApiError) => say(message),
+    );
+  useEffect(() => void load(), []);
+  if (accounts.length === 0) return null;
+  return (
+    <details class="suspended-accounts">
+      <summary>{t('Suspended accounts')}</summary>
+      <p>{t('These accounts will return to this list if their suspension is lifted.')}</p>
+      {accounts.map((account) => (
+        <SuspendedRow key={account.handle} initial={account} />
+      ))}
+      {hasMore && (
+        <button class="button small" type="button" onClick={() => void load()}>
+          {t('Show more')}
+        </button>
+      )}
+    </details>
+  );
+}
+
+/** For a profile that was not found. It shows `children` unless the account is suspended. */
+export function SuspendedProfile({ handle, children }: { readonly handle: string; readonly children: ComponentChildren }) {
+  return (
+    <Asked<{ account: Account | null }> key={handle} query={suspendedAccount} variables={{ handle }}>
+      {({ account }) =>
+        account ? (
+          <div class="suspended-accounts">
+            <p>{t('This account is suspended.')}</p>
+            <SuspendedRow initial={account} />
+          </div>
+        ) : (
+          children
+        )
+      }
+    </Asked>
+  );
+}
+
+function SuspendedRow({ initial }: { readonly initial: Account }) {
+  const [account, setAccount] = useState(initial);
+  const row = useRef<HTMLDivElement>(null);
+  const { handle } = account;
+  const run = async (action: keyof typeof suspendedActions) => {
+    changeViewer((await mutate<{ viewer: Partial<Profile> }>(suspendedActions[action], { handle })).viewer);
+    const updated = await ask<{ account: Account | null }>(suspendedAccount, { handle });
+    // The button that had the focus may disappear.
+    row.current?.focus();
+    if (updated.account) setAccount(updated.account);
+  };
+  const button = (text: string, action: keyof typeof suspendedActions) => (
+    <button type="button" class="button small" onClick={() => void run(action).catch(({ message }: ApiError) => say(message))}>
+      {text}
+    </button>
+  );
+  return (
+    <div class="suspended-account" role="group" aria-label={`@${handle}`} ref={row} tabIndex={-1}>
+      <b translate={false}>
+        <bdi>@{handle}</bdi>
+      </b>
+      {account.followsViewer && button(t('Remove follower'), 'remove')}
+      {account.requestedViewer && button(t('Decline'), 'remove')}
+      {(account.viewerFollows || account.viewerRequested) && button(t('Unfollow::account'), 'unfollow')}
+      {account.viewerMutes ? button(t('Unmute'), 'unmute') : button(t('Mute'), 'mute')}
+      {account.viewerBlocks ? button(t('Unblock'), 'unblock') : button(t('Block'), 'block')}
+      <button type="button" class="button small" onClick={() => report({ handle }, t('Report @{handle}', { handle }))}>
+        {t('Report')}
+      </button>
+    </div>
+  );
+}

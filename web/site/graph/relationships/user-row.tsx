@@ -1,0 +1,81 @@
+import type { ComponentChildren } from 'preact';
+import { to } from '../../../base/urls.ts';
+import { t } from '../../../base/texts.ts';
+import { needsRequest, personOf, relate } from '../../model/users.ts';
+import { viewer } from '../../model/viewer.ts';
+import { mutedUntil } from '../blocks/expiry.ts';
+import { Face } from '../../components/user-avatar.tsx';
+import { Excerpt } from '../../components/rich-text.tsx';
+import { go } from '../../navigation/router.ts';
+import './user-row.css';
+
+interface PersonRowProps {
+  readonly handle: string;
+  readonly bio?: string;
+  /** Why they stand here. */
+  readonly note?: ComponentChildren;
+  /** In the place of its button. */
+  readonly actions?: ComponentChildren;
+  /** What the list is about, if not whom to follow. */
+  readonly relation?: 'block' | 'mute' | undefined;
+}
+
+export function PersonRow({ handle, bio = '', note, actions, relation }: PersonRowProps) {
+  const person = personOf(handle).value;
+  if (!person) return null;
+  return (
+    <article class="person">
+      <a href={to(`/@${handle}`)}>
+        <Face handle={handle} />
+        <span>
+          <b translate={false}>
+            <bdi>{person.name}</bdi>
+          </b>
+          <small translate={false}>
+            <bdi>@{handle}</bdi>
+          </small>
+          {note && <small class="person-note">{note}</small>}
+          {person.viewerMutesUntil && <small class="person-note">{mutedUntil(person.viewerMutesUntil)}</small>}
+          {bio !== '' && <Excerpt text={bio} />}
+        </span>
+      </a>
+      {actions ?? (relation ? <RelationButton handle={handle} relation={relation} /> : <FollowButton handle={handle} />)}
+    </article>
+  );
+}
+
+/** Ends a block where there is one: nobody follows whom they block. */
+export function FollowButton({ handle }: { readonly handle: string }) {
+  return <RelationButton relation={personOf(handle).value?.viewerBlocks ? 'block' : 'follow'} handle={handle} />;
+}
+
+const relations = {
+  follow: { flag: 'viewerFollows', on: t('Following'), off: t('Follow') },
+  block: { flag: 'viewerBlocks', on: t('Unblock'), off: t('Block') },
+  mute: { flag: 'viewerMutes', on: t('Unmute'), off: t('Mute') },
+} as const;
+
+const request = { flag: 'viewerRequested', on: t('Requested'), off: t('Ask to follow') } as const;
+
+interface RelationButtonProps {
+  readonly handle: string;
+  readonly relation: keyof typeof relations;
+}
+
+/** Begins or ends a relation. A second click takes back the first. */
+export function RelationButton({ handle, relation }: RelationButtonProps) {
+  const person = personOf(handle).value;
+  if (!person || viewer.value?.handle === handle) return null;
+  const { flag, on, off } = relation === 'follow' && needsRequest(person) ? request : relations[relation];
+  const text = person[flag] ? on : off;
+  return (
+    <button
+      type="button"
+      class={`button small follow${relation === 'follow' && !person[flag] ? ' main' : ''}`}
+      aria-label={t('{action} {name}', { action: text, name: person.name })}
+      onClick={() => (viewer.peek() ? void relate(relation, handle) : go('/join'))}
+    >
+      {text}
+    </button>
+  );
+}

@@ -1,0 +1,9 @@
+import { lazy } from '../../../ui/lazy.tsx';
+import { newCode } from './new-recovery-code.ts';
+
+// All that the first load has of this folder.
+
+export const OtherWays = lazy(async () => (await import('./passwordless-login.tsx')).OtherWays, { isQuiet: true });
+
+const CodeCard = lazy(async () => (await import('./recovery-code.tsx')).CodeCard, { isQuiet: true });
+export const NewRecoveryCode = () => newCode.value !== null && <CodeCard code={newCode.value} onSaved={() => (newCode.value = null)} />;

@@ -1,0 +1,59 @@
+import { useState } from 'preact/hooks';
+import { handleMeantBy } from '../../../../src/text/handles.ts';
+import { to } from '../../../base/urls.ts';
+import { t } from '../../../base/texts.ts';
+import { Avatar } from '../../../ui/avatar.tsx';
+import { Form } from '../../../ui/form.tsx';
+import { PasswordField } from '../../../ui/password-field.tsx';
+import { logIn } from '../../model/viewer.ts';
+import { useTitle } from '../../components/head.tsx';
+import { offerMissingRecoveryCode } from './recovery-code.tsx';
+import { OtherWays } from './passwordless-login.tsx';
+import { enter } from '../../navigation/router.ts';
+import { DemoPeople } from './demo-users.tsx';
+import './login.css';
+
+/** Logging in. */
+export function Enter() {
+  const [handle, setHandle] = useState('');
+  useTitle(t('Log in'));
+
+  const submit = async ({ password = '' }: Readonly<Record<string, string>>) => {
+    await logIn(handle, password);
+    enter();
+    await offerMissingRecoveryCode();
+  };
+  return (
+    <div class="enter">
+      <div>
+        <Avatar handle={handleMeantBy(handle) ?? ''} size="l" />
+        <h1>{t('Welcome back')}</h1>
+        <Form submit={t('Log in')} onSubmit={submit}>
+          <label class="field">
+            <span>{t('Handle or e-mail address')}</span>
+            <input
+              class="input"
+              name="username"
+              autofocus
+              autocomplete="username webauthn"
+              autocapitalize="none"
+              spellcheck={false}
+              required
+              value={handle}
+              onInput={(event) => setHandle(event.currentTarget.value)}
+            />
+          </label>
+          <PasswordField />
+        </Form>
+        <OtherWays hasNameField />
+        <p>
+          <a href={to('/forgot')}>{t('Forgot your password?')}</a>
+        </p>
+        <p>
+          {t('New here?')} <a href={to('/join')}>{t('Join')}</a>
+        </p>
+      </div>
+      <DemoPeople />
+    </div>
+  );
+}

@@ -1,0 +1,64 @@
+import { useEffect } from 'preact/hooks';
+import { token } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { say } from '../../../ui/toast.tsx';
+import { enter } from '../../navigation/router.ts';
+import { call, loadProvider, provider } from './sign-in-methods.ts';
+import { Action } from './sign-in-controls.tsx';
+import { canUsePasskeys, sign } from '../passkeys/webauthn.ts';
+import { goToProvider } from '../oidc/redirect.tsx';
+
+/** Well before the server forgets the challenge. */
+const offerAgainMs = 10 * 60_000;
+
+/** Logging in without a password. `hasNameField`: one that offers passkeys stands beside it. */
+export function OtherWays({ hasNameField = false }: { readonly hasNameField?: boolean }) {
+  useEffect(() => {
+    if (!canUsePasskeys || !hasNameField) return undefined;
+    void offerInNameField();
+    const timer = setInterval(() => void offerInNameField(), offerAgainMs);
+    return () => {
+      clearInterval(timer);
+      request?.abort();
+    };
+  }, []);
+  const byPasskey = async () => logIn(await sign('beginPasskeyLogin', { signal: nextRequest() }));
+  return (
+    <div class="ways">
+      <ProviderButton />
+      {canUsePasskeys && <Action text={t('Use a passkey')} run={byPasskey} />}
+    </div>
+  );
+}
+
+export function ProviderButton({ invitation }: { readonly invitation?: string | undefined }) {
+  useEffect(() => void loadProvider().catch(() => undefined), []);
+  if (provider.value === null) return null;
+  return (
+    <div class="ways">
+      <Action text={t('Continue with {provider}', { provider: provider.value })} run={() => goToProvider('Login', invitation)} />
+    </div>
+  );
+}
+
+let request: AbortController | undefined;
+
+/** A browser takes one at a time. */
+function nextRequest(): AbortSignal {
+  request?.abort();
+  return (request = new AbortController()).signal;
+}
+
+async function offerInNameField(): Promise<void> {
+  const signal = nextRequest();
+  if (!(await PublicKeyCredential.isConditionalMediationAvailable?.())) return;
+  // Nobody has asked for it, so it fails in silence until a passkey is chosen.
+  const credential = await sign('beginPasskeyLogin', { mediation: 'conditional', signal }).catch(() => undefined);
+  if (credential) await logIn(credential).catch((error: Error) => say(error.message));
+}
+
+async function logIn(credential: string): Promise<void> {
+  const session = await call<{ token: string }>('loginByPasskey', { credential });
+  enter();
+  token.value = session.token;
+}

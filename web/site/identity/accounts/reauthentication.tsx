@@ -1,0 +1,43 @@
+import type { ApiError } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { Form } from '../../../ui/form.tsx';
+import { PasswordField } from '../../../ui/password-field.tsx';
+import { call, loadWays, provider } from './sign-in-methods.ts';
+import { Action, showDialog } from './sign-in-controls.tsx';
+import { canUsePasskeys, sign } from '../passkeys/webauthn.ts';
+import { goToProvider } from '../oidc/redirect.tsx';
+
+/** Where the server wants a fresh proof, asks for one and tries again. Undefined if the person gives up. */
+export async function withProof<T>(change: () => Promise<T>): Promise<T | undefined> {
+  try {
+    return await change();
+  } catch (error) {
+    if ((error as ApiError).code !== 'proof-needed') throw error;
+    return (await askForProof()) ? change() : undefined;
+  }
+}
+
+async function askForProof(): Promise<boolean> {
+  const ways = await loadWays();
+  const byPasskey = canUsePasskeys && ways.passkeys.length > 0;
+  const linked = ways.provider && provider.peek();
+  return showDialog(t('Confirm that it is you'), (done) => (
+    <>
+      {ways.password && (
+        <Form submit={t('Confirm')} onSubmit={(entered) => call('proveByPassword', entered).then(done)}>
+          <PasswordField />
+        </Form>
+      )}
+      {byPasskey && (
+        <Action
+          text={t('Use a passkey')}
+          run={async () => call('proveByPasskey', { credential: await sign('beginPasskeyProof') }).then(done)}
+        />
+      )}
+      {linked && <Action text={t('Continue with {provider}', { provider: linked })} run={() => goToProvider('Proof')} />}
+      {!ways.password && !byPasskey && !linked && (
+        <p>{t('None of your ways in works here. Try another device, or ask those who run this place.')}</p>
+      )}
+    </>
+  ));
+}

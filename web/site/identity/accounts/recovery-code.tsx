@@ -1,0 +1,33 @@
+import { ask } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { call } from './sign-in-methods.ts';
+import { newCode } from './new-recovery-code.ts';
+import { Secret } from './sign-in-controls.tsx';
+
+/** After signing up, or in place of one that is used up. */
+export async function offerRecoveryCode(): Promise<void> {
+  try {
+    newCode.value = (await call<{ code: string }>('makeRecoveryCode')).code;
+  } catch {
+    // The account is there all the same, and the settings can make a code.
+  }
+}
+
+/** After a login, for members who joined by approval and so got no code at sign-up. */
+export async function offerMissingRecoveryCode(): Promise<void> {
+  const data = await ask<{ waysIn: { needsRecoveryCode: boolean } }>('{ waysIn { needsRecoveryCode } }').catch(() => undefined);
+  if (data?.waysIn.needsRecoveryCode) await offerRecoveryCode();
+}
+
+export function CodeCard({ code, onSaved }: { readonly code: string; readonly onSaved: () => void }) {
+  return (
+    <section class="card code-card" aria-label={t('Your recovery code')}>
+      <h2>{t('Your recovery code')}</h2>
+      <p>{t('It lets you in when your password and passkeys are lost. Write it down: it is not shown again.')}</p>
+      <Secret text={code} />
+      <button class="button main" type="button" onClick={onSaved}>
+        {t('I have written it down')}
+      </button>
+    </section>
+  );
+}

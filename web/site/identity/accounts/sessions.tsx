@@ -1,0 +1,107 @@
+import { useEffect, useState } from 'preact/hooks';
+import { ask } from '../../../base/api.ts';
+import type { ApiError } from '../../../base/api.ts';
+import { rich, t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { Icon } from '../../../ui/icon.tsx';
+import { Time } from '../../../ui/time.tsx';
+import { say } from '../../../ui/toast.tsx';
+import { mutations, queries } from '../../model/documents.ts';
+import { send } from '../../model/mutate.ts';
+import { hasWritten, throwAllAway } from '../../model/outbox.ts';
+import { logOut, logOutEverywhere, viewer } from '../../model/viewer.ts';
+import { deviceName } from './device-name.ts';
+import { offerProviderLogout } from '../oidc/redirect.tsx';
+import { powersOf } from '../oauth/scopes.ts';
+import type { App } from '../oauth/scopes.ts';
+import { go } from '../../navigation/router.ts';
+
+interface Session {
+  readonly id: string;
+  readonly device: string | null;
+  readonly app: App | null;
+  readonly createdAt: string;
+  readonly lastUsedAt: string;
+  readonly current: boolean;
+}
+
+/** Where the viewer is logged in. */
+export function Sessions() {
+  const [sessions, setSessions] = useState<readonly Session[]>([]);
+  useEffect(() => {
+    void ask<{ sessions: readonly Session[] }>(queries.sessions)
+      .then((data) => setSessions(data.sessions))
+      .catch(() => undefined);
+  }, []);
+  const end = async ({ id }: Session) => {
+    try {
+      await send(mutations.endSession, { id });
+      setSessions((all) => all.filter((session) => session.id !== id));
+    } catch (error) {
+      say((error as ApiError).message);
+    }
+  };
+  return (
+    <section>
+      <h2>{t('Sessions')}</h2>
+      <ul class="sessions">
+        {sessions.map((session) => (
+          <li key={session.id}>
+            <span>
+              <b>{session.app ? t('App: {name}', { name: session.app.name }) : deviceName(session.device)}</b>
+              {session.app && <small>{powersOf(session.app).join(' · ')}</small>}
+              <small>{session.current ? t('This one') : rich('Last used: {time}', { time: <Time at={session.lastUsedAt} /> })}</small>
+            </span>
+            {!session.current && (
+              <button class="button small" type="button" onClick={() => void end(session)}>
+                {t('End')}
+              </button>
+            )}
+          </li>
+        ))}
+      </ul>
+      <LogOut isElsewhere={sessions.length > 1} />
+    </section>
+  );
+}
+
+/** `isElsewhere`: there are other sessions to end. */
+function LogOut({ isElsewhere }: { readonly isElsewhere: boolean }) {
+  const [asked, setAsked] = useState<{ readonly everywhere: boolean } | null>(null);
+  const { handle } = viewer.peek()!;
+  const leave = async (everywhere: boolean) => {
+    try {
+      if (everywhere) await logOutEverywhere();
+      else logOut();
+      throwAllAway(handle);
+      go('/');
+      offerProviderLogout();
+      if (everywhere) say(t('You are logged out everywhere.'));
+    } catch (error) {
+      say((error as ApiError).message);
+    }
+  };
+  const begin = (everywhere: boolean) => () => (hasWritten(handle) ? setAsked({ everywhere }) : void leave(everywhere));
+  return (
+    <div class="row">
+      <button class="button" type="button" onClick={begin(false)}>
+        <Icon name="leave" /> {t('Log out')}
+      </button>
+      {isElsewhere && (
+        <button class="button" type="button" onClick={begin(true)}>
+          {t('Log out everywhere')}
+        </button>
+      )}
+      {asked && (
+        <Dialog title={t('Log out?')} onClose={() => setAsked(null)}>
+          <div class="form">
+            <p>{t('You have written something that is not posted. Logging out deletes it.')}</p>
+            <button class="button danger" type="button" onClick={() => void leave(asked.everywhere)}>
+              {t('Delete it and log out')}
+            </button>
+          </div>
+        </Dialog>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,62 @@
+import { render } from 'preact';
+import type { ComponentChildren } from 'preact';
+import { t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { Form } from '../../../ui/form.tsx';
+import { useTitle } from '../../components/head.tsx';
+import { copy } from '../../components/clipboard.ts';
+import './login.css';
+import './sign-in.css';
+
+/** A button that says why it has failed. */
+export function Action({ text, run }: { readonly text: string; readonly run: () => Promise<unknown> }) {
+  return (
+    <Form submit={text} kind="" onSubmit={async () => void (await run())}>
+      {null}
+    </Form>
+  );
+}
+
+/** A page that looks like that of the log-in. */
+export function Door({ title, children }: { readonly title: string; readonly children: ComponentChildren }) {
+  useTitle(title);
+  return (
+    <div class="enter">
+      <div>
+        <h1>{title}</h1>
+        {children}
+      </div>
+    </div>
+  );
+}
+
+export function Secret({ text }: { readonly text: string }) {
+  return (
+    <div class="secret">
+      <code dir="ltr" translate={false}>
+        {text}
+      </code>
+      <button class="button small" type="button" onClick={() => void copy(text)}>
+        {t('Copy')}
+      </button>
+    </div>
+  );
+}
+
+/** For code that waits for an answer. True once the content says that it is done, false when it is closed. */
+export function showDialog(title: string, contentOf: (done: () => void) => ComponentChildren): Promise<boolean> {
+  const holder = document.body.appendChild(document.createElement('div'));
+  return new Promise((resolve) => {
+    const end = (isDone: boolean) => () => {
+      render(null, holder);
+      holder.remove();
+      resolve(isDone);
+    };
+    render(
+      <Dialog title={title} onClose={end(false)}>
+        <div class="ways">{contentOf(end(true))}</div>
+      </Dialog>,
+      holder,
+    );
+  });
+}

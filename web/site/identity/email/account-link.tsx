@@ -1,0 +1,131 @@
+import { useEffect, useState } from 'preact/hooks';
+import { to } from '../../../base/urls.ts';
+import { ask, token as session } from '../../../base/api.ts';
+import type { ApiError } from '../../../base/api.ts';
+import { rich, t } from '../../../base/texts.ts';
+import { Flying } from '../../../ui/spinner.tsx';
+import { Form } from '../../../ui/form.tsx';
+import { PasswordField } from '../../../ui/password-field.tsx';
+import { say } from '../../../ui/toast.tsx';
+import { send } from '../../model/mutate.ts';
+import { logOut } from '../../model/viewer.ts';
+import { go, place } from '../../navigation/router.ts';
+import { mutations, queries } from './documents.ts';
+import { Page } from './step-page.tsx';
+
+const steps = { RESET: Reset, CONFIRM: Confirm, UNDO: Undo };
+
+interface Link {
+  readonly purpose: keyof typeof steps;
+  readonly handle: string;
+  readonly address: string | null;
+}
+
+interface StepProps extends Omit<Link, 'purpose'> {
+  /** Sends a mutation with the token of the link. */
+  readonly redeem: <Result extends object>(document: string, input?: object) => Promise<Result>;
+}
+
+/** Where the links of mails lead. Opening one changes nothing, since scanners do that too: only its button does. */
+export function AccountLink() {
+  return <Opened key={place.value.key} token={location.hash.slice(1)} />;
+}
+
+function Opened({ token }: { readonly token: string }) {
+  const [link, setLink] = useState<Link | Error | null>();
+  const load = () => ask<{ accountLink: Link | null }>(queries.link, { token }).then(({ accountLink }) => setLink(accountLink), setLink);
+  useEffect(() => void load(), []);
+  const redeem = <Result extends object>(document: string, input = {}) =>
+    send<Result>(document, { input: { ...input, token } }).catch((error: ApiError) => {
+      if (error.code === 'link-invalid') setLink(null);
+      throw error;
+    });
+
+  if (link === undefined) return <Flying />;
+  if (link === null) return <Dead />;
+  if (link instanceof Error)
+    return (
+      <Page title={link.message}>
+        <button class="button main" type="button" onClick={() => void load()}>
+          {t('Try again')}
+        </button>
+      </Page>
+    );
+  const Step = steps[link.purpose];
+  return <Step {...link} redeem={redeem} />;
+}
+
+function Reset({ handle, redeem }: StepProps) {
+  const choose = async ({ password }: Readonly<Record<string, string>>) => {
+    const { token } = await redeem<{ token: string }>(mutations.reset, { password });
+    if (session.peek() !== null) logOut();
+    session.value = token;
+    // Whoever changed the address may have added a passkey too.
+    const isUndone = place.peek().query.has('undone');
+    go(isUndone ? '/settings' : '/', { replace: true });
+    if (isUndone) say(t('Your password is changed. Remove every way in that is not yours, and make a new recovery code.'));
+    else say(t('Your password is changed. All other sessions have ended.'));
+  };
+  return (
+    <Page title={t('Choose a new password')} handle={handle}>
+      <Form submit={t('Save and log in')} onSubmit={choose}>
+        <label class="field">
+          <span>{t('Handle')}</span>
+          <input class="input" name="username" dir="ltr" autocomplete="username" value={handle} readOnly />
+        </label>
+        <PasswordField label={t('New password')} isNew hint={t('At least 8 characters. All other sessions end.')} />
+      </Form>
+    </Page>
+  );
+}
+
+function Confirm({ handle, address, redeem }: StepProps) {
+  const [isDone, setDone] = useState(false);
+  return (
+    <Page title={isDone ? t('Your address is confirmed') : t('Confirm your address')} handle={handle}>
+      <p>{rich('If you forget the password of {handle}, a link goes to {address}.', named(handle, address))}</p>
+      {isDone ? (
+        <a class="button main" href={to('/')}>
+          {t('Continue')}
+        </a>
+      ) : (
+        <Form submit={t('Confirm')} onSubmit={() => redeem(mutations.confirm).then(() => setDone(true))}>
+          {null}
+        </Form>
+      )}
+    </Page>
+  );
+}
+
+function Undo({ handle, address, redeem }: StepProps) {
+  const undo = async () => {
+    const { resetToken } = await redeem<{ resetToken: string }>(mutations.undo);
+    go(`/reset?undone#${resetToken}`, { replace: true });
+  };
+  return (
+    <Page title={t('Was that not you?')} handle={handle}>
+      <p>
+        {rich(
+          'The account {handle} gets the address {address} back, and is logged out everywhere. Then you choose a new password.',
+          named(handle, address),
+        )}
+      </p>
+      <Form submit={t('Undo the change')} onSubmit={undo}>
+        {null}
+      </Form>
+    </Page>
+  );
+}
+
+function Dead() {
+  return (
+    <Page title={t('This link no longer works')}>
+      <p>{t('This link is used, too old or incomplete.')}</p>
+      <a class="button main" href={to(place.value.path === '/confirm' ? '/settings' : '/forgot')}>
+        {t('Get a new link')}
+      </a>
+    </Page>
+  );
+}
+
+const named = (handle: string, address: string | null) => ({ handle: <bdi>@{handle}</bdi>, address: <bdi>{address}</bdi> });

@@ -1,0 +1,47 @@
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { language, t } from '../../../base/texts.ts';
+import { Form } from '../../../ui/form.tsx';
+import { say } from '../../../ui/toast.tsx';
+import { send } from '../../model/mutate.ts';
+import { viewer } from '../../model/viewer.ts';
+import { withProof } from '../accounts/reauthentication.tsx';
+import { mutations } from './documents.ts';
+import { awaitingConfirmation } from './unconfirmed.ts';
+import './email.css';
+
+/** Shows when somebody has asked for it, so it takes the focus. */
+export function AddressForm({ onSent }: { readonly onSent: () => void }) {
+  const field = useRef<HTMLInputElement>(null);
+  useLayoutEffect(() => field.current!.focus(), []);
+  const submit = async ({ address = '' }: Readonly<Record<string, string>>) => {
+    if (await propose(address)) onSent();
+  };
+  return (
+    <Form submit={t('Send me a link')} onSubmit={submit}>
+      <label class="field">
+        <span>{t('E-mail address')}</span>
+        <input
+          class="input"
+          ref={field}
+          autofocus
+          name="address"
+          dir="ltr"
+          inputMode="email"
+          autocomplete="email"
+          autocapitalize="none"
+          spellcheck={false}
+          required
+        />
+      </label>
+    </Form>
+  );
+}
+
+/** False if the viewer gave no proof. */
+export async function propose(address: string): Promise<boolean> {
+  const sent = await withProof(() => send(mutations.change, { input: { address, language } }));
+  if (sent === undefined) return false;
+  awaitingConfirmation.value = viewer.peek()?.handle ?? '';
+  say(t('Open the link that is on its way to {address}.', { address }));
+  return true;
+}

@@ -1,0 +1,54 @@
+import { useState } from 'preact/hooks';
+import { rich, t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { say } from '../../../ui/toast.tsx';
+import { AddressForm, propose } from './address-form.tsx';
+
+interface Props {
+  /** The address that is waiting for confirmation, if there is one. */
+  readonly unconfirmed: string | undefined;
+  readonly onSent: () => void;
+  readonly onDismiss: () => void;
+}
+
+export function PromptCard({ unconfirmed, onSent, onDismiss }: Props) {
+  const [isEditing, setEditing] = useState(false);
+  const title = unconfirmed ? t('Change address') : t('Add an address');
+  const sent = () => {
+    setEditing(false);
+    onSent();
+  };
+  return (
+    <section class="card address-prompt" aria-label={t('E-mail')}>
+      <p>
+        {unconfirmed
+          ? rich('Confirm {address} with the link in the confirmation e-mail. Until then, you cannot use it to reset your password.', {
+              address: <bdi>{unconfirmed}</bdi>,
+            })
+          : t('With an e-mail address you get back in if you forget your password. It is shown to nobody.')}
+      </p>
+      {unconfirmed && (
+        <button
+          class="button small main"
+          type="button"
+          onClick={() => void propose(unconfirmed).catch((error: Error) => say(error.message))}
+        >
+          {t('Send again')}
+        </button>
+      )}
+      <button class={unconfirmed ? 'button small' : 'button small main'} type="button" onClick={() => setEditing(true)}>
+        {title}
+      </button>
+      {!unconfirmed && (
+        <button class="button small" type="button" onClick={onDismiss}>
+          {t('Not now')}
+        </button>
+      )}
+      {isEditing && (
+        <Dialog title={title} onClose={() => setEditing(false)}>
+          <AddressForm onSent={sent} />
+        </Dialog>
+      )}
+    </section>
+  );
+}

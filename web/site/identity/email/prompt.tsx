@@ -1,0 +1,45 @@
+import { useEffect, useState } from 'preact/hooks';
+import { ask } from '../../../base/api.ts';
+import { stored } from '../../../base/storage.ts';
+import { lazy } from '../../../ui/lazy.tsx';
+import { viewer } from '../../model/viewer.ts';
+import { awaitingConfirmation } from './unconfirmed.ts';
+
+const Card = lazy(async () => (await import('./prompt-card.tsx')).PromptCard, { isQuiet: true });
+
+const newForMs = 14 * 24 * 3_600_000;
+
+/** Who needs no prompt on this device. Their Home asks the server nothing. */
+const settled = stored('address-prompted', '');
+
+interface Addresses {
+  readonly sendsMail: boolean;
+  readonly email: object | null;
+  readonly unconfirmedEmail: { readonly address: string } | null;
+}
+
+/** Asks new users for an email address, and reminds them until it is confirmed. */
+export function AddressPrompt() {
+  const [known, setKnown] = useState<Addresses>();
+  const { handle = '', createdAt = '' } = viewer.value ?? {};
+  const isNew = Date.now() - Date.parse(createdAt) < newForMs;
+  const isOpen = handle !== '' && (awaitingConfirmation.value === handle || (isNew && settled.value !== handle));
+  const settle = () => {
+    settled.value = handle;
+    if (awaitingConfirmation.peek() === handle) awaitingConfirmation.value = '';
+  };
+  const show = (addresses: Addresses) => {
+    if (!addresses.sendsMail || addresses.email) return settle();
+    if (addresses.unconfirmedEmail) awaitingConfirmation.value = handle;
+    setKnown(addresses);
+  };
+  const load = () => void ask<Addresses>('{ sendsMail email { refused } unconfirmedEmail { address } }').then(show, () => undefined);
+  useEffect(() => {
+    if (!isOpen) return undefined;
+    load();
+    // The confirmation link is usually opened in another tab.
+    addEventListener('focus', load);
+    return () => removeEventListener('focus', load);
+  }, [isOpen]);
+  return isOpen && known ? <Card unconfirmed={known.unconfirmedEmail?.address} onSent={load} onDismiss={settle} /> : null;
+}

@@ -1,0 +1,104 @@
+import type { ComponentChildren } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { ask } from '../../../base/api.ts';
+import { language, t } from '../../../base/texts.ts';
+import { say } from '../../../ui/toast.tsx';
+import { send } from '../../model/mutate.ts';
+import { withProof } from '../accounts/reauthentication.tsx';
+import { AddressForm, propose } from './address-form.tsx';
+import { mutations, queries } from './documents.ts';
+import { UndoLinks } from './undo-links.tsx';
+
+interface Email {
+  readonly address: string;
+  readonly language: string;
+  readonly refused: boolean;
+}
+
+interface Addresses {
+  readonly sendsMail: boolean;
+  readonly email: Email | null;
+  readonly unconfirmedEmail: Email | null;
+}
+
+export function EmailSettings() {
+  const [known, load] = useAddresses();
+  if (!known) return null;
+  return (
+    <>
+      {(known.sendsMail || known.email) && <CurrentAddress known={known} load={load} />}
+      <UndoLinks current={known.email?.address} />
+    </>
+  );
+}
+
+function CurrentAddress({ known, load }: { readonly known: Addresses; readonly load: () => void }) {
+  const [isEditing, setEditing] = useState(false);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const { sendsMail, email, unconfirmedEmail } = known;
+  const changed = () => {
+    setEditing(false);
+    // What had the focus may be gone.
+    heading.current?.focus();
+    load();
+  };
+  const button = (text: string, act: () => Promise<unknown>) => (
+    <button class="button small" type="button" onClick={() => void act().then(changed, (error: Error) => say(error.message))}>
+      {text}
+    </button>
+  );
+  return (
+    <section class="addresses">
+      <h2 ref={heading} tabIndex={-1}>
+        {t('E-mail')}
+      </h2>
+      <p>{t('With an e-mail address you get back in if you forget your password. It is shown to nobody.')}</p>
+      {email && (
+        <Address {...email} state={t('Confirmed')}>
+          {button(t('Remove'), () => withProof(() => send(mutations.remove, { input: {} })))}
+        </Address>
+      )}
+      {unconfirmedEmail && (
+        <Address {...unconfirmedEmail} state={t('Not confirmed yet')}>
+          {button(t('Send again'), () => propose(unconfirmedEmail.address))}
+          {button(t('Cancel'), () => send(mutations.cancel))}
+        </Address>
+      )}
+      {isEditing && <AddressForm onSent={changed} />}
+      {sendsMail && !isEditing && (
+        <button class="button" type="button" onClick={() => setEditing(true)}>
+          {email || unconfirmedEmail ? t('Change address') : t('Add an address')}
+        </button>
+      )}
+    </section>
+  );
+}
+
+function Address({ address, refused, state, children }: Email & { readonly state: string; readonly children: ComponentChildren }) {
+  return (
+    <div class="address">
+      <div>
+        <bdi>{address}</bdi>
+        <small class={refused ? 'wrong' : undefined}>{refused ? t('The last mail to this address was refused.') : state}</small>
+      </div>
+      <div class="row">{children}</div>
+    </div>
+  );
+}
+
+function useAddresses(): [Addresses | undefined, () => void] {
+  const [known, setKnown] = useState<Addresses>();
+  const load = () => void ask<Addresses>(queries.email).then(setKnown, () => undefined);
+  useEffect(() => {
+    load();
+    // The link is opened in another tab.
+    addEventListener('focus', load);
+    return () => removeEventListener('focus', load);
+  }, []);
+  // The language is chosen on this page, and mails follow it.
+  const ofMails = known?.email?.language ?? language;
+  useEffect(() => {
+    if (ofMails !== language) void send(mutations.setLanguage, { input: { language } }).catch(() => undefined);
+  }, [ofMails]);
+  return [known, load];
+}

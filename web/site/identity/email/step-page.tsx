@@ -1,0 +1,38 @@
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { Avatar } from '../../../ui/avatar.tsx';
+import { forgetViewer, formerViewer } from '../../model/viewer.ts';
+import { useTitle } from '../../components/head.tsx';
+import '../accounts/login.css';
+import './email.css';
+
+/** A step on the way back into an account. */
+export function Page({
+  title,
+  handle = '',
+  children,
+}: {
+  readonly title: string;
+  readonly handle?: string;
+  readonly children: ComponentChildren;
+}) {
+  const page = useRef<HTMLDivElement>(null);
+  useTitle(title);
+  useLayoutEffect(() => {
+    (page.current!.querySelector<HTMLElement>('input:not([readonly])') ?? page.current!.querySelector('h1'))!.focus();
+  }, [title]);
+  // The dialog of an ended session would ask for the very password that is lost.
+  const hasEnded = formerViewer.value !== undefined;
+  useLayoutEffect(() => {
+    if (hasEnded) forgetViewer();
+  }, [hasEnded]);
+  return (
+    <div class="enter way-back" ref={page}>
+      <div>
+        <Avatar handle={handle} size="l" />
+        <h1 tabIndex={-1}>{title}</h1>
+        {children}
+      </div>
+    </div>
+  );
+}

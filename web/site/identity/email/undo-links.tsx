@@ -1,0 +1,40 @@
+import { useEffect, useState } from 'preact/hooks';
+import { ask } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { fullTime } from '../../../ui/time.tsx';
+import { queries } from './documents.ts';
+
+interface UndoLink {
+  readonly address: string;
+  readonly expiresAt: string;
+}
+
+/** Lists the previous addresses that can still take the account back. It reloads when the `current` address changes. */
+export function UndoLinks({ current }: { readonly current: string | undefined }) {
+  const [links, setLinks] = useState<readonly UndoLink[]>([]);
+  useEffect(() => {
+    void ask<{ waysIn: { emailUndoLinks: UndoLink[] } }>(queries.undoLinks).then(
+      ({ waysIn }) => setLinks(waysIn.emailUndoLinks),
+      () => undefined,
+    );
+  }, [current]);
+  if (links.length === 0) return null;
+  return (
+    <section class="addresses">
+      <h2>{t('Previous e-mail addresses')}</h2>
+      <p>
+        {t(
+          'These addresses received a link that undoes the change and gives access to your account. If one is not yours, ask an operator to reset your password.',
+        )}
+      </p>
+      {links.map(({ address, expiresAt }) => (
+        <div class="address" key={expiresAt}>
+          <div>
+            <bdi>{address}</bdi>
+            <small>{t('Until {time}', { time: fullTime(expiresAt) })}</small>
+          </div>
+        </div>
+      ))}
+    </section>
+  );
+}

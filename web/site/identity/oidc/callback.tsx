@@ -1,0 +1,129 @@
+import { useEffect, useState } from 'preact/hooks';
+import { to } from '../../../base/urls.ts';
+import { ask, token } from '../../../base/api.ts';
+import type { ApiError } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { Flying } from '../../../ui/spinner.tsx';
+import { Form } from '../../../ui/form.tsx';
+import { HandleField } from '../../../ui/handle-field.tsx';
+import { say } from '../../../ui/toast.tsx';
+import { Rules } from '../../instance/about/about.tsx';
+import { site } from '../../model/site.ts';
+import { savedInvitation } from '../registration/invitation.ts';
+import { go } from '../../navigation/router.ts';
+import { call, loadProvider, provider } from '../accounts/sign-in-methods.ts';
+import { Door } from '../accounts/sign-in-controls.tsx';
+import { providerLogout, takeTrip } from './redirect.tsx';
+import type { Trip } from './redirect.tsx';
+
+interface Newcomer {
+  readonly ticket: string;
+  readonly handle: string | null;
+  readonly name: string | null;
+  readonly admitted: boolean;
+  readonly application: string | null;
+}
+
+interface Arrival {
+  readonly trip: Trip;
+  readonly newcomer: Newcomer;
+  readonly about: { readonly joining: string; readonly rules: readonly string[] };
+}
+
+/** Where the identity provider sends the browser back. */
+export function FromProvider() {
+  const [trip] = useState(takeTrip);
+  const [outcome, setOutcome] = useState<Arrival | Error>();
+  useEffect(() => void finish(trip).then(setOutcome, setOutcome), []);
+  if (outcome === undefined) return <Flying />;
+  if (!(outcome instanceof Error)) return <Join {...outcome} />;
+  return (
+    <Door title={t('That did not work')}>
+      <p role="alert">{outcome.message}</p>
+      <p>
+        <a href={to(token.value === null ? '/login' : (trip?.from ?? '/'))}>{t('Back')}</a>
+      </p>
+    </Door>
+  );
+}
+
+/** Goes on to where the person was, unless they are new. */
+async function finish(trip: Trip | null): Promise<Arrival | undefined> {
+  if (trip === null) throw new Error(t('This log-in is too old, or was used already. Begin again.'));
+  const input = { ticket: trip.ticket, answer: location.search };
+  await loadProvider();
+  const name = provider.peek() ?? '';
+  if (trip.purpose !== 'Login') {
+    await call(trip.purpose === 'Link' ? 'linkProvider' : 'proveByProvider', input);
+    go(trip.from, { replace: true });
+    say(
+      trip.purpose === 'Link' ? t('You can log in with {provider}.', { provider: name }) : t('It is you. Now make your change once more.'),
+    );
+    return undefined;
+  }
+  const { newcomer, logoutUrl, ...session } = await call<{ token: string; logoutUrl: string | null; newcomer: Newcomer | null }>(
+    'loginByProvider',
+    input,
+  );
+  providerLogout.value = logoutUrl === null ? null : { name, url: logoutUrl };
+  if (newcomer) return { trip, newcomer, ...(await ask<Pick<Arrival, 'about'>>('{ about { joining rules } }')) };
+  comeIn(trip, session);
+  return undefined;
+}
+
+function comeIn({ from }: Trip, session: { readonly token: string }): void {
+  go(from, { replace: true });
+  token.value = session.token;
+}
+
+function Join({ trip, newcomer, about }: Arrival) {
+  const [application, setApplication] = useState(newcomer.application);
+  const way = newcomer.admitted || (trip.invitation && about.joining !== 'CLOSED') ? 'OPEN' : about.joining;
+  const hindrance = hindranceOf(way, application);
+  const join = async (entered: object) => {
+    try {
+      comeIn(trip, await call('joinByProvider', { ...entered, ticket: newcomer.ticket, invitation: trip.invitation }));
+      savedInvitation.value = '';
+    } catch (error) {
+      if ((error as ApiError).code !== 'application-pending') throw error;
+      setApplication('waiting');
+    }
+  };
+  return (
+    <Door title={t('Join {site}', { site: site.name })}>
+      {hindrance ? (
+        <p role="alert">{hindrance}</p>
+      ) : (
+        <Form submit={way === 'APPROVAL' ? t('Ask to join') : t('Join')} onSubmit={join}>
+          <HandleField
+            defaultValue={newcomer.handle ?? ''}
+            hint={t('Letters, digits and _. It is yours for good, and chooses your bird.')}
+          />
+          <label class="field">
+            <span>{t('Name')}</span>
+            <input class="input" name="name" dir="auto" defaultValue={newcomer.name ?? ''} />
+          </label>
+          {way === 'APPROVAL' && (
+            <label class="field">
+              <span>{t('Why would you like to join?')}</span>
+              <textarea class="input" name="reason" dir="auto" rows={3} required />
+            </label>
+          )}
+          <Rules rules={about.rules} />
+        </Form>
+      )}
+      <p>
+        <a href={to('/settings')}>{t('You have an account here? Log in, and link it in the settings.')}</a>
+      </p>
+    </Door>
+  );
+}
+
+function hindranceOf(way: string, application: string | null): string | undefined {
+  if (way === 'CLOSED') return t('New accounts cannot be opened at the moment.');
+  if (way === 'INVITED') return t('You need an invitation to join.');
+  if (way === 'OPEN' || application === null) return undefined;
+  return application === 'refused'
+    ? t('Your request to join was declined.')
+    : t('Your request is waiting for approval. You can log in once it is approved.');
+}

@@ -1,0 +1,56 @@
+import { t } from '../../../base/texts.ts';
+import { call } from '../accounts/sign-in-methods.ts';
+
+// Bytes travel as base64url. Older browsers, and password managers that stand in for the browser, lack the functions for that.
+
+/** They need HTTPS or localhost, and never work under an IP address. */
+export const canUsePasskeys = 'PublicKeyCredential' in window && !/^[\d.]+$|:/.test(location.hostname);
+
+/** @throws {Error} with a sentence for people. */
+export async function makePasskey(): Promise<void> {
+  const publicKey = await optionsOf<PublicKeyCredentialCreationOptions>('beginPasskey');
+  await call('addPasskey', { credential: await navigator.credentials.create({ publicKey }).then(textOf, explain) });
+}
+
+/** Lets the person choose a passkey, and returns what it has signed. @throws {Error} with a sentence for people. */
+export async function sign(begin: 'beginPasskeyLogin' | 'beginPasskeyProof', how: CredentialRequestOptions = {}): Promise<string> {
+  const publicKey = await optionsOf<PublicKeyCredentialRequestOptions>(begin);
+  return navigator.credentials.get({ ...how, publicKey }).then(textOf, explain);
+}
+
+async function optionsOf<Options>(begin: Parameters<typeof call>[0]): Promise<Options> {
+  const { options } = await call<{ options: string }>(begin);
+  const { challenge, user, allowCredentials, excludeCredentials, ...plain } = JSON.parse(options) as PublicKeyCredentialRequestOptionsJSON &
+    Partial<PublicKeyCredentialCreationOptionsJSON>;
+  return {
+    ...plain,
+    challenge: bytesOf(challenge),
+    user: user && withBytes(user),
+    allowCredentials: allowCredentials?.map(withBytes),
+    excludeCredentials: excludeCredentials?.map(withBytes),
+  } as Options;
+}
+
+function textOf(credential: Credential | null): string {
+  const { id, type, response } = credential as Credential & { response: Record<string, ArrayBuffer | null> };
+  const parts = ['clientDataJSON', 'attestationObject', 'authenticatorData', 'signature', 'userHandle'].flatMap((name) =>
+    response[name] ? [[name, base64Of(response[name])] as const] : [],
+  );
+  return JSON.stringify({ id, rawId: id, type, response: Object.fromEntries(parts) });
+}
+
+function explain({ name }: DOMException): never {
+  throw new Error(
+    name === 'InvalidStateError'
+      ? t('This device has a passkey for you already.')
+      : t('Your device gave no passkey. Try again, or take another way in.'),
+  );
+}
+
+const withBytes = (named: { readonly id: string }) => ({ ...named, id: bytesOf(named.id) });
+const bytesOf = (text: string) => Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (byte) => byte.charCodeAt(0));
+const base64Of = (bytes: ArrayBuffer) =>
+  btoa(String.fromCharCode(...new Uint8Array(bytes)))
+    .replaceAll('+', '-')
+    .replaceAll('/', '_')
+    .replaceAll('=', '');

@@ -1,0 +1,149 @@
+import { useEffect, useState } from 'preact/hooks';
+import { t } from '../../../base/texts.ts';
+import { fullTime, Time } from '../../../ui/time.tsx';
+import { Asked } from '../../components/query.tsx';
+import { approve, refuse, refuseMany, tell } from './actions.ts';
+
+const pageSize = 50;
+
+/** The extra entry shows whether there is another page. */
+const query = `query ($after: String) { applicationCount
+  applications(first: ${pageSize + 1}, after: $after) { id cursor handle name reason createdAt refusedAt } }`;
+
+interface Application {
+  readonly id: string;
+  readonly cursor: string;
+  readonly handle: string;
+  readonly name: string;
+  readonly reason: string;
+  readonly createdAt: string;
+  readonly refusedAt: string | null;
+}
+
+interface Pending {
+  readonly applicationCount: number;
+  readonly applications: readonly Application[];
+}
+
+interface PageProps extends Pending {
+  readonly onChange: () => void;
+  readonly onNext: (cursor: string) => void;
+  /** Undefined on the first page. */
+  readonly onPrevious: (() => void) | undefined;
+}
+
+interface CardProps extends Application {
+  readonly isSelected: boolean;
+  readonly onToggle: (() => void) | undefined;
+  readonly onChange: () => void;
+}
+
+/** The pending requests to join, one page at a time. */
+export function Applications() {
+  const [cursors, setCursors] = useState<readonly string[]>([]);
+  const after = cursors.at(-1);
+  return (
+    <section>
+      <h2>{t('Requests to join')}</h2>
+      <Asked<Pending> key={after ?? ''} query={query} variables={{ after }}>
+        {(pending, reload) => (
+          <Page
+            {...pending}
+            onChange={() => void reload()}
+            onNext={(cursor) => setCursors([...cursors, cursor])}
+            onPrevious={after === undefined ? undefined : () => setCursors(cursors.slice(0, -1))}
+          />
+        )}
+      </Asked>
+    </section>
+  );
+}
+
+function Page({ applications, applicationCount, onChange, onNext, onPrevious }: PageProps) {
+  const [checked, setChecked] = useState<readonly string[]>([]);
+  const shown = applications.slice(0, pageSize);
+  const ids = shown.map(({ id }) => id);
+  const selected = ids.filter((id) => checked.includes(id));
+  const areAllSelected = selected.length === ids.length;
+  const toggle = (id: string) => setChecked(selected.includes(id) ? selected.filter((other) => other !== id) : [...selected, id]);
+  useEffect(() => {
+    if (shown.length === 0) onPrevious?.();
+  }, [shown.length]);
+  if (applicationCount === 0) return <p>{t('Nobody is waiting.')}</p>;
+  return (
+    <>
+      {applicationCount > 1 && (
+        <div class="joining-toolbar">
+          <label class="joining-select">
+            <input type="checkbox" checked={areAllSelected} onChange={() => setChecked(areAllSelected ? [] : ids)} />
+            {t('Select all on this page')}
+          </label>
+          <small>{t('Selected: {selected} of {total}', { selected: selected.length, total: applicationCount })}</small>
+          <div class="about-row">
+            <button
+              class="button danger small"
+              type="button"
+              aria-disabled={selected.length === 0}
+              onClick={() => selected.length > 0 && tell(refuseMany(selected), t('Requests to join declined'), onChange)}
+            >
+              {t('Decline selected')}
+            </button>
+            {onPrevious && (
+              <button class="button small" type="button" onClick={onPrevious}>
+                {t('Previous page')}
+              </button>
+            )}
+            {applications.length > pageSize && (
+              <button class="button small" type="button" onClick={() => onNext(shown.at(-1)!.cursor)}>
+                {t('Next page')}
+              </button>
+            )}
+          </div>
+        </div>
+      )}
+      {shown.map((each) => (
+        <ApplicationCard
+          key={each.id}
+          {...each}
+          isSelected={selected.includes(each.id)}
+          onToggle={applicationCount > 1 ? () => toggle(each.id) : undefined}
+          onChange={onChange}
+        />
+      ))}
+    </>
+  );
+}
+
+function ApplicationCard({ id, handle, name, reason, createdAt, refusedAt, isSelected, onToggle, onChange }: CardProps) {
+  return (
+    <article class="card joining-card" aria-label={`@${handle}`}>
+      <label class="joining-select">
+        {onToggle && <input type="checkbox" checked={isSelected} onChange={onToggle} />}
+        <span>
+          <b>
+            <bdi>{name}</bdi>
+          </b>{' '}
+          <small>
+            <bdi>@{handle}</bdi> · <Time at={createdAt} />
+          </small>
+        </span>
+      </label>
+      <p class="site-text" dir="auto">
+        {reason}
+      </p>
+      {refusedAt && <small>{t('Declined before: {time}', { time: fullTime(refusedAt) })}</small>}
+      <div class="about-row">
+        <button
+          class="button main small"
+          type="button"
+          onClick={() => tell(approve(id), t('@{handle} can log in now.', { handle }), onChange)}
+        >
+          {t('Let in')}
+        </button>
+        <button class="button danger small" type="button" onClick={() => tell(refuse(id), t('The request is declined.'), onChange)}>
+          {t('Decline')}
+        </button>
+      </div>
+    </article>
+  );
+}

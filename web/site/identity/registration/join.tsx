@@ -1,0 +1,178 @@
+import { useId, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { handleMeantBy } from '../../../../src/text/handles.ts';
+import { to } from '../../../base/urls.ts';
+import { ApiError, token } from '../../../base/api.ts';
+import { language, rich, t } from '../../../base/texts.ts';
+import { Avatar } from '../../../ui/avatar.tsx';
+import { Form } from '../../../ui/form.tsx';
+import { PasswordField } from '../../../ui/password-field.tsx';
+import { Contact, Rules } from '../../instance/about/about.tsx';
+import type { About } from '../../instance/about/about.tsx';
+import { Asked } from '../../components/query.tsx';
+import { SiteLinks } from '../../instance/about/links.tsx';
+import { site } from '../../model/site.ts';
+import { mutations } from '../../model/documents.ts';
+import { mutate } from '../../model/mutate.ts';
+import { useTitle } from '../../components/head.tsx';
+import { offerRecoveryCode } from '../accounts/recovery-code.tsx';
+import { ProviderButton } from '../accounts/passwordless-login.tsx';
+import { enter, place } from '../../navigation/router.ts';
+import { DemoPeople } from '../accounts/demo-users.tsx';
+import { savedInvitation } from './invitation.ts';
+import { whoMayJoin } from '../../instance/about/registration-modes.ts';
+import '../accounts/login.css';
+import './registration.css';
+
+const query = 'query ($code: String!) { about { rules contact joining } invitationValid(code: $code) sendsMail }';
+
+interface Door {
+  readonly about: Pick<About, 'rules' | 'contact' | 'joining'>;
+  readonly invitationValid: boolean;
+  readonly sendsMail: boolean;
+}
+
+interface DoorProps extends Door {
+  /** The invitation code, or an empty string. */
+  readonly code: string;
+  readonly handle: string;
+  readonly onHandle: (handle: string) => void;
+}
+
+export function Join() {
+  const [handle, setHandle] = useState('');
+  useTitle(t('Join'));
+  const { key } = place.value;
+  const code = useMemo(() => location.hash.slice(1) || savedInvitation.peek(), [key]);
+  useLayoutEffect(() => void (savedInvitation.value = code), [code]);
+  return (
+    <div class="enter joining">
+      <div>
+        <Avatar handle={handleMeantBy(handle) ?? ''} size="l" />
+        <h1>{rich('Join {site}', { site: <bdi>{site.name}</bdi> })}</h1>
+        <Asked<Door> key={key} query={query} variables={{ code }}>
+          {(door) => <WayIn {...door} code={code} handle={handle} onHandle={setHandle} />}
+        </Asked>
+        <p>
+          {t('You have an account?')} <a href={to('/login')}>{t('Log in')}</a>
+        </p>
+        <div class="site-links">
+          <SiteLinks />
+        </div>
+      </div>
+      <DemoPeople />
+    </div>
+  );
+}
+
+/** Says how one gets in, before anything is filled in. */
+function WayIn(door: DoorProps) {
+  const { about, code, invitationValid: isInvited } = door;
+  const [hasApplied, setApplied] = useState(false);
+  const way = isInvited ? 'OPEN' : about.joining;
+  useLayoutEffect(() => {
+    // An invitation may work again when a closed site reopens.
+    if (!isInvited && way !== 'CLOSED') savedInvitation.value = '';
+  }, []);
+  if (hasApplied) return <Applied />;
+  return (
+    <>
+      {isInvited && <div class="joining-note">{t('You are invited.')}</div>}
+      {way !== 'OPEN' && (
+        <div class="joining-note">
+          <p>{whoMayJoin[way]}</p>
+          {code !== '' && way !== 'CLOSED' && <p>{t('This invitation has ended or is used up. Ask for a new one.')}</p>}
+        </div>
+      )}
+      {way === 'CLOSED' || way === 'INVITED' ? (
+        <Contact contact={about.contact} />
+      ) : (
+        <>
+          <Rules rules={about.rules} />
+          <SignUp {...door} mustApply={way === 'APPROVAL'} onApplied={() => setApplied(true)} />
+        </>
+      )}
+      <ProviderButton invitation={isInvited ? code : undefined} />
+    </>
+  );
+}
+
+function SignUp({
+  code,
+  handle,
+  onHandle,
+  invitationValid,
+  sendsMail,
+  mustApply,
+  onApplied,
+}: DoorProps & { readonly mustApply: boolean; readonly onApplied: () => void }) {
+  const id = useId();
+  const first = useFocus<HTMLInputElement>();
+  const submit = async ({ password, name, email, reason }: Readonly<Record<string, string>>) => {
+    const input = { handle, password, name, reason, ...(email && { email, language }), ...(invitationValid && { invitation: code }) };
+    try {
+      token.value = (await mutate<{ token: string }>(mutations.register, input)).token;
+    } catch (error) {
+      if (error instanceof ApiError && error.code === 'application-pending') return onApplied();
+      throw error;
+    }
+    savedInvitation.value = '';
+    enter();
+    // An address cannot recover the account until it is confirmed, and it may be mistyped.
+    await offerRecoveryCode();
+  };
+  return (
+    <Form submit={mustApply ? t('Ask to join') : t('Join')} onSubmit={submit}>
+      <label class="field">
+        <span>{t('Handle')}</span>
+        <input
+          ref={first}
+          class="input"
+          name="username"
+          dir="ltr"
+          autocomplete="username"
+          autocapitalize="none"
+          spellcheck={false}
+          required
+          aria-describedby={id}
+          value={handle}
+          onInput={(event) => onHandle(event.currentTarget.value)}
+        />
+        <small id={id}>{t('Letters, digits and _. It is yours for good, and chooses your bird.')}</small>
+      </label>
+      <label class="field">
+        <span>{t('Name')}</span>
+        <input class="input" name="name" autocomplete="name" placeholder={handle} />
+      </label>
+      <PasswordField isNew hint={t('At least 8 characters.')} />
+      {sendsMail && (
+        <label class="field">
+          <span>{t('E-mail address (optional)')}</span>
+          <input class="input" name="email" type="email" dir="ltr" autocomplete="email" />
+          <small>{t('It stays private. Once you confirm it, you can use it to reset your password.')}</small>
+        </label>
+      )}
+      {mustApply && (
+        <label class="field">
+          <span>{t('Why would you like to join?')}</span>
+          <textarea class="input" name="reason" dir="auto" rows={3} required />
+        </label>
+      )}
+    </Form>
+  );
+}
+
+function Applied() {
+  return (
+    <div class="joining-note" role="status" tabIndex={-1} ref={useFocus<HTMLDivElement>()}>
+      <p>{t('Your request is waiting for approval. You can log in once it is approved.')}</p>
+      <p>{t('Your handle is kept for you for a week.')}</p>
+    </div>
+  );
+}
+
+/** For what comes later than its page. */
+function useFocus<Focused extends HTMLElement>() {
+  const element = useRef<Focused>(null);
+  useLayoutEffect(() => element.current?.focus({ preventScroll: true }), []);
+  return element;
+}

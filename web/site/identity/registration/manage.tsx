@@ -1,0 +1,175 @@
+import { useLayoutEffect, useState } from 'preact/hooks';
+import { rich, t } from '../../../base/texts.ts';
+import { Form } from '../../../ui/form.tsx';
+import { fullTime } from '../../../ui/time.tsx';
+import { say } from '../../../ui/toast.tsx';
+import type { AboutAndRole } from '../../instance/about/about.tsx';
+import { Asked } from '../../components/query.tsx';
+import { Head } from '../../components/head.tsx';
+import { copy } from '../../components/clipboard.ts';
+import { createInvitation, endInvitation, setJoining, tell } from './actions.ts';
+import { Applications } from './applications.tsx';
+import { whoMayJoin } from '../../instance/about/registration-modes.ts';
+import type { Way } from '../../instance/about/registration-modes.ts';
+import '../../instance/about/about.css';
+import './registration.css';
+
+const query = `{ viewerRole about { joining }
+  invitations { code url note uses used expiresAt createdBy } applicationCount }`;
+
+interface Invitation {
+  readonly code: string;
+  readonly url: string;
+  readonly note: string;
+  readonly uses: number;
+  readonly used: number;
+  readonly expiresAt: string;
+  readonly createdBy: string | null;
+}
+
+interface Door extends Pick<AboutAndRole, 'viewerRole'> {
+  readonly about: { readonly joining: Way };
+  readonly invitations: readonly Invitation[];
+  readonly applicationCount: number;
+}
+
+interface Changing {
+  readonly onChange: () => void;
+}
+
+const wayNames: Readonly<Record<Way, string>> = {
+  OPEN: t('Open to all'),
+  INVITED: t('By invitation'),
+  APPROVAL: t('By approval'),
+  CLOSED: t('Closed to all'),
+};
+
+/** For operators and moderators. */
+export function ManageJoining() {
+  return (
+    <>
+      <Head title={t('Invitations and requests')} hasBack />
+      <Asked<Door> query={query}>{(door, reload) => <Sections {...door} onChange={() => void reload()} />}</Asked>
+    </>
+  );
+}
+
+function Sections({ viewerRole, about: { joining }, invitations, applicationCount, onChange }: Door & Changing) {
+  const [chosen, choose] = useState(joining);
+  useLayoutEffect(() => choose(joining), [joining]);
+  const invite = async ({ note, uses, days }: Readonly<Record<string, string>>) => {
+    try {
+      // An operator who selects "By invitation" and then creates a link expects both to take effect.
+      if (chosen !== joining && (chosen === 'INVITED' || chosen === 'APPROVAL')) {
+        await setJoining(chosen);
+        say(t('Setting saved: {setting}', { setting: wayNames[chosen] }));
+      }
+      await createInvitation({ note, uses: Number(uses), days: Number(days) });
+    } finally {
+      onChange();
+    }
+  };
+  return (
+    <div class="about">
+      {(joining === 'APPROVAL' || applicationCount > 0) && <Applications />}
+      <section>
+        <h2>{t('Who may join')}</h2>
+        {viewerRole === 'OPERATOR' ? (
+          <Ways way={joining} chosen={chosen} choose={choose} onChange={onChange} />
+        ) : (
+          <p>{whoMayJoin[joining]}</p>
+        )}
+      </section>
+      <section>
+        <h2>{t('Invitations')}</h2>
+        {joining === 'CLOSED' && <p class="joining-note">{t('While the site is closed, invitations let nobody in.')}</p>}
+        {joining === 'OPEN' && <p class="joining-note">{t('The site is open, so anyone can join without an invitation.')}</p>}
+        <NewInvitation onSubmit={invite} />
+        {invitations.map((each) => (
+          <InvitationCard key={each.code} {...each} onChange={onChange} />
+        ))}
+      </section>
+    </div>
+  );
+}
+
+/** It takes a button: arrow keys pass "open" on their way. */
+function Ways({
+  way,
+  chosen,
+  choose,
+  onChange,
+}: Changing & { readonly way: Way; readonly chosen: Way; readonly choose: (way: Way) => void }) {
+  return (
+    <>
+      <div class="joining-ways" role="radiogroup" aria-label={t('Who may join')}>
+        {(Object.keys(wayNames) as Way[]).map((each) => (
+          <label key={each}>
+            <input type="radio" name="way" checked={each === chosen} onChange={() => choose(each)} />
+            <b>{wayNames[each]}</b>
+            <small>{whoMayJoin[each]}</small>
+          </label>
+        ))}
+      </div>
+      <div class="joining-save">
+        <button
+          class="button main"
+          type="button"
+          aria-disabled={chosen === way}
+          onClick={() => chosen !== way && tell(setJoining(chosen), whoMayJoin[chosen], onChange)}
+        >
+          {t('Save')}
+        </button>
+        <span aria-live="polite">{chosen !== way && t('Not saved yet. Current setting: {setting}', { setting: wayNames[way] })}</span>
+      </div>
+    </>
+  );
+}
+
+function NewInvitation({ onSubmit }: { readonly onSubmit: (entered: Readonly<Record<string, string>>) => Promise<void> }) {
+  return (
+    <Form submit={t('Make a link')} kind="" onSubmit={onSubmit}>
+      <label class="field">
+        <span>{t('Whom it is for')}</span>
+        <input class="input" name="note" dir="auto" autocomplete="off" />
+      </label>
+      <div class="joining-numbers">
+        <label class="field">
+          <span>{t('How many people')}</span>
+          <input class="input" name="uses" type="number" required min={1} defaultValue="1" />
+        </label>
+        <label class="field">
+          <span>{t('How many days')}</span>
+          <input class="input" name="days" type="number" required min={1} defaultValue="7" />
+        </label>
+      </div>
+    </Form>
+  );
+}
+
+function InvitationCard({ code, url, note, uses, used, expiresAt, createdBy, onChange }: Invitation & Changing) {
+  return (
+    <article class="card joining-card">
+      {note && (
+        <h3>
+          <bdi>{note}</bdi>
+        </h3>
+      )}
+      <code dir="ltr">{url}</code>
+      <small>{t('Used: {used} of {uses} · Ends: {time}', { used, uses, time: fullTime(expiresAt) })}</small>
+      {createdBy && <small>{rich('By {name}', { name: <bdi dir="ltr">@{createdBy}</bdi> })}</small>}
+      <div class="about-row">
+        <button class="button main small" type="button" onClick={() => void copy(url)}>
+          {t('Copy link')}
+        </button>
+        <button
+          class="button danger small"
+          type="button"
+          onClick={() => tell(endInvitation(code), t('The link no longer works.'), onChange)}
+        >
+          {t('Withdraw')}
+        </button>
+      </div>
+    </article>
+  );
+}

@@ -1,0 +1,128 @@
+import { whatIsKept } from '../../../../src/i18n/privacy.ts';
+import { mailtoOf } from '../../../../src/text/contact.ts';
+import { to } from '../../../base/urls.ts';
+import { t } from '../../../base/texts.ts';
+import { Head } from '../../components/head.tsx';
+import { whoMayJoin } from './registration-modes.ts';
+import type { Way } from './registration-modes.ts';
+import { RichText } from '../../components/rich-text.tsx';
+import { Asked } from '../../components/query.tsx';
+import { site } from '../../model/site.ts';
+import './about.css';
+
+export interface About {
+  readonly name: string;
+  readonly description: string;
+  readonly rules: readonly string[];
+  readonly contact: string;
+  readonly privacy: string;
+  readonly language: string;
+  readonly version: number;
+  readonly joining: Way;
+}
+
+export interface AboutAndRole {
+  readonly about: About;
+  readonly viewerRole: 'OPERATOR' | 'MODERATOR' | null;
+}
+
+export const aboutFields = 'about { name description rules contact privacy language version joining }';
+export const aboutQuery = `{ ${aboutFields} viewerRole }`;
+
+export function AboutPage() {
+  return (
+    <>
+      <Head title={t('About {site}', { site: site.name })} hasBack />
+      <Asked<AboutAndRole> query={aboutQuery}>
+        {({ about, viewerRole }) => (
+          <div class="about">
+            <div class="about-lead">
+              <Paragraph text={about.description || t('A small network of people who write to each other.')} />
+            </div>
+            <Rules rules={about.rules} />
+            <section>
+              <h2>{t('Who may join')}</h2>
+              <p>{whoMayJoin[about.joining]}</p>
+            </section>
+            <Contact contact={about.contact} />
+            <div class="about-row">
+              <a class="button" href={to('/privacy')}>
+                {t('Privacy')}
+              </a>
+              {viewerRole === 'OPERATOR' && (
+                <a class="button" href={to('/settings/site')}>
+                  {t('Edit the site')}
+                </a>
+              )}
+            </div>
+          </div>
+        )}
+      </Asked>
+    </>
+  );
+}
+
+export function PrivacyPage() {
+  return (
+    <>
+      <Head title={t('Privacy')} hasBack />
+      <Asked<AboutAndRole> query={aboutQuery}>
+        {({ about }) => (
+          <div class="about">
+            <Paragraph text={about.privacy} />
+            <section>
+              <h2>{t('What this site keeps')}</h2>
+              {whatIsKept.map((text) => (
+                <p key={text}>{t(text)}</p>
+              ))}
+            </section>
+            <Contact contact={about.contact} />
+          </div>
+        )}
+      </Asked>
+    </>
+  );
+}
+
+export function Rules({ rules }: Pick<About, 'rules'>) {
+  if (rules.length === 0) return null;
+  return (
+    <section class="site-rules">
+      <h2>{t('Rules')}</h2>
+      <ol>
+        {rules.map((rule, index) => (
+          <li key={index}>
+            <Paragraph text={rule} />
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+export function Contact({ contact }: Pick<About, 'contact'>) {
+  const mailto = mailtoOf(contact);
+  if (contact === '') return null;
+  return (
+    <section>
+      <h2>{t('Contact')}</h2>
+      {mailto ? (
+        <p class="site-text">
+          <a href={mailto} dir="ltr">
+            {contact}
+          </a>
+        </p>
+      ) : (
+        <Paragraph text={contact} />
+      )}
+    </section>
+  );
+}
+
+export function Paragraph({ text }: { readonly text: string }) {
+  return text === '' ? null : (
+    <p class="site-text" dir="auto">
+      <RichText text={text} />
+    </p>
+  );
+}

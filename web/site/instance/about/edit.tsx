@@ -1,0 +1,139 @@
+import { useId, useState } from 'preact/hooks';
+import { languageNames } from '../../../../src/i18n/text.ts';
+import { ApiError, ask } from '../../../base/api.ts';
+import { language, t } from '../../../base/texts.ts';
+import { Form } from '../../../ui/form.tsx';
+import { Head } from '../../components/head.tsx';
+import { go } from '../../navigation/router.ts';
+import { Empty } from '../../components/empty.tsx';
+import { aboutFields, aboutQuery, Contact, Paragraph, Rules } from './about.tsx';
+import type { About, AboutAndRole } from './about.tsx';
+import { Asked } from '../../components/query.tsx';
+import { identity } from '../../model/site.ts';
+
+const describeSite = `mutation ($input: DescribeSiteInput!) { result: describeSite(input: $input) { ${aboutFields} userErrors { code message } } }`;
+
+interface Described {
+  readonly result: { readonly about: About; readonly userErrors: readonly { readonly code: string; readonly message: string }[] };
+}
+
+export function EditSite() {
+  return (
+    <>
+      <Head title={t('Edit the site')} hasBack />
+      <Asked<AboutAndRole> query={aboutQuery}>
+        {({ about, viewerRole }) =>
+          viewerRole === 'OPERATOR' ? (
+            <Editor about={about} />
+          ) : (
+            <Empty title={t('There is nothing here')} text={t('Only operators edit the site.')} />
+          )
+        }
+      </Asked>
+    </>
+  );
+}
+
+function Editor({ about }: { readonly about: About }) {
+  /** What another operator has saved meanwhile. It is shown below, and nothing that was typed is lost. */
+  const [newer, setNewer] = useState<About>();
+  const [chosen, choose] = useState(about.version === 0 ? language : about.language);
+  const save = async ({ rules = '', ...texts }: Readonly<Record<string, string>>) => {
+    // Pasted rules bring numbers of their own.
+    const lines = rules.split('\n').map((line) => line.replace(/^\s*(?:\d+[.)]|[-*•])\s+/, ''));
+    const { result } = await ask<Described>(describeSite, { input: { ...texts, rules: lines, version: (newer ?? about).version } });
+    const [refusal] = result.userErrors;
+    identity.value = result.about;
+    if (!refusal) return go('/about');
+    setNewer(result.about);
+    throw new ApiError(refusal.message, refusal.code);
+  };
+  return (
+    <div class="about">
+      <Form submit={t('Save')} onSubmit={save}>
+        <label class="field">
+          <span>{t('Name')}</span>
+          <input
+            class="input"
+            name="name"
+            dir="auto"
+            autocomplete="off"
+            required
+
+            defaultValue={about.name}
+          />
+        </label>
+        <Field
+          name="description"
+          label={t('What the site is for')}
+          hint={t('Shown on the front page and in previews of links.')}
+          rows={3}
+
+          defaultValue={about.description}
+        />
+        <Field
+          name="rules"
+          label={t('Rules')}
+          hint={t('One on each line. People see them before they join.')}
+          rows={6}
+          defaultValue={about.rules.join('\n')}
+        />
+        <Field
+          name="contact"
+          label={t('Contact')}
+          hint={t('An e-mail address or a link. Everybody can see it.')}
+
+          defaultValue={about.contact}
+        />
+        <Field
+          name="privacy"
+          label={t('Privacy')}
+          hint={t('Say who is responsible, where the server stands and how long backups are kept.')}
+          rows={6}
+
+          defaultValue={about.privacy}
+        />
+        <label class="field">
+          <span>{t('Language')}</span>
+          <select class="input" name="language" value={chosen} onChange={(event) => choose(event.currentTarget.value)}>
+            {Object.entries(languageNames).map(([tag, name]) => (
+              <option key={tag} value={tag} lang={tag}>
+                {name}
+              </option>
+            ))}
+          </select>
+        </label>
+      </Form>
+      {newer && (
+        <div class="about card">
+          <h2 dir="auto">{newer.name}</h2>
+          <Paragraph text={newer.description} />
+          <Rules rules={newer.rules} />
+          <Contact contact={newer.contact} />
+          <Paragraph text={newer.privacy} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+interface FieldProps {
+  readonly name: string;
+  readonly label: string;
+  readonly hint: string;
+  readonly defaultValue: string;
+  /** Without them it is one line. */
+  readonly rows?: number;
+}
+
+function Field({ label, hint, rows, ...attributes }: FieldProps) {
+  const id = useId();
+  const shared = { ...attributes, id, class: 'input', dir: 'auto', 'aria-describedby': `${id}-hint` } as const;
+  return (
+    <div class="field">
+      <label for={id}>{label}</label>
+      {rows ? <textarea {...shared} rows={rows} /> : <input {...shared} />}
+      <small id={`${id}-hint`}>{hint}</small>
+    </div>
+  );
+}

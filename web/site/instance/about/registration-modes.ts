@@ -1,0 +1,10 @@
+import { t } from '../../../base/texts.ts';
+
+export const whoMayJoin = {
+  OPEN: t('Everybody can join.'),
+  INVITED: t('You need an invitation to join.'),
+  APPROVAL: t('Moderators approve each new account, unless it has an invitation.'),
+  CLOSED: t('New accounts cannot be opened at the moment.'),
+};
+
+export type Way = keyof typeof whoMayJoin;

@@ -1,0 +1,42 @@
+import { useEffect, useState } from 'preact/hooks';
+import { to } from '../../../base/urls.ts';
+import { ask } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import type { AboutAndRole } from './about.tsx';
+import { site } from '../../model/site.ts';
+
+/** Among the settings, where phones reach it too. */
+export function SiteSettings() {
+  const [role, setRole] = useState<AboutAndRole['viewerRole']>(null);
+  useEffect(() => {
+    void ask<Pick<AboutAndRole, 'viewerRole'>>('{ viewerRole }').then(
+      ({ viewerRole }) => setRole(viewerRole),
+      () => undefined,
+    );
+  }, []);
+  return (
+    <section>
+      <h2>
+        <bdi>{site.name}</bdi>
+      </h2>
+      <div class="row">
+        <a class="button" href={to('/about')}>
+          {t('About this site')}
+        </a>
+        <a class="button" href={to('/privacy')}>
+          {t('Privacy')}
+        </a>
+        {role === 'OPERATOR' && (
+          <a class="button" href={to('/settings/site')}>
+            {t('Edit the site')}
+          </a>
+        )}
+        {role && (
+          <a class="button" href={to('/settings/joining')}>
+            {t('Invitations and requests')}
+          </a>
+        )}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,143 @@
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { t } from '../../../base/texts.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { fileOf } from './files.ts';
+import type { Attachment } from '../../model/outbox.ts';
+import { uploadAgain, uploadOf } from './uploads.ts';
+import { useAddressOf } from './file-picker.tsx';
+import './attachments.css';
+
+const descriptionMax = 1_500;
+const graphemes = new Intl.Segmenter(undefined, { granularity: 'grapheme' });
+const excessOf = (description: string): number => [...graphemes.segment(description)].length - descriptionMax;
+
+/** Nothing is known that the server would refuse. */
+export function isPostable({ key, description }: Attachment): boolean {
+  return uploadOf(key).state !== 'refused' && excessOf(description) <= 0;
+}
+
+interface AttachmentsProps {
+  readonly pictures: readonly Attachment[];
+  readonly onChange: (pictures: readonly Attachment[]) => void;
+}
+
+/** The pictures of a draft, each beside the field for its description. */
+export function Attachments({ pictures, onChange }: AttachmentsProps) {
+  // What is moved in the page loses the focus, and letters would then be shortcuts.
+  const focused = useRef<HTMLElement | null>(null);
+  useLayoutEffect(() => {
+    focused.current?.focus({ preventScroll: true });
+    focused.current = null;
+  });
+  const move = (from: number, to: number) => {
+    if (!pictures[to]) return;
+    focused.current = document.activeElement as HTMLElement | null;
+    onChange(pictures.with(from, pictures[to]).with(to, pictures[from]!));
+  };
+  if (pictures.length === 0) return null;
+  return (
+    <ol class="attachments" aria-label={t('Pictures')}>
+      {pictures.map((picture, index) => (
+        <li key={picture.key}>
+          <Thumbnail picture={picture} number={index + 1} />
+          <textarea
+            rows={2}
+            dir="auto"
+            aria-label={t('Description of picture {number}', { number: index + 1 })}
+            placeholder={t('Describe it for those who cannot see it')}
+            hidden={uploadOf(picture.key).state === 'refused'}
+            value={picture.description}
+            onInput={(event) => onChange(pictures.with(index, { ...picture, description: event.currentTarget.value }))}
+          />
+          <div class="attachment-state" role="status">
+            <State picture={picture} />
+          </div>
+          <div class="attachment-tools">
+            {pictures.length > 1 && (
+              <>
+                <Tool
+                  icon="up"
+                  label={t('Move picture {number} up', { number: index + 1 })}
+                  isOff={index === 0}
+                  onClick={() => move(index, index - 1)}
+                />
+                <Tool
+                  icon="down"
+                  label={t('Move picture {number} down', { number: index + 1 })}
+                  isOff={index === pictures.length - 1}
+                  onClick={() => move(index, index + 1)}
+                />
+              </>
+            )}
+            <Tool
+              icon="close"
+              label={t('Remove picture {number}', { number: index + 1 })}
+              onClick={() => onChange(pictures.toSpliced(index, 1))}
+            />
+          </div>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** From the file itself, so that it shows at once and without a connection. */
+export function Thumbnail({ picture: { key }, number }: { readonly picture: Attachment; readonly number: number }) {
+  const upload = uploadOf(key);
+  const [file, setFile] = useState<Blob>();
+  const [isBroken, setBroken] = useState(false);
+  // Another tab may still be storing it at first.
+  useEffect(() => void (file ?? fileOf(key).then(setFile)), [key, upload.state]);
+  const address = useAddressOf(file);
+  const isShown = address && !isBroken && upload.state !== 'refused';
+  return (
+    <div class="thumbnail" data-state={upload.state}>
+      {isShown ? (
+        <img src={address} alt="" decoding="async" draggable={false} onError={() => setBroken(true)} />
+      ) : (
+        <Icon name={upload.state === 'refused' ? 'warning' : 'picture'} />
+      )}
+      {upload.state === 'sending' && (
+        <progress class="progress" aria-label={t('Sending picture {number}', { number })} value={upload.part} />
+      )}
+    </div>
+  );
+}
+
+function State({ picture: { key, description } }: { readonly picture: Attachment }) {
+  const upload = uploadOf(key);
+  const excess = excessOf(description);
+  if (upload.state === 'refused') {
+    return (
+      <p class="wrong">
+        {upload.why}{' '}
+        <button type="button" onClick={() => uploadAgain(key)}>
+          {t('Try again')}
+        </button>
+      </p>
+    );
+  }
+  if (excess > 0) return <p class="wrong">{t('The description is too long by {excess}.', { excess })}</p>;
+  if (upload.state === 'waiting')
+    return (
+      <p>
+        {upload.why} {t('Trying again …')}
+      </p>
+    );
+  return description.trim() === '' ? <span>{t('No description')}</span> : null;
+}
+
+interface ToolProps {
+  readonly icon: 'up' | 'down' | 'close';
+  readonly label: string;
+  readonly isOff?: boolean;
+  readonly onClick: () => void;
+}
+
+function Tool({ icon, label, isOff = false, onClick }: ToolProps) {
+  return (
+    <button class="round-button" type="button" aria-label={label} title={label} aria-disabled={isOff} onClick={onClick}>
+      <Icon name={icon} />
+    </button>
+  );
+}

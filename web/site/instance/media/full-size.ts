@@ -1,0 +1,69 @@
+import PhotoSwipe from 'photoswipe';
+import { cover } from '../../../base/overlays.ts';
+import { t } from '../../../base/texts.ts';
+import type { Media } from '../../model/types.ts';
+import 'photoswipe/style.css';
+import './full-size.css';
+
+/** Pictures over the whole window, with keys, swipes and zoom. Each grows out of its tile. This file is loaded with the first click on one. */
+export function showFullSize(media: readonly Media[], index: number, tiles: readonly HTMLElement[]): void {
+  if (document.querySelector('.full-size')) return;
+  // In a dialog of the browser it lies above other dialogs, and keeps the focus and the keys to itself.
+  const dialog = Object.assign(document.createElement('dialog'), {
+    className: 'full-size',
+    dir: 'ltr',
+    ariaLabel: t('Pictures in full size'),
+  });
+  const caption = Object.assign(document.createElement('p'), {
+    className: 'pswp__hide-on-close',
+    dir: 'auto',
+    tabIndex: 0,
+    ariaLive: 'polite',
+  });
+  document.body.append(dialog);
+  dialog.showModal();
+
+  const viewer = new PhotoSwipe({
+    dataSource: media.map(({ url, previewUrl, width, height, description }, at) => ({
+      src: url,
+      msrc: previewUrl,
+      width,
+      height,
+      alt: description || t('A picture without a description'),
+      element: tiles[at]!,
+      thumbCropped: true,
+    })),
+    index,
+    appendToEl: dialog,
+    bgOpacity: 1,
+    loop: false,
+    wheelToZoom: true,
+    trapFocus: false,
+    returnFocus: false,
+    closeTitle: t('Close'),
+    zoomTitle: t('Zoom'),
+    arrowPrevTitle: t('Previous'),
+    arrowNextTitle: t('Next'),
+    errorMsg: t('This picture cannot be loaded at the moment.'),
+    paddingFn: (_size, _data, at) => ({ top: 0, left: 0, right: 0, bottom: media[at]?.description ? 56 : 0 }),
+  });
+  // While it opens, it takes no notice of `close`.
+  const close = () => (viewer.opener.isOpen ? viewer.close() : viewer.on('bindEvents', () => setTimeout(() => viewer.close())));
+  const uncover = cover(close);
+  dialog.addEventListener('close', close);
+  // A long description is scrolled, and not the picture.
+  caption.addEventListener('wheel', (event) => event.stopPropagation(), { passive: true });
+  caption.addEventListener('keydown', (event) => ['ArrowUp', 'ArrowDown'].includes(event.key) && event.stopPropagation());
+  viewer.addFilter('placeholderSrc', (_, { data }) => data.msrc ?? false);
+  viewer.on('change', () => (caption.textContent = media[viewer.currIndex]!.description));
+  viewer.on('destroy', () => {
+    uncover();
+    dialog.close();
+    dialog.remove();
+    tiles[viewer.currIndex]?.focus({ preventScroll: true });
+  });
+  viewer.init();
+  viewer.element!.removeAttribute('role');
+  viewer.element!.append(caption);
+  viewer.element!.focus();
+}

@@ -1,0 +1,64 @@
+import { to } from '../../../base/urls.ts';
+import { ApiError, sessionEnded, token, unreachable } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { pictureBytesMax, scalePicture } from './scale-picture.ts';
+
+/** Asked for these and no others, an iPhone hands its photos over as JPEG. */
+export const pictureTypes = ['image/jpeg', 'image/png', 'image/webp', 'image/gif', 'image/avif'];
+
+export const tooLarge = t('A picture may have up to 16 MiB. Choose a smaller one.');
+
+/** A connection may die without a word. The server may take a while too, when many pictures wait. */
+const silenceMsMax = 120_000;
+
+interface Sending {
+  readonly purpose?: 'post' | 'avatar' | 'header';
+  /** From 0 to 1. */
+  readonly onProgress: (part: number) => void;
+  readonly signal: AbortSignal;
+}
+
+/** Uploads it a single time, and gives its id. @throws {ApiError} */
+export async function sendPicture(chosen: Blob, { purpose = 'post', onProgress, signal }: Sending): Promise<string> {
+  const file = await scalePicture(chosen);
+  // Checked here, so that nobody uploads for minutes only to be refused.
+  if (file.size > pictureBytesMax) throw new ApiError(tooLarge, 'TOO_LARGE');
+  if (signal.aborted) throw unreachable();
+  const asking = token.peek();
+  const form = new FormData();
+  form.append('purpose', purpose);
+  form.append('file', file, 'picture');
+
+  // `fetch` does not tell how much is sent.
+  const request = new XMLHttpRequest();
+  const abort = () => request.abort();
+  let silence = setTimeout(abort, silenceMsMax);
+  signal.addEventListener('abort', abort);
+  request.upload.addEventListener('progress', ({ loaded, total }) => {
+    clearTimeout(silence);
+    silence = setTimeout(abort, silenceMsMax);
+    if (total > 0) onProgress(loaded / total);
+  });
+  request.open('POST', to('/media'));
+  request.setRequestHeader('authorization', `Bearer ${asking}`);
+  request.responseType = 'json';
+  request.send(form);
+  await new Promise((resolve) => request.addEventListener('loadend', resolve));
+  clearTimeout(silence);
+  signal.removeEventListener('abort', abort);
+  if (request.status === 401) sessionEnded(asking);
+  return idOf(request);
+}
+
+function idOf(request: XMLHttpRequest): string {
+  const { status } = request;
+  const { id, error } = (request.response ?? {}) as { id?: string; error?: { code: string; message: string } };
+  if (id !== undefined) return id;
+  if (error && (status === 503 || status === 408)) {
+    throw new ApiError(error.message, 'OVERLOADED', Number(request.getResponseHeader('retry-after')) * 1_000 || undefined);
+  }
+  if (error) throw new ApiError(error.message, error.code);
+  // A proxy with a lower limit than ours.
+  if (status === 413) throw new ApiError(t('This picture is too large for this place. Choose a smaller one.'), 'TOO_LARGE');
+  throw unreachable();
+}

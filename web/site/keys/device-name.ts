@@ -1,9 +1,0 @@
-import { t } from '../../base/texts.ts';
-
-/** The server keeps it in English: "Firefox on Windows". */
-export function deviceName(device: string | null): string {
-  if (device === null) return t('Unknown device');
-  const [, name = device, system] = /^(.+) on (\w+)$/.exec(device) ?? [];
-  const program = name === 'Browser' ? t('Browser') : name;
-  return system === undefined ? program : t('{program} on {system}', { program, system });
-}

@@ -1,9 +1,0 @@
-import { lazy } from '../../parts/lazy.tsx';
-import { newCode } from './new-code.ts';
-
-// All that the first load has of this folder.
-
-export const OtherWays = lazy(async () => (await import('./ways.tsx')).OtherWays, { isQuiet: true });
-
-const CodeCard = lazy(async () => (await import('./recovery-code.tsx')).CodeCard, { isQuiet: true });
-export const NewRecoveryCode = () => newCode.value !== null && <CodeCard code={newCode.value} onSaved={() => (newCode.value = null)} />;

@@ -1,0 +1,111 @@
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { to } from '../../../base/urls.ts';
+import { t } from '../../../base/texts.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { Time } from '../../../ui/time.tsx';
+import { createPaged } from '../../model/pagination.ts';
+import { keepPerson } from '../../model/users.ts';
+import { isViewer } from '../../model/viewer.ts';
+import { Head } from '../../components/head.tsx';
+import { PagedList } from '../../components/paged-list.tsx';
+import { Face } from '../../components/user-avatar.tsx';
+import { useHistoryState } from '../../navigation/use-history-state.ts';
+import { Empty } from '../../components/empty.tsx';
+import { documents } from './documents.ts';
+import type { Listed } from './documents.ts';
+import { unreadIn } from './unread.ts';
+import { AboutRequests, UnavailableAvatar, WhoReads, isGroup, titleOf } from './members.tsx';
+import { Recipients } from './recipients.tsx';
+import { unsent } from './unsent.ts';
+
+export function Inbox() {
+  const [requests, setRequests] = useHistoryState('requests', false);
+  const [isChoosing, setChoosing] = useState(false);
+  const counts = unreadIn.value;
+  const list = useMemo(() => createPaged(documents.list, { requests }, read), [requests]);
+  useEffect(() => void list.startAgain(), [list, counts]);
+  return (
+    <>
+      <Head title={t('Messages')}>
+        <button class="button small main" type="button" onClick={() => setChoosing(true)}>
+          {t('New message')}
+        </button>
+      </Head>
+      <div class="tabs" role="group" aria-label={t('Messages')}>
+        <button type="button" aria-pressed={!requests} onClick={() => setRequests(false)}>
+          {t('Conversations')} <Unread count={counts.conversations} />
+        </button>
+        <button type="button" aria-pressed={requests} onClick={() => setRequests(true)}>
+          {t('Requests')} <Unread count={counts.requests} />
+        </button>
+      </div>
+      {requests && <AboutRequests />}
+      <PagedList
+        label={t('Conversations')}
+        list={list}
+        keyOf={({ id }) => id}
+        show={(conversation) => <Row key={conversation.id} {...conversation} />}
+        empty={<Empty title={requests ? t('Nobody is waiting') : t('No messages yet')} />}
+      />
+      <WhoReads />
+      {isChoosing && <Recipients onClose={() => setChoosing(false)} />}
+    </>
+  );
+}
+
+function read({ node }: { readonly cursor: string; readonly node: Listed }): Listed {
+  node.others.forEach(keepPerson);
+  return node;
+}
+
+function Row(conversation: Listed) {
+  const { id, others, unavailableCount, unread, muted, lastMessage: last } = conversation;
+  const size = isGroup(conversation) ? 's' : 'm';
+  const who = last && (isViewer(last.sender.handle) ? t('You') : isGroup(conversation) && last.sender.name);
+  const refusal = unsent.value.find((one) => one.conversationId === id && one.refusal)?.refusal;
+  return (
+    <article>
+      <a class={`inbox-row${unread > 0 && !muted ? ' is-unread' : ''}`} href={to(`/messages/${id}`)}>
+        <span class="inbox-faces">
+          {others.slice(0, 2).map(({ handle }) => (
+            <Face key={handle} handle={handle} size={size} />
+          ))}
+          {others.length < 2 && unavailableCount > 0 && <UnavailableAvatar size={size} />}
+        </span>
+        <span class="inbox-names">
+          <b>
+            <bdi>{titleOf(conversation)}</bdi>
+          </b>{' '}
+          {others[0] && !isGroup(conversation) && <bdi>@{others[0].handle}</bdi>}
+        </span>
+        {last && <Time at={last.createdAt} />}
+        <span class={`inbox-last${refusal ? ' is-refused' : ''}`}>
+          {who && !refusal && (
+            <span>
+              <bdi>{who}</bdi>:
+            </span>
+          )}
+          <bdi>
+            {refusal ?? (last && (last.contentWarning || last.text || t('A picture|{count} pictures', { count: last.media.length })))}
+          </bdi>
+        </span>
+        {muted ? (
+          <span role="img" aria-label={t('Muted')}>
+            <Icon name="mute" />
+          </span>
+        ) : (
+          <Unread count={unread} />
+        )}
+      </a>
+    </article>
+  );
+}
+
+function Unread({ count }: { readonly count: number }) {
+  return count === 0 ? null : (
+    <b class="badge inbox-count">
+      <bdi dir="ltr">{count > 99 ? '99+' : count}</bdi>
+      <span class="unseen"> {t('unread')}</span>
+    </b>
+  );
+}

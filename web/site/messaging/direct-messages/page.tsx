@@ -1,0 +1,16 @@
+import { useEffect } from 'preact/hooks';
+import { place } from '../../navigation/router.ts';
+import { ConversationPage } from './conversation.tsx';
+import { Inbox } from './inbox.tsx';
+import { deliverAll } from './unsent.ts';
+import './messages.css';
+
+/** `/messages`, `/messages/ID` and `/messages/with?people=ada,bob`. */
+export function MessagesPage() {
+  const { path, query, key } = place.value;
+  // Another tab may have been closed before it could send its message.
+  useEffect(() => void deliverAll(), [key]);
+  const [, , id] = path.split('/');
+  if (id === undefined) return <Inbox />;
+  return <ConversationPage key={key} named={id === 'with' ? { with: query.get('people')?.split(',') ?? [] } : { id }} />;
+}

@@ -1,0 +1,105 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { ask } from '../../../base/api.ts';
+import type { ApiError } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { Icon } from '../../../ui/icon.tsx';
+import { queries } from '../../model/documents.ts';
+import { keepPerson } from '../../model/users.ts';
+import type { Page, Person } from '../../model/types.ts';
+import { isViewer } from '../../model/viewer.ts';
+import { Face } from '../../components/user-avatar.tsx';
+import { go } from '../../navigation/router.ts';
+import { documents } from './documents.ts';
+import { pathToWrite } from './unread.ts';
+
+const othersMax = 7;
+const typingMs = 150;
+
+export function Recipients({ onClose }: { readonly onClose: () => void }) {
+  const field = useRef<HTMLInputElement>(null);
+  const [text, setText] = useState('');
+  const [chosen, setChosen] = useState<readonly string[]>([]);
+  const { people, problem } = usePeople(text.trim());
+  const isFull = chosen.length === othersMax;
+  const offered = isFull ? [] : people?.filter(({ handle }) => !isViewer(handle) && !chosen.includes(handle));
+  const choose = (handles: readonly string[]) => {
+    setChosen(handles);
+    setText('');
+    field.current!.focus();
+  };
+  const proceed = () => chosen.length > 0 && go(pathToWrite(chosen));
+  const onSubmit = (event: SubmitEvent) => {
+    event.preventDefault();
+    if (text.trim() === '') proceed();
+    else if (offered?.[0]) choose([...chosen, offered[0].handle]);
+  };
+  return (
+    <Dialog title={t('New message')} onClose={onClose}>
+      <form class="recipients" onSubmit={onSubmit}>
+        <label class="field">
+          <span>{t('To whom?')}</span>
+          <input
+            class="input"
+            ref={field}
+            dir="auto"
+            autocomplete="off"
+            autocapitalize="none"
+            value={text}
+            onInput={(event) => setText(event.currentTarget.value)}
+          />
+          <small role="status">
+            {problem ??
+              (offered?.length === 0 && text && !isFull
+                ? t('Nobody found')
+                : t('A message goes to 1 to {max} other people.', { max: othersMax }))}
+          </small>
+        </label>
+        <p>
+          {chosen.map((handle) => (
+            <button key={handle} class="button small" type="button" onClick={() => choose(chosen.filter((other) => other !== handle))}>
+              <span class="unseen">{t('Remove')}</span> <bdi>@{handle}</bdi> <Icon name="close" />
+            </button>
+          ))}
+          <button class="button small main" type="button" aria-disabled={chosen.length === 0} onClick={proceed}>
+            {t('Continue')}
+          </button>
+        </p>
+        <ul>
+          {offered?.map(({ handle, name }) => (
+            <li key={handle}>
+              <button type="button" onClick={() => choose([...chosen, handle])}>
+                <Face handle={handle} size="s" /> <b dir="auto">{name}</b> <bdi>@{handle}</bdi>
+              </button>
+            </li>
+          ))}
+        </ul>
+      </form>
+    </Dialog>
+  );
+}
+
+type Found = { readonly page: Page<{ readonly node: Person }> };
+
+/** Without a text, whom one follows. Never those of an earlier text: Enter would choose the wrong person. */
+function usePeople(text: string): { readonly people?: readonly Person[]; readonly problem?: string } {
+  const [found, setFound] = useState<{ text: string; people?: Person[]; problem?: string }>();
+  useEffect(() => {
+    const stop = new AbortController();
+    const find = async () => {
+      const { page } = text
+        ? await ask<Found>(queries.searchPeople, { text, first: 6 }, stop.signal)
+        : (await ask<{ viewer: Found }>(documents.followed, {}, stop.signal)).viewer;
+      const people = page.edges.map(({ node }) => node);
+      people.forEach(keepPerson);
+      setFound({ text, people });
+    };
+    const fail = ({ message }: ApiError) => stop.signal.aborted || setFound({ text, problem: message });
+    const timer = setTimeout(() => void find().catch(fail), text ? typingMs : 0);
+    return () => {
+      clearTimeout(timer);
+      stop.abort();
+    };
+  }, [text]);
+  return found?.text === text ? found : {};
+}

@@ -1,0 +1,75 @@
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { isLongerThan } from '../../../../src/text/text-length.ts';
+import { t } from '../../../base/texts.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { say } from '../../../ui/toast.tsx';
+import { attach, draftOf, keepDraft } from '../../model/outbox.ts';
+import { Attachments, isPostable } from '../../instance/media/attachments.tsx';
+import { Choose, takePasted, useDrop } from '../../instance/media/file-picker.tsx';
+
+const [graphemesMax, bytesMax, picturesMax] = [2_000, 8_192, 4];
+/** There Enter begins a line, and the keyboard waits until it is asked for. */
+const touch = matchMedia('(pointer: coarse)');
+
+/** `about`: names its draft. */
+export function WritingBar({ about, onSend }: { readonly about: string; readonly onSend: () => void }) {
+  const form = useRef<HTMLFormElement>(null);
+  const field = useRef<HTMLTextAreaElement>(null);
+  const { text, pictures = [] } = draftOf(about);
+  const isTooLong = text.length > graphemesMax && (new Blob([text]).size > bytesMax || isLongerThan(text, graphemesMax));
+  const canSend = (text.trim() !== '' || pictures.length > 0) && !isTooLong && pictures.every(isPostable);
+  const onFiles = (files: readonly File[]) => {
+    const why = attach(about, files);
+    if (why) say(pictures.length + files.length > picturesMax ? t('A message has at most {max} pictures.', { max: picturesMax }) : why);
+  };
+  const isDropping = useDrop(form, onFiles);
+  useLayoutEffect(() => void (touch.matches || field.current!.focus()), []);
+  useLayoutEffect(() => {
+    const { style } = field.current!;
+    style.height = 'auto';
+    style.height = `${field.current!.scrollHeight + 2}px`;
+  }, [text]);
+  const submit = (event: Event) => {
+    event.preventDefault();
+    if (canSend) onSend();
+    field.current!.focus();
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    // Safari ends a composition before the Enter that confirms it, and tells that only by the code 229.
+    if (event.key === 'Enter' && !event.shiftKey && !event.isComposing && event.keyCode !== 229 && !touch.matches) submit(event);
+  };
+  return (
+    <form class="writing-bar" ref={form} onSubmit={submit}>
+      <div>
+        <Attachments pictures={pictures} onChange={(changed) => keepDraft(about, { pictures: changed })} />
+        {isTooLong && (
+          <p role="alert">{t('A message has at most {max} characters, and {bytes} bytes.', { max: graphemesMax, bytes: bytesMax })}</p>
+        )}
+      </div>
+      <Choose class="round-button" label={t('Add pictures')} from="many" onFiles={onFiles}>
+        <Icon name="picture" />
+      </Choose>
+      <textarea
+        class="input"
+        ref={field}
+        rows={1}
+        dir={text ? 'auto' : undefined}
+        aria-label={t('Message')}
+        placeholder={isDropping ? t('Drop pictures to add them') : t('Message')}
+        value={text}
+        onInput={(event) => keepDraft(about, { text: event.currentTarget.value })}
+        onKeyDown={onKeyDown}
+        onPaste={(event) => takePasted(event, onFiles)}
+      />
+      <button
+        class="button main"
+        type="submit"
+        aria-label={t('Send')}
+        aria-disabled={!canSend}
+        onMouseDown={(event) => event.preventDefault()}
+      >
+        <Icon name="up" />
+      </button>
+    </form>
+  );
+}

@@ -1,0 +1,40 @@
+import { signal } from '@preact/signals';
+import { ask } from '../../base/api.ts';
+import { personOf } from './users.ts';
+
+// Whether somebody has a handle that a text names. `Post.mentions` would make the query of a thread too complex, and bios have none.
+
+/** As many aliases as a query may have. */
+const handlesAtOnce = 30;
+
+const asked = new Set<string>();
+const waiting: string[] = [];
+const missing = signal<ReadonlySet<string>>(new Set());
+
+/** False until the server has said so. It is asked once, for all the handles that are drawn together. */
+export function isNobody(handle: string): boolean {
+  if (personOf(handle).value) return false;
+  if (!asked.has(handle)) {
+    asked.add(handle);
+    if (waiting.push(handle) === 1) setTimeout(() => void lookUp());
+  }
+  return missing.value.has(handle);
+}
+
+async function lookUp(): Promise<void> {
+  while (waiting.length > 0) {
+    const handles = waiting.splice(0, handlesAtOnce);
+    const variables = Object.fromEntries(handles.map((handle, index) => [`h${index}`, handle]));
+    const names = Object.keys(variables);
+    const fields = names.map((name) => `${name}: user(handle: $${name}) { id }`).join(' ');
+    try {
+      const found = await ask<Record<string, object | null>>(
+        `query (${names.map((name) => `$${name}: String!`).join(' ')}) { ${fields} }`,
+        variables,
+      );
+      missing.value = new Set([...missing.peek(), ...handles.filter((_, index) => found[`h${index}`] === null)]);
+    } catch {
+      for (const handle of handles) asked.delete(handle);
+    }
+  }
+}

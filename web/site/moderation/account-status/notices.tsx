@@ -1,0 +1,53 @@
+import { useEffect, useState } from 'preact/hooks';
+import { headlineOf } from '../../../../src/i18n/moderation.ts';
+import { to } from '../../../base/urls.ts';
+import { ask } from '../../../base/api.ts';
+import { t } from '../../../base/texts.ts';
+import { Icon } from '../../../ui/icon.tsx';
+import { Time } from '../../../ui/time.tsx';
+import { leadsTo } from '../../navigation/router.ts';
+import { documents } from '../record/documents.ts';
+import type { Entry } from '../record/documents.ts';
+import { unreadStanding } from './alerts.tsx';
+
+type Notice = Pick<Entry, 'id' | 'at' | 'kind' | 'measures' | 'rule' | 'words'> & { readonly post: { readonly isMessage: boolean } | null };
+
+/** Unread warnings and other decisions stay at the top of the notifications until the user opens their account status. */
+export function ModerationNotices() {
+  const [notices, setNotices] = useState<readonly Notice[]>([]);
+  const unread = unreadStanding.value;
+  useEffect(() => {
+    if (unread === 0) return setNotices([]);
+    const stop = new AbortController();
+    ask<{ standing: { unread: Notice[] } }>(documents.notices, {}, stop.signal).then(
+      ({ standing }) => setNotices(standing.unread),
+      // The floating link still leads to them.
+      () => undefined,
+    );
+    return () => stop.abort();
+  }, [unread]);
+  return (
+    <>
+      {notices.map((notice) => (
+        <div key={notice.id} class="news-line new">
+          <article class="news" {...leadsTo('/standing')}>
+            <Icon name="warning" />
+            <div>
+              <p class="news-faces">
+                {t('Moderation')} <Time at={notice.at} />
+              </p>
+              <p>
+                <a href={to('/standing')}>
+                  <b>{headlineOf(notice, t)}</b>
+                </a>
+              </p>
+              <p class="news-post" dir="auto">
+                {notice.words || notice.rule}
+              </p>
+            </div>
+          </article>
+        </div>
+      ))}
+    </>
+  );
+}

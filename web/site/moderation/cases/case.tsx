@@ -1,0 +1,210 @@
+import { useEffect, useState } from 'preact/hooks';
+import { to } from '../../../base/urls.ts';
+import { ask } from '../../../base/api.ts';
+import { rich, t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { Form } from '../../../ui/form.tsx';
+import { fullTime, Time } from '../../../ui/time.tsx';
+import { say } from '../../../ui/toast.tsx';
+import { mutate, send } from '../../model/mutate.ts';
+import { isViewer } from '../../model/viewer.ts';
+import { Head } from '../../components/head.tsx';
+import { withProof } from '../../identity/accounts/reauthentication.tsx';
+import { copy } from '../../components/clipboard.ts';
+import { Empty } from '../../components/empty.tsx';
+import { Asked } from '../../components/query.tsx';
+import type { Reload } from '../../components/query.tsx';
+import { documents } from '../record/documents.ts';
+import type { Case, Person, ProfilePictures, Role } from '../record/documents.ts';
+import { Decide } from '../decisions/decide.tsx';
+import { Handle, Quoted, RecordEntry, Who, Words, WordsField } from '../record/entry.tsx';
+
+interface Named {
+  readonly handle: string;
+  readonly postId: string | null;
+}
+
+interface Answer {
+  readonly viewerRole: Role;
+  readonly about: { readonly rules: readonly string[] };
+  readonly moderation: { readonly case: Case | null };
+}
+
+/** One post or person: the evidence, the decision, and what was before. */
+export function CasePage({ handle, postId }: Named) {
+  const missing = isViewer(handle) ? t('This is about you, so somebody else has to do it.') : t('There is no such user.');
+  return (
+    <>
+      <Head title={t('Moderation')} hasBack />
+      <Asked<Answer> query={documents.case} forbidden={t('This page is for moderators')} variables={{ handle, postId }}>
+        {({ viewerRole, about, moderation: { case: found } }, reload) =>
+          found === null ? (
+            <Empty title={missing} />
+          ) : (
+            <div class="mod-page">
+              <Reported {...found} />
+              <AlsoLooking handle={handle} postId={postId} />
+              {found.person.role && viewerRole !== 'OPERATOR' ? (
+                <p class="mod-hint">{t('Only operators decide about moderators and operators.')}</p>
+              ) : (
+                <Decide found={found} rules={about.rules} reload={reload} />
+              )}
+              <Reports title={t('Other reports')} reports={found.otherReports} />
+              <History person={found.person} reload={reload} />
+              {!found.person.deleted && <Account person={found.person} isOperator={viewerRole === 'OPERATOR'} reload={reload} />}
+            </div>
+          )
+        }
+      </Asked>
+    </>
+  );
+}
+
+function Reported({ person, post, above, quoted, profiles, reports }: Case) {
+  const strikes = person.history.filter(({ appealable, appeal }) => appealable || (appeal && appeal !== 'GRANTED'));
+  return (
+    <>
+      <a href={to(`/@${person.handle}`)}>
+        <Who person={person} />
+      </a>
+      <p class="mod-meta">
+        {t('Account opened: {time}', { time: fullTime(person.createdAt) })}
+        {strikes.length > 0 && <span class="mod-tag grave">{t('Earlier measures: {count}', { count: strikes.length })}</span>}
+      </p>
+      {above.map((each) => (
+        <Quoted key={each.postId} post={each} />
+      ))}
+      {post && (
+        <div class="mod-reported">
+          <Quoted post={post} />
+        </div>
+      )}
+      {post?.isQuote && <p class="mod-meta">{quoted ? t('Quoted post') : t('The quoted post is not available.')}</p>}
+      {quoted && <Quoted post={quoted} />}
+      {profiles.map((profile, index) => (
+        <blockquote key={index} class="mod-quote">
+          <p class="mod-meta">{t('The profile as it was reported')}</p>
+          <Words text={`${profile.name}\n${profile.bio}`} />
+          <Pictures {...profile} />
+        </blockquote>
+      ))}
+      {(person.avatar ?? person.header) && (
+        <details class="mod-quote">
+          <summary>{t('Current profile pictures')}</summary>
+          <Pictures {...person} />
+        </details>
+      )}
+      <Reports title={t('Reports: {count}', { count: reports.length })} reports={reports} />
+    </>
+  );
+}
+
+function Pictures({ avatar, header }: ProfilePictures) {
+  return (
+    <div class="mod-row mod-profile-pictures">
+      {avatar && <img src={avatar.url} alt={t('Avatar')} width={160} height={160} loading="lazy" />}
+      {header && <img src={header.url} alt={t('Header image')} width={480} height={160} loading="lazy" />}
+    </div>
+  );
+}
+
+function Reports({ title, reports }: { readonly title: string; readonly reports: Case['reports'] }) {
+  return (
+    <>
+      {' '}
+      {reports.length > 0 && <h2>{title}</h2>}
+      {reports.map(({ id, by, at, reason }) => (
+        <div key={id}>
+          <p class="mod-meta">
+            {by ? <Handle of={by} /> : t('Account deleted')} <Time at={at} />
+          </p>
+          <Words text={reason} />
+        </div>
+      ))}
+    </>
+  );
+}
+
+function AlsoLooking(named: Named) {
+  const [others, setOthers] = useState<readonly string[]>([]);
+  useEffect(() => {
+    const look = () => {
+      if (!document.hidden)
+        ask<{ lookAtCase: string[] }>(documents.look, named).then(
+          ({ lookAtCase }) => setOthers(lookAtCase),
+          () => undefined,
+        );
+    };
+    look();
+    const looking = setInterval(look, 10_000);
+    return () => clearInterval(looking);
+  }, []);
+  return (
+    <>
+      {others.map((other) => (
+        <p key={other} class="mod-hint" role="status">
+          {rich('{name} is looking at this too.', { name: <Handle of={other} /> })}
+        </p>
+      ))}
+    </>
+  );
+}
+
+function History({ person: { handle, history, deleted }, reload }: { readonly person: Case['person']; readonly reload: Reload }) {
+  return (
+    <>
+      <h2>{t('History')}</h2>
+      {history.length === 0 && <p class="mod-meta">{t('Nothing so far')}</p>}
+      {history.map((entry) => (
+        <RecordEntry key={entry.id} entry={entry} where="case" />
+      ))}
+      {!deleted && (
+        <Form submit={t('Add the note')} kind="" onSubmit={({ words }) => mutate(documents.makeNote, { handle, words }).then(reload)}>
+          <WordsField label={t('Note')} hint={t('Only moderators read it.')} required />
+        </Form>
+      )}
+    </>
+  );
+}
+
+function Account({ person, isOperator, reload }: { readonly person: Person; readonly isOperator: boolean; readonly reload: Reload }) {
+  const { handle, role, suspended } = person;
+  const [link, setLink] = useState<string>();
+  const makeLink = async () => {
+    const made = await withProof(() => send<{ url: string }>(documents.giveResetLink, { input: { handle } }));
+    setLink(made?.url);
+    await reload();
+  };
+  const setRole = () =>
+    mutate(documents.setModerator, { handle, moderator: role === null }).then(reload, (error: Error) => say(error.message));
+  return (
+    <div class="mod-row mod-foot">
+      {role === null && !suspended && (
+        <button class="button" type="button" onClick={() => setLink('')}>
+          {t('Link for a new password')}
+        </button>
+      )}
+      {isOperator && role !== 'OPERATOR' && (
+        <button class="button" type="button" onClick={() => void setRole()}>
+          {role ? t('Take the role away') : t('Make a moderator')}
+        </button>
+      )}
+      {link !== undefined && (
+        <Dialog title={t('Link for a new password')} onClose={() => setLink(undefined)}>
+          <Form submit={link ? t('Copy link') : t('Make the link')} onSubmit={() => (link ? copy(link) : makeLink())}>
+            <p>
+              {rich('It opens the account once, within a day. Hand it over only if you are sure that you are talking to {name}.', {
+                name: <Handle of={handle} />,
+              })}
+            </p>
+            {link && (
+              <output class="mod-quote mod-link" dir="ltr">
+                {link}
+              </output>
+            )}
+          </Form>
+        </Dialog>
+      )}
+    </div>
+  );
+}

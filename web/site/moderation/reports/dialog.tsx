@@ -1,0 +1,43 @@
+import { signal } from '@preact/signals';
+import { t } from '../../../base/texts.ts';
+import { Dialog } from '../../../ui/dialog.tsx';
+import { Form } from '../../../ui/form.tsx';
+import { say } from '../../../ui/toast.tsx';
+import { mutations } from '../../model/documents.ts';
+import { mutate } from '../../model/mutate.ts';
+import { neverSuggest } from '../../feeds/suggestions/suggestions.ts';
+
+type About =
+  | { readonly messageId: string; readonly author: string }
+  | { readonly postId: string; readonly author: string }
+  | { readonly handle: string };
+
+const reporting = signal<{ readonly about: About; readonly title: string } | null>(null);
+
+/** Asks what is wrong, and tells the operators. */
+export function report(about: About, title: string): void {
+  reporting.value = { about, title };
+}
+
+export function ReportDialog() {
+  const { value } = reporting;
+  if (!value) return null;
+  const close = () => (reporting.value = null);
+  const send = async ({ reason }: Readonly<Record<string, string>>) => {
+    await mutate(mutations.report, { ...value.about, reason });
+    neverSuggest('messageId' in value.about ? { handle: value.about.author } : value.about);
+    close();
+    say(t('Thank you. Those who run this place will look at it.'));
+  };
+  return (
+    <Dialog title={value.title} onClose={close}>
+      <Form submit={t('Report')} onSubmit={send}>
+        <label class="field">
+          <span>{t('What is wrong?')}</span>
+          <textarea class="input" name="reason" dir="auto" rows={4} required />
+          <small>{t('Only those who run this place read it.')}</small>
+        </label>
+      </Form>
+    </Dialog>
+  );
+}

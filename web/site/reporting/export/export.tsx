@@ -1,0 +1,43 @@
+import { useState } from 'preact/hooks';
+import { to } from '../../../base/urls.ts';
+import { ApiError, sessionEnded, token } from '../../../base/api.ts';
+import { language, t } from '../../../base/texts.ts';
+import { Form } from '../../../ui/form.tsx';
+import { viewer } from '../../model/viewer.ts';
+
+/** By then every browser has begun to save it. */
+const keptMs = 60_000;
+
+export function ExportData() {
+  const [isPacking, setPacking] = useState(false);
+  const save = async () => {
+    setPacking(true);
+    const href = URL.createObjectURL(await download().finally(() => setPacking(false)));
+    Object.assign(document.createElement('a'), { href, download: `${viewer.peek()?.handle}.zip` }).click();
+    setTimeout(() => URL.revokeObjectURL(href), keptMs);
+  };
+  return (
+    <section>
+      <h2>{t('Your data')}</h2>
+      <p>{t('A ZIP with your posts, pictures and lists: as pages for your browser, and as files for other networks.')}</p>
+      <Form submit={isPacking ? t('One moment …') : t('Export my data')} kind="" onSubmit={save}>
+        {null}
+      </Form>
+    </section>
+  );
+}
+
+/** Not by a link, which would carry a secret into the logs of proxies. */
+async function download(): Promise<Blob> {
+  const asking = token.peek();
+  const answer = await fetch(`${to('/export')}?language=${language}`, { headers: { authorization: `Bearer ${asking}` } }).catch(brokeOff);
+  if (answer.ok) return answer.blob().catch(brokeOff);
+  if (answer.status === 401) sessionEnded(asking);
+  const { error } = (await answer.json().catch(brokeOff)) as { error?: { code: string; message?: string } };
+  if (!error?.message) brokeOff();
+  throw new ApiError(error.message, error.code);
+}
+
+function brokeOff(): never {
+  throw new ApiError(t('The export broke off. Try again.'), 'OFFLINE');
+}
