@@ -2,7 +2,7 @@ import DataLoader from 'dataloader';
 import { LRUCache } from 'lru-cache';
 import { sharedByRequests } from '../../../model/shared-statement.ts';
 import type { MaybePromise } from '../../../../platform/maybe-promise.ts';
-import { AccountDeletions } from './deletions.ts';
+import type { AccountDeletions } from './deletions.ts';
 
 /** The size limit for each of the hydration cache's four kinds of rows. */
 const kindBytesMax = 12 * 1024 ** 2;

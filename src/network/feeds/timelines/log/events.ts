@@ -6,7 +6,7 @@ import type { EventType } from '../../../../events/event-types.ts';
 import { changesMutedWords } from '../../../graph/filters/events.ts';
 import { changesTags } from '../../../graph/followed-tags/events.ts';
 import { changesPost } from '../../../content/edits/events.ts';
-import { Entry } from '../entry.ts';
+import type { Entry } from '../entry.ts';
 import type { Posted } from '../entry.ts';
 import type { UserFollowed } from '../../../graph/follows/events.ts';
 import { changesListTimeline } from '../../lists/events.ts';

@@ -1,9 +1,9 @@
 import type { Position } from '../../../../events/position.ts';
 import { placeOfEvent } from '../../../../events/position.ts';
-import { Entry } from '../entry.ts';
+import type { Entry } from '../entry.ts';
 import { Chains, Figures, none } from '../../../../platform/collections/large-collections.ts';
 import type { PostId } from '../../../model/post-id.ts';
-import { EntryStore } from './entry-store.ts';
+import type { EntryStore } from './entry-store.ts';
 import { OwnersByPlace } from './owner-heap.ts';
 
 /** What an entry takes besides its record: ten figures in arrays that have just grown, and its key among the posts. */

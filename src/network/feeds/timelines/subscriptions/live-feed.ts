@@ -13,7 +13,7 @@ import type { Batch } from '../log/events.ts';
 import type { LogSubscriber } from '../log/subscriber.ts';
 import type { TimelinePorts } from '../log/ports.ts';
 import type { Recording } from './catch-up.ts';
-import { NotificationItem } from './items.ts';
+import type { NotificationItem } from './items.ts';
 import { Audiences } from './audiences.ts';
 import { shows } from './timeline.ts';
 import { invalidationsOf } from './invalidations.ts';

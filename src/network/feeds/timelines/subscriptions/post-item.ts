@@ -4,7 +4,7 @@ import type { Position } from '../../../../events/position.ts';
 import { parseHashtag } from '../../../../text/entities.ts';
 import { postEdge } from '../../../model/edges.ts';
 import type { Invalidations, FeedItem } from '../../../model/live/feed-item.ts';
-import { Entry } from '../entry.ts';
+import type { Entry } from '../entry.ts';
 import type { Repost, Posted } from '../entry.ts';
 
 /**

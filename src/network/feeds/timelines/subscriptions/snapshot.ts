@@ -3,7 +3,7 @@ import { limits } from '../../../../config/limits.ts';
 import type { UserId } from '../../../../events/ids.ts';
 import { comparePositions } from '../../../../events/position.ts';
 import type { CatchUp } from './queries.ts';
-import { PostItem } from './post-item.ts';
+import type { PostItem } from './post-item.ts';
 import type { FeedItem } from '../../../model/live/feed-item.ts';
 import { NotificationItem, Reset, removalsOf } from './items.ts';
 import type { AudienceView, Timeline } from './timeline.ts';
