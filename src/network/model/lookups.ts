@@ -17,7 +17,7 @@ export function readHandle(typed: string): Handle | undefined {
 export async function findOther(typed: string, context: Context): Promise<UserId | undefined> {
   const handle = readHandle(typed);
   const userId = handle && userIdOf(handle, context.services.namespace);
-  return userId !== undefined && (await loadOrWait(context, context.loaders.users, userId)) !== null ? userId : undefined;
+  return userId && (await loadOrWait(context, context.loaders.users, userId))?.id;
 }
 
 /** The post with an id; undefined when there is none, or none that the viewer may see. */

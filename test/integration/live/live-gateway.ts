@@ -14,11 +14,13 @@ import { attachWebSocket } from '../../../src/gateway/websocket/websocket.ts';
 import { silentLogger } from '../../../src/platform/logger.ts';
 import type { UserRow } from '../../../src/network/model/user-row.ts';
 import { systemRandom } from '../../../src/platform/random.ts';
-import { createWorld, postRow } from '../../network/feeds/timelines/subscriptions/world.ts';
+import { userIdNumber, createWorld, postRow } from '../../network/feeds/timelines/subscriptions/world.ts';
 import type { World } from '../../network/feeds/timelines/subscriptions/world.ts';
 import { networkApi } from '../../support/network-api.ts';
 import { Loaders } from '../../../src/network/model/loaders.ts';
 import { PushCounts } from '../../../src/gateway/live/throughput.ts';
+import { userIdOf } from '../../../src/events/ids.ts';
+import type { Handle } from '../../../src/events/ids.ts';
 
 /** Sessions in memory: the token of user N is `token-<id>`. */
 export function createFakeSessions() {
@@ -70,12 +72,14 @@ export async function startLiveGateway(
 ): Promise<LiveGateway> {
   const world = createWorld();
   const sessions = createFakeSessions();
-  const userByHandle = async (handle: string): Promise<UserRow | null> => {
-    await options.beforeUserByHandle?.(handle);
-    const number = /^u([0-9]+)$/.exec(handle)?.[1];
-    if (number === undefined) return null;
-    const id = `00000000-0000-5000-8000-${Number(number).toString(16).padStart(12, '0')}` as UserId;
-    return postRow('' as never, id, { logId: world.log.id, commit: 1, index: 0 }).author;
+  // The users u0 to u99 exist. A lookup by handle arrives as the id that is derived from the handle.
+  const numbers = Array.from({ length: 100 }, (_, number) => number);
+  const derivedIds = numbers.map((number) => userIdOf(`u${number}` as Handle, world.log.namespace));
+  const userById = async (asked: UserId): Promise<UserRow | null> => {
+    const number = derivedIds.indexOf(asked);
+    if (number >= 0) await options.beforeUserByHandle?.(`u${number}`);
+    const id = number >= 0 ? userIdNumber(number) : asked;
+    return id.startsWith('00000000-') ? postRow('' as never, id, { logId: world.log.id, commit: 1, index: 0 }).author : null;
   };
   const services = {
     Loaders,
@@ -86,9 +90,7 @@ export async function startLiveGateway(
     logTail: world.tail,
     readModel: {
       ...world.readModel,
-      userByHandle,
-      usersById: async (ids: readonly UserId[]) =>
-        ids.map((id) => postRow('' as never, id, { logId: world.log.id, commit: 1, index: 0 }).author),
+      usersById: (ids: readonly UserId[]) => Promise.all(ids.map(userById)),
       relations: async (viewer: UserId, others: readonly UserId[]) => {
         await options.beforeRelations?.();
         const followees = new Set(world.followeesOf(viewer));

@@ -5,12 +5,12 @@ import { connectionOf, pageRange, startOf } from '../../../gateway/connections.t
 import { postEdge } from '../../model/edges.ts';
 import type { Connection, CursorKind, PageArguments, Since } from '../../../gateway/connections.ts';
 import type { AtLeast } from '../../model/read-your-writes.ts';
-import type { Context, NetworkServices } from '../../model/context.ts';
+import type { Context } from '../../model/context.ts';
 import { apiError, badUserInput } from '../../../gateway/errors.ts';
 import { isViewerGone, loadViewer } from '../../model/viewer.ts';
-import { waitForAtLeast, waitForLogTail } from '../../model/read-your-writes.ts';
+import { waitForAtLeast } from '../../model/read-your-writes.ts';
 import { withoutMutedWords } from '../../graph/filters/muted-words.ts';
-import { readHandle } from '../../model/lookups.ts';
+import { findOther } from '../../model/lookups.ts';
 import { viewerOf } from '../../../gateway/context.ts';
 import { parseHashtag } from '../../../text/entities.ts';
 import type { Hashtag } from '../../../text/entities.ts';
@@ -19,7 +19,6 @@ import { createPageLoader } from '../../model/page-loader.ts';
 import type { PostStream } from './subscriptions/live-feed.ts';
 import type { LiveStream } from '../../../gateway/live/live-stream.ts';
 import type { FeedItem } from '../../model/live/feed-item.ts';
-import { findUserByHandle } from '../../identity/accounts/queries.ts';
 
 export interface CountsOption {
   /** Pass false if you do not read the counts of posts and their authors. They may then be stale, which is cheaper. */
@@ -117,7 +116,8 @@ export async function watchUserTimeline(
   const { services, viewerId } = context;
   // Rejects a deleted viewer, and waits for one who has just registered.
   if (viewerId !== null) await loadViewer({ ...context, viewerId });
-  const authorId = await findAuthor(services, input.handle);
+  const authorId = await findOther(input.handle, context);
+  if (authorId === undefined) throw badUserInput('There is no user of that handle.');
   return services.liveFeed.userTimeline(viewerId, authorId, startOf(input, `user/${authorId}`, services), counts);
 }
 
@@ -138,17 +138,4 @@ function readTag(typed: string): Hashtag {
   const tag = parseHashtag(typed);
   if (tag === undefined) throw badUserInput('A hashtag has 1 to 100 letters, digits and underscores, and at least one letter.');
   return tag;
-}
-
-async function findAuthor(services: NetworkServices, typed: string): Promise<UserId> {
-  const handle = readHandle(typed);
-  if (handle !== undefined) {
-    const found = await findUserByHandle(services.database, handle);
-    if (found) return found.id;
-    // The user may have registered a moment ago.
-    await waitForLogTail(services);
-    const foundNow = await findUserByHandle(services.database, handle);
-    if (foundNow) return foundNow.id;
-  }
-  throw badUserInput('There is no user of that handle.');
 }
