@@ -1,6 +1,7 @@
 import { createRequire } from 'node:module';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { shortLived } from './test/support/short-lived.ts';
+import { SkipReporter } from './test/support/skip-reporter.ts';
 
 // As Node itself resolves it: two copies of graphql in one process refuse each other's schemas.
 const alias = [{ find: /^graphql$/, replacement: createRequire(import.meta.url).resolve('graphql') }];
@@ -13,6 +14,7 @@ const globalSetup = 'test/support/postgres-template.ts';
 interface ProjectOptions {
   readonly exclude?: readonly string[];
   readonly globalSetup?: string;
+  readonly env?: Record<string, string>;
   readonly maxWorkers?: number;
   readonly sequence?: { readonly groupOrder: number };
 }
@@ -43,11 +45,17 @@ const alone = (groupOrder: number): ProjectOptions => ({ maxWorkers: 1, sequence
 export default defineConfig({
   test: {
     maxWorkers: 3,
+    reporters: ['default', new SkipReporter()],
     projects: [
       project('unit', ['test/unit/**/*.test.ts', deciders], 30_000),
       // Everything that no other project claims, so that no file can be forgotten.
       project('core', 'test/**/*.test.ts', 120_000, { globalSetup, exclude: [deciders, 'test/{unit,system,browser,cluster,lab}/**'] }),
       project('system', 'test/system/**/*.test.ts', 120_000, { globalSetup }),
+      // From three cores on, a node runs as several processes by default, so the main user journeys are repeated that way.
+      project('four-cores', 'test/system/{clients,first-hour,operators,ended-sessions}.test.ts', 120_000, {
+        globalSetup,
+        env: { STARLING_CORES: '4' },
+      }),
       project('browser', 'test/browser/**/*.test.ts', 120_000, { globalSetup }),
       project('cluster', 'test/cluster/**/*.test.ts', 120_000, {
         globalSetup,

@@ -82,13 +82,14 @@ function run(command: string, args: string[], cwd?: string): string {
 
 function fail(problem: string): void {
   console.error(`
-The tests need nats-server ${versionMinReplicated} or later, and those of a single server ${versionMin}: ${problem}.
+Tests of a cluster need nats-server ${versionMinReplicated} or later, and those of a single server ${versionMin}: ${problem}.
 Ways to get it:
   - a package of your system, if it is new enough
   - a release from the NATS project, unpacked to a folder on PATH
   - a binary anywhere else, named by STARLING_NATS_SERVER=/path/to/nats-server
 `);
-  process.exitCode = 1;
+  if (process.argv.includes('--optional')) console.error('Continuing without it: the tests that need NATS will be skipped.');
+  else process.exitCode = 1;
 }
 
 main();

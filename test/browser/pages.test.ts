@@ -66,7 +66,7 @@ describe.skipIf((await findBrowser()) === undefined)('all pages (skipped without
     scene = await furnish(system.urls[0], smtp);
     await system.caughtUp();
     window = await windows.open({ locale: 'ar' });
-    await window.addInitScript(readFileSync(join(import.meta.dirname, 'site/inspector.js'), 'utf8'));
+    await window.addInitScript(readFileSync(join(import.meta.dirname, 'features/inspector.js'), 'utf8'));
   });
   afterAll(async () => {
     await windows?.close();

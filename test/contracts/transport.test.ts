@@ -1,10 +1,10 @@
-import { afterAll, beforeAll } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe } from 'vitest';
 import { systemClock } from '../../src/platform/clock.ts';
 import { silentLogger } from '../../src/platform/logger.ts';
 import { systemRandom } from '../../src/platform/random.ts';
 import { createLocalTransport } from '../../src/transport/local-transport.ts';
 import { connectNats } from '../../src/transport/nats-transport.ts';
-import { startNatsServer } from '../support/nats-server.ts';
+import { startNatsServer, natsMissing } from '../support/nats-server.ts';
 import type { NatsServer } from '../support/nats-server.ts';
 import { transportContract } from './transport-contract.ts';
 
@@ -13,22 +13,25 @@ transportContract('LocalTransport', () => {
   return Promise.resolve({ transports: [transport, transport], close: () => transport.close() });
 });
 
-let server: NatsServer;
-beforeAll(async () => {
-  server = await startNatsServer();
-});
-afterAll(() => server.remove());
+describe('over a real server', () => {
+  let server: NatsServer;
+  beforeAll(async () => {
+    if (!natsMissing) server = await startNatsServer();
+  });
+  afterAll(() => server?.remove());
+  beforeEach(({ skip }) => skip(natsMissing !== undefined, natsMissing));
 
-transportContract('NatsTransport', async () => {
-  const connected = () =>
-    connectNats({ servers: [server.url], name: 'contract', clock: systemClock, random: systemRandom, logger: silentLogger });
-  const here = await connected();
-  const there = await connected();
-  return {
-    transports: [here, there],
-    async close() {
-      await here.close();
-      await there.close();
-    },
-  };
+  transportContract('NatsTransport', async () => {
+    const connected = () =>
+      connectNats({ servers: [server.url], name: 'contract', clock: systemClock, random: systemRandom, logger: silentLogger });
+    const here = await connected();
+    const there = await connected();
+    return {
+      transports: [here, there],
+      async close() {
+        await here.close();
+        await there.close();
+      },
+    };
+  });
 });

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -15,6 +14,7 @@ import type { TempDir } from '../support/temp-dir.ts';
 import { eventually } from '../support/wait-for.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
+import { extractZip } from '../support/zip.ts';
 
 const password = 'correct horse battery';
 const hostile = `"><script>alert(1)</script> $& &amp;`;
@@ -199,7 +199,7 @@ describe('joining', () => {
 
 function unpack(name: string) {
   const path = join(folder.path, name);
-  execFileSync('unzip', ['-q', `${path}.zip`, '-d', path]);
+  extractZip(`${path}.zip`, path);
   return { path, read: (file: string) => readFile(join(path, file), 'utf8') };
 }
 

@@ -1,13 +1,13 @@
-import { execFileSync } from 'node:child_process';
-import { subscribe } from 'node:diagnostics_channel';
-import { writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import type { FastifyInstance } from 'fastify';
 import { buildSchema, getNamedType, isAbstractType, isEnumType, isObjectType, isRequiredArgument } from 'graphql';
 import type { GraphQLArgument, GraphQLField, GraphQLNamedType } from 'graphql';
+import { subscribe } from 'node:diagnostics_channel';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { readSchemaText } from '../../src/api/graphql/schema-text.ts';
 import { gqlAnswer } from '../support/graphql-client.ts';
 import { tempDir } from '../support/temp-dir.ts';
+import { readZip } from '../support/zip.ts';
 
 // Asks everything that can be read. Fields come from the schema, and routes from the server, so new ones are asked without a word here.
 
@@ -119,5 +119,5 @@ async function get(url: string, path: string, token: string | undefined): Promis
   if (response.headers.get('content-type') !== 'application/zip') return `${response.status} ${await response.text()}`;
   const archive = join(await tempDir('walk'), 'export.zip');
   await writeFile(archive, Buffer.from(await response.arrayBuffer()));
-  return execFileSync('unzip', ['-p', archive], { encoding: 'utf8' });
+  return readZip(archive);
 }

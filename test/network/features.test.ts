@@ -10,6 +10,7 @@ import { inWriteOrder } from '../../src/projections/tables/write-order.ts';
 
 const network = new URL('../../src/network/', import.meta.url);
 const read = (path: string) => readFileSync(new URL(path, network), 'utf8');
+const testFiles = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.test.ts'));
 const concerns = features.flatMap(({ commands = [] }) => commands);
 const tables = features.flatMap((feature) => feature.tables ?? []);
 
@@ -22,6 +23,13 @@ describe('features', () => {
     expect(read('features.ts')).toContain(`./${folder}/feature.ts`);
     for (const file of ['resolvers.ts', 'export.ts'].filter((name) => existsSync(new URL(`${folder}/${name}`, network))))
       expect(read(`${folder}/feature.ts`)).toContain(`import('./${file}')`);
+  });
+
+  it.for(folders)('%s has tests under its name', (folder) => {
+    const has = (file: string) => existsSync(new URL(`${folder}/${file}`, network));
+    const own = testFiles.filter((path) => path.includes(folder.split('/')[1]!));
+    if (has('commands.ts')) expect(own).toContain(`${folder}/commands.test.ts`);
+    expect(own.filter((path) => !path.endsWith('/commands.test.ts'))).not.toEqual([]);
   });
 
   it.for(

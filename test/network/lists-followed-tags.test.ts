@@ -1,9 +1,8 @@
-import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { verifySystem } from '../../src/operations/verify/verify-system.ts';
 import { limits } from '../../src/config/limits.ts';
 import { live } from '../../src/network/model/live-schema.ts';
+import { verifySystem } from '../../src/operations/verify/verify-system.ts';
 import { seededRandom } from '../../src/platform/random.ts';
 import { tokenOf } from '../support/lived-in/log-in.ts';
 import { online, signUp } from '../support/people-online.ts';
@@ -11,6 +10,7 @@ import type { Online } from '../support/people-online.ts';
 import { tempDir } from '../support/temp-dir.ts';
 import { startWholeSystem } from '../support/whole-system.ts';
 import type { WholeSystem } from '../support/whole-system.ts';
+import { readZip } from '../support/zip.ts';
 
 let system: WholeSystem;
 beforeAll(async () => void (system = await startWholeSystem({ livedIn: true, operators: 'ben' })));
@@ -61,7 +61,7 @@ test('a list is its owner’s alone, holds people whom the owner follows, and ha
   expect(await now(owner, 'followsTag(tag: "MÖWEN")')).toBe(true);
   const file = join(await tempDir('lists'), 'keeper.zip');
   await system.runJob({ job: 'export-user', arguments: { handle: 'keeper', file } }, context);
-  const exported = (name: string) => execFileSync('unzip', ['-p', file, name], { encoding: 'utf8' });
+  const exported = (name: string) => readZip(file, name);
   expect(exported('lists.csv')).toMatch(/^"Fish, ""chips""",kept@.+\n$/);
   expect(JSON.parse(exported('private.json')).followedTags).toEqual(['möwen']);
 

@@ -42,6 +42,14 @@ export interface NatsServer {
 /** What a server that is alone needs. Tests take an old one only where STARLING_NATS_SERVER names it. */
 const versionAlone = process.env['STARLING_NATS_SERVER'] ? versionMin : versionMinReplicated;
 
+const available = findNatsServer(process.env, versionAlone);
+
+/** Why tests that need NATS are skipped, if they are. */
+export const natsMissing =
+  'problem' in available
+    ? `${available.problem}. Install nats-server ${versionAlone} or later, or set STARLING_NATS_SERVER to its path.`
+    : undefined;
+
 /** A real nats-server on a free port of the loopback. @throws where none is new enough. */
 export async function startNatsServer(options: NatsServerOptions = {}, needed = versionAlone): Promise<NatsServer> {
   const found = findNatsServer(process.env, needed);

@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { inject } from 'vitest';
@@ -22,6 +23,8 @@ export async function setup(project: TestProject): Promise<void> {
   folder = await makeTempDir('template');
   const template = join(folder.path, 'cluster');
   await initialiseCluster(await findPostgresBinaries(process.env), template);
+  // A killed server loses nothing without fsync, as long as the machine stays on.
+  await appendFile(join(template, 'postgresql.conf'), 'fsync = off\nfull_page_writes = off\n');
   project.provide('postgresTemplate', template);
 }
 

@@ -1,4 +1,4 @@
-import { appendFile, mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { systemClock } from '../../src/platform/clock.ts';
@@ -69,7 +69,7 @@ export async function startTestPostgres({ asInstalled = false, own = false } = {
 
 async function startOwn(asInstalled: boolean) {
   const directory = await mkdtemp(join(tmpdir(), 'starling-postgres-'));
-  if (!asInstalled) await makeImpatient(join(directory, 'cluster'));
+  if (!asInstalled) await copyPostgresTemplate(join(directory, 'cluster'));
   const server = await startEmbeddedPostgres({ directory, logger: silentLogger, clock: systemClock, environment: process.env });
   return { server, remove: () => rm(directory, { recursive: true, force: true }) };
 }
@@ -88,10 +88,4 @@ function serverAt(url: string): EmbeddedPostgres {
     restarts: () => 0,
     stop: async () => undefined,
   };
-}
-
-async function makeImpatient(cluster: string): Promise<void> {
-  await copyPostgresTemplate(cluster);
-  // A server that is killed loses nothing by that, and the machine stays on.
-  await appendFile(join(cluster, 'postgresql.conf'), 'fsync = off\nfull_page_writes = off\n');
 }

@@ -121,7 +121,7 @@ function complaintsOf(page: Page): string[] {
 
 /**
  * What makes a part of the page, as it stands, hard to use for people with disabilities.
- * `e2e/site-pages` looks at each page as it opens, so other tests need it only for what a press brings up.
+ * `browser/pages` looks at each page as it opens, so other tests need it only for what a press brings up.
  */
 export async function objectionsOfAxe(window: Window, part: string | { exclude: string }, rules?: readonly string[]): Promise<string[]> {
   if (!(await window.evaluate(`'axe' in window`))) await window.evaluate(`${axe};0`);

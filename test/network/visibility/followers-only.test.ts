@@ -1,14 +1,13 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { execFileSync } from 'node:child_process';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { userIdOf, userStreamOf } from '../../../src/events/ids.ts';
 import type { Handle } from '../../../src/events/ids.ts';
 import { comparePositions } from '../../../src/events/position.ts';
-import { newPostId } from '../../../src/network/model/post-id.ts';
-import { createReadModel } from '../../../src/network/read-model.ts';
 import { LogSubscriber } from '../../../src/network/feeds/timelines/log/subscriber.ts';
 import { LiveFeed } from '../../../src/network/feeds/timelines/subscriptions/live-feed.ts';
+import { newPostId } from '../../../src/network/model/post-id.ts';
+import { createReadModel } from '../../../src/network/read-model.ts';
 import { tokenOf } from '../../support/lived-in/log-in.ts';
 import { online, signUp } from '../../support/people-online.ts';
 import type { Online } from '../../support/people-online.ts';
@@ -19,6 +18,7 @@ import { tempDir } from '../../support/temp-dir.ts';
 import { eventually } from '../../support/wait-for.ts';
 import { startWholeSystem } from '../../support/whole-system.ts';
 import type { WholeSystem } from '../../support/whole-system.ts';
+import { extractZip } from '../../support/zip.ts';
 
 let system: WholeSystem;
 let service: PushService;
@@ -106,7 +106,7 @@ test('it stays closed through an export and an import, which locks the account u
   const folder = await tempDir('closed');
   const archive = await download(`${system.urls[0]}/export`, { headers: { authorization: `Bearer ${wren.token}` } });
   await writeFile(join(folder, 'all.zip'), archive.bytes);
-  execFileSync('unzip', ['-q', 'all.zip'], { cwd: folder });
+  extractZip(join(folder, 'all.zip'), folder);
   await writeFile(join(folder, 'posts.csv'), 'text,visibility\npsst,private\nso,public\n');
   for (const [author, file, postCount] of [
     ['moved', 'outbox.json', 6],

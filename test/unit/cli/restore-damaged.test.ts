@@ -47,7 +47,8 @@ it.each([
   }
 });
 
-it.skipIf(process.getuid?.() !== 0)('a restore to a full disk says where, and goes on when there is room', async () => {
+it('a restore to a full disk says where, and goes on when there is room', async ({ skip }) => {
+  skip(process.getuid?.() !== 0, 'Run as root to let this test mount a small file system.');
   const [folder, data] = [await tempDir('restore'), await tempDir('full')];
   const [gathered, file] = [join(folder, 'gathered'), join(folder, 'whole.tar.gz')];
   await mkdir(gathered);

@@ -1,13 +1,12 @@
-import { execFileSync } from 'node:child_process';
 import { hash } from 'node:crypto';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { systemClock } from '../../../../src/platform/clock.ts';
 import { limits } from '../../../../src/config/limits.ts';
 import { startEndingMutes } from '../../../../src/network/graph/filters/expiry.ts';
 import { live } from '../../../../src/network/model/live-schema.ts';
 import { numberOfHex } from '../../../../src/network/model/numeric-ids.ts';
+import { systemClock } from '../../../../src/platform/clock.ts';
 import { joinWithApp } from '../../../support/app-users.ts';
 import type { AppUser } from '../../../support/app-users.ts';
 import { untilSubscribed } from '../../../support/oauth-app.ts';
@@ -17,6 +16,7 @@ import { tempDir } from '../../../support/temp-dir.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
+import { readZip } from '../../../support/zip.ts';
 
 let system: WholeSystem;
 let pushService: PushService;
@@ -241,7 +241,7 @@ it('exports filters, and rebuilds them from the log', async () => {
   const job = { signal: new AbortController().signal, report: () => undefined };
   const file = join(await tempDir('filters'), 'export.zip');
   await system.runJob({ job: 'export-user', arguments: { handle: reader.handle, file } }, job);
-  const { filters } = JSON.parse(execFileSync('unzip', ['-p', file, 'private.json'], { encoding: 'utf8' }));
+  const { filters } = JSON.parse(readZip(file, 'private.json'));
   expect(filters).toMatchObject([{ id, title: 'Topic', action: 'hide', contexts: ['home'], keywords: [{ keyword: 'smog' }] }]);
   expect(JSON.stringify(await system.runJob({ job: 'replay', arguments: {} }, job))).not.toMatch(/"outcome":"(?!equal)/);
 });

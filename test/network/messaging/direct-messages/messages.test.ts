@@ -1,15 +1,14 @@
-import { execFileSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { forgetDeleted } from '../../../../src/operations/log-copy/forget.ts';
-import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { newTimedId, userIdOf } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/events/ids.ts';
-import { live } from '../../../../src/network/model/live-schema.ts';
+import { openStorage } from '../../../../src/media/storage.ts';
 import { sweep } from '../../../../src/network/instance/media/sweeper.ts';
 import { createUploads } from '../../../../src/network/instance/media/uploads.ts';
 import type { MessageId } from '../../../../src/network/messaging/direct-messages/events.ts';
-import { openStorage } from '../../../../src/media/storage.ts';
+import { live } from '../../../../src/network/model/live-schema.ts';
+import { forgetDeleted } from '../../../../src/operations/log-copy/forget.ts';
+import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { tokenOf } from '../../../support/lived-in/log-in.ts';
 import { online, signUp } from '../../../support/people-online.ts';
 import type { Online } from '../../../support/people-online.ts';
@@ -21,6 +20,7 @@ import { eventually } from '../../../support/wait-for.ts';
 import { readAll } from '../../../support/whole-log.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
+import { readZip } from '../../../support/zip.ts';
 
 let system: WholeSystem;
 let pushes: PushService;
@@ -240,7 +240,7 @@ test('pictures need their signed link; an export has all, and a deleted account 
     `${folder.path}/all.zip`,
     (await download(`${urls[0]}/export`, { headers: { authorization: `Bearer ${ann.token}` } })).bytes,
   );
-  const exported = (name: string) => execFileSync('unzip', ['-p', `${folder.path}/all.zip`, name], { encoding: 'utf8' });
+  const exported = (name: string) => readZip(`${folder.path}/all.zip`, name);
   for (const name of ['messages.html', 'messages.ndjson']) expect(exported(name)).toMatch(/farewell.*last.*media_attachments/s);
   expect(exported('outbox.json')).not.toContain('words');
 

@@ -1,18 +1,18 @@
-import { execFileSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { forgetDeleted } from '../../../../src/operations/log-copy/forget.ts';
 import { userIdOf } from '../../../../src/events/ids.ts';
 import type { Handle } from '../../../../src/events/ids.ts';
+import { forgetDeleted } from '../../../../src/operations/log-copy/forget.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
 import { appAt } from '../../../support/mastodon-app.ts';
 import { online, signUp } from '../../../support/people-online.ts';
 import type { Online } from '../../../support/people-online.ts';
 import { download } from '../../../support/pictures.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
+import { readAll } from '../../../support/whole-log.ts';
 import { startWholeSystem } from '../../../support/whole-system.ts';
 import type { WholeSystem } from '../../../support/whole-system.ts';
-import { readAll } from '../../../support/whole-log.ts';
+import { readZip } from '../../../support/zip.ts';
 
 let system: WholeSystem;
 let number = 0;
@@ -47,7 +47,7 @@ async function changeAccount({ handle }: Online, type: 'SuspendAccount' | 'Resto
 async function exportMessages({ token }: Online): Promise<object[]> {
   const path = `${await tempDir('export')}/all.zip`;
   await writeFile(path, (await download(`${system.urls[0]}/export`, { headers: { authorization: `Bearer ${token}` } })).bytes);
-  const lines = execFileSync('unzip', ['-p', path, 'messages.ndjson'], { encoding: 'utf8' }).trim().split('\n');
+  const lines = readZip(path, 'messages.ndjson').trim().split('\n');
   return lines.map((line) => JSON.parse(line));
 }
 

@@ -1,16 +1,16 @@
-import { execFileSync } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { limits } from '../../../../src/config/limits.ts';
 import type { ImportSummary } from '../../../../src/operations/import/import-network.ts';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
-import { limits } from '../../../../src/config/limits.ts';
 import { type Online, signUp } from '../../../support/people-online.ts';
 import { download, upload } from '../../../support/pictures.ts';
 import { type PushService, startPushService } from '../../../support/push-service.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { eventually } from '../../../support/wait-for.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
+import { extractZip } from '../../../support/zip.ts';
 
 let there: WholeSystem;
 let here: WholeSystem;
@@ -39,7 +39,7 @@ async function exportOf(handle: string, into?: string, system = there): Promise<
   const folder = join(into ?? (await tempDir('moving')), handle);
   await system.caughtUp();
   await system.runJob({ job: 'export-user', arguments: { handle, file: `${folder}.zip` } }, quiet);
-  execFileSync('unzip', ['-q', `${folder}.zip`, '-d', folder]);
+  extractZip(`${folder}.zip`, folder);
   return folder;
 }
 

@@ -1,4 +1,3 @@
-import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { verifySystem } from '../../../../src/operations/verify/verify-system.ts';
@@ -7,6 +6,7 @@ import { type Online, signUp } from '../../../support/people-online.ts';
 import { sample } from '../../../support/pictures.ts';
 import { tempDir } from '../../../support/temp-dir.ts';
 import { startWholeSystem, type WholeSystem } from '../../../support/whole-system.ts';
+import { extractZip, readZip } from '../../../support/zip.ts';
 
 let source: WholeSystem;
 let target: WholeSystem;
@@ -33,7 +33,7 @@ async function exportsOf(...handles: string[]): Promise<string> {
 /** Unpacks the export and imports its outbox. Returns the path of the ZIP. */
 async function moveAlone(handle: string): Promise<string> {
   const cwd = await exportsOf(handle);
-  execFileSync('unzip', ['-q', `${handle}.zip`], { cwd });
+  extractZip(join(cwd, `${handle}.zip`), cwd);
   await runImport(target, { posts: join(cwd, 'outbox.json'), follows: join(cwd, 'follows.csv') });
   return join(cwd, `${handle}.zip`);
 }
@@ -123,7 +123,7 @@ test('list titles are not formulas in the export, and are imported unchanged', a
   for (const title of ['=1+1', "'=1+1", 'a;@b']) await does(ida, 'createList', `title: "${title}", replyPolicy: NONE`);
   await source.caughtUp();
   for (const { id } of (await ida.ask('{ lists { id } }')).lists) await does(ida, 'addToList', `id: "${id}", handle: "joe"`);
-  const csv = execFileSync('unzip', ['-p', await moveAlone('ida'), 'lists.csv'], { encoding: 'utf8' });
+  const csv = readZip(await moveAlone('ida'), 'lists.csv');
   expect(csv.match(/".*"/g)!.toSorted()).toEqual([`"''=1+1"`, `"'=1+1"`, `"a;'@b"`]);
   const query = '{ lists { title replyPolicy members { edges { node { handle } } } } }';
   expect(await idaHere.ask(query)).toEqual(await ida.ask(query));

@@ -1,0 +1,14 @@
+/** The only tests that CI may skip. Each pattern is matched against `FILE > TEST NAME: NOTE`. */
+export const expectedSkips: readonly { readonly pattern: RegExp; readonly reason: string }[] = [
+  {
+    pattern: /> appendAll >|> and opening anew keeps everything/,
+    reason: 'These cases of the event log contract need a capability that the adapter does not declare.',
+  },
+  { pattern: /with EVENTSTOREDB_URL/, reason: 'Set EVENTSTOREDB_URL to test against a real EventStoreDB, which Debian does not package.' },
+  {
+    pattern: /mastodon-openapi/,
+    reason: "Mastodon's OpenAPI schema is not in the repository. Set STARLING_TEST_DATA to a folder with mastodon-openapi.json.gz.",
+  },
+  { pattern: /PostgreSQL before 17/, reason: 'This limit exists only since PostgreSQL 17.' },
+  { pattern: /\/bench\.test\.ts > .*runs, small|> storms >/, reason: 'These run in "npm run soak".' },
+];
